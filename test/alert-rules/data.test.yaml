@@ -89,7 +89,7 @@ tests:
           - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, severity: critical }
             exp_annotations:
               summary: 'a cannot connect to its PostgreSQL.'
-              description: 'History requests fail with 503. Reads of current values continue, and so do writes until the in-memory queue is full.'
+              description: 'With a shared PostgreSQL, the node serves only local reads. With Raft, history requests fail, and writes continue until the in-memory queue is full.'
               runbook_url: docs/runbook.md#configguardiandatabasedown
   - name: 'fires when a shared database completes no commits, although all replicas are connected'
     interval: 1m

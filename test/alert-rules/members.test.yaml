@@ -58,7 +58,7 @@ tests:
           - exp_labels: { namespace: prod, service: cg, severity: warning }
             exp_annotations:
               summary: 'A voter in prod/cg is down (2 up).'
-              description: 'The cluster is still serving, but tolerates one failure fewer.'
+              description: 'The cluster accepts writes only while a majority of its voters is up.'
               runbook_url: docs/runbook.md#configguardianmemberdown
       - eval_time: 12m
         alertname: ConfigGuardianMajorityLost

@@ -48,7 +48,7 @@ groups:
           severity: warning
         annotations:
           summary: 'A voter in {{ $labels.namespace }}/{{ $labels.service }} is down ({{ $value }} up).'
-          description: 'The cluster is still serving, but tolerates one failure fewer.'
+          description: 'The cluster accepts writes only while a majority of its voters is up.'
           runbook_url: docs/runbook.md#configguardianmemberdown
       - alert: ConfigGuardianReplicaDown
         # A scaled-down replica is no longer a target, so it does not fire this alert.
@@ -126,7 +126,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ $labels.instance }} cannot connect to its PostgreSQL.'
-          description: 'History requests fail with 503. Reads of current values continue, and so do writes until the in-memory queue is full.'
+          description: 'With a shared PostgreSQL, the node serves only local reads. With Raft, history requests fail, and writes continue until the in-memory queue is full.'
           runbook_url: docs/runbook.md#configguardiandatabasedown
       - alert: ConfigGuardianDatabaseConfirmsNothing
         # Each replica commits a read round several times a second. Leader and connection metrics stay healthy while

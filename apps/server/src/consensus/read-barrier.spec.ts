@@ -179,4 +179,11 @@ describe('ReadBarrier', () => {
     log.leaderId = leaderId;
     await expect(barrier.waitForIndex(linearizable, Deadline.after(5))).rejects.toMatchObject({ code });
   });
+
+  it('explains a missing leader for writes too, and for both consensus engines', async () => {
+    log.leaderId = null;
+    await expect(barrier.waitForIndex(linearizable, Deadline.after(5))).rejects.toMatchObject({
+      detail: { detail: expect.stringMatching(/writes.*majority.*PostgreSQL/) },
+    });
+  });
 });

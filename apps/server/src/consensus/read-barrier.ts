@@ -114,7 +114,12 @@ export class ReadBarrier {
 
   #rejectTimedOut(): never {
     if (this.log.status().leaderId !== null) reject('timeout');
-    return reject('no-leader', { detail: 'There is no known leader to confirm the read.', retryAfterSeconds: 1 });
+    return reject('no-leader', {
+      detail:
+        'There is no known leader, so writes and linearizable reads fail. If this persists, check that a majority of ' +
+        'the voters is reachable or, with CONSENSUS=database, that PostgreSQL is.',
+      retryAfterSeconds: 1,
+    });
   }
 
   #rejectIfStale(maxStalenessMs: number | null): void {

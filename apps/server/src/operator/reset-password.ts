@@ -95,10 +95,7 @@ function describeFailure({ code, detail }: Extract<PasswordResetResponse, { read
       return `The node is not ready: ${detail} Try again once it is.`;
     case 'no-leader':
     case 'timeout':
-      return (
-        'The cluster has no leader or is not responding; a majority of its nodes must be running. Nothing was ' +
-        `changed. (${detail})`
-      );
+      return `The cluster has no leader or is not responding; check the node's /ready endpoint. Nothing was changed. (${detail})`;
     case 'outcome-unknown':
       return 'The cluster did not respond in time, so the password may or may not have been changed. Try again.';
     default:

@@ -4,6 +4,21 @@ import { screen } from '@testing-library/react';
 import { mockApi, renderPage } from '../../../test/render-page';
 import { ClusterScreen } from './cluster-screen';
 
+function renderCluster(cluster: object): void {
+  mockApi({ 'GET /v1/cluster': { ...cluster, commitIndex: 1 }, 'GET /v1/auth/me': { isAdmin: true, roles: [] } });
+  const router = createRouter({
+    routeTree: createRootRoute({ component: ClusterScreen }),
+    history: createMemoryHistory(),
+  });
+  renderPage(<RouterProvider router={router} />);
+}
+
+const rowTexts = () =>
+  screen
+    .getAllByRole('row')
+    .slice(1)
+    .map(({ textContent }) => textContent);
+
 describe('ClusterScreen', () => {
   afterEach(() => jest.restoreAllMocks());
 
@@ -16,22 +31,30 @@ describe('ClusterScreen', () => {
       lastContactMs: 1,
       encryption: { status, detail: 'Key "2026" differs.' },
     }));
-    mockApi({ 'GET /v1/cluster': { members, commitIndex: 1 }, 'GET /v1/auth/me': { isAdmin: true, roles: [] } });
-    const router = createRouter({
-      routeTree: createRootRoute({ component: ClusterScreen }),
-      history: createMemoryHistory(),
-    });
-    renderPage(<RouterProvider router={router} />);
+    renderCluster({ members, leaderId: 'node-3' });
     await screen.findAllByText('Make leader');
-    expect(
-      screen
-        .getAllByRole('row')
-        .slice(1)
-        .map(({ textContent }) => textContent),
-    ).toEqual([
+    expect(rowTexts()).toEqual([
       expect.stringMatching(/healthyMake leader/),
       expect.stringMatching(/key mismatchKey "2026" differs\.Make leader/),
       expect.stringMatching(/cannot decryptKey "2026" differs\.$/),
     ]);
+  });
+
+  it.each([
+    ['a shared database', 0],
+    ['Raft', null],
+  ])('does not judge or count the nodes without a leader, with %s', async (_engine, lastContactMs) => {
+    const members = ['a', 'b'].map((id) => ({
+      id,
+      role: 'voter',
+      apiAddress: '',
+      matchIndex: null,
+      lastContactMs,
+      encryption: { status: 'ok' },
+    }));
+    renderCluster({ members, nodeId: 'a', leaderId: null });
+    await screen.findByText(/cannot accept writes/);
+    expect(screen.queryByText(/The cluster has/)).toBeNull();
+    expect(rowTexts()).toEqual([expect.stringMatching(/no leader$/), expect.stringMatching(/unknown$/)]);
   });
 });

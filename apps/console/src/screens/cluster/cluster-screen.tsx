@@ -27,15 +27,18 @@ export function ClusterScreen() {
       title="Cluster"
       subtitle={
         data &&
-        `Connected to ${data.nodeId}. Leader: ${data.leaderId === data.nodeId ? 'this node' : (data.leaderId ?? 'none')}. The cluster has ${data.members.length} ${data.members.length === 1 ? 'node' : 'nodes'}.`
+        (data.leaderId === null
+          ? `Connected to ${data.nodeId}, which has no leader and cannot accept writes. If this persists, check the other nodes, or their PostgreSQL if they share one. This list may be incomplete.`
+          : `Connected to ${data.nodeId}. Leader: ${data.leaderId === data.nodeId ? 'this node' : data.leaderId}. The cluster has ${data.members.length} ${data.members.length === 1 ? 'node' : 'nodes'}.`)
       }
     >
       <QueryView query={clusterQuery}>
-        {({ members, commitIndex }) => (
+        {({ members, commitIndex, nodeId, leaderId }) => (
           <Table columns={['Node', 'Role', 'Status', 'Version']} hasActions>
             {members.map(({ id, role, isLeader, matchIndex, lastContactMs, version, apiAddress, encryption }) => {
               const cannotDecrypt = encryption.status === 'cannot-decrypt';
               const isUnreachable = lastContactMs === null || lastContactMs > unreachableAfterMs;
+              const canLead = leaderId !== null && !isUnreachable && !cannotDecrypt && role === 'voter';
               const lag = matchIndex === null || isLeader ? 0 : Math.max(0, commitIndex - matchIndex);
               return (
                 <tr key={id}>
@@ -51,7 +54,11 @@ export function ClusterScreen() {
                     <span className="tag">{isLeader ? 'leader' : role}</span>
                   </td>
                   <td>
-                    {isUnreachable && !isLeader ? (
+                    {leaderId === null ? (
+                      <StatusBadge tone={id === nodeId ? 'red' : 'orange'}>
+                        {id === nodeId ? 'no leader' : 'unknown'}
+                      </StatusBadge>
+                    ) : isUnreachable && !isLeader ? (
                       <StatusBadge tone="red">unreachable</StatusBadge>
                     ) : cannotDecrypt || encryption.status === 'mismatch' ? (
                       <>
@@ -72,7 +79,7 @@ export function ClusterScreen() {
                     {version}
                   </td>
                   <td className="col-narrow">
-                    {currentUser?.isAdmin && !isLeader && !isUnreachable && !cannotDecrypt && role === 'voter' && (
+                    {currentUser?.isAdmin && !isLeader && canLead && (
                       <ConfirmButton
                         label="Make leader"
                         target={id}
