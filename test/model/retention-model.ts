@@ -52,9 +52,8 @@ export function versionsInUse({ allProjects, requests, changes, now }: Model): M
       keep(name, [...contentsOf(item.config, version), ...contentsOf(item.config.base, item.baseVersion)]);
       keep(name, reverted.flatMap(versionsToUndo));
     }
-  // Only its writes to protected projects await an acknowledgment.
   for (const { writes } of changes.filter(({ isFlagged }) => isFlagged))
-    keep('an emergency change', writes.filter(({ undoableForMs }) => undoableForMs > 0).flatMap(versionsAround));
+    keep('an emergency change', writes.flatMap(versionsAround));
   return reasons;
 }
 
@@ -75,7 +74,6 @@ export function versionsPossiblyInUse(model: Model): Set<Version> {
     // An undo window outlasts the protection that opened it.
     ...lastWrites.filter(({ at, undoableForMs }) => now < at + undoableForMs).flatMap(versionsAround),
     ...emergencyWrites.filter(isScheduled).flatMap(versionsAround),
-    ...changes.flatMap(({ isFlagged, writes }) => (isFlagged ? writes : [])).flatMap(versionsAround),
     ...requests
       .flatMap(({ isEditable, options }) => (isEditable && options.reverts?.writes) || [])
       .flatMap(versionsAround),

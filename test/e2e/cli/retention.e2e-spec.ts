@@ -244,3 +244,29 @@ it('undo names the environment that has lost a version, and suggests a rollback'
   const { err } = await shell.cg('undo', String(await menu.lastIndex()));
   expect(err).toMatch(/cannot be undone in staging\..*version 1 of menu was erased\. Roll back/);
 });
+
+it('undo of an emergency promotion works after its unprotected source was pruned', async () => {
+  async function anEnvironment(name: string): Promise<ValueChanges> {
+    const { body } = await post(`${projectPath()}/environments`, { name }).expect(201);
+    await post(`${projectPath(body)}/promotions`).expect(200);
+    return new ValueChanges(world, body);
+  }
+  const [staging, production] = [await anEnvironment('staging'), await anEnvironment('production')];
+  await world
+    .asAdmin('put', `${projectPath(production.project)}/protection`)
+    .send({ approvals: 1 })
+    .expect(200);
+  await staging.put({ n: 9 });
+  expect(
+    await shell.cg('promote', 'production', '--from', 'staging', '--include', 'menu#/n', '--emergency', 'Outage.'),
+  ).toMatchObject({ code: 0 });
+  for (const port of [1, 2]) await staging.put({ n: 9, port });
+  await world
+    .asAdmin('put', `${projectPath(staging.project)}/retention`)
+    .send({ versions: 1, days: 0 })
+    .expect(200);
+  await eventually(async () => (await world.asAdmin('get', `${staging.path}/revisions/4`)).status === 410);
+
+  expect(await shell.cg('undo', String(await production.lastIndex()))).toMatchObject({ code: 0 });
+  expect([await staging.content(), await production.content()]).toEqual([{ n: 9, port: 2 }, { n: 1 }]);
+});

@@ -54,6 +54,8 @@ export function activeRequestsOf(state: StateView, projectId: string): readonly 
       ({ requestId }) => table.get(requestId) ?? [],
     ),
   ]);
+  // An emergency change lists only its protected projects, but its undo needs the versions of all that it changed.
+  for (const request of table.all()) if (request.emergency !== null) requests.push(request);
   return [...new Set(requests)];
 }
 
