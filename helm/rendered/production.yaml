@@ -1437,7 +1437,7 @@ data:
         {
           "id": 28,
           "type": "timeseries",
-          "title": "Longest wait past the end of a stage",
+          "title": "Longest wait to start or pass a stage",
           "datasource": {
             "type": "prometheus",
             "uid": "${datasource}"
@@ -4127,7 +4127,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'A rollout has waited {{ $value | humanizeDuration }} past the end of its stage.'
+            summary: 'A rollout has waited {{ $value | humanizeDuration }} past its start time or the end of its stage.'
             description: 'Part of the fleet may be using a change that has not proved healthy. The rollout halts after waiting for an hour.'
             runbook_url: https://git.example.com/config-guardian/blob/main/docs/runbook.md#configguardianrolloutwaiting
         - alert: ConfigGuardianWebhooksFail

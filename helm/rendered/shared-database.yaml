@@ -813,7 +813,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'A rollout has waited {{ $value | humanizeDuration }} past the end of its stage.'
+            summary: 'A rollout has waited {{ $value | humanizeDuration }} past its start time or the end of its stage.'
             description: 'Part of the fleet may be using a change that has not proved healthy. The rollout halts after waiting for an hour.'
             runbook_url: docs/runbook.md#configguardianrolloutwaiting
         - alert: ConfigGuardianWebhooksFail

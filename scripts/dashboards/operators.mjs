@@ -109,7 +109,7 @@ export const operators = {
           expr: `max(increase(${series('rollout_halts_total')}[1h]))`,
           legend: 'halts',
         }),
-        graph('Longest wait past the end of a stage', 's', {
+        graph('Longest wait to start or pass a stage', 's', {
           expr: `max(${series('rollout_wait_seconds')})`,
           legend: 'wait',
         }),

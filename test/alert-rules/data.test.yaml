@@ -427,7 +427,7 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, severity: warning }
             exp_annotations:
-              summary: 'A rollout has waited 15m 0s past the end of its stage.'
+              summary: 'A rollout has waited 15m 0s past its start time or the end of its stage.'
               description: 'Part of the fleet may be using a change that has not proved healthy. The rollout halts after waiting for an hour.'
               runbook_url: docs/runbook.md#configguardianrolloutwaiting
       - eval_time: 22m

@@ -211,6 +211,18 @@ describe('cg rollout', () => {
   });
 });
 
+it('rollout status reports why a rollout has not started', async () => {
+  const items = [{ projectId: project.id, key: 'web', operation: 'patch', patch: [replace('/port', 2)] }];
+  const { body } = await world
+    .asAdmin('post', '/v1/requests')
+    .send({ title: 'Port', items, publishAt: '2099-01-01T00:00:00Z', stages: [{ percent: 100, seconds: 60 }] })
+    .expect(201);
+  expect(await shell.cg('rollout', 'status', body.id)).toMatchObject({
+    code: 2,
+    err: like(/has not started.*Scheduled for 2099/),
+  });
+});
+
 describe('safeguards', () => {
   it('keep their other settings when one changes, and reach environments only with --all-environments', async () => {
     const staging = await anEnvironment('staging');

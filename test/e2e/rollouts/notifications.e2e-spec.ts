@@ -1,4 +1,6 @@
+import { Rejected } from '../../../apps/server/src/common/problems/rejected';
 import { LogClock } from '../../../apps/server/src/consensus/log-clock';
+import { RolloutSurvey } from '../../../apps/server/src/rollouts/rollout-survey';
 import { eventually } from '../../support/eventually';
 import { longStages } from '../../support/rollouts';
 import { replace, ValueChanges } from '../../support/value-changes';
@@ -44,6 +46,22 @@ describe('metrics', () => {
     expect(await metrics()).toEqual(expected(1, 0, 2, 0));
     await rollouts.control(id, 'halt').expect(200);
     expect(await metrics()).toEqual(expected(0, 0, 0, 1));
+  });
+
+  it('report a scheduled rollout that cannot start, which is no longer overdue once it has been halted', async () => {
+    const { world, menu, rollouts } = suite;
+    const id = await menu.open(discount(20), { publishAt: new Date(nowMs + 5_000).toISOString(), stages: longStages });
+    const status = async () => [(await metrics())['rollout_wait_seconds'], (await menu.request(id)).problem];
+    const outage = jest.spyOn(world.app.get(RolloutSurvey), 'audienceOf').mockRejectedValue(new Rejected('timeout'));
+    try {
+      skipSeconds(17);
+      expect(await status()).toEqual([12, expect.stringContaining('overdue')]);
+    } finally {
+      outage.mockRestore();
+    }
+    await rollouts.waitFor(id, { state: 'running' });
+    await rollouts.control(id, 'halt').expect(200);
+    expect(await status()).toEqual([0, null]);
   });
 });
 

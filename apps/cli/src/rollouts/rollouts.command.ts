@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { ApiError } from '../api/api-error';
 import type { ApiSchemas } from '../api/api-schemas';
 import { shortId } from '../change-requests/change-request';
 import type { ChangeRequestDetails } from '../change-requests/change-request';
@@ -113,7 +114,12 @@ const statusCommand = (): Command =>
           const notice = `Stopped waiting. Change request ${shortId(request)} stays open.`;
           await withExitNotice(context, [notice], () => awaitChangeRequest(context, request));
         }
-        const rollout = await api.get<Rollout>(`/v1/rollouts/${request.id}`).catch(rethrowIfUnsupported);
+        const rollout = await api.get<Rollout>(`/v1/rollouts/${request.id}`).catch((error: unknown) => {
+          if (!(error instanceof ApiError) || error.code !== 'rollout-not-found') return rethrowIfUnsupported(error);
+          requireStages(request);
+          const status = `The rollout has not started. Change request ${shortId(request)} is in the state "${request.state}".`;
+          return abortCommand('failed', `${status} ${request.problem ?? ''}`.trim());
+        });
         if (follow) return followRollout(context, rollout);
         const projectLabel = await qualifiedName(api, await api.get<Project>(`/v1/projects/${rollout.projectId}`));
         const starterOf = await loadUserNames(api, [rollout], (item) => [item.startedBy, item.startedByName]);

@@ -27,6 +27,7 @@ import {
   missingApprovalsOf,
   projectApprovalsOf,
   reviewableProjectsOf,
+  rolloutStartDelayMs,
 } from './core/change-request.rules';
 import type { ClosedRequestEntity } from './core/closed-request.entity';
 import { configsOwnedBy } from './core/temporary-values.rules';
@@ -179,7 +180,7 @@ export function toActiveView(
   const status = {
     state: isApproved ? ('approved' as const) : changeRequest.state,
     isLive: false,
-    problem: blocker === null ? describeOverdueRollout(changeRequest, now) : inCurrentWording(blocker),
+    problem: blocker === null ? describeOverdueRollout(state, changeRequest, now) : inCurrentWording(blocker),
     // Released clients subtract the approvals from this number to tell whether any are missing.
     approvalsNeeded: missingApprovals > 0 ? approvers.length + missingApprovals : approvalsNeeded(state, requiredRoles),
     projectApprovals: byProject
@@ -212,8 +213,8 @@ export function toActiveView(
 /** The leader starts a due rollout well within this time, unless it has to retry. */
 const overdueAfterMs = 10_000;
 
-const describeOverdueRollout = ({ state, stages, publishAt }: ChangeRequestEntity, now: string): string | null =>
-  state === 'open' && stages && publishAt !== null && Date.parse(now) - Date.parse(publishAt) > overdueAfterMs
+const describeOverdueRollout = (state: StateView, { id }: ChangeRequestEntity, now: string): string | null =>
+  rolloutStartDelayMs(state, id, Date.parse(now)) > overdueAfterMs
     ? 'The rollout is overdue. It cannot start while a node is unreachable, so check the cluster.'
     : null;
 

@@ -1,6 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import type { Counter } from 'prom-client';
+import { rolloutStartDelayMs } from '../change-requests/core/change-request.rules';
+import { changeRequestTimers } from '../change-requests/core/change-request.table';
 import { ConsensusNode } from '../consensus/consensus-node';
 import type { Rollout, RolloutEventEntity } from '../rollouts/core/rollout.entity';
 import { isActive, publicStateOf } from '../rollouts/core/rollout.rules';
@@ -15,6 +17,16 @@ function waitedMs(rollout: Rollout, now: number): number {
   if (rollout.state === 'paused') return 0;
   const changedAt = Date.parse(rollout.stateChangedAt);
   return now - (rollout.state === 'finishing' ? changedAt : Math.max(changedAt, stageEndOf(rollout)));
+}
+
+function* startDelaysMs(node: ConsensusNode): Generator<number> {
+  if (!node.isStarted) return;
+  const { state } = node.machine;
+  const { now } = node.clock;
+  for (const { at, requestId } of state.of(changeRequestTimers).all()) {
+    if (Date.parse(at) > now) return;
+    yield rolloutStartDelayMs(state, requestId, now);
+  }
 }
 
 /** Derived from the replicated state, so every node reports these metrics and a leader change does not reset them. */
@@ -33,8 +45,9 @@ export class RolloutMetrics implements OnModuleInit {
     });
     metrics.gauge(
       'rollout_wait_seconds',
-      'The longest time that a running rollout has waited past the end of its stage. The same on every node.',
-      () => Math.max(0, ...active().map((rollout) => waitedMs(rollout, node.clock.now))) / 1_000,
+      'The longest time that a rollout has waited past its start time or the end of its stage. The same on every node.',
+      () =>
+        Math.max(0, ...active().map((rollout) => waitedMs(rollout, node.clock.now)), ...startDelaysMs(node)) / 1_000,
     );
     this.#halts = metrics.eventCounter('rollout_halts_total', 'Rollout halts applied on this node since it started.');
   }

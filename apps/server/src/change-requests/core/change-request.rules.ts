@@ -252,6 +252,13 @@ export function setTimer(state: WritableState, requestId: string, at: string | n
   if (at !== null) state.of(changeRequestTimers).put({ at, requestId, modIndex: index });
 }
 
+/** Returns how long the request's rollout has been due to start. Starting removes the timer, so a halted one is not due. */
+export function rolloutStartDelayMs(state: StateView, requestId: string, nowMs: number): number {
+  if (!state.of(changeRequests).get(requestId)?.stages) return 0;
+  const [timer] = state.of(changeRequestTimers).list('byRequest', [requestId]);
+  return timer ? Math.max(0, nowMs - Date.parse(timer.at)) : 0;
+}
+
 /** Moves the change request from the in-memory state to the history table. */
 export function closeChangeRequest(
   state: WritableState,
