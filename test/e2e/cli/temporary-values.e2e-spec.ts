@@ -1,4 +1,5 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { appendFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CommandLine, like } from '../../support/command-line';
@@ -189,6 +190,77 @@ describe('a directory of config files', () => {
     await menu.expire(id);
     await cg('pull', directory);
     expect(JSON.parse(read())).toEqual(initial);
+  });
+
+  function addSaleFile(): void {
+    writeFileSync(join(directory, 'sale.json'), '{"on":true}');
+    appendFileSync(join(directory, '.schemas.yaml'), `sale: ${schema.id}\n`);
+  }
+
+  /** Creates sale and deletes menu, both in the directory and temporarily on the server. */
+  async function matchTemporaryChanges(): Promise<readonly string[]> {
+    addSaleFile();
+    rmSync(join(directory, 'menu.json'));
+    return [await forAnHour('set', 'sale', '{"on":true}', '--schema', schema.id), await forAnHour('delete', 'menu')];
+  }
+
+  it('applies a new and a removed file that match temporary changes after the expiry', async () => {
+    await cg('pull', directory);
+    const ids = await matchTemporaryChanges();
+    const messages = await cg('apply', directory, '--prune');
+    await cg('pull', directory);
+    for (const id of ids) await menu.expire(id).expect(200);
+    await cg('pull', directory);
+    expect(['sale.json', 'menu.json'].filter((name) => existsSync(join(directory, name)))).toEqual(['sale.json']);
+    expect(await cg('apply', directory, '--prune')).toMatch(/Changed 2 configs.*\nDeleted menu/);
+    expect(messages).toMatch(/sale matches .*cg apply after.*\n.*menu matches .*cg apply --prune after/);
+  });
+
+  it('keeps a new file when the temporary config that it matched changes', async () => {
+    addSaleFile();
+    await forAnHour('set', 'sale', '{"on":true}', '--schema', schema.id);
+    await cg('pull', directory);
+    await cg('set', 'sale#/on', 'false');
+    expect(await shell.cg('pull', directory)).toMatchObject({ code: 1, err: like(/Skipped sale/) });
+    expect(readFileSync(join(directory, 'sale.json'), 'utf8')).toBe('{"on":true}');
+  });
+
+  it('warns that --base does not send files that match temporary changes', async () => {
+    await cg('pull', directory);
+    for (const args of [['init'], ['add', '.'], ['commit', '-m', 'Pull']])
+      execFileSync('git', ['-c', 'user.name=Test', '-c', 'user.email=test@example.com', ...args], {
+        cwd: directory,
+        stdio: 'ignore',
+      });
+    await matchTemporaryChanges();
+    expect(await cg('apply', directory, '--base', 'HEAD', '--prune')).toMatch(
+      /sale matches .*cg set after.*\n.*menu matches .*cg delete after/,
+    );
+  });
+
+  it('does not repeat its own temporary creation after the expiry', async () => {
+    addSaleFile();
+    const id = await forAnHour('apply', directory);
+    await cg('pull', directory);
+    await menu.expire(id).expect(200);
+    expect(await cg('apply', directory)).toContain('Nothing to change');
+  });
+
+  it('warns that an edited list replaces its temporary entries', async () => {
+    await menu.open([{ op: 'add', path: '/allow/-', value: 'b' }], { until: inAnHour() });
+    await cg('pull', directory);
+    edit('"a"', '"a", "c"');
+    expect(await cg('apply', directory)).toMatch(/menu#\/allow has a temporary change.*"b"\] with .*"c"\]/);
+  });
+
+  it('does not suggest recreating a temporarily deleted config', async () => {
+    await cg('pull', directory);
+    await forAnHour('delete', 'menu');
+    edit('db.old', 'db.new');
+    expect(await shell.cg('apply', directory)).toMatchObject({
+      code: 1,
+      err: like(/menu is only temporarily deleted/),
+    });
   });
 
   it('replaces only the temporary line of a text that was edited after a pull', async () => {

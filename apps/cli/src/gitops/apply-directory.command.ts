@@ -13,6 +13,7 @@ import type { ChangesetItem, RequestDraft } from '../change-requests/open-reques
 import { previewItems, warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import type { ChangeRequest } from '../change-requests/change-request';
 import { warnAboutExpiries } from '../change-requests/expiry-warnings';
+import { warnAboutFailedCheck } from '../change-requests/failed-checks';
 import { listPendingIfPossible, reportRunningChanges } from '../change-requests/remaining-requests';
 import { patchForEdit } from '../configs/config-patch';
 import { approvalHint, applyOrOpenRequest } from '../change-requests/open-request';
@@ -27,7 +28,9 @@ import {
   listDifferences,
   describeDifferences,
   convertUntypedValues,
+  findTemporaryDeletions,
   warnAboutFiles,
+  warnAboutTemporaryMatches,
 } from './compare-directory';
 import { requireNoConflict } from './conflicts';
 import { earlierAppliesIn, reportEarlierApplies } from './earlier-applies';
@@ -191,7 +194,11 @@ async function planApply(
   });
   const schemas = new SchemasFile(directory);
   if (prune) await requireSafePrune(comparison, hasExplicitKeys);
-  requireNoConflict(comparison, directory, prune);
+  const temporaryDeletions = await findTemporaryDeletions(api, comparison).catch(
+    warnAboutFailedCheck(context, 'temporary deletions'),
+  );
+  requireNoConflict(comparison, directory, prune, temporaryDeletions);
+  warnAboutTemporaryMatches(out, comparison, temporaryDeletions);
   const selectedSteps = selectSteps(comparison, prune, out);
   warnAboutFiles(out, selectedSteps);
   await warnAboutDeletionsInUse(context, comparison, selectedSteps);
@@ -244,7 +251,7 @@ async function submitApply(context: Context, plan: ApplyPlan, options: Options):
     note: merge ? formatMergeNote(merge, note) : note,
     ...(await describeOrigin(comparison, directory, keys)),
   });
-  if (options.until !== undefined) recordSent(comparison, steps);
+  if (options.until !== undefined) recordSent(comparison, steps, true);
   return withFileLocations(steps, context.targetFlags, () =>
     applyOrOpenRequest(context, options, buildDraft, () => {
       recordSent(comparison, steps);

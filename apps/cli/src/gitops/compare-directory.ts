@@ -1,11 +1,12 @@
 import { describeDuplicateProperties } from '@config-guardian/protocols';
-import { isSameJsonValue } from '@config-guardian/values';
+import { isSameJsonValue, mergeDocuments } from '@config-guardian/values';
 import type { Change, JsonValue } from '@config-guardian/values';
 import type { Api } from '../api/api';
 import { ignoreUnsupported } from '../change-requests/failed-checks';
 import type { Context } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
 import type { Output } from '../command-line/output';
+import { formatShortValuePair } from '../command-line/output';
 import { hangingIndent } from '../command-line/terminal-text';
 import { findSchema } from '../configs/find-schema';
 import type { ConfigItem, StoredConfig } from '../configs/stored-config';
@@ -164,15 +165,50 @@ export function warnAboutFiles(out: Output, steps: readonly Step[]): void {
     const previous = step.kind === 'update' ? step.stored.content : undefined;
     out.message(describeNewCiphers(key, value, previous));
     for (const hint of describePlainPlaceholder(value, remedy, previous)) out.message(`${path}: ${hint}`);
+    if (step.kind === 'update') warnAboutTemporaryLists(out, step.stored, value);
   }
 }
 
-/** Returns those of `keys` whose configs are deleted only until a temporary change expires. */
+function warnAboutTemporaryLists(out: Output, { key, content, permanentContent }: StoredConfig, sent: JsonValue): void {
+  if (permanentContent === undefined) return;
+  for (const { pointer, value, parentValue } of mergeDocuments(permanentContent, content, sent).kept) {
+    if (!Array.isArray(value) || !Array.isArray(parentValue)) continue;
+    const [localText, serverText] = formatShortValuePair(value, parentValue);
+    out.message(
+      `Warning: ${pointer === '' ? key : `${key}#${pointer}`} has a temporary change, but lists are not merged. ` +
+        `Applying the file replaces ${serverText} with ${localText}.`,
+    );
+  }
+}
+
+/** Names the local changes that cannot be sent yet, because a temporary change has the same result. */
+export function warnAboutTemporaryMatches(
+  out: Output,
+  { plan, pulledVersions }: Comparison,
+  temporaryDeletions: ReadonlySet<string> | undefined,
+): void {
+  const warn = (key: string, command: string): void =>
+    out.message(
+      `Warning: ${key} matches the directory only until a temporary change expires. ` +
+        `To make that change permanent, use ${command} after the expiry.`,
+    );
+  for (const stored of plan.unchangedConfigs)
+    if (pulledVersions?.isPendingEdit(stored) ?? stored.isTemporary ?? stored.permanentContent !== undefined)
+      warn(stored.key, pulledVersions ? 'cg apply' : 'cg set');
+  for (const key of plan.goneKeys) {
+    if (!temporaryDeletions?.has(key)) continue;
+    if (!pulledVersions) warn(key, 'cg delete');
+    else if (pulledVersions.versionOf(key) !== undefined && !pulledVersions.hasSentDeletion(key))
+      warn(key, 'cg apply --prune');
+  }
+}
+
+/** Returns the directory's keys whose configs are deleted only until a temporary change expires. */
 export async function findTemporaryDeletions(
   api: Api,
-  { project, serverConfigs }: Comparison,
-  keys: readonly string[],
+  { project, serverConfigs, plan }: Comparison,
 ): Promise<ReadonlySet<string>> {
+  const keys = [...plan.outdatedKeys, ...plan.conflicts.map(({ key }) => key), ...plan.goneKeys];
   const absentKeys = new Set(keys.filter((key) => !serverConfigs.has(key)));
   if (absentKeys.size === 0) return absentKeys;
   const deleted = await api

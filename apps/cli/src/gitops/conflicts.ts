@@ -12,6 +12,7 @@ export function requireNoConflict(
   { plan, pulledVersions, project, targetFlags }: Comparison,
   directory: string,
   prune: boolean,
+  temporaryDeletions: ReadonlySet<string> | undefined,
 ): void {
   // Without --prune, configs without a file are left alone, so they cannot conflict.
   const conflicts = plan.conflicts.filter(({ local }) => prune || local);
@@ -25,7 +26,11 @@ export function requireNoConflict(
     `Nothing was changed. Conflict in ${keys.replaceAll(' ', ', ')}: ${reason} Run \`cg diff ${directory}${targetFlags}\` ` +
       `for details. To take the server's version and keep a copy of yours in ${backupDirectory(directory)}, run${locationHint}: cg pull ` +
       `${directory} ${keys} --force${targetFlags}`,
-    ...conflicts.flatMap((conflict) => describeConflict(conflict, targetFlags)),
+    ...conflicts.flatMap((conflict) =>
+      temporaryDeletions?.has(conflict.key)
+        ? `${conflict.key} is only temporarily deleted on the server. Apply its file after the deletion expires.`
+        : describeConflict(conflict, targetFlags),
+    ),
     ...(pulledVersions ? [] : ['Then commit the resolution. The next run continues from that commit.']),
   ]);
 }

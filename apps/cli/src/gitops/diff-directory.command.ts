@@ -11,6 +11,7 @@ import {
   describeDifferences,
   convertUntypedValues,
   warnAboutFiles,
+  warnAboutTemporaryMatches,
 } from './compare-directory';
 import { describeRemovedBase } from './conflicts';
 import { parseDirectory, readDirectory } from './local-configs';
@@ -42,11 +43,10 @@ export const diffCommand = (): Command =>
         warnAboutFiles(context.out, comparison.plan.steps);
         for (const line of comparison.plan.conflicts.flatMap(describeRemovedBase)) context.out.message(line);
         const steps = await convertUntypedValues(context.api, comparison.plan.steps, new SchemasFile(directory));
-        const temporaryDeletions = await findTemporaryDeletions(
-          context.api,
-          comparison,
-          comparison.plan.outdatedKeys,
-        ).catch(warnAboutFailedCheck(context, 'temporary deletions'));
+        const temporaryDeletions = await findTemporaryDeletions(context.api, comparison).catch(
+          warnAboutFailedCheck(context, 'temporary deletions'),
+        );
+        warnAboutTemporaryMatches(context.out, comparison, temporaryDeletions);
         const differences = listDifferences({ ...comparison, plan: { ...comparison.plan, steps } }, temporaryDeletions);
         const updates = differences.filter(({ state }) => state === 'changed');
         await warnAboutPlainReplacements(context, comparison.project, updates);

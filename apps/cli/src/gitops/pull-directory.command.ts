@@ -17,6 +17,7 @@ import {
   describeTemporaryValues,
   findTemporaryDeletions,
   lacksOnlyTemporaryValues,
+  warnAboutTemporaryMatches,
 } from './compare-directory';
 import { describeConflict } from './conflicts';
 import { backUpFile, backupDirectory } from './backups';
@@ -70,7 +71,7 @@ export const pullCommand = (): Command =>
         const compared = await compareDirectory(context, directory, files, { keys, asOf });
         const comparison =
           asOf === undefined
-            ? await withoutTemporaryConfigs(context, compared, [...invalidFiles, ...missingFiles])
+            ? await withoutTemporaryConfigs(context, compared, [...invalidFiles, ...missingFiles], force)
             : compared;
         const { project, serverConfigs, pulledVersions, plan } = comparison;
         const schemas = new SchemasFile(directory);
@@ -180,6 +181,7 @@ async function withoutTemporaryConfigs(
   { api, out }: Context,
   comparison: Comparison,
   expectedFiles: readonly { readonly key: string }[],
+  force: boolean,
 ): Promise<Comparison> {
   const { plan, files, mergeBase, pulledVersions } = comparison;
   const knownKeys = new Set([...files.keys(), ...mergeBase.keys, ...expectedFiles.map(({ key }) => key)]);
@@ -189,16 +191,13 @@ async function withoutTemporaryConfigs(
     serverConfigs.delete(key);
     out.message(`${key} exists only temporarily on the server, so it gets no file.`);
   }
-  const deletions = await findTemporaryDeletions(api, comparison, [
-    ...plan.outdatedKeys,
-    ...plan.conflicts.map(({ key }) => key),
-    ...plan.goneKeys,
-  ]);
+  const deletions = await findTemporaryDeletions(api, comparison);
   for (const key of deletions) {
     if (files.has(key)) out.message(`Kept the file for ${key}: it is only temporarily deleted on the server.`);
-    // Otherwise the missing file would count as a new deletion after the expiry.
-    else pulledVersions?.forget(key);
+    // As long as it is recorded, the missing file counts as a deletion after the expiry.
+    else if (force || pulledVersions?.hasSentDeletion(key)) pulledVersions?.forget(key);
   }
+  warnAboutTemporaryMatches(out, comparison, deletions);
   const outdatedKeys = plan.outdatedKeys.filter((key) => !deletions.has(key));
   const conflicts = plan.conflicts.filter(({ key }) => !deletions.has(key));
   return { ...comparison, serverConfigs, plan: { ...plan, outdatedKeys, conflicts } };

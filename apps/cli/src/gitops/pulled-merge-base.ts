@@ -42,6 +42,7 @@ export class PulledMergeBase implements MergeBase {
   ): Promise<JsonValue | undefined> {
     const permanentBase = this.pulledVersions.permanentContentOf(key);
     if (stored && this.isCurrent(stored)) return permanentBase === undefined ? stored.content : permanentBase;
+    if (this.pulledVersions.isNew(key)) return undefined;
     // If an earlier run was interrupted before the server responded, the server may have that run's content.
     const sentValue = stored && this.pulledVersions.findSentValue(stored);
     if (sentValue !== undefined) return sentValue;
@@ -64,8 +65,10 @@ export class PulledMergeBase implements MergeBase {
 
   /** A config that has a history on the server was deleted, possibly by a colleague after its file arrived through git. */
   async mayBeDeleted(key: string): Promise<boolean> {
-    const { done } = await listRevisions(this.api, this.project, key, { pageSize: 1, content: false }).next();
-    return done !== true;
+    const latest = await listRevisions(this.api, this.project, key, { pageSize: 1, content: false }).next();
+    if (latest.done) return false;
+    // The end of the temporary config that a new file has matched is expected.
+    return !this.pulledVersions.isNew(key) || this.pulledVersions.versionOf(key) !== latest.value.version - 1;
   }
 
   /** Returns undefined if the server has no such version. */

@@ -15,6 +15,8 @@ interface VersionRecord {
   readonly hash: string;
   /** The base as JSON, if the file was written without the version's temporary values. */
   readonly permanent?: string | undefined;
+  /** Set if the file was added locally, and the version exists only because of another, temporary change. */
+  readonly isNew?: true;
   /** The config's file, if it was mapped in `.files.yaml`. */
   readonly mappedName?: string | undefined;
 }
@@ -35,6 +37,8 @@ interface StateFile {
 }
 
 const stateFolder = '.cg';
+/** Takes the place of the content's hash for a deletion. */
+const deletionHash = 'deleted';
 
 /**
  * Records, per project, which config version each file is based on. The record is only valid on this machine, so it is
@@ -87,13 +91,25 @@ export class PulledVersions {
     return this.#records.get(key)?.version === version;
   }
 
+  /** Whether the file's config still has to be created once the recorded version expires. */
+  isNew(key: string): boolean {
+    return this.#records.get(key)?.isNew === true;
+  }
+
   record(
-    { key, version, content }: Pick<StoredConfig, 'key' | 'version' | 'content'>,
+    { key, version, content, isTemporary }: Pick<StoredConfig, 'key' | 'version' | 'content' | 'isTemporary'>,
     file: FileMapping | undefined,
     base: JsonValue = content,
+    isNew = this.isNew(key) && this.versionOf(key) === version,
   ): void {
     const permanent = base === content ? undefined : jsonText(base);
-    this.#records.set(key, { version, hash: hashOf(base), permanent, mappedName: mappedNameOf(file) });
+    this.#records.set(key, {
+      version,
+      hash: hashOf(base),
+      permanent,
+      mappedName: mappedNameOf(file),
+      ...(isTemporary && isNew && { isNew }),
+    });
     this.#sent.delete(key);
   }
 
@@ -102,13 +118,17 @@ export class PulledVersions {
    * that it is applied after the expiry.
    */
   recordMatch(stored: StoredConfig, file: FileMapping | undefined): void {
-    const { key, content, permanentContent } = stored;
-    const isPendingEdit =
-      permanentContent !== undefined &&
-      this.#records.has(key) &&
-      !this.isUnchanged(key, content) &&
-      this.findSentValue(stored) === undefined;
-    this.record(stored, file, isPendingEdit ? permanentContent : content);
+    const isPending = this.isPendingEdit(stored);
+    this.record(stored, file, isPending ? stored.permanentContent : stored.content, isPending);
+  }
+
+  /** For a config that matches its file: whether it does so only until a change from elsewhere expires. */
+  isPendingEdit(stored: StoredConfig): boolean {
+    const { key, content, permanentContent, isTemporary } = stored;
+    const isEdited = isTemporary
+      ? this.isNew(key) || !this.isUnchanged(key, content)
+      : permanentContent !== undefined && this.#records.has(key) && !this.isUnchanged(key, content);
+    return isEdited && this.findSentValue(stored) === undefined;
   }
 
   forget(key: string): void {
@@ -123,6 +143,14 @@ export class PulledVersions {
   recordSent(key: string, content: JsonValue, file: JsonValue): void {
     const isSame = hashOf(file) === hashOf(content);
     this.#sent.set(key, { hash: hashOf(content), ...(!isSame && { file: jsonText(file) }) });
+  }
+
+  recordSentDeletion(key: string): void {
+    this.#sent.set(key, { hash: deletionHash });
+  }
+
+  hasSentDeletion(key: string): boolean {
+    return this.#sent.get(key)?.hash === deletionHash;
   }
 
   /** If the server's current content was sent from this directory, returns the file's content at that time. */

@@ -15,10 +15,13 @@ import { updateFile } from './write-files';
  * Records what is about to be sent. If this run is interrupted before the response, the next run would otherwise
  * mistake the change for another user's.
  */
-export function recordSent({ pulledVersions, files }: Comparison, steps: readonly Step[]): void {
+export function recordSent({ pulledVersions, files }: Comparison, steps: readonly Step[], isTemporary = false): void {
   if (!pulledVersions) return;
   for (const step of steps) {
-    if (step.kind === 'delete') continue;
+    if (step.kind === 'delete') {
+      if (isTemporary) pulledVersions.recordSentDeletion(step.stored.key);
+      continue;
+    }
     const { key, value } = step.local;
     pulledVersions.recordSent(
       key,
@@ -47,6 +50,7 @@ export function recordApplied(
   if (!pulledVersions) return;
   const isRecorded = (stored: StoredConfig): boolean =>
     pulledVersions.isCurrent(stored) &&
+    !pulledVersions.isNew(stored.key) &&
     pulledVersions.permanentContentOf(stored.key) === undefined &&
     pulledVersions.mappedNameOf(stored.key) === mappedNameOf(files.get(stored.key));
   if (steps.length === 0 && plan.unchangedConfigs.every(isRecorded)) return;
