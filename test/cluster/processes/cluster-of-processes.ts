@@ -97,6 +97,11 @@ export class ClusterOfProcesses {
   async start(): Promise<void> {
     await Promise.all(this.nodes.map((node) => node.start()));
     await this.admin.logIn();
+    if (this.options.entryOf || process.env.CLUSTER_SERVER !== undefined) return;
+    // A new cluster is at version 1 for a moment. Each node rewrites the fingerprints of such writes at its own time.
+    await eventually('the cluster version is raised', async () => {
+      return (await this.admin.do('GET', '/v1/cluster'))['clusterVersion'] !== 1;
+    });
   }
 
   /** Adds a node with links to all others. It is not started, and does not know its peers. */
