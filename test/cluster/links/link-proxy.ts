@@ -125,7 +125,11 @@ class Connection {
 
   reset(): void {
     for (const direction of directions) this.streams[direction].stop();
-    for (const socket of [this.near, this.far]) socket.resetAndDestroy();
+    for (const socket of [this.near, this.far]) {
+      // Resetting a socket that is shutting down never closes its handle, and Node then hangs at exit.
+      if (socket.writableEnded || socket.connecting) socket.destroy();
+      else socket.resetAndDestroy();
+    }
   }
 
   #isCutFrom(socket: Socket): boolean {
