@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Command } from 'commander';
-import { jsonText, parseStored, findSecretReferences } from '@config-guardian/values';
+import { isSameJsonValue, jsonText, parseStored, findSecretReferences } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { yamlText } from '@config-guardian/values/yaml';
 import type { ApiSchemas, WithOptional } from '../api/api-schemas';
@@ -50,7 +50,7 @@ export const watchCommand = (): Command =>
     );
 
 /** Tracks the watched configs, so that each change can be printed as a diff. */
-class WatchedConfigs {
+export class WatchedConfigs {
   #configs: Map<string, ConfigEvent> | undefined;
 
   constructor(
@@ -78,7 +78,11 @@ class WatchedConfigs {
         `Watching ${formatCount(items.length, 'config')} in ${this.projectName}. Press Ctrl-C to stop.`,
       );
     }
-    for (const config of items) if (previous.get(config.key)?.version !== config.version) this.#printChange(config);
+    for (const config of items) {
+      // After a restore, the same version number can have another content.
+      const { version, content = null } = previous.get(config.key) ?? {};
+      if (version !== config.version || !isSameJsonValue(content, config.content ?? null)) this.#printChange(config);
+    }
     for (const { key, version } of previous.values()) if (!current.has(key)) this.#printChange({ key, version });
   }
 
