@@ -76,6 +76,17 @@ describe('a running rollout', () => {
   ])('is halted by the restore of a backup with CONSENSUS=%s', async (_engine, settings) => {
     const source = await connectTo(node.url);
     const started = await aRunningRollout(source);
+    const { project } = started.rollouts;
+    await source.aConfig(project, await source.aSchema({}), 'later', 1);
+    const { body: scheduled } = await source
+      .asAdmin('post', '/v1/requests')
+      .send({
+        title: 'Later',
+        items: [{ projectId: project.id, key: 'later', operation: 'update', expectedVersion: 1, content: 2 }],
+        stages,
+        publishAt: new Date(Date.now() + 3_600_000).toISOString(),
+      })
+      .expect(201);
     const { bytes } = await takeBackup(source);
     await started.rollouts.close();
     const target = await aWorld(settings);
@@ -86,7 +97,8 @@ describe('a running rollout', () => {
         .send(bytes)
         .expect(200);
       expect(body.warnings).toContainEqual(expect.stringContaining(`cg rollout start ${started.id}`));
-      const rollouts = new Rollouts(await connectTo(target.url), started.rollouts.project);
+      expect(body.warnings).toContainEqual(expect.stringContaining(`cg withdraw ${scheduled.id}`));
+      const rollouts = new Rollouts(await connectTo(target.url), project);
       expect(await rollouts.get(started.id)).toMatchObject({
         state: 'halted',
         reason: expect.stringContaining('restored from a backup'),

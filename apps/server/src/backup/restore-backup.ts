@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import type { DataSource } from 'typeorm';
-import { changeRequests } from '../change-requests/core/change-request.table';
+import { changeRequests, changeRequestTimers } from '../change-requests/core/change-request.table';
 import { newestClusterVersion } from '../common/release';
 import type { NamedSecret } from '../common/settings/login-settings';
 import type { CommandRegistry } from '../consensus/command.registry';
@@ -96,13 +96,16 @@ function describeMissingPeppers(state: StateView, peppers: readonly NamedSecret[
   );
 }
 
-const describeActiveRollouts = (state: StateView): readonly string[] =>
-  [...state.of(changeRequests).all()]
-    .filter(({ id }) => activeRolloutOf(state, id))
-    .map(
-      ({ id }) =>
-        `A rollout was in progress at the time of the backup, and the restore halts it. If you still want the change, run: cg rollout start ${id}`,
-    );
+const describeRollouts = (state: StateView): readonly string[] =>
+  [...state.of(changeRequests).all()].flatMap(({ id, title, stages, publishAt }) => {
+    const rollout = `The rollout ${JSON.stringify(title)}`;
+    if (activeRolloutOf(state, id))
+      return `${rollout} was in progress at the time of the backup, and the restore halts it. If you still want the change, run: cg rollout start ${id}`;
+    const [timer] = state.of(changeRequestTimers).list('byRequest', [id]);
+    return stages && timer
+      ? `${rollout} is scheduled for ${publishAt}, and can start even if it was halted after the backup. To cancel it, run: cg withdraw ${id}`
+      : [];
+  });
 
 function toVerifiedBackup(
   { backup, snapshot, rows }: UnpackedBackup,
@@ -129,7 +132,7 @@ function toVerifiedBackup(
       const warnings = [
         ...(warning === undefined ? [] : [warning]),
         ...describeMissingPeppers(machine.state, peppers),
-        ...describeActiveRollouts(machine.state),
+        ...describeRollouts(machine.state),
       ];
       return { index, stateHash: machine.hash, rows, clusterId: identity.clusterId, warnings };
     },

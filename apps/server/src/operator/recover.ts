@@ -59,6 +59,7 @@ function printWarnings({ identity, lastIndex, otherMembers }: Recovery): void {
     'What recovery does:',
     `  - ${identity.nodeId} becomes the only voter of a new cluster and keeps its state. Its log index jumps far`,
     '    ahead, so that an index from the old cluster cannot be mistaken for one from the new cluster;',
+    '  - active rollouts are halted. Find them with cg rollout list, and restart them with cg rollout start;',
     `  - ${names}: do not restart these nodes with their old data. Empty their DATA_DIR and database, then rejoin them`,
     '    with CLUSTER_JOIN. Until then, they still serve the old cluster and reject the new one.',
   );
