@@ -21,7 +21,7 @@ import { Proposer } from './proposer';
 import { ReplicaMessages } from './replica-messages';
 import { Replicas } from './replicas';
 import type { Session } from './session';
-import { removeReplicas, trimEntries } from './statements';
+import { findLostBatch, removeReplicas, trimEntries } from './statements';
 import { statusOf } from './status';
 import { textArray } from './text-array';
 
@@ -150,6 +150,15 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
     return this.#whenServing(({ confirmer }) =>
       confirmer.readIndex(deadlineMs ?? performance.now() + defaultTimeoutMs),
     );
+  }
+
+  /** Whether the server behind this connection lacks entries that this replica has received. */
+  async hasLostEntries(connection: {
+    query(text: string, values: readonly unknown[]): Promise<{ readonly rows: readonly unknown[] }>;
+  }): Promise<boolean> {
+    const tail = this.#running?.feed.tail;
+    if (!tail || tail.batch === null) return false;
+    return (await connection.query(findLostBatch, [tail.index, tail.batch])).rows.length > 0;
   }
 
   get gatherMs(): number {

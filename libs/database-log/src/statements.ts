@@ -47,6 +47,11 @@ export const skipIndexes: Statement = {
       RETURNING last_index, first_index, previous_batch, term, at`,
 };
 
+/** Returns a row if the log has lost batch $2, which ended at index $1. A batch that was trimmed is not lost. */
+export const findLostBatch = `SELECT 1 FROM log_head WHERE last_index < $1::bigint OR (
+    SELECT first_index <= $1::bigint AND batch <> $2::bigint FROM log_entries
+    WHERE last_index >= $1::bigint ORDER BY last_index LIMIT 1)`;
+
 const entryColumns = 'e.last_index, e.first_index, e.batch, e.previous_batch, e.term, e.at, e.data';
 
 const headColumns = 'h.last_index, h.last_batch, h.server, h.cluster_id, pg_backend_pid()';

@@ -115,6 +115,7 @@ export const twoWriters: Scenario = async (pair) => {
         log: { warn: () => undefined, error: () => undefined },
         hashCheckpoints: new HashCheckpoints(),
         observation: new NodeObservation(),
+        hasLostEntries: async () => false,
         holdsLease: () => true,
       },
     );

@@ -1,5 +1,6 @@
 import type { Clock } from '@config-guardian/raft-node';
 import { systemClock } from '@config-guardian/raft-node';
+import type { DatabaseSession } from '../../database/database-session';
 
 export interface PersisterLog {
   warn(message: string): void;
@@ -51,6 +52,8 @@ export interface PersisterOptions {
   readonly clock: Pick<Clock, 'monotonic' | 'after'>;
   /** Returns a uniform random number in [0, 1). */
   readonly random: () => number;
+  /** Rejects if nothing may be written through this new connection. */
+  readonly checkSession?: (session: DatabaseSession) => Promise<void>;
 }
 
 /** Unlike the system clock, its timers keep the process alive, because rows may remain to be written at shutdown. */

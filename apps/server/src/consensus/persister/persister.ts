@@ -232,6 +232,7 @@ export class Persister {
       this.#workAlarm.ring(),
     );
     this.#session = session;
+    await this.#options.checkSession?.(session);
     const index = await readAppliedIndex(session);
     if (index === undefined || index > this.#queue.lastIndex) throw new ForeignWriteError(this.#queue.sentIndex);
     if (index < this.#queue.baseIndex) {

@@ -81,6 +81,7 @@ export class DatabaseLogEngine implements LogEngine {
       hashCheckpoints,
       observation,
       holdsLease: () => log.status().role === 'leader',
+      hasLostEntries: (session) => log.hasLostEntries(session),
       onDurable: (index) => log.release(index),
     });
     opened.state = state;

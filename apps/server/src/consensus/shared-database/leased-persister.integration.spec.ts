@@ -21,6 +21,7 @@ class Replica {
   /** The log is trimmed only up to this index. */
   releasedIndex = 0;
   holdsLease = false;
+  hasLostEntries = false;
   state!: SharedState;
 
   constructor(private readonly dataSource: DataSource) {}
@@ -38,6 +39,7 @@ class Replica {
         log: { warn: recordWarning, error: recordWarning },
         hashCheckpoints: new HashCheckpoints(),
         observation: new NodeObservation(),
+        hasLostEntries: async () => this.hasLostEntries,
         holdsLease: () => this.holdsLease,
       },
     );
@@ -91,6 +93,19 @@ describe('LeasedPersister', () => {
     for (const { state } of replicas) state.apply(batch);
     await two.state.waitForFlush(index);
     expect(two.state.persister.status()).toMatchObject({ flushedIndex: index, connected: true });
+    await expectConsistent();
+  });
+
+  it('writes nothing to a server whose log lacks the applied entries', async () => {
+    const [one] = both();
+    const before = stateRows(one.state.machine);
+    const batch = entries(3);
+    for (const { state } of replicas) state.apply(batch);
+    one.hasLostEntries = true;
+    one.setLease(true);
+    await eventually(() => one.warnings.some((warning) => warning.includes('lacks entries')));
+    expect(await databaseRows(sources[0] as DataSource)).toEqual(before);
+    one.hasLostEntries = false;
     await expectConsistent();
   });
 

@@ -22,6 +22,8 @@ export interface LeasedPersisterOptions extends Pick<
   readonly holdsLease: () => boolean;
   /** Called when this replica cannot continue from the tables' position and must reload its state. */
   readonly onBehind: (reason: string) => void;
+  /** Whether the log on this session's server lacks applied entries, whose changes must then not be written. */
+  readonly hasLostEntries: (session: DatabaseSession) => Promise<boolean>;
   readonly onBatch?: PersisterOptions['onBatch'];
 }
 
@@ -201,6 +203,7 @@ export class LeasedPersister {
         this.options.onBatch?.(batch);
       },
       onFatal: onWriterFailure,
+      checkSession: (session) => this.#requireAppliedEntries(session),
     });
     this.#updatePosition(index, false);
     writer.start({ ...emptyPosition, index });
@@ -223,6 +226,12 @@ export class LeasedPersister {
       return this.#alarm.sleep(retryDelayMs);
     const index = await readAppliedIndex(await this.#connect());
     if (index !== undefined && index >= this.#durableIndex) this.options.onFatal(failure);
+  }
+
+  /** Only the log decides to reload the state, because this session may have reached a former primary. */
+  async #requireAppliedEntries(session: DatabaseSession): Promise<void> {
+    if (await this.options.hasLostEntries(session))
+      throw new PrimaryChanged('its log lacks entries that this replica applied');
   }
 
   #requestReload(reason: string): void {
