@@ -51,20 +51,38 @@ describeUnless(withoutRedis, 'a failover of the shared PostgreSQL', () => {
     await pair.rebuildStandby();
   });
 
-  it('returns the SDK, long polls and the Redis mirror to the surviving values if writes were lost', async () => {
+  it('returns the SDK, long polls and the Redis mirror to the surviving values, and halts rollouts, if writes were lost', async () => {
     await create('web');
+    await create('staged');
+    const configs = await connect({ urls: api().url, apiKey: project.apiKey, app: 'shop' });
+    await eventually('the service is connected', async () => {
+      const { items } = await api().call<{ items: readonly unknown[] }>('GET', `/v1/projects/${project.id}/instances`);
+      return items.length > 0;
+    });
+    const { id, hash } = await api().call<{ id: string; hash: string }>('POST', '/v1/requests', {
+      title: 'Staged',
+      items: [{ projectId: project.id, key: 'staged', operation: 'update', expectedVersion: 1, content: 'bad' }],
+      stages: [{ percent: 100, seconds: 3_600 }],
+    });
+    await api().call('POST', '/v1/rollouts', { requestId: id, hash });
+    const rollout = async () => (await api().send('GET', `/v1/rollouts/${id}`)).body;
+    await eventually('the service has the candidate', () => configs.get('staged') === 'bad');
     await pair.primary.setSynchronousReplication(false);
-    await pair.standby.follow(undefined);
+    await pair.standby.kill();
+    await api().call('POST', `/v1/rollouts/${id}/halt`, {});
     await update('web', 'lost');
     await create('new');
     const lostIndex = await currentIndex('web');
-    const configs = await connect({ urls: api().url, apiKey: project.apiKey, app: 'shop' });
     const mirror = new Redis(redis.url);
     const mirrored = (key: string) => mirror.hget(`cfg:${project.id}:${key}`, 'content');
     try {
       await eventually('the mirror has the writes', async () => (await mirrored('new')) !== null);
+      await eventually('the SDK has them', () => configs.has('new'));
       expect(configs.get('web')).toBe('lost');
+      await pair.primary.kill();
+      await pair.standby.start();
       await failOver('web');
+      expect(await (await read('web')).json()).toMatchObject({ content: 'kept' });
 
       const polled = await read(`web?waitIndex=${lostIndex}&wait=10ms`);
       expect(polled.status).toBe(200);
@@ -74,6 +92,9 @@ describeUnless(withoutRedis, 'a failover of the shared PostgreSQL', () => {
       expect(configs.has('new')).toBe(false);
       await eventually('the mirror is rebuilt', async () => (await mirrored('new')) === null);
       expect(await mirrored('web')).toBe('"kept"');
+      await eventually('the rollout halts again', async () => (await rollout())['state'] === 'halted');
+      expect((await rollout())['reason']).toMatch(/lost writes/);
+      await eventually('the candidate is withdrawn', () => configs.get('staged') === 'kept');
     } finally {
       mirror.disconnect();
       await configs.close();

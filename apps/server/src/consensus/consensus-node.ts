@@ -108,6 +108,10 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
     return this.machine.position.index;
   }
 
+  get lastLostIndex(): number {
+    return this.#lostIndexes.lastLostIndex;
+  }
+
   get membership(): string {
     return this.machine.membership;
   }

@@ -112,6 +112,11 @@ export class ConsensusService {
     return translateErrors(this.node.barrier.isAheadOfAll(index));
   }
 
+  /** The last entry that this node applied and a failover of the shared database then lost, or 0. */
+  get lastLostIndex(): number {
+    return this.node.lastLostIndex;
+  }
+
   /** Whether a client at this index may hold writes that a failover of the shared database lost. */
   isLostIndex(index: number): boolean {
     return this.node.isLostIndex(index);

@@ -106,8 +106,13 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
   }
 
   async #step(rollout: RolloutEntity): Promise<void> {
-    if (rollout.state === 'finishing') return this.finish(rollout);
     const { requestId, attempt, stage } = rollout;
+    // One of the lost entries may have halted it.
+    if (rollout.modIndex < this.consensus.lastLostIndex) {
+      const reason = 'The shared PostgreSQL lost writes, so the outcome of this rollout is unknown.';
+      return void (await this.consensus.executeAsSystem(haltOnEvidence, { requestId, attempt, reason }));
+    }
+    if (rollout.state === 'finishing') return this.finish(rollout);
     this.checks.runIfDue(rollout);
     const { outcome, apps } = judge(rollout, await this.survey.survey(rollout));
     if (activeRolloutOf(this.consensus.state, requestId) !== rollout) return;

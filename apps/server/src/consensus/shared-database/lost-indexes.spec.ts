@@ -10,6 +10,7 @@ describe('lost indexes', () => {
     lost.recordSkipped([...entries(command, 1), ...entries(null, 2, 3)]);
     lost.recordSkipped([...entries(null, 4), ...entries(command, 5), ...entries(null, 6, 7)]);
     expect(listed(lost)).toEqual([2, 3, 6]);
+    expect(lost.lastLostIndex).toBe(0);
   });
 
   it('include the exposed indexes that a reloaded state lacks', () => {
@@ -17,5 +18,6 @@ describe('lost indexes', () => {
     lost.recordReload(2, 4);
     lost.recordReload(9, 6);
     expect(listed(lost)).toEqual([3, 4]);
+    expect(lost.lastLostIndex).toBe(4);
   });
 });

@@ -7,6 +7,12 @@ import type { CommittedEntry } from '@config-guardian/raft-node';
 export class LostIndexes {
   /** One or two for each failover. `end` is excluded: it is the index at which the state continues. */
   readonly #ranges: { readonly start: number; end: number }[] = [];
+  #lastLostIndex = 0;
+
+  /** The last entry that this replica had applied and is known to be lost, or 0. */
+  get lastLostIndex(): number {
+    return this.#lastLostIndex;
+  }
 
   /** In the shared log, entries without a command are the indexes that it skipped after a failover. */
   recordSkipped(entries: readonly Pick<CommittedEntry, 'index' | 'data'>[]): void {
@@ -20,7 +26,9 @@ export class LostIndexes {
 
   /** The log skips nothing when a copy of the primary takes its place, so other entries may reuse these indexes. */
   recordReload(loadedIndex: number, exposedIndex: number): void {
-    if (loadedIndex < exposedIndex) this.#ranges.push({ start: loadedIndex + 1, end: exposedIndex + 1 });
+    if (loadedIndex >= exposedIndex) return;
+    this.#ranges.push({ start: loadedIndex + 1, end: exposedIndex + 1 });
+    this.#lastLostIndex = exposedIndex;
   }
 
   has(index: number): boolean {
