@@ -106,7 +106,7 @@ export class OperatorSession {
   }
 
   newAuthorities(): Promise<string> {
-    return this.run(findShellBlock('docs/security/rotation.md', 'authority api && authority peer'));
+    return this.run(findShellBlock('docs/security/rotation.md', 'create_ca api && create_ca peer'));
   }
 
   /** Takes a backup, and returns the state hash that the command prints. */

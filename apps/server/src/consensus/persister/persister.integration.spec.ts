@@ -227,7 +227,7 @@ describe('Persister', () => {
     await eventually(() => node.durableIndexes.includes(index));
     await dataSource.query('UPDATE raft_meta SET applied_index = 1');
     await endPersisterSessions();
-    expect((await node.fatal).message).toMatch(/rolled back to index 1, below 2.*recovers from its log/s);
+    expect((await node.fatal).message).toMatch(/rolled back to index 1, below 2.*must be loaded again/s);
   });
 
   it('halts the node when a row can never be stored, naming the table and constraint but no value', async () => {
