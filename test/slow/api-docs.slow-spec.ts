@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DocumentationPage, withoutChromium } from '../support/documentation-page';
+import { eventually } from '../support/eventually';
 import { describeUnless, requiredInCi } from '../support/skip-reasons';
 import { NodeProcess } from '../support/node-process';
 
@@ -59,7 +60,7 @@ describeUnless(requiredInCi(withoutChromium), 'the API documentation at /docs', 
   });
 
   it("fits an operation's requests and responses on two screens", async () => {
-    await docs.page.reload();
+    await docs.load();
     // This operation has the longest examples.
     const operation = await docs.expand('createChangeset');
     await operation.getByText('outcome-unknown').waitFor();
@@ -67,12 +68,10 @@ describeUnless(requiredInCi(withoutChromium), 'the API documentation at /docs', 
   });
 
   it('filters operations by any word, and stays logged in after a reload', async () => {
-    await docs.page.reload();
+    await docs.load();
     const operations = docs.page.locator('.opblock');
-    await operations.first().waitFor();
     await docs.page.locator('.operation-filter-input').fill('auth get current');
-    await docs.page.locator('[id$="-login"].opblock').waitFor({ state: 'detached' });
-    expect(await operations.count()).toBe(1);
+    await eventually('one operation is left', async (seen) => seen(await operations.count()) === 1);
     expect(await docs.execute('getMe')).toMatchObject({ status: '200', body: { email: 'admin@example.com' } });
   });
 });

@@ -28,6 +28,7 @@ export class DocumentationPage {
   private constructor(
     private readonly browser: Browser,
     readonly page: Page,
+    private readonly url: string,
   ) {
     page.on('console', (message) => {
       if (message.type() === 'error' || message.type() === 'warning') this.browserErrors.push(message.text());
@@ -40,10 +41,15 @@ export class DocumentationPage {
     const browser = await launchChromium();
     const page = await browser.newPage({ viewport: { width: 1280, height: 1000 } });
     page.setDefaultTimeout(waitTimeoutMs);
-    const documentation = new DocumentationPage(browser, page);
-    await page.goto(url);
-    await page.locator('.opblock').first().waitFor();
+    const documentation = new DocumentationPage(browser, page, url);
+    await documentation.load();
     return documentation;
+  }
+
+  /** Loads the page from the top. A plain reload would scroll to the last operation at an unpredictable time. */
+  async load(): Promise<void> {
+    await this.page.goto(this.url);
+    await this.page.locator('.opblock').first().waitFor();
   }
 
   close(): Promise<void> {
