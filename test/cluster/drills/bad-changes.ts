@@ -12,6 +12,8 @@ interface BadChange {
   readonly app: App;
   readonly fields: object;
   readonly checks?: readonly object[];
+  /** How long the instances must have been healthy before the rollout starts. */
+  readonly warmUpMs?: number;
   readonly maxHaltMs: number;
   /** Returns text that the reason for the halt must contain, given the picked instance. */
   readonly reason: (instance: string) => string;
@@ -103,6 +105,8 @@ const badChanges: readonly BadChange[] = [
     description: 'makes a live process return 500 (Python)',
     app: 'billing',
     fields: { fault: 'errors' },
+    // Until its first good probe, an agent treats the service as starting, and waits for the whole --health-timeout.
+    warmUpMs: 5_000,
     maxHaltMs: 45_000,
     reason: rejected('billing: The health check failed'),
     summary: 'halted: `--health`',
@@ -131,7 +135,8 @@ function pickedBy(rolloutId: string, app: App, services: readonly SupervisedServ
 }
 
 async function rollOut(deployment: Deployment, change: BadChange): Promise<DrillResult> {
-  const { app, fields, checks, maxHaltMs } = change;
+  const { app, fields, checks, warmUpMs = 0, maxHaltMs } = change;
+  await wait(warmUpMs);
   const [before, services, revision] = [await deployment.config(app), deployment.servicesOf([app]), randomUUID()];
   const restartsBefore = services.map(({ restarts }) => restarts);
   const id = await deployment.startRollout({ apps: [app], revision, fields }, stageSeconds, checks);
