@@ -74,6 +74,20 @@ describeConsole('navigating the console', () => {
     expect(user.browserErrors).toEqual([]);
   });
 
+  it('warns about a {cipher} value in a new config', async () => {
+    const { page } = user;
+    const name = unique('database');
+    await world.aSchema({ type: 'object', properties: { login: { type: 'string' } }, required: ['login'] }, name);
+    await user.open(`/projects/${project.id}/new-config`);
+    await field(page, 'Key').fill('db');
+    await page.getByRole('combobox', { name: 'Schema' }).fill(name);
+    await page.getByRole('option', { name }).click();
+    await field(page, 'login').fill('{cipher}AQB');
+    const warning = page.getByRole('alert', { name: '{cipher} values are not decrypted' });
+    expect(await warning.innerText()).toContain('db › login still encrypted');
+    await page.getByRole('main').getByRole('button', { name: 'Discard' }).click();
+  });
+
   it('creates a config even if the errors above the button disappear while it is hovered', async () => {
     const { page } = user;
     const name = unique('moving');

@@ -1,5 +1,5 @@
 import { formatOfFileName } from '@config-guardian/values';
-import { Button, Group, Tabs, Text } from '@mantine/core';
+import { Box, Button, Group, Tabs, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useMemo, useState } from 'react';
 import { checkAgainstSchema } from '../../api/content-check';
@@ -20,6 +20,7 @@ import { formatErrorWithPath } from '../../form/format-error';
 import { locateErrors } from '../../form/locate-errors';
 import type { ErrorsByPointer } from '../../form/form-context';
 import { JsonText } from '../../json/json-text';
+import { PlaintextWarning } from '../../secrets/plaintext-warning';
 import { QueryView } from '../../ui/query-view';
 
 interface InitialContentProps {
@@ -115,6 +116,11 @@ function ContentEditor({
       <Tabs.Panel value="json">
         <JsonEditor document={document} label="Content as JSON" diagnostics={diagnostics} schema={bundle} />
       </Tabs.Panel>
+      {parsed.root && text.includes('{cipher}') && (
+        <Box mt="md">
+          <PlaintextWarning configs={[{ key: configKey, changes: [{ pointer: '', after: text }] }]} />
+        </Box>
+      )}
       {onGenerateSchema && acceptsAnything(bundle) && (
         <Group gap="sm" mt="lg">
           <Button variant="light" onClick={onGenerateSchema} disabled={!parsed.root || !isInputComplete}>
