@@ -133,4 +133,28 @@ describe('a scheduled change', () => {
     expect(await contentAfter(60, 2)).toEqual({ on: false, title: 'b' });
     await config.waitForState(stopped, 'failed');
   });
+
+  it.each([
+    ['replace', 'old', 'new', '--yes'],
+    ['apply', 'configs'],
+  ])('is reported as stopped by an emergency cg %s', async (...args) => {
+    await config.create({ host: 'old' }, schema.id);
+    await config.open([replace('/host', 'next')], { title: 'Move', publishAt: inMinutes(60) });
+    await cg('pull', 'configs');
+    shell.write('configs/app.json', '{"host": "new"}');
+    expect((await cg(...args, '--emergency', 'Outage')).err).toContain('(Move) is no longer scheduled.');
+  });
+
+  it('is reported as stopped by an emergency promotion, but not by an ordinary one', async () => {
+    await config.create({ host: 'a' }, schema.id);
+    await cg('env', 'create', 'prod');
+    await cg('promote', 'prod');
+    await cg('set', 'app#/host', 'next', '-p', `${config.project.name}/prod`, '--at', inMinutes(60));
+    await config.put({ host: 'b' });
+    const { err } = await cg('promote', 'prod');
+    expect(err).toContain('is scheduled for');
+    expect(err).not.toContain('no longer');
+    await config.put({ host: 'c' });
+    expect((await cg('promote', 'prod', '--emergency', 'Outage')).err).toContain('is no longer scheduled.');
+  });
 });

@@ -2,7 +2,7 @@ import { patchesForReplacement, shorten } from '@config-guardian/values';
 import { ApiError } from '../api/api-error';
 import type { ApiSchemas } from '../api/api-schemas';
 import { isPolicyError } from '../api/policy-errors';
-import { warnAboutAffectedRequests } from '../change-requests/affected-requests';
+import { reportStoppedSchedules, warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import { opensChangeRequest } from '../change-requests/change-options';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { describeItems } from '../change-requests/change-request';
@@ -105,6 +105,7 @@ export async function applyProposal(
       // Start with the batches that the write policy restricts, so that a refusal comes before anything is changed.
       for (const batch of batches.toSorted((a, b) => Number(isRestricted(b)) - Number(isRestricted(a))))
         counts[await submitBatch(context, options, plan, batch)] += validItemsOf(batch).length;
+      if (counts.changed > changedBefore) await reportStoppedSchedules(context, round.preview);
       const continues: boolean = round.hasMore && counts.changed > changedBefore;
       round = continues && proposeRest ? withoutSeen(await proposeRest(), rounds) : undefined;
     }

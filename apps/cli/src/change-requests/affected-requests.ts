@@ -76,6 +76,23 @@ export async function reportSchedules(
   }
 }
 
+/** After a write, names the schedules from its preview that are now outdated and will not be published. */
+export async function reportStoppedSchedules(
+  { api, out }: Pick<Context, 'api' | 'out'>,
+  items: readonly PreviewedItem[],
+): Promise<void> {
+  const schedules = items.flatMap(({ affectedRequests = [] }) => affectedRequests).filter(({ publishAt }) => publishAt);
+  for (const [id, title] of new Map(schedules.map((schedule) => [schedule.id, schedule.title]))) {
+    // The write has succeeded, so a failed lookup must not fail the command.
+    const request = await api
+      .get<ApiSchemas['RequestDto']>(`/v1/requests/${id}`, {}, lookupRetryMs)
+      .catch(() => undefined);
+    const name = `Change request ${shortId({ id })} (${title})`;
+    if (!request) out.message(`${name} may no longer be scheduled.`);
+    else if (request.isBehind) out.message(`${name} is no longer scheduled.`);
+  }
+}
+
 /** Returns the server's preview of the items, or nothing if it does not support them. */
 export async function dryRunItems(
   { api }: Pick<Context, 'api'>,

@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { ApiError } from '../api/api-error';
 import type { ApiSchemas, WithOptional } from '../api/api-schemas';
 import { errorMessage, isDirectWriteError } from '../api/policy-errors';
-import { warnAboutAffectedRequests } from '../change-requests/affected-requests';
+import { reportStoppedSchedules, warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import { withChangeOptions } from '../change-requests/change-options';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { warnAboutExpiries } from '../change-requests/expiry-warnings';
@@ -128,6 +128,7 @@ export const promoteCommand = (): Command =>
           items.flatMap((item) => describeItem(item, labels.get(item.projectId))),
         );
         report(promotion);
+        if (preview && !dryRun) await reportStoppedSchedules(context, itemsOf(preview));
         const errors = items.flatMap((item) =>
           (item.errors ?? []).flatMap((error) =>
             isDirectWriteError(error) ? [] : `${error.pointer ?? item.key} ${errorMessage(error)}`,

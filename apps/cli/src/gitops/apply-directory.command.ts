@@ -10,7 +10,7 @@ import { remindToPromote } from '../environments/sibling-environments';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
 import type { ChangesetItem, RequestDraft } from '../change-requests/open-request';
-import { previewItems, warnAboutAffectedRequests } from '../change-requests/affected-requests';
+import { previewItems, reportStoppedSchedules, warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import type { ChangeRequest } from '../change-requests/change-request';
 import { warnAboutExpiries } from '../change-requests/expiry-warnings';
 import { warnAboutFailedCheck } from '../change-requests/failed-checks';
@@ -116,12 +116,14 @@ async function applyPlan(context: Context, plan: ApplyPlan, options: Options): P
   if (options.dryRun) return previewApply(context, plan, options);
   if (opensChangeRequest(options) && (await isAlreadyRequested(context, plan.comparison.merge, options))) return;
   const pending = await listPendingIfPossible(context, plan.comparison.project.id);
-  await warnAboutPending(context, plan, options, pending);
+  const previews = pending.length === 0 ? [] : await previewItems(context, plan.items);
+  warnAboutPending(context, previews, options, pending);
   const changeset = await submitApply(context, plan, options);
   if (changeset) {
     context.out.differences(changeset, describeDifferences(plan.differences));
     recordApplied(plan.comparison, plan.steps, changeset, context.out);
     await reportApplied(context, plan);
+    await reportStoppedSchedules(context, previews);
   }
   await reportEarlierApplies(context, earlierAppliesIn(pending));
 }
@@ -155,17 +157,16 @@ async function applyInParts(
   });
   out.differences({ items: changesets.flatMap(({ items }) => items), changesets }, describeDifferences(differences));
   await reportApplied(context, plan);
+  await reportStoppedSchedules(context, previews);
   await reportEarlierApplies(context, earlierAppliesIn(pending));
 }
 
-async function warnAboutPending(
+function warnAboutPending(
   context: Context,
-  { items }: ApplyPlan,
+  previews: readonly ApiSchemas['DryRunItemDto'][],
   options: Options,
   pending: readonly ChangeRequest[],
-): Promise<void> {
-  if (pending.length === 0) return;
-  const previews = await previewItems(context, items);
+): void {
   // A new change request may replace an earlier one of cg apply, so those are reported afterwards.
   const replaceableIds = opensChangeRequest(options) ? earlierAppliesIn(pending).map(({ id }) => id) : [];
   warnAboutAffectedRequests(context, previews, replaceableIds);
