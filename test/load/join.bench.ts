@@ -1,4 +1,5 @@
 /** Measures how much a joining node slows the leader's writes. `npm run bench -- join` */
+import { constants } from 'node:os';
 import { joinUnderLoad } from '../cluster/clients/join-under-load';
 import { withCluster } from '../cluster/processes/cluster-of-processes';
 import { releaseTestServer, useTestServer as startTestServer } from '../support/postgres-server';
@@ -11,7 +12,8 @@ const schedulingSlackMs = 20;
 async function main(): Promise<void> {
   await startTestServer();
   await withCluster({ size: 3 }, async (cluster) => {
-    const result = await joinUnderLoad(cluster);
+    // In production the joining node has its own machine. Here, it gets only the CPU time that the others do not need.
+    const result = await joinUnderLoad(cluster, constants.priority.PRIORITY_LOW);
     if (result.problems.length > 0) throw new Error(result.problems.join('\n'));
     const [before, during] = [quantilesOf(result.before), quantilesOf(result.during)];
     printTable(

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { constants, setPriority } from 'node:os';
+import { setPriority } from 'node:os';
 import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../../support/eventually';
 import { codeOf, replyText } from './request';
@@ -41,16 +41,11 @@ async function fillState(cluster: ClusterOfProcesses, projectId: string, schemaI
   await Promise.all(Array.from({ length: configs.concurrency }, create));
 }
 
-/** In production the joining node has its own machine. Here, it gets only the CPU time that the others do not need. */
-function lowerPriority({ pid }: ClusterNode): void {
-  if (pid !== undefined) setPriority(pid, constants.priority.PRIORITY_LOW);
-}
-
 /** Starts a node that waits to join, so that its startup is not part of the measurement. */
-async function startWaitingNode(cluster: ClusterOfProcesses, id: string): Promise<ClusterNode> {
+async function startWaitingNode(cluster: ClusterOfProcesses, id: string, priority?: number): Promise<ClusterNode> {
   const node = await cluster.add(id, { CLUSTER_JOIN: '127.0.0.1:1', LOG_LEVEL: 'info' });
   await node.spawn();
-  lowerPriority(node);
+  if (node.pid !== undefined && priority !== undefined) setPriority(node.pid, priority);
   await eventually('it waits', () => /not added to the cluster yet/.test(node.log));
   return node;
 }
@@ -82,12 +77,12 @@ export interface JoinResult {
 }
 
 /** Adds a fourth node while clients write to the leader. Throws unless it installs a snapshot and converges. */
-export async function joinUnderLoad(cluster: ClusterOfProcesses): Promise<JoinResult> {
+export async function joinUnderLoad(cluster: ClusterOfProcesses, priority?: number): Promise<JoinResult> {
   const project = await createProject(cluster.admin, 'joined', ['one', 'two', 'three', 'four']);
   await fillState(cluster, project.projectId, project.schemaId);
   await fillLog(cluster, project.projectId, project.schemaId);
   const leader = await cluster.leader();
-  const fourth = await startWaitingNode(cluster, 'node-4');
+  const fourth = await startWaitingNode(cluster, 'node-4', priority);
   const writers = await startWriters(cluster.admin, project, () => [leader.url], { everyMs });
   const drainLatencies = (): number[] => writers.flatMap((writer) => writer.drainLatencies());
   await wait(2_000);
