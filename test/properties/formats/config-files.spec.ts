@@ -63,6 +63,12 @@ describe('a .properties file', () => {
     }),
   );
 
+  it('in latin1 keeps its other values if an edit leaves only bytes that are valid UTF-8', () => {
+    const bytes = Buffer.from('a=Ã©\nb=\\Ã©\\\\Ã©\nc=é\n', 'latin1');
+    const changed = { a: 'Ã©', b: 'Ã©\\Ã©', c: 'e' };
+    expectValue('properties', renderConfigFile('properties', changed, bytes), changed);
+  });
+
   it('changes in one line only, whatever line endings the others have', () =>
     check(fc.tuple(propertiesTexts, propertiesTexts, texts), ([above, below, newValue]) => {
       const [start, end] = [`${above} \n\n  target : `, `\r\n${below}`];

@@ -85,8 +85,21 @@ export function renderConfigFile(format: FormatName, value: JsonValue, existingB
   if (existingBytes === undefined || format === 'text') return Buffer.from(fileFormats[format].write(value));
   const file = decodeConfigFile(format, existingBytes);
   const edited = fileFormats[format].edit(file.text, value);
-  return edited === file.text ? existingBytes : encodeEdit(edited, file, existingBytes);
+  if (edited === file.text) return existingBytes;
+  const bytes = encodeEdit(edited, file, existingBytes);
+  // The edit may have removed the only bytes that were invalid in UTF-8. The rest would then be read as UTF-8.
+  return file.encoding === 'latin1' && !isLatin1(bytes) ? escapeLatin1(bytes) : bytes;
 }
+
+/** Converts an ISO-8859-1 .properties file to ASCII. A backslash before a non-ASCII character has no meaning there. */
+const escapeLatin1 = (bytes: Buffer): Buffer =>
+  Buffer.from(
+    bytes
+      .toString('latin1')
+      .replace(/\\\\|\\?([\x80-\xff])/g, (match, character?: string) =>
+        character ? `\\u00${character.charCodeAt(0).toString(16)}` : match,
+      ),
+  );
 
 /** Decodes the text that the format's `read`, `edit` and `lineOf` take. Throws `FormatError`. */
 export function decodeConfigFile(format: FormatName, bytes: Buffer): FileText {
