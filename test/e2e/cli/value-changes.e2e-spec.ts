@@ -141,7 +141,8 @@ const scenarios: Readonly<Record<string, () => Promise<void>>> = {
     await cg(...rollback, '--at', '+1h');
     expect((await requestedKeysIn(large)).toSorted()).toEqual(items.map(({ key }) => key).toSorted());
     const { out, err } = await cg(...rollback, '--yes', '-o', 'json');
-    expect(err).toMatch(/^Warning: .* also changes .* and 197 more\.\nWarning: .*\nChanged 201 configs\.\n$/);
+    expect(err).toMatch(/^Warning: .* also changes .* and 197 more\.\n/);
+    expect(err).toMatch(/^(Warning: .*\nChange request .* is no longer scheduled\.\n){2}Changed 201 configs\.\n$/);
     expect(JSON.parse(out)).toMatchObject({ items: { length: 201 }, hasMore: false });
   },
 
