@@ -96,6 +96,53 @@ describe('promoting from staging', () => {
     expect([await overridesOf(staging), await overridesOf(production)]).toEqual([[], []]);
   });
 
+  describe('a change request with an included override', () => {
+    const content = { on: true, password: { $secret: 'db' } };
+    let request: { id: string; hash: string };
+    const setSecret = (projectId: string, value: string) =>
+      world.asAdmin('put', `/v1/projects/${projectId}/secrets/db`).send({ value });
+
+    async function approveAndPublish({ id, hash }: typeof request) {
+      const reviewer = await world.aUser();
+      for (const projectId of [project.id, staging, production]) await grant(projectId, reviewer.userId, 'editor');
+      await world.as(reviewer, 'post', `/v1/requests/${id}/approve`).send({ hash }).expect(200);
+      return post(`/v1/requests/${id}/publish`, { hash });
+    }
+
+    beforeEach(async () => {
+      for (const id of [project.id, staging, production]) await setSecret(id, 'old');
+      await promoteEverywhere({ ...content, on: false });
+      await change(patch(staging, '/on', true)).expect(201);
+      await protect(production);
+      request = JSON.parse((await shell.cg(...fromStaging, '--include', 'app#/on', '--request', '-o', 'json')).out);
+      await setSecret(project.id, 'new').expect(200);
+    });
+
+    it('is published after a secret rotation in the base project, and leaves no overrides', async () => {
+      expect((await approveAndPublish(request)).body).toMatchObject({ state: 'published' });
+      expect(await configOf(project.id)).toMatchObject({ content, version: 3 });
+      expect((await configOf(production)).content).toEqual(content);
+      expect([await overridesOf(staging), await overridesOf(production)]).toEqual([[], []]);
+    });
+
+    it('leaves no overrides if it is edited after the rotation', async () => {
+      const items = [];
+      for (const projectId of [project.id, staging, production]) {
+        const { version } = await configOf(projectId);
+        items.push({ projectId, key: 'app', operation: 'update', content, expectedVersion: version });
+      }
+      const edit = world.asAdmin('put', `/v1/requests/${request.id}`).send({ title: 'Edited', items });
+      expect((await approveAndPublish((await edit.expect(200)).body)).body).toMatchObject({ state: 'published' });
+      expect([await overridesOf(staging), await overridesOf(production)]).toEqual([[], []]);
+    });
+
+    it('is rejected if the base config was also written', async () => {
+      await change(patch(project.id, '/port', 1)).expect(201);
+      expect((await approveAndPublish(request)).body).toMatchObject({ code: 'version-conflict' });
+      expect((await configOf(production)).version).toBe(1);
+    });
+  });
+
   it('takes along a config that exists only in staging', async () => {
     await change(creation('app', { on: true }, staging)).expect(201);
     await promote(production, { from: 'staging', include: [{ key: 'app', pointer: '' }] }).expect(200);

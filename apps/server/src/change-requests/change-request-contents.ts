@@ -1,11 +1,13 @@
 import { Injectable } from '@nestjs/common';
 import { JsonText } from '@config-guardian/values';
 import type { ChangeInput } from '../changesets/change-input';
+import { findBaseItem, lastVersionOf, qualifiedKeyOf } from '../changesets/changeset.rules';
 import type { PatchInput } from '../changesets/patch-content';
 import type { Deadline } from '../common/deadline';
 import type { BaseVersionField } from '../configs/config-base.rules';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
+import type { StateView } from '../consensus/state/state';
 import type { ChangeRequestEntity } from './core/change-request.entity';
 import { RequestEventEntity } from './core/request-event.entity';
 import { RequestItemEntity } from './core/request-item.entity';
@@ -63,6 +65,24 @@ export class ChangeRequestContents {
 /** Converts a stored base version to a payload field: null in the row keeps the current one, and 0 clears it. */
 export const baseVersionField = ({ baseVersion }: Pick<RequestItemEntity, 'baseVersion'>): BaseVersionField =>
   baseVersion === null ? {} : { baseVersion: baseVersion || null };
+
+/** Gives edited items their previous base versions, so that an edited promotion is still a promotion. */
+export function carryOverBaseVersions(
+  state: StateView,
+  previousItems: readonly RequestItemEntity[],
+  items: readonly ChangeInput[],
+): readonly ChangeInput[] {
+  return items.map((item) => {
+    const previous = previousItems.find((other) => qualifiedKeyOf(other) === qualifiedKeyOf(item));
+    if (!previous || item.operation === 'patch') return item;
+    const previousBase = findBaseItem(state, previous, previousItems);
+    if (!previousBase) return { ...baseVersionField(previous), ...item };
+    // The change request itself creates the base version, and the edit may have changed its number or removed it.
+    const base = items.find((other) => qualifiedKeyOf(other) === qualifiedKeyOf(previousBase));
+    if (base?.operation !== 'update' && base?.operation !== 'create') return item;
+    return { baseVersion: (base.expectedVersion ?? lastVersionOf(state, base)) + 1, ...item };
+  });
+}
 
 /** Returns the guards that a stored patch is applied with. */
 export const guardsOf = (

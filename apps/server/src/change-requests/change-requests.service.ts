@@ -19,7 +19,7 @@ import {
   requireTokenMayReplace,
   requireTokenMayWithdraw,
 } from './author-access.rules';
-import { baseVersionField, ChangeRequestContents } from './change-request-contents';
+import { carryOverBaseVersions, ChangeRequestContents } from './change-request-contents';
 import type { ChangeRequestContent } from './change-request-contents';
 import type { CreateRequestDto, DecideRequestDto } from './change-request-input.dto';
 import { ChangeRequestPublisher } from './change-request-publisher';
@@ -139,12 +139,8 @@ export class ChangeRequestsService {
         reject('validation-failed', {
           errors: [{ pointer: '/items', message: 'is required to edit a change request' }],
         });
-      // Carry over the base versions, so that an edited promotion is still a promotion.
       const { items: previousItems } = await this.contents.read(changeRequest, context.deadline);
-      const items = (await parseChangeInputs(dto.items)).map((item) => {
-        const previous = previousItems.find(({ projectId, key }) => projectId === item.projectId && key === item.key);
-        return previous && item.operation !== 'patch' ? { ...baseVersionField(previous), ...item } : item;
-      });
+      const items = carryOverBaseVersions(this.consensus.state, previousItems, await parseChangeInputs(dto.items));
       const undo = await this.#verifyUndo(dto.reverts, items, context);
       await this.#propose(editChangeRequest, { requestId: id, ...metadata, ...undo }, items, context);
     }

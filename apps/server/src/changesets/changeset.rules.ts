@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { changesOwnership } from '../change-requests/core/temporary-values.rules';
+import { changesOwnership, valueChanges } from '../change-requests/core/temporary-values.rules';
 import { reject } from '../common/problems/rejected';
 import type { ConfigName } from '../configs/change-validator';
 import { createConfig } from '../configs/commands/create-config.command';
@@ -120,17 +120,28 @@ export function requireValidBaseVersion(
 }
 
 /**
- * Rejects if the item that should create `baseVersion` would create another version or none. Its `expectedVersion` is
- * not enough, because that tolerates versions created by secret rotations.
+ * Rejects if the item that should create `baseVersion` would create none. Below cluster version 4, it must also create
+ * exactly that number, because the older commands do not call `renumberBaseVersion`.
  */
 export function requirePinnedBaseVersion(state: StateView, item: ChangesetItem, items: readonly ChangesetItem[]): void {
   const baseItem = findBaseItem(state, item, items);
   if (baseItem?.operation !== 'update') return;
-  if (lastVersionOf(state, baseItem) !== baseItem.expectedVersion || isNoOpItem(state, baseItem))
+  const isRenumbered = lastVersionOf(state, baseItem) !== baseItem.expectedVersion;
+  if ((isRenumbered && state.clusterVersion < valueChanges.since) || isNoOpItem(state, baseItem))
     reject(
       'version-conflict',
       `This change would not create version ${item.baseVersion} of ${item.key} in the base project. Prepare it again.`,
     );
+}
+
+/** A secret rotation in the base project does not outdate a changeset, but uses up the version number that it planned. */
+export function renumberBaseVersion(
+  state: StateView,
+  item: ChangesetItem,
+  items: readonly ChangesetItem[],
+): ChangesetItem {
+  const baseItem = findBaseItem(state, item, items);
+  return baseItem?.operation === 'update' ? { ...item, baseVersion: lastVersionOf(state, baseItem) + 1 } : item;
 }
 
 /** Rejects unless the key's latest version, counting deletions, is the expected one. */

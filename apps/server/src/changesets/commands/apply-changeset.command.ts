@@ -15,6 +15,7 @@ import {
   commandByOperation,
   hashProjectIds,
   hashChangeset,
+  renumberBaseVersion,
   requireExpectedVersion,
   requirePinnedBaseVersion,
   lastVersionOf,
@@ -98,7 +99,8 @@ export const applyChangeset = defineCommand<ApplyChangeset, AppliedChangeset>({
   apply(state, payload, context) {
     const authorization = authorizeChangeset(state, payload, context, { ownsValues: true });
     tryEach(payload.items, (item) => requirePinnedBaseVersion(state, item, payload.items));
-    const applied = applyAll(state, payload, authorization.context, applyUnlessNoOp);
+    const items = payload.items.map((item) => renumberBaseVersion(state, item, payload.items));
+    const applied = applyAll(state, { ...payload, items }, authorization.context, applyUnlessNoOp);
     authorization.afterWrite?.(applied.items ?? []);
     // This includes no-op items, which do not pass the write gate.
     if (payload.emergency !== undefined) for (const item of payload.items) recordEmergencyWrite(state, item, context);
