@@ -127,8 +127,11 @@ const hasBeenGone = ({ writes }: Change): boolean =>
   writes.every(
     ({ config, version, baseVersion, before, after, taken }) =>
       config.project.isDeleted ||
-      // A later promotion may have brought the same values.
+      // A later promotion may have brought the same values. One from another environment can go to an older base version.
       config.versions.slice(version).some((later) => later.baseVersion > baseVersion) ||
+      config.writes.some(
+        (later) => later.version > version && later.baseVersion < later.baseBefore && !later.reverses,
+      ) ||
       changedCells(before, after).every(
         (cell) =>
           valueAt(withOriginals(before, taken), cell) === valueAt(after, cell) ||

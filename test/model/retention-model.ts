@@ -23,6 +23,11 @@ const versionsAround = (write: Written): Version[] => [
   ...basesOf(write),
 ];
 
+const versionsChangedBy = ({ change }: ChangeRequest, config: Config): Version[] =>
+  (change?.writes ?? []).flatMap((write) =>
+    write.config === config ? contentsOf(config, write.version - 1, write.version) : [],
+  );
+
 /** Maps each version that must not be removed to the reason. */
 export function versionsInUse({ allProjects, requests, changes, now }: Model): Map<Version, string> {
   const reasons = new Map<Version, string>();
@@ -38,12 +43,11 @@ export function versionsInUse({ allProjects, requests, changes, now }: Model): M
     if (last && config.project.undoRules && !config.project.isDeleted && now < last.at + last.undoableForMs)
       keep(`the undo window of ${config.name}`, versionsAround(last));
     for (const { request, baseVersion, promotedVersion } of config.owned) {
-      const write = config.writes.findLast(
-        (written) =>
-          request.change?.writes.includes(written) || written.restores?.some((owned) => owned.request === request),
-      )!;
-      const bases = contentsOf(config.base, baseVersion, promotedVersion);
-      keep(`the expiry of ${request.name}`, [...contentsOf(config, write.version - 1, write.version), ...bases]);
+      const reason = `the expiry of ${request.name}`;
+      keep(reason, contentsOf(config.base, baseVersion, promotedVersion));
+      // A takeover may have released these versions. Its undo brings the original values back without them.
+      const isRevived = config.writes.some(({ restores }) => restores?.some((owned) => owned.request === request));
+      if (!isRevived) keep(reason, versionsChangedBy(request, config));
     }
   }
   for (const { name, opened, options } of requests.filter(({ isEditable }) => isEditable))
@@ -60,7 +64,8 @@ export function versionsInUse({ allProjects, requests, changes, now }: Model): M
 /** Adds the versions that the node may keep as a precaution. It must be able to remove all others. */
 export function versionsPossiblyInUse(model: Model): Set<Version> {
   const { allProjects, requests, changes, now } = model;
-  const lastWrites = allProjects.flatMap(({ configs }) => configs).flatMap(({ writes }) => writes.slice(-1));
+  const configs = allProjects.flatMap((project) => project.configs);
+  const lastWrites = configs.flatMap(({ writes }) => writes.slice(-1));
   const isScheduled = ({ config, version }: Written): boolean =>
     requests.some(
       ({ isEditable, options, opened }) =>
@@ -78,6 +83,7 @@ export function versionsPossiblyInUse(model: Model): Set<Version> {
       .flatMap(({ isEditable, options }) => (isEditable && options.reverts?.writes) || [])
       .flatMap(versionsAround),
     // Undoing a takeover revives a temporary change.
+    ...configs.flatMap((config) => config.owned.flatMap(({ request }) => versionsChangedBy(request, config))),
     ...requests
       .flatMap((request) => (request.isRunning(now) || request.isLive ? (request.change?.writes ?? []) : []))
       .flatMap(basesOf),
