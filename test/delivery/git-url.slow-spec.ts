@@ -18,7 +18,8 @@ describeNightly(withoutTools('bash', 'curl', 'git', 'npm'), 'the package, instal
     // Clone the committed state: npm cannot install from a worktree or a shallow clone.
     const repository = join(installed.folder, 'repository');
     execFileSync('git', ['clone', '--quiet', '--bare', root, repository]);
-    await installed.run(`npm install git+file://${repository}`);
+    // npm also applies its fetch timeout to `git clone`, which can exceed 30 seconds on a busy machine.
+    await installed.run(`npm install --fetch-timeout=180000 git+file://${repository}`);
     await installed.start('npx config-guardian start');
     const steps = parseSessionSteps(readFileSync(join(root, 'docs', 'clients', 'http-tutorial.md'), 'utf8'));
     const outputs = await runSession(steps, { cwd: installed.folder, url: installed.url });
