@@ -18,8 +18,10 @@ import { adminPassword } from '../support/remote-world';
 const mebibyte = 1024 ** 2;
 /** The default of MAX_RESPONSE_BYTES. */
 const maxResponseBytes = 8 * mebibyte;
+/** A nightly case takes about a minute, so twenty for each content shape would exceed the job's time limit. */
+const casesPerShape = Math.ceil(cases(1) / 10);
 // Each test handles megabytes, which takes long on a busy machine.
-jest.setTimeout(1_200_000 * cases(1));
+jest.setTimeout(1_200_000 * casesPerShape);
 
 const variables = {
   NODE_OPTIONS: '--max-old-space-size=512',
@@ -295,7 +297,7 @@ describe('every operation, with inputs and stored state that are large in two di
           expect(faults).toEqual([]);
         },
       );
-      return fc.assert(property, { numRuns: cases(1), endOnFailure: true, unbiased: true });
+      return fc.assert(property, { numRuns: casesPerShape, endOnFailure: true, unbiased: true });
     },
   );
 });

@@ -112,6 +112,8 @@ beforeAll(async () => {
   expect(databaseUrl).toContain(canaries.databasePassword);
   node = await NodeProcess.on(join(directory, 'data'), {
     LOG_LEVEL: 'trace',
+    // The nightly run can outlast the default lifetime of an access token.
+    ACCESS_TOKEN_TTL: '1d',
     ADMIN_EMAIL: adminEmail,
     ADMIN_PASSWORD: canaries.adminPassword,
     DATABASE_URL: databaseUrl,
