@@ -82,6 +82,11 @@ export function versionsPossiblyInUse(model: Model): Set<Version> {
     ...requests
       .flatMap(({ isEditable, options }) => (isEditable && options.reverts?.writes) || [])
       .flatMap(versionsAround),
+    // An included override names the base version that it would create, even if another write has taken that number.
+    ...requests
+      .filter(({ isEditable, items }) => isEditable && items.some(({ baseVersion }) => baseVersion === Infinity))
+      .flatMap(({ opened }) => opened.filter(({ item }) => !item.config.base))
+      .flatMap(({ item, version }) => contentsOf(item.config, version + 1)),
     // Undoing a takeover revives a temporary change.
     ...configs.flatMap((config) => config.owned.flatMap(({ request }) => versionsChangedBy(request, config))),
     ...requests
