@@ -11,6 +11,7 @@ import {
   hasActiveRequests,
   previewItems,
   reportSchedules,
+  reportStoppedSchedules,
 } from './affected-requests';
 import { confirmPartialUndo } from './partial-undo';
 import { listPendingIfPossible } from './remaining-requests';
@@ -45,6 +46,13 @@ it('does not mistake a rejected lookup for the absence of change requests', asyn
   await reportSchedules(context, config, [{ id: '3f2a9c1e', title: 'Sale', publishAt: '2030-01-01T00:00:00Z' }]);
   expect(context.message).toHaveBeenCalledWith(expect.stringContaining('may still be scheduled'));
   await expect(hasActiveRequests(context, config)).rejects.toThrow('It failed.');
+});
+
+it('says that a schedule may have stopped if it cannot be looked up after the write', async () => {
+  const context = rejectingWith(500, 'internal');
+  const schedule = { id: '3f2a9c1e', title: 'Sale', publishAt: '2030-01-01T00:00:00Z', pointer: '/price' };
+  await reportStoppedSchedules(context, [{ key: 'menu', affectedRequests: [schedule] }]);
+  expect(context.message.mock.calls).toEqual([['Change request 3f2a9c1e (Sale) may no longer be scheduled.']]);
 });
 
 describe.each([
