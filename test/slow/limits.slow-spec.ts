@@ -228,7 +228,15 @@ describe('every operation, with inputs and stored state that are large in two di
   const unlimited = /^(?:takeBackup|read(?:Snapshot|ConfigOrSnapshot)|watch\w+)$/;
   /** Two versions of a stored content and a schema, with the maximum indentation that an export adds. */
   const maxExportBytes = 16 * mebibyte;
+  /** A Spring response has its own limit of 16 million characters, which escapes can double. */
+  const maxSpringBytes = 32 * mebibyte;
   const maxProblemBytes = 256 * 1024;
+
+  function maxSuccessBytesOf(operationId: string): number {
+    if (unlimited.test(operationId)) return Infinity;
+    if (operationId.startsWith('readSpring')) return maxSpringBytes;
+    return operationId === 'exportConfigs' ? maxExportBytes : maxResponseBytes;
+  }
 
   beforeAll(startNode);
 
@@ -247,8 +255,7 @@ describe('every operation, with inputs and stored state that are large in two di
     const { status, bytes, text } = await client.sendUntilServed(request).catch((cause: unknown) => {
       throw new Error(`${operationId} got no response. The node printed:\n${node?.output.slice(-3_000)}`, { cause });
     });
-    const maxSuccessBytes = operationId === 'exportConfigs' ? maxExportBytes : maxResponseBytes;
-    const maxBytes = status >= 400 ? maxProblemBytes : unlimited.test(operationId) ? Infinity : maxSuccessBytes;
+    const maxBytes = status >= 400 ? maxProblemBytes : maxSuccessBytesOf(operationId);
     return [
       ...(wrongStatuses.includes(status)
         ? [`${operationId}: ${text.slice(0, 500)}\n${node?.output.slice(-1_500)}`]
