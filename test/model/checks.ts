@@ -5,7 +5,7 @@ import { changedCells, changedPaths, filterCells, isSame, isTag, tagsOf, toDocum
 import { withOriginals } from './model';
 import type { Change, Config, Project } from './model';
 import type { NodeView, Page } from './node-view';
-import { undoStateOf } from './plans';
+import { undosOf, undoStateOf } from './plans';
 import type { Scenario } from './scenario';
 
 export function expectEqual(subject: string, node: unknown, model: unknown): void {
@@ -197,6 +197,9 @@ export class Comparison {
       expectEqual(`The index of ${name}`, view.index, (changes.get(change) ?? view).index);
       changes.set(change, view);
       const state = view.isUndone ? 'undone' : view.isPartlyUndone ? 'partly' : 'standing';
+      // The node may leave an ambiguous list alone, which makes the undo partial.
+      if (state === 'partly' && undoStateOf(model, change) === 'undone')
+        for (const { undoes } of undosOf(model, change)) if (undoes?.isAmbiguous) undoes.isComplete = false;
       expectEqual(`The undo state of ${name}`, state, undoStateOf(model, change));
       ok(!view.isUndone || hasBeenGone(change), `${name} is shown as undone, but some of its values never went away`);
       this.#undoStates.set(change, state);

@@ -204,7 +204,12 @@ export interface Intent {
   readonly finishes?: Rollout;
   /** The change request that is published. */
   readonly request?: ChangeRequest;
-  readonly undoes?: { readonly change: Change; readonly isComplete: boolean };
+  readonly undoes?: {
+    readonly change: Change;
+    isComplete: boolean;
+    /** Whether the undo of a list became ambiguous while the change request was pending. */
+    readonly isAmbiguous?: boolean;
+  };
 }
 
 const hasCells = ({ originals }: Owned): boolean => Object.keys(originals).length > 0;

@@ -162,7 +162,7 @@ export function rebase(write: Write, old: MaybeContent): Write | undefined {
 
 type UndoState = 'undone' | 'partly' | 'standing';
 
-const undosOf = (model: Model, change: Change): Change[] =>
+export const undosOf = (model: Model, change: Change): Change[] =>
   [...model.activity, ...model.emptyUndos].filter(({ undoes }) => undoes?.change === change);
 
 /** Follows the undos that name the change. One that was undone itself no longer counts. */

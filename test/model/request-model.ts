@@ -3,7 +3,7 @@ import { changedCells, isSame, isTag, tagsOf, withCells, withTagsByAge } from '.
 import type { Cells, MaybeContent } from './content';
 import { minuteMs, needsAdmin, Refusal, refuse, roleOf } from './model';
 import type { Change, Config, Intent, Model, Person, Project, Reviewer, Write } from './model';
-import { hasDeletedProject, planUndo, rebase } from './plans';
+import { hasAmbiguousList, hasDeletedProject, planUndo, rebase } from './plans';
 import { isBlockedByErasure, isUndoGone } from './retention-model';
 import { Rollout } from './rollout-model';
 
@@ -296,7 +296,7 @@ export class ChangeRequest {
     const writes = plan.writes.filter(({ config }) => this.items.some((item) => item.config === config));
     // Without its contents, the change is assumed to remain in a config that the undo leaves out.
     const isComplete = plan.isComplete && writes.length === plan.writes.length && !isUndoGone(change);
-    return { writes, undoes: { change, isComplete } };
+    return { writes, undoes: { change, isComplete, isAmbiguous: change.writes.some(hasAmbiguousList) } };
   }
 
   /** Publishing and starting a rollout have the same conditions. */
