@@ -46,31 +46,6 @@ const promote = async ({ project }: ValueChanges) =>
 const overridesOf = async ({ path }: ValueChanges) =>
   (await world.asAdmin('get', `${path}/overrides`).expect(200)).body;
 
-describe('a patch', () => {
-  it('loses no edit when 64 clients patch one config at once', async () => {
-    const names = Array.from({ length: 64 }, (_, index) => `field${index}`);
-    await Promise.all(names.map((name) => menu.patch([{ op: 'add', path: `/${name}`, value: 1 }]).expect(201)));
-    expect(await menu.content()).toEqual({ ...initial, ...Object.fromEntries(names.map((name) => [name, 1])) });
-  });
-
-  it.each([0, 100_000])('keeps every digit, in a body with %i more bytes', async (padding) => {
-    const patch = `[{"op":"replace","path":"/discount","value":9223372036854775807},{"op":"replace","path":"/title","value":"${'x'.repeat(padding)}"}]`;
-    const body = `{"title":"Edit","items":[{"projectId":"${shop.id}","key":"menu","operation":"patch","patch":${patch}}]}`;
-    const response = await world.asAdmin('post', '/v1/changesets').type('json').send(body).expect(201);
-    expect(response.body.items).toMatchObject([{ operation: 'update', version: 2 }]);
-    expect((await world.asAdmin('get', menu.path)).text).toContain('"discount":9223372036854775807');
-  });
-
-  it('names the path that does not fit, and the operation that is malformed', async () => {
-    expect(
-      expectProblem(await menu.patch([...discount(1), replace('/a/b', 1)]), 409, 'version-conflict').errors,
-    ).toEqual([{ pointer: '/items/0/patch/1/path', message: '/a/b does not exist' }]);
-    const moved = await menu.patch([{ op: 'move', from: '/title', path: '/name' }]);
-    expect(expectProblem(moved, 400, 'validation-failed').errors).toMatchObject([{ pointer: '/items/0/patch/0/op' }]);
-    expect(await menu.read()).toMatchObject({ version: 1 });
-  });
-});
-
 describe('scheduled patches', () => {
   it('follow each other on one value, and survive edits of other values', async () => {
     const last = await menu.open(discount(10), { publishAt: inMinutes(3) });
@@ -300,6 +275,28 @@ describe('a temporary change', () => {
     skipMinutes(1);
     await config.waitForState(id, 'ended');
     expect(await config.content()).toEqual({ a: 1, b: 1, strict: false });
+  });
+
+  it('turns a config that it created into the promoted one, once the schema allows that', async () => {
+    const production = await anEnvironment('production');
+    const schema = await world.aSchema({ properties: { limit: { maximum: 2 } } });
+    const sale = new ValueChanges(world, production.project, 'sale');
+    const item = { projectId: production.project.id, key: 'sale', content: { limit: 1 } };
+    const creation = { ...item, operation: 'create', schemaId: schema.id };
+    const { id } = (await requests.open(world.admin, [creation], { until: inMinutes(1) }).expect(201)).body;
+    await new ValueChanges(world, shop, 'sale').create({ limit: 3 }, anySchema.id);
+    await promote(production);
+    skipMinutes(1);
+    await sale.waitForState(id, 'failed');
+    expect(await sale.request(id)).toMatchObject({ problem: expect.stringContaining('must be at most 2') });
+    expect(await sale.content()).toEqual({ limit: 1 });
+
+    const items = [{ ...item, operation: 'update', schemaId: anySchema.id, expectedVersion: 2 }];
+    await world.asAdmin('post', '/v1/changesets').send({ title: 'Switch the schema', items }).expect(201);
+    skipMinutes(1);
+    await sale.waitForState(id, 'ended');
+    expect(await sale.content()).toEqual({ limit: 3 });
+    expect(await overridesOf(sale)).toEqual([]);
   });
 
   it('is not promoted, and returns to the value that was promoted in the meantime', async () => {

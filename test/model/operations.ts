@@ -387,7 +387,10 @@ export const operations: Readonly<Record<string, Operation>> = {
           if (project.isDeleted) for (const request of scenario.model.requests) request.noteDeletion(project);
         },
       );
-      if (project.isDeleted) await scenario.instances.disconnect(project);
+      if (project.isDeleted) return scenario.instances.disconnect(project);
+      // Work that became due while the project was deleted runs at once.
+      await scenario.node.advanceTo(scenario.model.now);
+      runDueWork(scenario.model);
     },
   },
 };

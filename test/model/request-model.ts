@@ -1,5 +1,5 @@
 // Change requests and the scheduler in the reference model.
-import { changedCells, isSame, isTag, tagsOf, withCells, withTagsByAge } from './content';
+import { changedCells, isSame, isTag, pick, tagsOf, withCells, withTagsByAge } from './content';
 import type { Cells, MaybeContent } from './content';
 import { minuteMs, needsAdmin, Refusal, refuse, roleOf } from './model';
 import type { Change, Config, Intent, Model, Person, Project, Reviewer, Write } from './model';
@@ -399,7 +399,7 @@ export class ChangeRequest {
       const { originals } = config.owned.find(({ request }) => request === this)!;
       let after = config.content;
       for (const cell of Object.keys(originals).filter((name) => name !== 'schema')) {
-        const next = withCells(after, { [cell]: cell === '' ? originals[cell] : write.after?.[cell] });
+        const next = withCells(after, pick(write.after, [cell]));
         if (this.model.isValid(config, next)) after = next;
       }
       return { config, after, reverses: write.reverses };
