@@ -82,8 +82,11 @@ export class ChangeRequest {
     if (!options.hasStages && items.some(({ config, after }) => this.model.needsStages({ config, after })))
       refuse('needs stages');
     this.#removeRollout();
+    const earlier = [...this.#opened, ...(this.original?.opened ?? [])];
     this.#opened = items.map((item) => {
-      const { content, version, writes } = item.config;
+      const { content, writes } = item.config;
+      // An item that needed no rebase keeps its version, even if a secret rotation has added another.
+      const { version } = earlier.find((opened) => opened.item === item) ?? item.config;
       return { item, content, version, writeCount: writes.length, needsAdmin: needsAdmin(item) };
     });
     this.options = options;
