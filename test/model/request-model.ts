@@ -377,7 +377,7 @@ export class ChangeRequest {
     );
   }
 
-  /** An expiry undoes the whole change unless a takeover still stands. */
+  /** An expiry undoes the whole change unless a takeover still stands, or its undo did not give a created config back. */
   #asUndo(leavesValues: boolean): Intent['undoes'] {
     const { changes } = this.model;
     const hasTakeover = changes.some(
@@ -385,7 +385,16 @@ export class ChangeRequest {
         change.writes.some(({ taken }) => taken.some(({ request }) => request === this)) &&
         !changes.some(({ undoes }) => undoes?.change === change && undoes.isComplete),
     );
-    return this.change && { change: this.change, isComplete: !leavesValues && !hasTakeover };
+    const leavesConfig = changes
+      .flatMap(({ writes }) => writes)
+      .some(
+        ({ config, taken }) =>
+          taken.some(({ request, originals }) => request === this && '' in originals && !originals['']) &&
+          !config.project.isDeleted &&
+          config.content &&
+          !this.#owns(config),
+      );
+    return this.change && { change: this.change, isComplete: !leavesValues && !hasTakeover && !leavesConfig };
   }
 
   expireNow(intent: Intent): void {

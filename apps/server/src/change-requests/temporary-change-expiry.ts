@@ -34,9 +34,15 @@ const expiryNote = 'The previous change was temporary and has expired.';
 /** If a config cannot be restored as a whole, this many of its values are tried one by one. */
 const maxSingleValues = 50;
 
-/** Selects the configs in which a write took values over from the change, and was not undone. */
-const takenOverSql = `SELECT DISTINCT key FROM takeovers WHERE request_id = $1
-  AND NOT EXISTS (SELECT FROM changesets WHERE undoes_index = takeovers.index AND completes_undo)`;
+/** Selects the writes that took values over from the change. An empty inverse means that the config did not exist. */
+const takeoversSql = `SELECT DISTINCT project_id AS "projectId", key, (inverse = '{}') IS TRUE AS "isCreation",
+    EXISTS (SELECT FROM changesets WHERE undoes_index = takeovers.index AND completes_undo) AS "isUndone"
+  FROM takeovers WHERE request_id = $1`;
+
+interface TakeoverRow extends ConfigName {
+  readonly isCreation: boolean;
+  readonly isUndone: boolean;
+}
 
 interface ExpiryPlan {
   readonly undo: UndoneChange;
@@ -136,9 +142,13 @@ export class TemporaryChangeExpiry {
       const owned = state.of(temporaryValues).get(projectId, key, id);
       if (owned) steps.push({ owned, change: (await this.plans.planExpiry(owned)).change });
     }
-    const takenOver = await this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
-      transaction.query<{ key: string }[]>(takenOverSql, [id]),
+    const takeovers = await this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
+      transaction.query<TakeoverRow[]>(takeoversSql, [id]),
     );
+    // Undoing a takeover does not give a created config back while other edits of it remain.
+    const isLeftBehind = ({ projectId, key }: ConfigName): boolean =>
+      state.of(configs).get(projectId, key) !== undefined && !state.of(temporaryValues).get(projectId, key, id);
+    const takenOver = takeovers.filter((row) => !row.isUndone || (row.isCreation && isLeftBehind(row)));
     const keptKeys = new Set([...plan.leftAlone, ...takenOver].map(({ key }) => key));
     const kept = items.flatMap(({ key }) => (keptKeys.has(key) ? key : []));
     return { undo: { index, changesetId: id, isComplete: kept.length === 0 }, steps, released, kept };
