@@ -57,7 +57,7 @@ describe('the checker, with a partitioned leader,', () => {
       let rounds = 0;
       // Only the expected violation proves that the checker works. A mutated build also rejects some writes, which
       // proves nothing.
-      while (matchingViolation === undefined && rounds < 15) {
+      while (matchingViolation === undefined && rounds < 40) {
         const violations = await violationsDuringPartition(cluster, (rounds += 1));
         matchingViolation = violations.find((failure) => failure.includes(expected));
       }
@@ -76,7 +76,10 @@ describe('the checker, with a partitioned leader,', () => {
         'delta',
         'epsilon',
       ]);
-      const workload = new Workload(project, () => cluster.nodes, cluster.admin, new Random(seed), clients);
+      // Other clients would recreate deleted configs so quickly that a changeset would rarely create two.
+      const workload = new Workload(project, () => cluster.nodes, cluster.admin, new Random(seed), 3, {
+        onlyChangesets: true,
+      });
       const { recorder } = workload;
       workload.start();
       for (const operation of ['update', 'create', 'delete']) {

@@ -58,10 +58,11 @@ export class Workload {
     admin: Administrator,
     random: Random,
     clients: number,
+    { onlyChangesets = false } = {},
   ) {
-    // Every fifth client uses changesets.
+    // By default, every fifth client uses changesets.
     this.#clients = Array.from({ length: clients }, (_, n) => {
-      const Client = n % 5 === 0 ? ChangesetClient : ConfigClient;
+      const Client = onlyChangesets || n % 5 === 0 ? ChangesetClient : ConfigClient;
       return new Client(`client-${n + 1}`, project, targets, admin, this.recorder, random.fork());
     });
   }
