@@ -168,7 +168,9 @@ export class PermanenceInvariant {
       const current = { content: config.content, permanent: config.permanent };
       const touching = changes.filter(({ writes }) => writes.some((write) => write.config === config));
       if (touching.length === 0) continue;
-      this.#history.set(config, [last, current]);
+      // A scheduled change can follow another write in the same step. An undo then restores the state between the two.
+      const { before, permanentBefore } = config.writes.at(-1)!;
+      this.#history.set(config, [{ content: before, permanent: permanentBefore }, current]);
       if (
         !config.project.isProtected ||
         touching.some(({ by, isEmergency }) => isEmergency && by && roles[by] === 'admin')

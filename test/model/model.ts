@@ -176,6 +176,7 @@ export interface Written extends Write {
   readonly at: number;
   readonly version: number;
   readonly before: MaybeContent;
+  readonly permanentBefore: MaybeContent;
   readonly baseBefore: number;
   readonly taken: readonly Owned[];
   /** For how long it can be undone without approval or stages. */
@@ -355,7 +356,7 @@ export class Model {
 
   #write(write: Write, { by, request }: Intent, isEmergency: boolean): Written {
     const { config, after, restores = [] } = write;
-    const { content: before, baseVersion: baseBefore } = config;
+    const { content: before, permanent: permanentBefore, baseVersion: baseBefore } = config;
     const { undoRules } = config.project;
     // Undoing the end of a temporary change would make its values permanent.
     const isUndoable =
@@ -384,6 +385,7 @@ export class Model {
       version: config.version,
       baseVersion,
       before,
+      permanentBefore,
       baseBefore,
       taken,
       undoableForMs: isUndoable && undoRules ? undoRules.windowMs : 0,
