@@ -63,6 +63,7 @@ beforeAll(async () => {
   if (withoutRedis === undefined) redis = await RedisServer.start();
   const variables = {
     LOG_LEVEL: 'trace',
+    REQUEST_TIMEOUT: '5m',
     SECRETS_KEYS: secretsKeys,
     READ_WORKERS: '1',
     WEBHOOK_ALLOWED_HOSTS: '127.0.0.1',
