@@ -38,6 +38,9 @@ const transientSystemErrors: ReadonlySet<string> = new Set([
 const transientMessages =
   /^(Connection terminated|timeout expired|timeout exceeded when trying to connect|Query read timeout|Client has encountered a connection error|Client was closed)/;
 
+/** TypeORM releases a query runner when its connection is lost, so the next query fails with one of these. */
+const releasedRunnerMessages = /^(Query runner|Database connection provided by a query runner was) already released/;
+
 const codeOf = (error: Error): string => ('code' in error && typeof error.code === 'string' ? error.code : '');
 
 const innerErrorsOf = (error: Error): readonly unknown[] =>
@@ -55,7 +58,7 @@ export function isTransient(error: unknown): boolean {
   if ('syscall' in error && error.syscall === 'open') return false;
   if (transientSystemErrors.has(code)) return true;
   if (/^[0-9A-Z]{5}$/.test(code)) return transientStates.some((state) => code.startsWith(state));
-  return transientMessages.test(error.message);
+  return transientMessages.test(error.message) || releasedRunnerMessages.test(error.message);
 }
 
 /** Whether a running server returned the error, as opposed to being unreachable, starting or shutting down. */
