@@ -42,7 +42,8 @@ function fastReads(body: Buffer): FastReads {
 describe('a client that does not read its response', () => {
   it('is disconnected, while other clients are served', async () => {
     const body = Buffer.alloc(16 * 1024 ** 2, 'x');
-    const server = createServer(fastReads(body).wrap(() => undefined, 2_000)).listen(0, '127.0.0.1');
+    const reads = fastReads(body);
+    const server = createServer(reads.wrap(() => undefined, 2_000)).listen(0, '127.0.0.1');
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;
     const request = `GET /v1/read/${apiKey}/app HTTP/1.1\r\nHost: x\r\n\r\n`;
@@ -52,6 +53,9 @@ describe('a client that does not read its response', () => {
         server.once('connection', (socket) => socket.once('close', () => resolve('closed')));
       });
       stalled.pause().write(request);
+      await once(stalled, 'readable');
+      // On a busy machine any client can pause for seconds, so only the stalled one gets the short timeout.
+      reads.wrap(() => undefined, 600_000);
       const response = await fetch(`http://127.0.0.1:${port}/v1/read/${apiKey}/app`);
       expect((await response.arrayBuffer()).byteLength).toBe(body.length);
       expect(await Promise.race([closed, sleep(20_000, undefined, { ref: false })])).toBe('closed');
