@@ -6,6 +6,7 @@ import { deleteConfig } from '../../configs/commands/delete-config.command';
 import { updateConfig } from '../../configs/commands/update-config.command';
 import { deleteProject } from '../../projects/commands/delete-project.command';
 import { removeProtection } from '../commands/remove-protection.command';
+import { putSecret } from '../../secrets/commands/put-secret.command';
 import { createToken } from '../../tokens/commands/create-token.command';
 import { changeRequests, undoableChanges } from './change-request.table';
 
@@ -116,6 +117,39 @@ describe('undo in a protected project', () => {
     expect(fixture.update('a', '3')).toBe('applied');
     fixture.protect({});
     for (const content of ['2', '1']) expect(fixture.update('a', content)).toEqual(approvalRequired);
+  });
+});
+
+describe('the undo window after secret rotations', () => {
+  const changedMs = Date.UTC(2026, 0, 2);
+
+  /** Changes the config a to reference a secret, rotates the secret twice, and then shortens the window to an hour. */
+  function rotateAndShorten(clusterVersion: number): ProtectedProjectMachine {
+    const fixture = new ProtectedProjectMachine({ undoHours: 24 });
+    const { machine } = fixture;
+    machine.state.clusterVersion = clusterVersion;
+    const secret = { projectId: 'p1', name: 'db', sealed: 'ciphertext', expectedVersion: null };
+    const setSecret = (version: number, at: number) =>
+      machine.run(putSecret, { ...secret, version, checkedIndex: machine.index }, { ...root, at });
+    setSecret(1, changedMs - hourMs);
+    const fields = { secrets: '{"db":1}', ...emergency('e1') };
+    expect(fixture.update('a', '{"$secret":"db"}', { actor: 'admin', at: changedMs }, fields)).toBe('applied');
+    setSecret(2, changedMs + hourMs / 4);
+    setSecret(3, changedMs + hourMs / 2);
+    fixture.protect({ undoHours: 1 });
+    expect(fixture.undoableVersions).toEqual(['a 4']);
+    return fixture;
+  }
+
+  it('still counts from the change', () => {
+    expect(rotateAndShorten(4).update('a', '1', { at: changedMs + hourMs - 1 })).toBe('applied');
+    expect(rotateAndShorten(4).update('a', '1', { at: changedMs + hourMs })).toEqual(approvalRequired);
+  });
+
+  it('counts from the last rotation while nodes of 0.3.0 may apply the same log', () => {
+    const fixture = rotateAndShorten(3);
+    expect(fixture.machine.state.of(undoableChanges).find('config', 'p1', 'a')).not.toHaveProperty('changedAt');
+    expect(fixture.update('a', '1', { at: changedMs + 1.4 * hourMs })).toBe('applied');
   });
 });
 

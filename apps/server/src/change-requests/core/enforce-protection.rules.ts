@@ -91,14 +91,22 @@ function consumeUndo(state: WritableState, { projectId, key }: ConfigWrite): voi
   if (undoable) state.of(undoableChanges).delete(undoable.until, projectId, key);
 }
 
-/** A secret rotation bumps the version without changing the content, so the undo record stays valid. */
+/** The cluster version from which every node knows the `changedAt` of an undo record. */
+const changedAtSince = 4;
+
+/**
+ * A secret rotation bumps the version without changing the content, so the undo record stays valid. The first rotation
+ * saves the time of the change, because it overwrites the config's `updatedAt`.
+ */
 function advanceUndoVersion(
   state: WritableState,
-  { projectId, key, version }: ConfigWrite,
+  { projectId, key, version, before }: ConfigWrite,
   { index: modIndex }: ApplyContext,
 ): void {
   const undoable = state.of(undoableChanges).find('config', projectId, key);
-  if (undoable?.version === version - 1) state.of(undoableChanges).put({ ...undoable, version, modIndex });
+  if (!before || undoable?.version !== version - 1) return;
+  const changeTime = state.clusterVersion >= changedAtSince && { changedAt: undoable.changedAt ?? before.updatedAt };
+  state.of(undoableChanges).put({ ...undoable, ...changeTime, version, modIndex });
 }
 
 function recordUndoable(

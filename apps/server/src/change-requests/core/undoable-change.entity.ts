@@ -35,4 +35,12 @@ export class UndoableChangeEntity {
 
   @Column({ ...safeInteger, name: 'mod_index' })
   readonly modIndex: number;
+
+  @Column({
+    ...timestamp,
+    name: 'changed_at',
+    nullable: true,
+    comment: 'When the change was made; null until a secret rotation updates the config.',
+  })
+  readonly changedAt?: string;
 }

@@ -161,5 +161,6 @@ function isUndoInWindow(
   const undoable = state.of(undoableChanges).find('config', projectId, key);
   if (undoable?.version !== version - 1 || Date.parse(undoable.until) <= atMs) return false;
   if (!isExactUndo && undoable.replaced !== hashValue(after)) return false;
-  return before ? Date.parse(before.updatedAt) + undoHours * hourMs > atMs : modIndex < undoable.modIndex;
+  if (!before) return modIndex < undoable.modIndex;
+  return Date.parse(undoable.changedAt ?? before.updatedAt) + undoHours * hourMs > atMs;
 }
