@@ -8,7 +8,7 @@ const publicationRules = 'apps/server/src/changesets/publication.rules.ts';
 const writeRules = 'apps/server/src/change-requests/write-change-request.rules.ts';
 
 /** Mutants that bypass project protection. The random runs must detect each one. */
-const mutants: readonly Mutant[] = [
+export const mutants: readonly Mutant[] = [
   {
     name: 'counts an approval of outdated content',
     file: writeRules,
@@ -72,7 +72,7 @@ const mutants: readonly Mutant[] = [
   {
     name: 'uses the undo window of earlier protection settings',
     file: policyRules,
-    find: 'return before ? Date.parse(before.updatedAt) + undoHours * hourMs > atMs : modIndex < undoable.modIndex;',
+    find: 'return Date.parse(undoable.changedAt ?? before.updatedAt) + undoHours * hourMs > atMs;',
     replace: 'return true;',
   },
   {

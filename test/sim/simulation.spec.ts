@@ -1,8 +1,5 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { readArguments } from './arguments';
 import { FAULTS } from './faults';
-import { MUTANTS } from './mutants';
 import { simulate } from './simulation';
 
 describe('the simulator', () => {
@@ -50,18 +47,5 @@ describe('the simulator', () => {
       jobs: 2,
     });
     expect(() => readArguments(['--faults', 'rain'], 2)).toThrow('rain');
-  });
-});
-
-describe('mutants', () => {
-  const root = join(__dirname, '..', '..');
-
-  it('have unique names', () => {
-    expect(new Set(MUTANTS.map(({ name }) => name)).size).toBe(MUTANTS.length);
-  });
-
-  it.each(MUTANTS)('$name: matches the source exactly once', ({ file, find, replace }) => {
-    expect(readFileSync(join(root, file), 'utf8').split(find)).toHaveLength(2);
-    expect(replace).not.toBe(find);
   });
 });

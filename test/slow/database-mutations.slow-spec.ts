@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 
 const root = join(__dirname, '..', '..');
-const program = ['--no-warnings', 'test/properties/shared-database/database-mutants.cjs'];
+const program = ['--no-warnings', 'test/properties/shared-database/run-database-mutants.cjs'];
 
 interface MutationResult {
   readonly name: string;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 
 const root = join(__dirname, '..', '..');
-const program = ['--no-warnings', 'test/properties/protection-mutants.cjs'];
+const program = ['--no-warnings', 'test/properties/run-protection-mutants.cjs'];
 
 interface MutantResult {
   /** The name of the mutant, or null for the unmodified code. */

@@ -6,7 +6,7 @@ import type * as Scenarios from './failover-scenarios';
  * Each scenario must pass on the original code and fail with its mutant. `test/slow/database-mutations.slow-spec.ts` runs
  * this and reads one output line per run.
  */
-const mutants: readonly (Mutant & { readonly caughtBy: keyof typeof Scenarios })[] = [
+export const mutants: readonly (Mutant & { readonly caughtBy: keyof typeof Scenarios })[] = [
   {
     name: 'the read barrier only runs a SELECT',
     caughtBy: 'readsOfDeposedPrimary',

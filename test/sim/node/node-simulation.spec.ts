@@ -1,9 +1,6 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { textArray } from '../../../apps/server/src/consensus/persister/text-array';
 import { readArguments } from './arguments';
 import { parseArray } from './database/array-elements';
-import { NODE_MUTANTS } from './mutants';
 import { NodeTotals, report } from './report';
 import type { NodeOutcome } from './simulation';
 import { simulate } from './simulation';
@@ -65,18 +62,5 @@ describe('the single-node simulator', () => {
     expect(parseArray('{1,NULL,3}')).toEqual(['1', null, '3']);
     expect(parseArray('{}')).toEqual([]);
     expect(() => parseArray('{"a"}')).toThrow('cannot parse');
-  });
-});
-
-describe('single-node mutants', () => {
-  const root = join(__dirname, '..', '..', '..');
-
-  it('have unique names', () => {
-    expect(new Set(NODE_MUTANTS.map(({ name }) => name)).size).toBe(NODE_MUTANTS.length);
-  });
-
-  it.each(NODE_MUTANTS)('$name: matches the source exactly once', ({ file, find, replace }) => {
-    expect(readFileSync(join(root, file), 'utf8').split(find)).toHaveLength(2);
-    expect(replace).not.toBe(find);
   });
 });

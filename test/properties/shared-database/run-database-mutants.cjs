@@ -1,4 +1,4 @@
-/** Usage: `node database-mutants.cjs [name filter]`. Runs each scenario on the original sources, then with its mutant. */
+/** Usage: `node run-database-mutants.cjs [name filter]`. Runs each scenario on the original sources, then with its mutant. */
 const { load } = require('../../sim/register.cjs');
 const { run } = require('./database-mutants.ts');
 

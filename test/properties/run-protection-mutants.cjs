@@ -1,4 +1,4 @@
-/** Usage: `node protection-mutants.cjs [name filter]`. Runs the unmodified sources and then each mutant. */
+/** Usage: `node run-protection-mutants.cjs [name filter]`. Runs the unmodified sources and then each mutant. */
 const { load } = require('../sim/register.cjs');
 const { run } = require('./protection-mutants.ts');
 

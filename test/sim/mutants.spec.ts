@@ -1,0 +1,28 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { mutants as modelMutants } from '../model/mutants';
+import { mutants as protectionMutants } from '../properties/protection-mutants';
+import { mutants as databaseMutants } from '../properties/shared-database/database-mutants';
+import type { Mutant } from './mutants';
+import { MUTANTS } from './mutants';
+import { NODE_MUTANTS } from './node/mutants';
+
+const root = join(__dirname, '..', '..');
+
+// Running the mutants takes minutes. These tests report immediately when a source change has outdated one.
+describe.each<[string, readonly Mutant[]]>([
+  ['Raft', MUTANTS],
+  ['single-node', NODE_MUTANTS],
+  ['model', modelMutants],
+  ['protection', protectionMutants],
+  ['shared database', databaseMutants],
+])('%s mutants', (_kind, mutants) => {
+  it('have unique names', () => {
+    expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length);
+  });
+
+  it.each(mutants)('$name: matches the source exactly once', ({ file, find, replace }) => {
+    expect(readFileSync(join(root, file), 'utf8').split(find)).toHaveLength(2);
+    expect(replace).not.toBe(find);
+  });
+});
