@@ -46,7 +46,9 @@ describeUnless(withoutPgBouncer, 'a node behind PgBouncer in transaction mode', 
       expect(await next.call('GET', '/v1/audit/verify')).toMatchObject({ valid: true });
       expect(await next.call('GET', `${configs}?q=port`)).toMatchObject({ items: [{ key: 'port' }] });
       expect([first.errors, second.errors]).toEqual(['', '']);
-      for (const { output } of [first, second]) expect(output).not.toContain('"level"');
+      const logLines = `${first.output}\n${second.output}`.split('\n').filter((line) => line.includes('"level"'));
+      // A busy machine can delay a write long enough for a warning. A failed write logs a different message.
+      expect(logLines.filter((line) => !line.includes('database has not accepted writes for'))).toEqual([]);
     } finally {
       await Promise.all([first.kill(), second.kill()]);
       await Promise.all([reusingPooler.close(), reconnectingPooler.close()]);

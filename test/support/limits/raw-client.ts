@@ -56,11 +56,13 @@ export class RawClient {
     return { status: response.status, bytes, text: Buffer.concat(chunks).toString() };
   }
 
-  /** Retries while the node is overloaded, which is safe because nothing was written. */
+  /** Retries for up to ten minutes while the node is overloaded, which is safe because nothing was written. */
   async sendUntilServed(request: RawRequest): Promise<RawResponse> {
-    for (let attempt = 1; ; attempt++) {
+    const deadline = performance.now() + 600_000;
+    for (;;) {
       const response = await this.send(request);
-      if (attempt === 10 || response.status !== 503 || !response.text.includes('"overloaded"')) return response;
+      const isOverloaded = response.status === 503 && response.text.includes('"overloaded"');
+      if (!isOverloaded || performance.now() > deadline) return response;
     }
   }
 
