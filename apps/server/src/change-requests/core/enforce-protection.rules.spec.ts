@@ -124,7 +124,7 @@ describe('the undo window after secret rotations', () => {
   const changedMs = Date.UTC(2026, 0, 2);
 
   /** Changes the config a to reference a secret, rotates the secret twice, and then shortens the window to an hour. */
-  function rotateAndShorten(clusterVersion: number): ProtectedProjectMachine {
+  function rotateAndShorten(clusterVersion: number, { whileUnprotected = false } = {}): ProtectedProjectMachine {
     const fixture = new ProtectedProjectMachine({ undoHours: 24 });
     const { machine } = fixture;
     machine.state.clusterVersion = clusterVersion;
@@ -134,16 +134,25 @@ describe('the undo window after secret rotations', () => {
     setSecret(1, changedMs - hourMs);
     const fields = { secrets: '{"db":1}', ...emergency('e1') };
     expect(fixture.update('a', '{"$secret":"db"}', { actor: 'admin', at: changedMs }, fields)).toBe('applied');
+    if (whileUnprotected) machine.run(removeProtection, { projectId: 'p1' }, { ...root, at: changedMs });
     setSecret(2, changedMs + hourMs / 4);
     setSecret(3, changedMs + hourMs / 2);
     fixture.protect({ undoHours: 1 });
-    expect(fixture.undoableVersions).toEqual(['a 4']);
     return fixture;
   }
 
   it('still counts from the change', () => {
+    expect(rotateAndShorten(4).undoableVersions).toEqual(['a 4']);
     expect(rotateAndShorten(4).update('a', '1', { at: changedMs + hourMs - 1 })).toBe('applied');
     expect(rotateAndShorten(4).update('a', '1', { at: changedMs + hourMs })).toEqual(approvalRequired);
+  });
+
+  it('stays open if the project was unprotected during the rotations, from cluster version 4', () => {
+    const undo = (clusterVersion: number, at: number) =>
+      rotateAndShorten(clusterVersion, { whileUnprotected: true }).update('a', '1', { at });
+    expect(undo(4, changedMs + hourMs - 1)).toBe('applied');
+    expect(undo(4, changedMs + hourMs)).toEqual(approvalRequired);
+    expect(undo(3, changedMs + hourMs - 1)).toEqual(approvalRequired);
   });
 
   it('counts from the last rotation while nodes of 0.3.0 may apply the same log', () => {

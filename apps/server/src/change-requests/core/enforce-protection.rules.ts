@@ -31,11 +31,11 @@ export function enforceProtection(
   const endsTemporaryChange = temporaryValuesOf(state, change).some(({ requestId }) => requestId === releases);
   const takeover = authorization === 'secret' ? undefined : transferOwnership(state, change, context);
   if (change.emergency) recordEmergencyWrite(state, change, context);
+  if (authorization === 'secret') return advanceUndoVersion(state, change, context);
   const [protection, rollout] = [writeRulesOf(state, projectId), rolloutOfConfig(state, projectId, key)];
   if (!protection && !rollout && !safeguardsOf(state, projectId)) return;
   const decision = decideWrite(state, change, { ...context, isEmergency: change.emergency !== undefined, takeover });
   if (decision instanceof Rejected) throw decision;
-  if (decision === 'secret') return advanceUndoVersion(state, change, context);
   if (rollout)
     haltRollout(state, rollout.requestId, `${key} was changed by ${describeCause(change, context)}.`, context);
   if (!protection) return;
@@ -91,8 +91,8 @@ function consumeUndo(state: WritableState, { projectId, key }: ConfigWrite): voi
   if (undoable) state.of(undoableChanges).delete(undoable.until, projectId, key);
 }
 
-/** The cluster version from which every node knows the `changedAt` of an undo record. */
-const changedAtSince = 4;
+/** Before this cluster version, rotations do not save `changedAt` and skip the undo records of unprotected projects. */
+const keepsUndoWindowSince = 4;
 
 /**
  * A secret rotation bumps the version without changing the content, so the undo record stays valid. The first rotation
@@ -105,7 +105,9 @@ function advanceUndoVersion(
 ): void {
   const undoable = state.of(undoableChanges).find('config', projectId, key);
   if (!before || undoable?.version !== version - 1) return;
-  const changeTime = state.clusterVersion >= changedAtSince && { changedAt: undoable.changedAt ?? before.updatedAt };
+  const keepsUndoWindow = state.clusterVersion >= keepsUndoWindowSince;
+  if (!keepsUndoWindow && !writeRulesOf(state, projectId)) return;
+  const changeTime = keepsUndoWindow && { changedAt: undoable.changedAt ?? before.updatedAt };
   state.of(undoableChanges).put({ ...undoable, ...changeTime, version, modIndex });
 }
 
