@@ -183,6 +183,8 @@ export interface Written extends Write {
   readonly undoableForMs: number;
   /** Whether an erasure has cleared the node's record of `taken`. */
   isTakeoverErased?: boolean;
+  /** Whether the pruning of a deletion has cleared that record. */
+  isTakeoverPruned?: boolean;
 }
 
 /** An activity entry. */

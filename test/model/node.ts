@@ -1,5 +1,6 @@
 import { Agent, request } from 'node:http';
 import { ChangeRequestScheduler } from '../../apps/server/src/change-requests/change-request-scheduler';
+import { includesVersion, removedRangesOf } from '../../apps/server/src/configs/removed-versions.rules';
 import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
 import { LogClock } from '../../apps/server/src/consensus/log-clock';
 import { HistoryPruner } from '../../apps/server/src/retention/history-pruner';
@@ -52,6 +53,11 @@ export class ControlledNode {
 
   prune(): Promise<void> {
     return this.world.app.get(HistoryPruner).prune();
+  }
+
+  /** The API does not show this for a deletion, which has no content. */
+  hasRemoved(projectId: string, key: string, version: number): boolean {
+    return includesVersion(removedRangesOf(this.world.app.get(ConsensusService).state, { projectId, key }), version);
   }
 
   /** Returns the headers of a user's session, and creates the user on first use. Sequences share their users. */

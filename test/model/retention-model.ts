@@ -28,6 +28,11 @@ const versionsChangedBy = ({ change }: ChangeRequest, config: Config): Version[]
     write.config === config ? contentsOf(config, write.version - 1, write.version) : [],
   );
 
+const isInUndoWindow = (write: Written, now: number): boolean => {
+  const { writes, project } = write.config;
+  return write === writes.at(-1) && !!project.undoRules && !project.isDeleted && now < write.at + write.undoableForMs;
+};
+
 /** Maps each version that must not be removed to the reason. */
 export function versionsInUse({ allProjects, requests, changes, now }: Model): Map<Version, string> {
   const reasons = new Map<Version, string>();
@@ -40,8 +45,7 @@ export function versionsInUse({ allProjects, requests, changes, now }: Model): M
     const last = config.writes.at(-1);
     // A secret rotation adds a version, but a promotion takes the one that was written last.
     keep('the next promotion', contentsOf(config, last?.version));
-    if (last && config.project.undoRules && !config.project.isDeleted && now < last.at + last.undoableForMs)
-      keep(`the undo window of ${config.name}`, versionsAround(last));
+    if (last && isInUndoWindow(last, now)) keep(`the undo window of ${config.name}`, versionsAround(last));
     for (const { request, baseVersion, promotedVersion } of config.owned) {
       const reason = `the expiry of ${request.name}`;
       keep(reason, contentsOf(config.base, baseVersion, promotedVersion));
@@ -103,6 +107,20 @@ export function isPastRetention({ now }: Model, config: Config, version: number)
   return config.versions[version + 1]!.at <= now - retention.days * dayMs;
 }
 
+/**
+ * The record of a takeover is pruned with the version before or after its write. If that version is a deletion, no
+ * revision shows the removal. The record must stay during an undo window, and until an emergency is acknowledged.
+ */
+export function pruneDeletions(model: Model, config: Config, isRemoved: (version: number) => boolean): void {
+  const isPrunedDeletion = (version: number): boolean =>
+    !config.versions[version]!.content && isPastRetention(model, config, version) && isRemoved(version);
+  const flagged = model.changes.flatMap(({ isFlagged, writes }) => (isFlagged ? writes : []));
+  for (const write of config.writes) {
+    if (write.taken.length === 0 || isInUndoWindow(write, model.now) || flagged.includes(write)) continue;
+    if ([write.version - 1, write.version].some(isPrunedDeletion)) write.isTakeoverPruned = true;
+  }
+}
+
 const hasRemoved = (versions: readonly Version[]): boolean => versions.some(({ removed }) => removed);
 
 /** The writes that an undo of the change reverses. */
@@ -110,7 +128,9 @@ const undoableWritesOf = ({ writes }: Change): Written[] => writes.filter(({ con
 
 /** Whether the undo of the change needs something that was removed. */
 export const isUndoGone = (change: Change): boolean =>
-  undoableWritesOf(change).some((write) => write.isTakeoverErased === true || hasRemoved(versionsToUndo(write)));
+  undoableWritesOf(change).some(
+    (write) => write.isTakeoverErased === true || write.isTakeoverPruned === true || hasRemoved(versionsToUndo(write)),
+  );
 
 export const isRestoreGone = (config: Config, target: Version): boolean =>
   hasRemoved([target, ...contentsOf(config.base, target.baseVersion)]);

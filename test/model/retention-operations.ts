@@ -7,7 +7,7 @@ import type { Operation } from './generators';
 import { refuse } from './model';
 import type { Config, Project, Version } from './model';
 import type { Page } from './node-view';
-import { erase, isPastRetention, versionsInUse, versionsPossiblyInUse } from './retention-model';
+import { erase, isPastRetention, pruneDeletions, versionsInUse, versionsPossiblyInUse } from './retention-model';
 import type { Scenario } from './scenario';
 
 interface Revision {
@@ -71,6 +71,8 @@ export const retentionOperations: Readonly<Record<string, Operation>> = {
       const { model, node, steps } = scenario;
       steps.push('prune');
       await node.prune();
+      for (const config of model.configs)
+        pruneDeletions(model, config, (version) => node.hasRemoved(scenario.idOf(config.project), config.key, version));
       const possiblyInUse = versionsPossiblyInUse(model);
       for (const config of model.configs)
         for (const revision of await listRevisions(scenario, config)) {
