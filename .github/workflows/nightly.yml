@@ -24,6 +24,7 @@ jobs:
             histories,
             cases,
             kills,
+            limits,
             model-1,
             model-2,
             model-mutants,
