@@ -55,6 +55,37 @@ it('keeps a config that cg set created if a colleague deleted it and created it 
   expect(await config.read()).toMatchObject({ content: { on: true }, version: 3 });
 });
 
+describe('reverting the deletion of a temporary config after its expiry', () => {
+  /** Returns the path that reverts the changeset. */
+  async function deleteBeforeExpiry(...keys: readonly string[]): Promise<string> {
+    const items = keys.map((key) => ({ projectId: config.project.id, key, operation: 'delete', expectedVersion: 1 }));
+    let id = '';
+    await setTemporarily(['app', '{"on": true}', '--schema', 'anything'], async () => {
+      const { body } = await world.asAdmin('post', '/v1/changesets').send({ title: 'Clean up', items }).expect(201);
+      ({ id } = body as { id: string });
+    });
+    return `/v1/changesets/${id}/revert`;
+  }
+
+  it('leaves it deleted and restores the other configs, once', async () => {
+    const other = new ValueChanges(world, config.project, 'other');
+    await other.create({ limit: 1 }, schema.id);
+    const revert = await deleteBeforeExpiry('app', 'other');
+    await world.asAdmin('post', revert).send({}).expect(201);
+    expect(await other.content()).toEqual({ limit: 1 });
+    await world.asAdmin('get', config.path).expect(404);
+    expect((await world.asAdmin('post', revert).send({}).expect(409)).text).toContain('reverted already');
+  });
+
+  it('reports that there is nothing to revert, or a conflict if the config was created again', async () => {
+    const revert = await deleteBeforeExpiry('app');
+    expect((await world.asAdmin('post', revert).send({}).expect(409)).text).toContain('nothing to revert');
+    await config.create({ on: false }, schema.id);
+    expect((await world.asAdmin('post', revert).send({}).expect(409)).text).toContain('the current version is 3');
+    expect(await config.content()).toEqual({ on: false });
+  });
+});
+
 const inMinutes = (minutes: number): string => new Date(nowMs + minutes * 60_000).toISOString();
 
 async function cg(...args: readonly string[]) {

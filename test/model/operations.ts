@@ -211,7 +211,9 @@ export const operations: Readonly<Record<string, Operation>> = {
               ? { ...planUndoOfWrite(model, change, written).write, isRollback: written.isRollback }
               : { config, after: config.content };
           });
-          model.commit(inverses, { ...intent, undoes: { change, isComplete: true } });
+          const writes = inverses.filter(({ config, after }) => config.content ?? after);
+          if (writes.length === 0) refuse('only deleted temporary configs');
+          model.commit(writes, { ...intent, undoes: { change, isComplete: true } });
         },
         isUndoGone(change),
       );

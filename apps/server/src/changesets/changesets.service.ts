@@ -67,7 +67,7 @@ export class ChangesetsService {
     if (isPartial) reject('forbidden', 'This changeset also affects projects that you do not have access to.');
     const metadata = { title: shorten(`Revert: ${title}`, maxTitleLength), ...intentOf(dto) };
     const plan = await this.undoPlans.planRevert({ index: changeset.index, changesetId: id, items }, context);
-    const explain = (errors: readonly InputError[]) => explainAlreadyReverted(errors, changeset);
+    const explain = (errors: readonly InputError[]) => explainAlreadyReverted(errors, changeset.revertedBy, plan.items);
     try {
       const response = await this.applyOrDryRun({ ...metadata, items: plan.items, undo: plan.undo }, dto, context);
       if (!('valid' in response)) return response;
@@ -102,12 +102,13 @@ export class ChangesetsService {
 /** Rewords version conflicts that were caused by an earlier revert, so that they name that revert. */
 function explainAlreadyReverted(
   errors: readonly InputError[],
-  { revertedBy, items }: Pick<ChangesetResponse, 'revertedBy' | 'items'>,
+  revertedBy: string | null,
+  items: ChangesetInput['items'],
 ): readonly InputError[] {
   if (revertedBy === null) return errors;
   const message = `The changeset was reverted already, by ${revertedBy}.`;
   return errors.map((error) => {
     const item = items[Number(error.pointer?.split('/')[2])];
-    return item && error.currentVersion === item.version + 1 ? { ...error, message } : error;
+    return item && error.currentVersion === (item.expectedVersion ?? 0) + 1 ? { ...error, message } : error;
   });
 }

@@ -126,7 +126,10 @@ export class UndoPlans {
     });
   }
 
-  /** Plans an undo with one item for each item of the change. An item conflicts if its config has changed since. */
+  /**
+   * Plans an undo with one item for each item of the change. An item conflicts if its config has changed since. A
+   * temporary config that the change deleted has no item once its temporary change has ended: it stays deleted.
+   */
   async planRevert({ items: changed, ...change }: PastChange, context: TimedContext): Promise<UndoPlan> {
     const takeovers = await this.#loadTakeovers(change.index, context);
     const items: ChangeInput[] = [];
@@ -134,6 +137,8 @@ export class UndoPlans {
     for (const item of changed) {
       const { projectId, key, operation, version, previousVersion, before } = item;
       const { change: inverse } = await this.#planItem(change, item, { ...stateAfter(item), version }, takeovers);
+      const staysDeleted = operation === 'delete' && inverse.operation === 'delete';
+      if (staysDeleted && isUnchangedSince(this.consensus.state, item, version)) continue;
       const isRollback =
         operation === 'rollback' && 'content' in inverse && jsonText(inverse.content) === before?.content;
       items.push(
@@ -150,6 +155,11 @@ export class UndoPlans {
       );
       await slicer.next();
     }
+    if (items.length === 0)
+      reject(
+        'version-conflict',
+        'There is nothing to revert: this changeset only deleted temporary configs, whose temporary changes have ended. Create them again if you need them.',
+      );
     return { undo: { ...change, isComplete: true }, items, leftAlone: [] };
   }
 
