@@ -80,6 +80,9 @@ describe('reverting the deletion of a temporary config after its expiry', () => 
   it('reports that there is nothing to revert, or a conflict if the config was created again', async () => {
     const revert = await deleteBeforeExpiry('app');
     expect((await world.asAdmin('post', revert).send({}).expect(409)).text).toContain('nothing to revert');
+    const dryRun = await world.asAdmin('post', revert).send({ dryRun: true }).expect(200);
+    expect(dryRun.body).toMatchObject({ valid: false, items: [{ key: 'app', errors: [{ pointer: '/items/0' }] }] });
+    expect(dryRun.text).toContain('nothing to revert');
     await config.create({ on: false }, schema.id);
     expect((await world.asAdmin('post', revert).send({}).expect(409)).text).toContain('the current version is 3');
     expect(await config.content()).toEqual({ on: false });

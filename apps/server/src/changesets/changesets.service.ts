@@ -22,6 +22,8 @@ import { UndoPlans } from './undo-plans';
 export type DryRunResponse = Omit<ChangesetResponse<DryRunItem>, 'id' | 'index'> & { readonly valid: boolean };
 
 const maxTitleLength = 200;
+const nothingToRevertMessage =
+  'There is nothing to revert: this changeset only deleted temporary configs, whose temporary changes have ended. Create them again if you need them.';
 
 /** Creates, reverts and reads changesets for the HTTP API. */
 @Injectable()
@@ -67,11 +69,17 @@ export class ChangesetsService {
     if (isPartial) reject('forbidden', 'This changeset also affects projects that you do not have access to.');
     const metadata = { title: shorten(`Revert: ${title}`, maxTitleLength), ...intentOf(dto) };
     const plan = await this.undoPlans.planRevert({ index: changeset.index, changesetId: id, items }, context);
+    const isEmpty = plan.items.length === 0;
+    if (isEmpty && !dto.dryRun) reject('version-conflict', nothingToRevertMessage);
+    // A dry run reports errors per item. The skipped items fail it, because their configs do not exist.
+    const input = { ...metadata, items: isEmpty ? plan.skipped : plan.items, undo: plan.undo };
     const explain = (errors: readonly InputError[]) => explainAlreadyReverted(errors, changeset.revertedBy, plan.items);
     try {
-      const response = await this.applyOrDryRun({ ...metadata, items: plan.items, undo: plan.undo }, dto, context);
+      const response = await this.applyOrDryRun(input, dto, context);
       if (!('valid' in response)) return response;
-      return { ...response, items: response.items.map((item) => ({ ...item, errors: explain(item.errors) })) };
+      const errorsOf = ({ errors }: DryRunItem) =>
+        isEmpty ? errors.map((error) => ({ ...error, message: nothingToRevertMessage })) : explain(errors);
+      return { ...response, items: response.items.map((item) => ({ ...item, errors: errorsOf(item) })) };
     } catch (error) {
       if (!(error instanceof Rejected) || !error.detail.errors) throw error;
       throw new Rejected(error.code, { ...error.detail, errors: explain(error.detail.errors) });

@@ -41,6 +41,11 @@ export interface UndoPlan {
   readonly leftAlone: readonly (ConfigName & LeftAlone)[];
 }
 
+export interface RevertPlan extends Pick<UndoPlan, 'undo' | 'items'> {
+  /** The temporary configs that the change deleted and whose temporary changes have ended. They stay deleted. */
+  readonly skipped: readonly ChangeInput[];
+}
+
 /** A single-config change is identified by its audit record. A changeset has its own row. */
 const changeByIndexSql = `SELECT changesets.id AS "changesetId", records.project_id AS "projectId", records.subject_id AS key,
     records.version_after AS version
@@ -126,22 +131,22 @@ export class UndoPlans {
     });
   }
 
-  /**
-   * Plans an undo with one item for each item of the change. An item conflicts if its config has changed since. A
-   * temporary config that the change deleted has no item once its temporary change has ended: it stays deleted.
-   */
-  async planRevert({ items: changed, ...change }: PastChange, context: TimedContext): Promise<UndoPlan> {
+  /** Plans an undo with one item for each item of the change. An item conflicts if its config has changed since. */
+  async planRevert({ items: changed, ...change }: PastChange, context: TimedContext): Promise<RevertPlan> {
     const takeovers = await this.#loadTakeovers(change.index, context);
     const items: ChangeInput[] = [];
+    const skipped: ChangeInput[] = [];
     const slicer = new TimeSlicer();
     for (const item of changed) {
       const { projectId, key, operation, version, previousVersion, before } = item;
       const { change: inverse } = await this.#planItem(change, item, { ...stateAfter(item), version }, takeovers);
-      const staysDeleted = operation === 'delete' && inverse.operation === 'delete';
-      if (staysDeleted && isUnchangedSince(this.consensus.state, item, version)) continue;
+      const staysDeleted =
+        operation === 'delete' &&
+        inverse.operation === 'delete' &&
+        isUnchangedSince(this.consensus.state, item, version);
       const isRollback =
         operation === 'rollback' && 'content' in inverse && jsonText(inverse.content) === before?.content;
-      items.push(
+      (staysDeleted ? skipped : items).push(
         isRollback && previousVersion !== null
           ? {
               projectId,
@@ -155,12 +160,7 @@ export class UndoPlans {
       );
       await slicer.next();
     }
-    if (items.length === 0)
-      reject(
-        'version-conflict',
-        'There is nothing to revert: this changeset only deleted temporary configs, whose temporary changes have ended. Create them again if you need them.',
-      );
-    return { undo: { ...change, isComplete: true }, items, leftAlone: [] };
+    return { undo: { ...change, isComplete: true }, items, skipped };
   }
 
   /**
