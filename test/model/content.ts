@@ -50,6 +50,22 @@ export function withTagsByAge(content: MaybeContent): MaybeContent {
   return content && { ...filterCells(content, (cell) => !isTag(cell)), ...pick(content, tags) };
 }
 
+/**
+ * Returns the list entries that form one value with `tag`, if it stands where `originals` would restore other entries.
+ * Runs of equal length are paired entry by entry.
+ */
+export function replacementOf(content: MaybeContent, originals: Cells, tag: string): string[] {
+  if (!isTag(tag) || !(tag in originals) || originals[tag]) return [];
+  const [current, original] = [tagsOf(content), tagsOf(withTagsByAge(withCells(content, originals)))];
+  const anchorOf = (list: string[], entry: string): string | undefined =>
+    list.slice(0, list.indexOf(entry)).findLast((other) => !(other in originals));
+  const runIn = (list: string[]): string[] =>
+    list.filter((entry) => entry in originals && anchorOf(list, entry) === anchorOf(current, tag));
+  const [added, removed] = [runIn(current), runIn(original)];
+  if (removed.length === 0) return [];
+  return added.length === removed.length ? [tag, removed[added.indexOf(tag)]!] : [...added, ...removed];
+}
+
 /** Overrides and promotions treat the list as one value. */
 export const pathOf = (cell: string): string => (isTag(cell) ? '/tags' : cell);
 

@@ -7,6 +7,7 @@ import {
   isSame,
   pathOf,
   pick,
+  replacementOf,
   tagsOf,
   withCells,
   withPaths,
@@ -220,14 +221,15 @@ const hasCells = ({ originals }: Owned): boolean => Object.keys(originals).lengt
 /** Splits the temporary values of a config into those that a write takes over and those that it leaves. */
 function splitOwned({ config, after, named = [], ends }: Write): { taken: Owned[]; kept: Owned[] } {
   const written = [...changedCells(config.content, after), ...named];
-  const isTaken = (cell: string): boolean =>
-    written.some((other) => other === '' || other === cell || (cell === '' && other !== 'schema'));
-  const part = (keep: (cell: string) => boolean): Owned[] =>
+  const isTaken = ({ originals }: Owned, cell: string): boolean =>
+    written.some((other) => other === '' || other === cell || (cell === '' && other !== 'schema')) ||
+    written.some((other) => replacementOf(config.content, originals, other).includes(cell));
+  const part = (keep: typeof isTaken): Owned[] =>
     config.owned
       .filter(({ request }) => request !== ends)
-      .map((owned) => ({ ...owned, originals: filterCells(owned.originals, keep) }))
+      .map((owned) => ({ ...owned, originals: filterCells(owned.originals, (cell) => keep(owned, cell)) }))
       .filter(hasCells);
-  return { taken: part(isTaken), kept: part((cell) => !isTaken(cell)) };
+  return { taken: part(isTaken), kept: part((owned, cell) => !isTaken(owned, cell)) };
 }
 
 export const withOriginals = (content: MaybeContent, owned: readonly Owned[]): MaybeContent =>

@@ -34,6 +34,7 @@ it.each<[string, JsonValue, JsonValue, JsonValue, JsonValue, string[]]>([
   ['follows an edited entry', [{ p: 1, n: 'a' }], [{ p: 2, n: 'a' }], [0, { p: 2, n: 'a' }], [0, { p: 1, n: 'a' }], []],
   ['merges inside an entry', [{ p: 1, n: 'a' }], [{ p: 2, n: 'a' }], [{ p: 2, n: 'b' }], [{ p: 1, n: 'b' }], []],
   ['leaves an added entry that was edited', [], ['x', 'y'], ['x', 'z'], ['z'], ['']],
+  ['does not revive an edited entry that was removed', ['a', 'b'], ['a', 'x'], ['a'], ['a'], ['']],
   ['leaves a list that it reordered', ['a', 'b'], ['b', 'a'], ['b', 'a', 'c'], ['b', 'a', 'c'], ['']],
   ['removes only its own copy of an entry', [1], [1, 1], [2, 1, 1], [2, 1], []],
   ['removes all copies that it added', [0], [0, 1, 1], [0, 1, 1, 2], [0, 2], []],
