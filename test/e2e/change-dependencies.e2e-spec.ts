@@ -94,6 +94,25 @@ describe('the schema that an expiry needs', () => {
     await narrow().expect(200);
   });
 
+  it('is checked in opening order if temporary changes expire at the same time', async () => {
+    const schema = await world.aSchema({});
+    const config = new ValueChanges(world, east.project, 'sale');
+    const zeros = { a: 0, b: 0, c: 0, d: 0, e: 0 };
+    await config.create(zeros, schema.id);
+    for (const name of Object.keys(zeros)) await config.open([replace(`/${name}`, 1)], { until: inMinutes(1) });
+    // The schema accepts only the contents that this order passes through.
+    const contents = [0, 1, 2, 3, 4, 5].map((expiredCount) =>
+      Object.fromEntries(Object.keys(zeros).map((name, position) => [name, position < expiredCount ? 0 : 1])),
+    );
+    await world
+      .asAdmin('put', `/v1/schemas/${schema.id}`)
+      .send({ content: { enum: contents }, expectedVersion: 1 })
+      .expect(200);
+    skipMinutes(1);
+    await eventually(async (seen) => (seen(await config.content()) as typeof zeros).e === 0);
+    expect(await config.content()).toEqual(zeros);
+  });
+
   it('must accept the value of a promotion that arrived during the temporary change', async () => {
     const schema = await world.aSchema({});
     const base = new ValueChanges(world, east.project, 'sale');

@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { OnModuleDestroy } from '@nestjs/common';
+import { inExpiryOrder } from '../change-requests/core/temporary-values.rules';
 import type { Deadline } from '../common/deadline';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
@@ -19,7 +20,6 @@ import type { ListConfigsQuery } from './configs.dto';
 import { configs } from './configs.table';
 import type { KeyRange } from './config-search';
 import { ConfigSearch, toListOptions } from './config-search';
-import { inExpiryOrder } from './expiring-contents';
 import { permanentContentOf } from './permanent-content';
 import type { TemporaryContent } from './permanent-content';
 

@@ -1,8 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import { applyInverse, followBase, moveLines } from '@config-guardian/values';
-import { changeRequests, temporaryValues } from '../change-requests/core/change-request.table';
+import { temporaryValues } from '../change-requests/core/change-request.table';
 import type { TemporaryValuesEntity } from '../change-requests/core/temporary-values.entity';
-import { parseContent, parseInverse, serializeOrNull } from '../change-requests/core/temporary-values.rules';
+import {
+  inExpiryOrder,
+  parseContent,
+  parseInverse,
+  serializeOrNull,
+} from '../change-requests/core/temporary-values.rules';
 import type { StateView } from '../consensus/state/state';
 import { environments } from '../projects/projects.table';
 import { secretNamesIn } from '../secrets/core/secret-references';
@@ -72,18 +77,16 @@ export function* configsAfterExpiries(
   lookUp?: VersionLookup,
 ): Generator<CheckedConfig> {
   const table = state.withDeleted(temporaryValues);
-  const untilOf = (requestId: string): number =>
-    Date.parse(state.withDeleted(changeRequests).get(requestId)?.until ?? '');
   const names = new Map(Array.from(table.all(), (row) => [`${row.projectId} ${row.key}`, row]));
   for (const name of names.values()) {
     if (!isInScope(state, name, scope)) continue;
     const { projectId, key } = name;
     const current = state.withDeleted(configs).get(projectId, key);
-    const rows = [...table.list('byConfig', [projectId, key])];
+    const rows = inExpiryOrder(state, name);
     const followsPromotion = rows.some((row) => promotedVersionsOf(state, row).length > 0);
     const currentValue = parseContent(current?.content);
     let [value, schemaIdThen] = [currentValue, current?.schemaId];
-    for (const row of rows.sort((a, b) => untilOf(a.requestId) - untilOf(b.requestId))) {
+    for (const row of rows) {
       const inverse = moveLines(parseInverse(row.inverse), currentValue, value);
       const bases = lookUp ? promotedVersionsOf(state, row).map((ref) => parseContent(lookUp(ref)?.content)) : [];
       const isFollowed = inverse !== undefined && value !== undefined && bases.length > 0;

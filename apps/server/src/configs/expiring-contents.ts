@@ -1,16 +1,14 @@
 import { applyInverse, followBase, moveLines, rebaseInverse } from '@config-guardian/values';
-import { changeRequests } from '../change-requests/core/change-request.table';
 import {
+  inExpiryOrder,
   parseContent,
   parseInverse,
   serializeOrNull,
-  temporaryValuesOf,
 } from '../change-requests/core/temporary-values.rules';
 import type { OwnershipFields } from '../change-requests/core/temporary-values.rules';
 import type { StateView } from '../consensus/state/state';
 import { baseVersionOf } from './config-base.rules';
 import type { BaseVersionField } from './config-base.rules';
-import type { ConfigEntity } from './config.entity';
 import { configs } from './configs.table';
 
 export interface PlannedWrite extends BaseVersionField {
@@ -46,9 +44,4 @@ export async function* contentsAfterExpiries(
     const content = serializeOrNull(value);
     if (content !== null) yield { requestId: row.requestId, content };
   }
-}
-
-export function inExpiryOrder(state: StateView, config: Pick<ConfigEntity, 'projectId' | 'key'>) {
-  const untilOf = (requestId: string): number => Date.parse(state.of(changeRequests).get(requestId)?.until ?? '');
-  return temporaryValuesOf(state, config).toSorted((a, b) => untilOf(a.requestId) - untilOf(b.requestId));
 }

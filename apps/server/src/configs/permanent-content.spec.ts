@@ -13,10 +13,8 @@ it('computes large permanent contents in a worker thread, and counts them toward
   const original = 'x'.repeat(20_000);
   const rows = { list: () => [{ requestId: 'sale', inverse: jsonText(inverseOf(original, 1)) }] };
   const { state } = consensusOf(machine);
-  const of = (table: never) => (table === temporaryValues ? rows : state.of(table));
-  const consensus = {
-    state: { of, withDeleted: (table: never) => state.withDeleted(table) },
-  } as unknown as ConsensusService;
+  const withDeleted = (table: never) => (table === temporaryValues ? rows : state.withDeleted(table));
+  const consensus = { state: { of: (table: never) => state.of(table), withDeleted } } as unknown as ConsensusService;
   const list = new ConfigList(consensus, { ...parseSettings({}), maxResponseBytes: 30_000 });
   const run = jest.spyOn(WorkerPool.prototype, 'run');
   const read = (cursor?: string) =>

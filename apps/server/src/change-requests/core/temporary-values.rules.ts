@@ -47,6 +47,16 @@ export const temporaryValuesOf = (
   { projectId, key }: ConfigName,
 ): readonly TemporaryValuesEntity[] => [...state.of(temporaryValues).list('byConfig', [projectId, key])];
 
+/** Returns a config's temporary values in the order in which the scheduler expires them, even in a deleted project. */
+export function inExpiryOrder(state: StateView, { projectId, key }: ConfigName): readonly TemporaryValuesEntity[] {
+  return Array.from(state.withDeleted(temporaryValues).list('byConfig', [projectId, key]), (row) => {
+    const { until, openedIndex = 0 } = state.withDeleted(changeRequests).get(row.requestId) ?? {};
+    return { row, untilMs: Date.parse(until ?? ''), openedIndex };
+  })
+    .sort((a, b) => a.untilMs - b.untilMs || a.openedIndex - b.openedIndex)
+    .map(({ row }) => row);
+}
+
 /** Returns the configs in which a temporary change still has values to restore. */
 export function configsOwnedBy(
   state: StateView,
