@@ -3,7 +3,7 @@ import { ok } from 'node:assert';
 import { isDeepStrictEqual } from 'node:util';
 import { changedCells, changedPaths, filterCells, isSame, isTag, tagsOf, toDocument, valueAt } from './content';
 import { withOriginals } from './model';
-import type { Change, Config, Project } from './model';
+import type { Change, Config, Project, Written } from './model';
 import type { NodeView, Page } from './node-view';
 import { undosOf, undoStateOf } from './plans';
 import type { Scenario } from './scenario';
@@ -25,13 +25,19 @@ function adoptListOrder(config: Config, tags: readonly string[]): void {
     !config.writes.some(({ at, reverses }) => at === last.at && reverses)
   )
     return;
-  if ([...cells].sort().join() !== tagsOf(config.content).sort().join()) return;
-  const content = {
-    ...filterCells(config.content, (cell) => !isTag(cell)),
-    ...Object.fromEntries(cells.map((cell) => [cell, true])),
-  };
-  config.versions.at(-1)!.content = content;
-  Object.assign(last, { after: content });
+  // Several expiries can run in one step, and the later ones keep the order that an earlier one restored.
+  for (const write of config.writes.filter(({ at }) => at === last.at).reverse()) {
+    if (!write.after || cells.toSorted().join() !== tagsOf(write.after).sort().join()) return;
+    const keepsList = tagsOf(write.before).join() === tagsOf(write.after).join();
+    const after = {
+      ...filterCells(write.after, (cell) => !isTag(cell)),
+      ...Object.fromEntries(cells.map((cell) => [cell, true])),
+    };
+    config.versions[write.version]!.content = after;
+    Object.assign(write, { after });
+    Object.assign(config.writes.find(({ version }) => version === write.version + 1) ?? {}, { before: after });
+    if (!keepsList) return;
+  }
 }
 
 function checkReads({ reads }: NodeView, project: Project): void {
@@ -122,10 +128,15 @@ interface ActivityView {
   readonly isPartlyUndone: boolean;
 }
 
+/** Whether the write set a temporary value to what a promotion had made its original. */
+const writesPromotedOriginal = ({ config, after, baseBefore, taken }: Written, cell: string): boolean =>
+  taken.some(({ originals, baseVersion }) => cell in originals && baseVersion !== baseBefore) &&
+  valueAt(config.base?.versions[baseBefore]?.content, cell) === valueAt(after, cell);
+
 /** Whether each value that the change wrote has been replaced since, unless it is the original of a temporary value. */
 const hasBeenGone = ({ writes }: Change): boolean =>
   writes.every(
-    ({ config, version, baseVersion, before, after, taken }) =>
+    ({ config, version, baseVersion, before, after, taken }, position) =>
       config.project.isDeleted ||
       // A later promotion may have brought the same values. One from another environment can go to an older base version.
       config.versions.slice(version).some((later) => later.baseVersion > baseVersion) ||
@@ -135,6 +146,7 @@ const hasBeenGone = ({ writes }: Change): boolean =>
       changedCells(before, after).every(
         (cell) =>
           valueAt(withOriginals(before, taken), cell) === valueAt(after, cell) ||
+          writesPromotedOriginal(writes[position]!, cell) ||
           config.versions
             .slice(version)
             .some(({ content }) =>

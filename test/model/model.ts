@@ -72,6 +72,8 @@ export interface Version {
   readonly baseVersion: number;
   /** Set once the node no longer has the content. */
   removed?: 'pruned' | 'erased';
+  /** A deletion has no content to remove, but once it is pruned, an environment cannot be based on it again. */
+  isPrunedDeletion?: boolean;
 }
 
 /** The values that an expiry restores, and the base version from before the temporary change. */
@@ -121,7 +123,9 @@ export class Config {
   /** The contents that its schema must accept, and whose secrets must exist. */
   get contentsInUse(): MaybeContent[] {
     let { content } = this;
-    const byExpiry = this.owned.toSorted((one, other) => one.request.until! - other.request.until!);
+    const byExpiry = this.owned.toSorted(
+      ({ request: one }, { request: other }) => one.until! - other.until! || one.position - other.position,
+    );
     const expired = byExpiry.map(
       (owned) => (content = withCells(content, pick(this.afterExpiryOf(owned), Object.keys(owned.originals)))),
     );

@@ -22,7 +22,7 @@ import type { Config, Intent, Project, Write } from './model';
 import { hasAmbiguousList, planInclusion, planPromotion, planReplacement, planUndo, planUndoOfWrite } from './plans';
 import { runDueWork } from './request-model';
 import { openRequest, reopen, requestOperations } from './request-operations';
-import { isRestoreGone, isUndoGone } from './retention-model';
+import { isRestoreGone, isUndoGone, isUndoWriteGone } from './retention-model';
 import { setRetention } from './retention-operations';
 import { boundedSchema, people } from './scenario';
 import type { Scenario } from './scenario';
@@ -183,7 +183,7 @@ export const operations: Readonly<Record<string, Operation>> = {
           hasStages: wantsStages(scenario),
         });
       else
-        await applyProposal(scenario, step, input, chosen, isUndoGone(change), {
+        await applyProposal(scenario, step, input, chosen, isUndoWriteGone(change), {
           change,
           isComplete: isComplete && !omitted,
         });
@@ -215,7 +215,7 @@ export const operations: Readonly<Record<string, Operation>> = {
           if (writes.length === 0) refuse('only deleted temporary configs');
           model.commit(writes, { ...intent, undoes: { change, isComplete: true } });
         },
-        isUndoGone(change),
+        isUndoWriteGone(change),
       );
     },
   },

@@ -100,8 +100,12 @@ export class ChangeRequest {
     this.rollout = undefined;
   }
 
+  /** Its place in the opening order. */
+  get position(): number {
+    return this.model.requests.indexOf(this);
+  }
   get name(): string {
-    return `request ${this.model.requests.indexOf(this)}`;
+    return `request ${this.position}`;
   }
   get opened(): readonly Opened[] {
     return this.#opened;

@@ -5,7 +5,7 @@ import type { Person, Reviewer } from './model';
 import { hasAmbiguousList } from './plans';
 import { ChangeRequest } from './request-model';
 import type { Item, RequestOptions } from './request-model';
-import { isBlockedByErasure, isUndoGone } from './retention-model';
+import { isBlockedByErasure, isUndoWriteGone } from './retention-model';
 import { people, reviewers } from './scenario';
 import type { RequestIds, Scenario } from './scenario';
 
@@ -39,7 +39,7 @@ export async function openRequest(
     `open request ${model.requests.length}${timing}: ${description}`,
     [by, 'POST', '/v1/requests', { ...fields, ...input }],
     () => new ChangeRequest(model, by, plan(), options),
-    options.reverts && isUndoGone(options.reverts),
+    options.reverts && isUndoWriteGone(options.reverts),
   );
   if (ids) scenario.requests.set(model.requests.at(-1)!, ids);
 }

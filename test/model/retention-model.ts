@@ -93,8 +93,10 @@ export function versionsPossiblyInUse(model: Model): Set<Version> {
       .flatMap(({ item, version }) => contentsOf(item.config, version + 1)),
     // Undoing a takeover revives a temporary change.
     ...configs.flatMap((config) => config.owned.flatMap(({ request }) => versionsChangedBy(request, config))),
+    // In a deleted project, a temporary change stays published past its time.
     ...requests
-      .flatMap((request) => (request.isRunning(now) || request.isLive ? (request.change?.writes ?? []) : []))
+      .filter(({ stage, until, isLive }) => (stage === 'published' && until !== undefined) || isLive)
+      .flatMap(({ change }) => change?.writes ?? [])
       .flatMap(basesOf),
   ]);
 }
@@ -114,6 +116,7 @@ export function isPastRetention({ now }: Model, config: Config, version: number)
 export function pruneDeletions(model: Model, config: Config, isRemoved: (version: number) => boolean): void {
   const isPrunedDeletion = (version: number): boolean =>
     !config.versions[version]!.content && isPastRetention(model, config, version) && isRemoved(version);
+  for (const [number, version] of config.versions.entries()) version.isPrunedDeletion ||= isPrunedDeletion(number);
   const flagged = model.changes.flatMap(({ isFlagged, writes }) => (isFlagged ? writes : []));
   for (const write of config.writes) {
     if (write.taken.length === 0 || isInUndoWindow(write, model.now) || flagged.includes(write)) continue;
@@ -132,8 +135,17 @@ export const isUndoGone = (change: Change): boolean =>
     (write) => write.isTakeoverErased === true || write.isTakeoverPruned === true || hasRemoved(versionsToUndo(write)),
   );
 
+const isBasePrunedDeletion = ({ base }: Config, baseVersion: number): boolean =>
+  base?.versions[baseVersion]?.isPrunedDeletion === true;
+
+/** Whether the node may refuse to apply the undo, even if it can plan it. */
+export const isUndoWriteGone = (change: Change): boolean =>
+  isUndoGone(change) ||
+  undoableWritesOf(change).some(({ config, baseBefore }) => isBasePrunedDeletion(config, baseBefore));
+
 export const isRestoreGone = (config: Config, target: Version): boolean =>
-  hasRemoved([target, ...contentsOf(config.base, target.baseVersion)]);
+  hasRemoved([target, ...contentsOf(config.base, target.baseVersion)]) ||
+  isBasePrunedDeletion(config, target.baseVersion);
 
 /** An erasure is the only removal that can stop an undo in its window, or one that awaits publication. */
 export const isBlockedByErasure = ({ options, items }: ChangeRequest): boolean =>
