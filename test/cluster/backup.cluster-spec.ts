@@ -33,6 +33,7 @@ describe('a backup of a three-node cluster', () => {
 
       await withCluster({ size: 1 }, async (target) => {
         const [first] = target.nodes as [ClusterNode];
+        const [empty] = await target.waitForConvergence();
         const restored = await restoreBackup(target, first, backup.bytes);
         expect(restored).toMatchObject({
           status: 200,
@@ -40,7 +41,9 @@ describe('a backup of a three-node cluster', () => {
         });
         const clusterId = String(restored.body['clusterId']);
         expect(clusterId).not.toBe(status?.clusterId);
-        expect(restored.body['index']).toBe(startIndexOf(clusterId, backup.index));
+        // Both clusters started at a random index, so either can be ahead.
+        const highestIndex = Math.max(backup.index, empty!.appliedIndex);
+        expect(restored.body['index']).toBeGreaterThanOrEqual(startIndexOf(clusterId, highestIndex));
         await first.untilReady();
         await target.admin.logIn();
         expect(await contentsOf(target, project.projectId)).toEqual(before);

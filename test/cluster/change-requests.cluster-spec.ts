@@ -38,8 +38,7 @@ describe('a protected project', () => {
         const verdict = seen(await report());
         const { published, emergency, undone } = verdict.counts;
         return (verdict.faults.length > 0 || (published > 5 && emergency > 0 && undone > 0)) && verdict;
-      });
-      await users.stop();
+      }).finally(() => users.stop());
       await cluster.waitForConvergence();
       console.log(`seed ${seed}: ${JSON.stringify(counts)}; ${scheduled.map(formatScheduledFault).join(', ')}`);
       expect([...faults, ...users.faults, ...(await report()).faults]).toEqual([]);
@@ -60,8 +59,7 @@ describe('a protected project', () => {
           const verdict = checkProtection(await readProtectionHistory(cluster.nodes[0]!, project.projectId));
           seen(verdict);
           return verdict.faults.find((item) => item.includes(expectedFault));
-        });
-        await users.stop();
+        }).finally(() => users.stop());
         console.log(`seed ${seed}, ${mutation.name}: ${fault}`);
       });
     });

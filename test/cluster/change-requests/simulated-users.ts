@@ -72,12 +72,17 @@ export class SimulatedUsers {
     }
   }
 
+  /** Revokes a role between an approval and the publication, which random steps alone rarely do. */
   async #changeRoles(): Promise<void> {
     while (!this.#isStopped) {
       await wait(100 + this.random.below(300));
-      const { userId } = this.random.pick(this.#members) as SimulatedUser;
+      const [author, approver] = this.random.shuffle(this.#members) as [SimulatedUser, SimulatedUser];
+      const { userId } = approver;
+      const opened = await this.#openRequest(author);
+      if (opened) await this.#send(approver, 'POST', `/v1/requests/${opened.id}/approve`, { hash: opened.hash });
       const path = `/v1/projects/${this.project.projectId}/roles`;
       await this.admin.do('DELETE', `${path}/${userId}`);
+      if (opened) await this.#send(author, 'POST', `/v1/requests/${opened.id}/publish`, { hash: opened.hash });
       await wait(this.random.below(100));
       await this.admin.do('POST', path, { userId, role: 'admin' });
     }
@@ -97,9 +102,9 @@ export class SimulatedUsers {
     return { projectId, key, operation: 'update', expectedVersion, content: { n: ++this.#writeCount } };
   }
 
-  async #openRequest(user: SimulatedUser): Promise<void> {
+  async #openRequest(user: SimulatedUser): Promise<RequestVersion | undefined> {
     const item = await this.#anItem(user);
-    if (item) this.#remember(await this.#send(user, 'POST', '/v1/requests', { title: 'one more', items: [item] }));
+    return item && this.#remember(await this.#send(user, 'POST', '/v1/requests', { title: 'one more', items: [item] }));
   }
 
   /** Acts on a change request using a previously seen hash, which may be outdated. */
