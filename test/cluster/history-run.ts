@@ -40,15 +40,13 @@ export async function runHistory({ seed, lengthMs, faults, ...options }: Run): P
     const startedAt = performance.now();
     await nemesis.run(scheduledFaults);
     await wait(Math.max(0, lengthMs - (performance.now() - startedAt)));
-    await cluster.heal();
-    await cluster.leader();
+    await recover(cluster);
     // On a slow machine, faults that need a leader may not have found one in time. Inject them now, while the clients
     // are still running.
     await eventually('all faults have been injected', async (seen) => {
       for (const scheduledFault of nemesis.missed(scheduledFaults)) {
         await nemesis.run([{ ...scheduledFault, atMs: 0 }]);
-        await cluster.heal();
-        await cluster.leader();
+        await recover(cluster);
       }
       return seen(nemesis.missed(scheduledFaults).map(formatScheduledFault)).length === 0;
     });
@@ -77,6 +75,21 @@ export async function runHistory({ seed, lengthMs, faults, ...options }: Run): P
     expect(new Set(nemesis.injected.keys())).toEqual(scheduled);
     if (lengthMs >= fullRunMs) expect(scheduled).toEqual(new Set(faults));
   });
+}
+
+/** Ends all faults. A node that lost its database during startup may exit later, and is restarted as a supervisor would. */
+async function recover(cluster: ClusterOfProcesses): Promise<void> {
+  await cluster.heal();
+  await Promise.all(
+    cluster.nodes.map((node) =>
+      node.untilReady().catch(async (error: unknown) => {
+        if (node.isRunning) throw error;
+        await cluster.waitForLog(node, /became unavailable during startup.*\n--- process \d+ ended: 1\n$/);
+        await node.start();
+      }),
+    ),
+  );
+  await cluster.leader();
 }
 
 /**

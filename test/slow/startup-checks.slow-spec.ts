@@ -40,6 +40,28 @@ describe('a node refuses to start', () => {
     return stderr;
   }
 
+  it('when it loses its database connection during startup', async () => {
+    const other = await createNodeDatabase();
+    const dataSource = await openedDataSource(other.url);
+    const runner = dataSource.createQueryRunner();
+    try {
+      await runner.startTransaction();
+      await runner.query('LOCK TABLE migrations');
+      const error = startupError(path('disconnected'), { DATABASE_URL: other.url });
+      await eventually('the waiting session is terminated', async () => {
+        const sessions = await dataSource.query<unknown[]>(
+          `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = $1 AND wait_event_type = 'Lock'`,
+          [other.name],
+        );
+        return sessions.length > 0;
+      });
+      expect(await error).toMatch(/PostgreSQL became unavailable during startup: .+, then restart this node/);
+    } finally {
+      await dataSource.destroy();
+      await other.drop();
+    }
+  });
+
   it('on a data directory that another process uses', async () => {
     expect(await startupError(path('data'))).toMatch(/The node could not start: .*log.* in use/);
     const embedded = await NodeProcess.on(path('embedded'), { ADMIN_PASSWORD: adminPassword });

@@ -8,6 +8,7 @@ import type { DataSource } from 'typeorm';
 import { Readiness } from '../common/readiness';
 import { InvalidSettingError } from '../common/settings/setting';
 import { NodeDatabase } from '../database/node-database';
+import { explainStartupOutage } from '../database/open-database';
 import { CommandRegistry } from './command.registry';
 import { CONSENSUS_OPTIONS } from './consensus.options';
 import type { ConsensusOptions } from './consensus.options';
@@ -146,12 +147,16 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
 
   async #boot(signal: AbortSignal): Promise<void> {
     await this.network.start();
-    const dataSource = await this.database.start([
-      ...this.registry.tables.map((table) => table.entity),
-      RaftMetaEntity,
-    ]);
-    signal.throwIfAborted();
-    await this.#run(dataSource, signal);
+    try {
+      const dataSource = await this.database.start([
+        ...this.registry.tables.map((table) => table.entity),
+        RaftMetaEntity,
+      ]);
+      signal.throwIfAborted();
+      await this.#run(dataSource, signal);
+    } catch (error) {
+      throw explainStartupOutage(error);
+    }
   }
 
   async #run(dataSource: DataSource, signal: AbortSignal): Promise<void> {

@@ -108,6 +108,16 @@ function unreachableError(dataSource: DataSource, waitMs: number, error: unknown
   );
 }
 
+/** Explains a database outage between connecting and serving. Returns any other error unchanged. */
+export function explainStartupOutage(error: unknown): unknown {
+  // The log's files can fail with the same codes as a socket.
+  if (!isTransient(error) || (error as NodeJS.ErrnoException).path !== undefined) return error;
+  return new DatabaseError(
+    `PostgreSQL became unavailable during startup: ${errorText(error)}. Check the database, then restart this node.`,
+    error,
+  );
+}
+
 function unusableError(dataSource: DataSource, error: unknown): DatabaseError {
   if (error instanceof DatabaseError) return error;
   if (isStatementPooling(error))
