@@ -202,7 +202,7 @@ describeUnless(skipReason, 'the chart on a real API server', () => {
 
   it('starts again after all pods were deleted, and repairs a cluster whose pods all crash', async () => {
     const before = await install();
-    await kubectl('delete pod -l app.kubernetes.io/instance=config-guardian');
+    await kubectl('delete pod -l app.kubernetes.io/instance=config-guardian --wait=false');
     await untilReady(3);
     expect(await survivorsOf(before)).toEqual([]);
     kubelet.conditionOf = (pod) => (hasAnnotation(pod, 'repaired') ? 'healthy' : 'crashing');
@@ -214,7 +214,7 @@ describeUnless(skipReason, 'the chart on a real API server', () => {
   it('leaves maintenance mode, although no node can be ready before the others run', async () => {
     await install();
     await upgrade('--set maintenance=true');
-    await kubectl('delete pod -l app.kubernetes.io/instance=config-guardian');
+    await kubectl('delete pod -l app.kubernetes.io/instance=config-guardian --wait=false');
     await untilReady(3);
     const isInMaintenance = (pod: Pod) => JSON.stringify(pod.spec).includes('sleep infinity');
     expect((await kubelet.voters()).filter(isInMaintenance)).toHaveLength(3);
