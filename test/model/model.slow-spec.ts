@@ -7,6 +7,7 @@ const stepCount = 2_000;
 const regressionSeeds = [
   10_068, 10_729, 10_784, 11_206, 1_798_423_647, 1_798_482_465, 1_798_512_120, 1_798_528_508, 1_798_529_148,
   1_798_529_659, 1_798_552_607, 1_798_552_913, 1_798_553_473, 1_798_553_596, 1_798_566_877, 1_798_566_966,
+  1_798_574_768, 1_798_589_860,
 ];
 /** Seed 56 promotes after a secret rotation. Together, these seeds must reach all of `retentionSteps`. */
 const retentionSeeds = [21, 56, 63, 70];

@@ -245,7 +245,7 @@ export const hasEffect = (write: Write): boolean =>
   (write.after !== undefined && (write.baseVersion ?? write.config.baseVersion) !== write.config.baseVersion) ||
   splitOwned(write).taken.length > 0 ||
   write.config.owned.some(({ request }) => request === write.ends) ||
-  (write.restores ?? []).length > 0;
+  (write.after !== undefined && (write.restores ?? []).length > 0);
 
 export const needsAdmin = ({ config: { content }, after, isRollback }: Write): boolean =>
   isRollback === true || content?.['schema'] !== after?.['schema'];

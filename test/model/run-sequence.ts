@@ -61,6 +61,9 @@ export async function runSequence(
     // This shows that the values which the model considers permanent are the ones that remain.
     steps.push('wait until all temporary changes have expired');
     model.now = Math.max(model.now, ...model.requests.map(({ until = 0 }) => until));
+    // An expiry that another temporary value blocks succeeds in the second pass.
+    await node.advanceTo(model.now);
+    runDueWork(model);
     await endStep({ isFinal: true });
     if (scenario.hasRetention) for (const config of model.configs) await checkHistory(scenario, config);
     agreedSteps.push(...steps);
