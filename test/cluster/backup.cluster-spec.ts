@@ -33,7 +33,7 @@ describe('a backup of a three-node cluster', () => {
 
       await withCluster({ size: 1 }, async (target) => {
         const [first] = target.nodes as [ClusterNode];
-        const [empty] = await target.waitForConvergence();
+        const [empty] = await target.statuses();
         const restored = await restoreBackup(target, first, backup.bytes);
         expect(restored).toMatchObject({
           status: 200,
