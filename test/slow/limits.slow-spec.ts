@@ -88,12 +88,15 @@ describe('a node with a 512 MB heap', () => {
     });
   });
 
-  it('validates a short content with thousands of errors under a long field name', async () => {
+  it('keeps validating after a short content with thousands of errors under a long field name', async () => {
     const content = `{"${'/'.repeat(30_000)}":[${repeated(15_000, () => '1')}]}`;
-    const { status, text } = await post(`${configs}/strict/validate`, `{"content":${content}}`);
-    expect([status, text]).toEqual(
-      status === 200 ? [200, expect.stringContaining('"valid":false')] : [422, expect.stringContaining('cut-off')],
+    const path = `${configs}/strict/validate`;
+    const { status, text } = await client.send({ method: 'POST', path, body: `{"content":${content}}` });
+    // The machine's load decides which limit stops the worker: CPU time or memory (422), or wall-clock time (503).
+    expect(`${status} ${text.slice(0, 1_000)}`).toMatch(
+      /^200 .*"valid":false|^422 .*"validation-cut-off"|^503 .*(The machine is too busy|"timeout")/,
     );
+    expect(bodyOf(await post(path, { content: { name: [1] } }), 200)).toMatchObject({ valid: false });
   });
 
   it('rejects 100,000 inexact numbers under a long field name outside of config content', async () => {

@@ -1,3 +1,4 @@
+import { SchemaValidator } from '../../../apps/server/src/schemas/validation/schema-validator';
 import { unique } from '../../support/remote-world';
 import type { Case } from './case';
 import { cases } from './case';
@@ -66,11 +67,19 @@ const values: readonly Case[] = [
   }),
   cases(422, 'validation-cut-off')('a pattern that takes exponential time', async (shop) => {
     const { id } = await shop.world.aSchema({ pattern: '^(a+)+$' });
-    const check = () => shop.asAdmin('post', `/v1/schemas/${id}/validate`, { content: `${'a'.repeat(60)}!` });
-    let response = await check();
-    // A busy machine returns 503 instead of a verdict, so retry.
-    for (let attempt = 0; response.status === 503 && attempt < 10; attempt++) response = await check();
-    return response;
+    // On a busy machine, the wall-clock limit expires before the default CPU time limit, and the response is 503.
+    const validator = new SchemaValidator({ checkLimitMs: 50 });
+    const validate = jest
+      .spyOn(shop.world.app.get(SchemaValidator), 'validate')
+      .mockImplementation(validator.validate.bind(validator));
+    try {
+      // Starts the worker outside of the request's deadline.
+      await validator.inspect({ pattern: 'a' }, new Map());
+      return await shop.asAdmin('post', `/v1/schemas/${id}/validate`, { content: `${'a'.repeat(60)}!` });
+    } finally {
+      validate.mockRestore();
+      await validator.close();
+    }
   }),
 ];
 
