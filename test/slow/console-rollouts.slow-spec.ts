@@ -56,7 +56,13 @@ describeConsole('rollouts in the console', () => {
     await user.signIn(await world.aMember(project, 'editor'), path);
     return user.page;
   };
-  const press = (name: string) => user.page.getByRole('button', { name, exact: true, disabled: false }).click();
+  const press = async (name: string): Promise<void> => {
+    try {
+      await user.page.getByRole('button', { name, exact: true, disabled: false }).click();
+    } catch (cause) {
+      throw new Error(`Could not press "${name}" on this page:\n${await user.page.innerText('body')}`, { cause });
+    }
+  };
   const see = (text: string | RegExp) => user.page.getByText(text).first().waitFor();
   const review = async (port: number): Promise<void> => {
     await field(user.page, 'port').fill(String(port));
@@ -168,6 +174,22 @@ describeConsole('rollouts in the console', () => {
     await press('Publish to all instances');
     await see('The remaining stages were skipped');
     expect((await published()).port).toBe(8081);
+  });
+
+  it('does not reopen a dialog that a halt closed when the rollout is started again', async () => {
+    await rollouts.connectMany(1);
+    const page = await signInAsEditor(configPath());
+    await review(8081);
+    await press('Roll out in stages');
+    await press('Start rollout');
+    const id = await rolloutId();
+    await press('Finish now…');
+    await see('Finish the rollout now?');
+    await world.asAdmin('post', `/v1/rollouts/${id}/halt`).send({ note: 'Errors are rising.' }).expect(200);
+    await press('Start again');
+    await see('The previous attempt was halted: Errors are rising.');
+    await see('1 of 1 picked');
+    expect(await page.getByRole('dialog').count()).toBe(0);
   });
 
   it('enforces the safeguards that an admin sets, with a remedy for each', async () => {

@@ -39,6 +39,8 @@ interface RolloutActionsProps {
 export function RolloutActions({ rollout, request }: RolloutActionsProps) {
   const { requestId, projectId, state, actions } = rollout;
   const [dialog, setDialog] = useState<'halt' | 'finish'>();
+  // Close the dialog when the rollout ends, so that it does not reappear after a restart.
+  if (dialog && !actions.includes(dialog)) setDialog(undefined);
   const control = useControl(requestId);
   const { safeguards, canMakeEmergency } = useProtection(projectId);
   // The focused button disappears when the rollout ends. Keyboard users must not restart at the top of the page.
@@ -84,7 +86,7 @@ export function RolloutActions({ rollout, request }: RolloutActionsProps) {
           </ButtonLink>
         )}
       </div>
-      {dialog && actions.includes(dialog) && (
+      {dialog && (
         <EndDialog
           requestId={requestId}
           action={dialog}
