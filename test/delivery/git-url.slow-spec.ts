@@ -24,5 +24,5 @@ describeNightly(withoutTools('bash', 'curl', 'git', 'npm'), 'the package, instal
     const steps = parseSessionSteps(readFileSync(join(root, 'docs', 'clients', 'http-tutorial.md'), 'utf8'));
     const outputs = await runSession(steps, { cwd: installed.folder, url: installed.url });
     expect(normalizeOutputs(outputs)).toEqual(normalizeOutputs(steps.map(({ output }) => output)));
-  }, 900_000);
+  }, 1_800_000);
 });

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { sampleUnlessNightly } from '../support/cases';
+import { eventually } from '../support/eventually';
 import { freePort } from '../support/free-port';
 import { NodeProcess } from '../support/node-process';
 import { allOperations, fillPath } from '../support/operations';
@@ -131,7 +132,8 @@ beforeAll(async () => {
     OTEL_EXPORTER_OTLP_HEADERS: `authorization=${canaries.otlpHeader}`,
     OTEL_METRICS_EXPORTER: 'otlp',
     WEBHOOK_ALLOWED_HOSTS: '127.0.0.1',
-    OTEL_METRIC_EXPORT_INTERVAL: '1000',
+    // The receiver keeps every export in one string, whose length is limited.
+    OTEL_METRIC_EXPORT_INTERVAL: '5000',
     OTEL_BSP_SCHEDULE_DELAY: '200',
   });
   await node.start();
@@ -225,6 +227,8 @@ describe('no secret appears', () => {
     expect(responses.filter(({ status }) => status >= 400).length).toBeGreaterThan(1000);
     // Log lines, spans and metrics are buffered before they are sent.
     await wait(2_500);
+    const exportCount = receiver.metrics.length;
+    await eventually('the final metrics are pushed', () => receiver.metrics.length > exportCount);
   });
 
   it('in responses, except those that return one on purpose', () => {
