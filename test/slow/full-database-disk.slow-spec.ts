@@ -31,6 +31,9 @@ describeUnless(withoutMounts(), 'a node whose database is on a full volume', () 
     mkdirSync(volume);
     execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=160m,mode=0755', 'tmpfs', volume]);
     postgres = await startEmbeddedPostgres({ dataDirectory: join(volume, 'postgres'), log: () => undefined });
+    // Autovacuum invalidates the catalog cache file. PostgreSQL refuses new connections until it can rewrite that file.
+    await queryOnce(postgres.connectionUrl, 'ALTER SYSTEM SET autovacuum = off');
+    await queryOnce(postgres.connectionUrl, 'SELECT pg_reload_conf()');
   });
   afterEach(async () => {
     await node.kill();
