@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { eventually } from '../support/eventually';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
+import { hangTimeoutMs } from './timeout';
 
 const clockAhead = join(__dirname, '..', 'support', 'clock-ahead.cjs');
 const aDayLater = { CLOCK_AHEAD_MS: String(25 * 3_600_000) };
@@ -16,7 +17,9 @@ async function aLargeProject({ admin }: ClusterOfProcesses): Promise<{ readonly 
     (_, n) => [`key-${n}`, { schema: 'any', content: n }] as const,
   );
   const file = { format: 1, schemas: { any: true }, configs: Object.fromEntries(configs) };
-  for (const project of [id, live]) await admin.do('POST', `/v1/projects/${String(project)}/import`, file);
+  // A retry would conflict with an import that is still running.
+  for (const project of [id, live])
+    await admin.do('POST', `/v1/projects/${String(project)}/import`, file, { timeoutMs: hangTimeoutMs });
   return { id: String(id), live: String(live) };
 }
 

@@ -3,6 +3,7 @@ import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
+import { hangTimeoutMs } from './timeout';
 
 const snapshotLogLine = 'state replaced by a snapshot from the leader';
 
@@ -50,6 +51,7 @@ it('a node behind the compacted log and a joining node both catch up from a snap
     // A promotion needs the base version that the environment's config came from.
     const promoted = await cluster.admin.send(fourth.url, 'POST', `/v1/projects/${String(staging)}/promotions`, {
       body: { dryRun: true },
+      timeoutMs: hangTimeoutMs,
     });
     expect(promoted).toMatchObject({
       status: 200,

@@ -54,10 +54,18 @@ export class Administrator {
    * Sends the request to the nodes in turn until one succeeds, and returns the response body. An idempotency key
    * ensures that a retried write is applied only once.
    */
-  async do(method: string, path: string, body?: unknown): Promise<NodeResponse['body']> {
+  async do(
+    method: string,
+    path: string,
+    body?: unknown,
+    options: Pick<RequestOptions, 'timeoutMs'> = {},
+  ): Promise<NodeResponse['body']> {
     const headers: Record<string, string> = method === 'GET' ? {} : { 'idempotency-key': randomUUID() };
     return (
-      await this.#retryUntilSuccess((url) => this.send(url, method, path, { body, headers }), `${method} ${path}`)
+      await this.#retryUntilSuccess(
+        (url) => this.send(url, method, path, { ...options, body, headers }),
+        `${method} ${path}`,
+      )
     ).body;
   }
 
