@@ -392,10 +392,12 @@ export class ChangeRequest {
     const leavesConfig = changes
       .flatMap(({ writes }) => writes)
       .some(
-        ({ config, taken }) =>
+        ({ config, taken, version }) =>
           taken.some(({ request, originals }) => request === this && '' in originals && !originals['']) &&
           !config.project.isDeleted &&
           config.content &&
+          // A config that was created anew after the takeover is not the one that this change created.
+          !config.writes.some((later) => later.version > version && !later.before && !later.reverses) &&
           !this.#owns(config),
       );
     return this.change && { change: this.change, isComplete: !leavesValues && !hasTakeover && !leavesConfig };
