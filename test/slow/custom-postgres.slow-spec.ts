@@ -14,7 +14,7 @@ const withoutCondaForge = existsSync(condaForge)
   : `conda-forge's PostgreSQL 18 is not installed in ${condaForge}`;
 const older = olderPostgres();
 
-jest.setTimeout(240_000);
+jest.setTimeout(600_000);
 
 describe('POSTGRES_DIR', () => {
   const directory = temporaryDirectory();
