@@ -396,7 +396,7 @@ export class ChangeRequest {
           taken.some(({ request, originals }) => request === this && '' in originals && !originals['']) &&
           !config.project.isDeleted &&
           config.content &&
-          // A config that was created anew after the takeover is not the one that this change created.
+          // A config that was recreated later does not belong to this change.
           !config.writes.some((later) => later.version > version && !later.before && !later.reverses) &&
           !this.#owns(config),
       );
