@@ -439,7 +439,10 @@ export function runDueWork({ requests, now }: Model): void {
   const due = requests
     .filter(({ dueAt }) => dueAt !== undefined && dueAt <= now)
     .sort((one, other) => one.dueAt! - other.dueAt! || rank(one) - rank(other));
+  const expiring = due.filter(({ stage }) => stage === 'published');
   for (const request of due)
     if (request.stage !== 'pending') request.expire();
     else request.publishOrFail();
+  // The first retry of a failed expiry has no delay, and a later step may have removed the value that blocked it.
+  for (const request of expiring) if (request.state === 'failed') request.expire();
 }
