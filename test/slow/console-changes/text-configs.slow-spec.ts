@@ -54,7 +54,9 @@ describeConsole('text configs in the console', () => {
     expect(await readAsService('nginx.conf')).toBe(nginxConf);
 
     await goToEndOf('listen');
-    await page.keyboard.type('80');
+    // One key only: the editor starts a new undo step if a busy machine delays the next one.
+    await page.keyboard.type('9');
+    await page.getByText('listen 809;').waitFor();
     await page.keyboard.press('ControlOrMeta+z');
     await page.getByText('listen 80;').waitFor();
     await goToEndOf('listen');
