@@ -34,6 +34,8 @@ const neverRejected = new Set([
   'webhook.encrypt-urls@1',
 ]);
 
+const neverApplied = new Set(['outcome.reject@1']);
+
 const lines = goldenLines();
 const entries = lines.filter(isEntry);
 
@@ -59,7 +61,10 @@ describe('the golden log', () => {
     const recorded = outcomes();
     const registered = createRegistry().commands.map(({ type, version }) => commandName(type, version));
     for (const name of registered) {
-      const expected = neverRejected.has(name) ? ['applied'] : ['applied', 'rejected'];
+      const expected = [
+        ...(neverApplied.has(name) ? [] : ['applied']),
+        ...(neverRejected.has(name) ? [] : ['rejected']),
+      ];
       expect({ name, outcomes: [...(recorded.get(name) ?? [])].sort() }).toEqual({ name, outcomes: expected });
     }
     expect([...recorded.keys()].sort()).toEqual(registered.sort());

@@ -10,6 +10,7 @@ import { hardDeleteSchema } from '../../apps/server/src/configs/commands/hard-de
 import { rollbackConfig } from '../../apps/server/src/configs/commands/rollback-config.command';
 import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
 import { updateSchema } from '../../apps/server/src/configs/commands/update-schema.command';
+import { recordRejection } from '../../apps/server/src/consensus/record-rejection.command';
 import { withNote } from '../../apps/server/src/consensus/command-note';
 import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
 import { expireApiKeys } from '../../apps/server/src/projects/commands/expire-api-keys.command';
@@ -382,4 +383,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...formerUserSteps,
   ...commentSteps,
   ...rolloutRecoverySteps,
+  step('recorded-rejection', recordRejection, { code: 'config-not-found', detail: { detail: 'No such config.' } }),
 ];

@@ -6,6 +6,7 @@ import { raiseVersion } from '../../apps/server/src/cluster/commands/raise-versi
 import { removeMember } from '../../apps/server/src/cluster/commands/remove-member.command';
 import { transferLeadership } from '../../apps/server/src/cluster/commands/transfer-leadership.command';
 import { newestClusterVersion } from '../../apps/server/src/common/release';
+import { recordRejection } from '../../apps/server/src/consensus/record-rejection.command';
 import { succeedCluster } from '../../apps/server/src/consensus/succession/succeed-cluster.command';
 import { succeedClusterV2 } from '../../apps/server/src/rollouts/commands/succeed-cluster.command';
 import type { ProposalGenerator } from './proposal-generator';
@@ -39,5 +40,9 @@ export const clusterGenerators: readonly ProposalGenerator[] = [
       lastIndex: context.pick.below(1_000),
     })),
   ),
+  generatorFor(recordRejection, ({ pick }) => ({
+    code: 'config-not-found' as const,
+    detail: { detail: text(pick, 'detail') },
+  })),
   generatorFor(transferLeadership, (context) => ({ to: context.orNull(() => context.nodeId()) })),
 ];

@@ -204,6 +204,14 @@ function checkAtomicChangesets({ applied }: MachineHistory): string[] {
  * codes write nothing.
  */
 const unrecordedCodes = new Set<string>(['schema-changed', 'idempotency-mismatch', 'outcome-unknown']);
+/** The rejections of the unaudited commands `rollout.update` and `outcome.reject`, including those of an API token. */
+const unauditedCodes = new Set([
+  'rollout-not-ready',
+  'config-not-found',
+  'unauthenticated',
+  'token-expired',
+  'forbidden',
+]);
 
 /** Routine bookkeeping writes only an outcome and rows of these tables, without an audit record. */
 const bookkeepingTables = new Set<string>([
@@ -236,9 +244,10 @@ function checkExactlyOnce({ applied }: MachineHistory): string[] {
     const rejectedRows = countRows('refused_changesets');
     const others = changes.length - recordCount - rejectedRows;
     const isBookkeeping = changes.every(({ table }) => bookkeepingTables.has(table.name));
-    // `rollout.update` is the only unaudited command that can be rejected.
-    const isOvertakenStep = outcome.status === 'rejected' && outcome.code === 'rollout-not-ready' && isBookkeeping;
-    const isUnaudited = isOvertakenStep || (outcome.status === 'applied' && (isBookkeeping || isPurgeBatch(changes)));
+    const isUnaudited =
+      outcome.status === 'applied'
+        ? isBookkeeping || isPurgeBatch(changes)
+        : isBookkeeping && unauditedCodes.has(outcome.code);
     return recordCount === (isUnaudited ? 1 : 2) && (outcome.status === 'applied' ? rejectedRows : others) === 0
       ? []
       : [`${index}: ${recordCount} traces, ${others} rows`];

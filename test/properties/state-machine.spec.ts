@@ -29,8 +29,19 @@ const findEventMismatches = ({ log, applied }: ProposingNode): readonly string[]
     return data && result ? eventDifferences(decodeEnvelope(data), result) : [`entry ${at} was not applied`];
   });
 
+/** Lists the commands whose rejection was stored without the audit record that it needs. */
+const findUnauditedRejections = ({ log, applied }: ProposingNode): readonly string[] =>
+  log
+    .flatMap(({ data }, at) => {
+      const tables =
+        applied[at]?.outcome?.status === 'rejected' ? applied[at].changes.map(({ table }) => table.name) : [];
+      return data && tables.length > 0 && !tables.includes('audit_records') ? [decodeEnvelope(data).type] : [];
+    })
+    .filter((type) => type !== 'rollout.update' && type !== 'outcome.reject');
+
 const nameOf = ({ type, version }: CommandDefinition): string => commandName(type, version);
 const everyCommand = (): readonly string[] => createRegistry().commands.map(nameOf).sort();
+const acceptableCommands = (): readonly string[] => everyCommand().filter((name) => name !== 'outcome.reject@1');
 
 const emptyContext = () => new GeneratorContext(new Pick(1), new StateMachine(createRegistry()).state, 0, new Map(), 0);
 
@@ -43,7 +54,9 @@ const prerequisites: Readonly<Record<string, readonly string[]>> = {
 /** Gives extra weight to commands that have not been accepted yet. Some would otherwise need hundreds of runs. */
 function favorUnaccepted(accepted: ReadonlyMap<string, number>): readonly ProposalGenerator[] {
   const context = emptyContext();
-  const names = everyCommand().flatMap((name) => (accepted.has(name) ? [] : [name, ...(prerequisites[name] ?? [])]));
+  const names = acceptableCommands().flatMap((name) =>
+    accepted.has(name) ? [] : [name, ...(prerequisites[name] ?? [])],
+  );
   const missing = generators.filter((make) => names.includes(nameOf(make(context).command)));
   return [
     ...weightedGenerators,
@@ -83,9 +96,10 @@ describe('the state machine under random commands', () => {
       expect(stateRows(second)).toEqual(stateRows(node.machine));
       expect(outcomes).toEqual(node.applied.map(({ outcome }) => outcome));
       expect(findEventMismatches(node)).toEqual([]);
+      expect(findUnauditedRejections(node)).toEqual([]);
     };
     const { commands, codes } = tally;
-    const isComplete = (): boolean => everyCommand().every((name) => commands.has(name));
+    const isComplete = (): boolean => acceptableCommands().every((name) => commands.has(name));
     const { seed = Date.now() } = fc.readConfigureGlobal() ?? {};
     // Rarely accepted commands may need more rounds with other seeds. Shrinking a failed run would take hours.
     for (let rounds = 0; rounds < 30 && !isComplete(); rounds++) {
@@ -98,7 +112,7 @@ describe('the state machine under random commands', () => {
         `${unstorable} rejected before the log`,
     );
     // The test is only meaningful if every command was accepted at least once and every other outcome occurred too.
-    expect([...commands.keys()].sort()).toEqual(everyCommand());
+    expect([...commands.keys()].sort()).toEqual(acceptableCommands());
     for (const count of [rejected, repeated, unstorable]) expect(count).toBeGreaterThan(numRuns);
   });
 });

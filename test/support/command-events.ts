@@ -41,6 +41,7 @@ const endedSessions = ({ changes }: AppliedEntry): number =>
 export const commandsWithoutEvents: readonly string[] = [
   'cluster.raise-version',
   'cluster.succeed',
+  'outcome.reject',
   'webhook.create',
   'webhook.update',
   'webhook.delete',

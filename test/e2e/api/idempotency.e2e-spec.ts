@@ -1,4 +1,6 @@
 import type { Response } from 'supertest';
+import { ChangeValidator } from '../../../apps/server/src/configs/change-validator';
+import { ConsensusService } from '../../../apps/server/src/consensus/consensus.service';
 import { sharedWorld } from '../../support/shared-node';
 import { expectProblem } from '../../support/problem';
 import type { Method, TestProject, TestSchema, World } from '../../support/world';
@@ -204,5 +206,102 @@ describe('an Idempotency-Key', () => {
         .expect(200);
     const [one, two] = [await logIn(), await logIn()];
     expect(two.body.refreshToken).not.toBe(one.body.refreshToken);
+  });
+});
+
+describe('a write with an Idempotency-Key that finds its config deleted', () => {
+  afterEach(() => jest.restoreAllMocks());
+
+  const update = (key: string): Write => ({
+    method: 'put',
+    path: `${configs()}/${key}`,
+    body: { content: 1 },
+    status: 200,
+  });
+  const item = (key: string) => ({
+    projectId: project.id,
+    key,
+    operation: 'patch',
+    patch: [{ op: 'replace', path: '', value: 1 }],
+  });
+  const changeset = (...items: readonly object[]): Write => ({
+    method: 'post',
+    path: '/v1/changesets',
+    body: { title: 'Edit', items },
+    status: 201,
+  });
+  const rollback = (key: string): Write => ({
+    method: 'post',
+    path: `${configs()}/${key}/rollback`,
+    body: { targetVersion: 1 },
+    status: 200,
+  });
+  const sendUnconditionally = async ({ method, path, body }: Write, key: string): Promise<Response> =>
+    world.asAdmin(method, path).set({ 'Idempotency-Key': key, 'If-Match': '*' }).send(body);
+  const create = (key: string) =>
+    world.asAdmin('post', configs()).send({ key, schemaId: schema.id, content: 'new' }).expect(201);
+
+  /** Resolves once the next call has begun, with a function that lets it continue. */
+  const stall = (method: 'prepareUpdate' | 'prepareRollback'): Promise<() => void> =>
+    new Promise((onStalled) => {
+      const validator = world.app.get(ChangeValidator);
+      const original = validator[method];
+      jest.spyOn(validator, method).mockImplementationOnce(async (...args: unknown[]) => {
+        await new Promise<void>((resume) => onStalled(resume));
+        return Reflect.apply(original, validator, args);
+      });
+    });
+
+  describe.each([
+    ['an update', update, 'prepareUpdate'],
+    ['a rollback', rollback, 'prepareRollback'],
+  ] as const)('%s', (_name, writeOf, method) => {
+    it('is not applied by a stalled attempt after the config is created again', async () => {
+      const [{ key }, once] = [await world.aConfig(project, schema), unique('once')];
+      const stalled = stall(method);
+      const first = sendUnconditionally(writeOf(key), once);
+      const resume = await stalled;
+      await world.asAdmin('delete', `${configs()}/${key}`).expect(204);
+      expect((await sendUnconditionally(writeOf(key), once)).body.code).toBe('config-not-found');
+      await create(key);
+      resume();
+      expect((await first).status).toBe(404);
+      expect((await world.asAdmin('get', `${configs()}/${key}`)).body).toMatchObject({ version: 3, content: 'new' });
+    });
+
+    it('reports success if another attempt was applied before the deletion', async () => {
+      const [{ key }, once] = [await world.aConfig(project, schema), unique('once')];
+      const stalled = stall(method);
+      const first = sendUnconditionally(writeOf(key), once);
+      const resume = await stalled;
+      const applied = await sendUnconditionally(writeOf(key), once);
+      await world.asAdmin('delete', `${configs()}/${key}`).expect(204);
+      resume();
+      expect(await first).toMatchObject({ status: 200, body: applied.body });
+    });
+  });
+
+  it("replays a changeset's errors", async () => {
+    const [key, once] = [unique('missing'), unique('once')];
+    const rejection = { code: 'config-not-found', errors: [{ pointer: '/items/0' }] };
+    expect((await send(changeset(item(key)), once)).body).toMatchObject(rejection);
+    await create(key);
+    expect((await send(changeset(item(key)), once)).body).toMatchObject(rejection);
+  });
+
+  it('does not store errors about content', async () => {
+    const { key } = await world.aConfig(project, schema);
+    const invalid = { ...item(key), patch: [{ op: 'remove', path: '/private' }] };
+    const once = unique('once');
+    expect((await send(changeset(item(unique('missing')), invalid), once)).body).toMatchObject({
+      code: 'config-not-found',
+      errors: { length: 2 },
+    });
+    expect((await send(changeset(item(key)), once)).status).toBe(201);
+  });
+
+  it('still gets 404 during an upgrade', async () => {
+    jest.spyOn(world.app.get(ConsensusService).state, 'clusterVersion', 'get').mockReturnValue(3);
+    expect((await sendUnconditionally(update(unique('missing')), unique('once'))).body.code).toBe('config-not-found');
   });
 });

@@ -2,8 +2,10 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { linearizable } from '../common/http/request-context';
 import type { RequestContext } from '../common/http/request-context';
 import { reject, Rejected } from '../common/problems/rejected';
+import { minClusterVersion } from '../consensus/command';
 import type { CommandDefinition, CommandResult } from '../consensus/command';
 import type { ConsensusService, Executed } from '../consensus/consensus.service';
+import { recordRejection } from '../consensus/record-rejection.command';
 
 /**
  * Schemas are very unlikely to change this often during one request. After this many attempts, the client is told to
@@ -24,7 +26,7 @@ const contentionDetail = {
  * yet.
  */
 export async function validateAndPropose<Payload extends object, Result extends CommandResult>(
-  consensus: Pick<ConsensusService, 'barrier' | 'execute' | 'findRepeated'>,
+  consensus: Pick<ConsensusService, 'barrier' | 'execute' | 'findRepeated' | 'state'>,
   command: CommandDefinition<Payload, Result>,
   prepare: () => Promise<Payload>,
   context: RequestContext,
@@ -41,9 +43,26 @@ export async function validateAndPropose<Payload extends object, Result extends 
       if (context.isUnconfirmed && !context.deadline.hasProposed) {
         context.isUnconfirmed = false;
         await consensus.barrier(linearizable, context.deadline);
-      } else if (error.code !== 'schema-changed') throw error;
+      } else if (error.code !== 'schema-changed') return settleRejection(consensus, error, context);
       else if (mayRetry) await delay(retryDelayMs);
       else reject('schema-changed', contentionDetail);
     }
   }
+}
+
+/**
+ * An earlier attempt with the same Idempotency-Key may still be running on any node, and would succeed once the missing
+ * config is created again. The rejection therefore goes through the log, which gives both attempts the same outcome.
+ * Validation errors stay out of the log, because they can quote content.
+ */
+function settleRejection<Result extends CommandResult>(
+  consensus: Pick<ConsensusService, 'execute' | 'state'>,
+  rejection: Rejected,
+  context: RequestContext,
+): Promise<Executed<Result>> {
+  const { code, detail } = rejection;
+  if (code !== 'config-not-found' || context.idempotencyKey === null) throw rejection;
+  const hasValidationErrors = detail.errors?.some(({ pointer = '' }) => !/^\/items\/\d+$/.test(pointer));
+  if (hasValidationErrors || consensus.state.clusterVersion < minClusterVersion(recordRejection)) throw rejection;
+  return consensus.execute(recordRejection, { code, detail }, context);
 }
