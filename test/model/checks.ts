@@ -165,6 +165,18 @@ export class Comparison {
     private readonly view: NodeView,
   ) {}
 
+  /** A scheduled patch that is due by `time` may be guarded by a position in a list that this step has restored. */
+  async adoptListOrdersBefore(time: number): Promise<void> {
+    const { configs, requests, now } = this.scenario.model;
+    const restored = configs.filter(({ writes }) => writes.at(-1)?.at === now && writes.at(-1)?.reverses);
+    if (restored.length === 0 || !requests.some(({ dueAt = Infinity }) => dueAt <= time)) return;
+    await this.view.refresh();
+    for (const config of restored) {
+      const read = this.view.reads.get(config.project)?.find(({ key }) => key === config.key);
+      if (read?.version === config.version) adoptListOrder(config, read.content.tags);
+    }
+  }
+
   async check({ isFinal = false } = {}): Promise<void> {
     const { scenario, view } = this;
     const { allProjects, configs, activity } = scenario.model;

@@ -42,6 +42,7 @@ export async function runSequence(
     await prepare(scenario);
     const permanence = new PermanenceInvariant(model);
     const endStep = async (options = {}): Promise<void> => {
+      await comparison.adoptListOrdersBefore(model.now + stepMs);
       model.now += stepMs;
       await node.advanceTo(model.now);
       runDueWork(model);
