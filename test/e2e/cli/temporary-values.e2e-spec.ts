@@ -100,6 +100,8 @@ it('names the scheduled change that needs a deleted secret', async () => {
   const secrets = `/v1/projects/${menu.project.id}/secrets`;
   for (const name of ['host', 'other']) await world.asAdmin('put', `${secrets}/${name}`).send({ value: 'db.secret' });
   await menu.open([replace('/host', { $secret: 'host' })], { publishAt: inAnHour() });
+  expect((await shell.cg('secret', 'delete', 'host')).err).toMatch(/is scheduled for .*, and needs it for menu\./);
+  expect((await shell.cg('secret', 'delete', 'other')).err).not.toContain('Warning');
   expect(await cg('secret', 'delete', 'host', '--yes')).toContain('no longer passes validation');
 });
 

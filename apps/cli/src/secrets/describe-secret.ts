@@ -1,5 +1,7 @@
 import { findSecretReferences } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/api-schemas';
+import { findRequest } from '../change-requests/find-request';
+import { describeTiming, listPendingIfPossible, nameRequest } from '../change-requests/remaining-requests';
 import type { Context } from '../command-line/command';
 import { quoteForShell } from '../command-line/shell-quoting';
 import { requireConfig } from '../configs/stored-config';
@@ -62,4 +64,24 @@ export async function warnAboutUnresolvedReferences(
     );
   }
   if (namedBy.length > maxListed) out.message(`The same applies to ${namedBy.length - maxListed} more configs.`);
+}
+
+/** Returns a warning for each unpublished change request that references the secret. */
+export async function describePendingUses(context: SecretContext, project: Project, name: string): Promise<string[]> {
+  const warnings: string[] = [];
+  for (const request of await listPendingIfPossible(context, project.id)) {
+    if (request.isLive || request.state === 'published') continue;
+    const { items } = await findRequest(context.api, request.id);
+    const keys = items
+      .filter(({ projectId }) => projectId === project.id)
+      .filter(({ content, isPlainData }) =>
+        [...findSecretReferences(content)].some((site) => site.name === name && !(site.isInTemplate && isPlainData)),
+      )
+      .map(({ key }) => key);
+    if (keys.length > 0)
+      warnings.push(
+        `Warning: change request ${nameRequest(request)} is ${describeTiming(request)}, and needs it for ${formatKeys(keys)}.`,
+      );
+  }
+  return warnings;
 }

@@ -10,7 +10,7 @@ import { abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import type { Project } from '../projects/find-project';
 import { loadUserNames } from '../users/user-names';
-import { warnAboutUnresolvedReferences, reportSecretUsage } from './describe-secret';
+import { describePendingUses, warnAboutUnresolvedReferences, reportSecretUsage } from './describe-secret';
 import { readSecret } from './read-secret';
 import type { Secret } from './secrets';
 import { secretsPath, listSecrets } from './secrets';
@@ -126,8 +126,9 @@ const deleteCommand = (): Command =>
     .argument('<name>', 'Secret name')
     .option('--yes', 'Confirm the deletion')
     .action(
-      withContext(async ({ api, out, currentProject }, name: string, { yes }: { readonly yes?: true }) => {
-        const project = await currentProject();
+      withContext(async (context, name: string, { yes }: { readonly yes?: true }) => {
+        const { api, out } = context;
+        const project = await context.currentProject();
         const existingSecret = (await api.list<Secret>(secretsPath(project))).find((secret) => secret.name === name);
         if (!existingSecret)
           return abortCommand(
@@ -145,7 +146,8 @@ const deleteCommand = (): Command =>
             'failed',
             hangingIndent([
               `This would delete secret ${quoteForShell(name)} from ${project.name}.`,
-              'No config references it. Its value cannot be restored.',
+              ...(await describePendingUses(context, project, name)),
+              'No published config references it. Its value cannot be restored.',
               'Add --yes to confirm.',
             ]),
           );

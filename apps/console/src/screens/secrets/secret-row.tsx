@@ -45,7 +45,7 @@ export function SecretRow({ secret, missingIn, canEdit, onRotate }: SecretRowPro
               <ConfirmButton
                 label="Delete"
                 target={name}
-                message="No configs reference it. Its value cannot be recovered."
+                message="No published config references it, but a pending change request may need it. Its value cannot be recovered."
                 loading={remove.isPending}
                 onConfirm={() => remove.mutate(undefined)}
               />
