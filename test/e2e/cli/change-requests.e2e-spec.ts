@@ -25,7 +25,7 @@ beforeEach(async () => {
   expect(await ada.cg('protect', project.name)).toMatchObject({
     code: 0,
     out: like(
-      /require 1 approval\. The latest change can be undone without approval for 24 h\. Emergency changes require/,
+      /require 1 approval\. The latest change made under protection can be undone without approval for 24 h\. Emergency changes require/,
     ),
   });
 });

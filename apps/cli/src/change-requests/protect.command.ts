@@ -99,7 +99,7 @@ function describeProtection(projectLabel: string, { approvals, undoHours, emerge
   const undo =
     undoHours === 0
       ? 'Undoing a change also requires approval.'
-      : `The latest change can be undone without approval for ${undoHours} h.`;
+      : `The latest change made under protection can be undone without approval for ${undoHours} h.`;
   const emergencyRule =
     emergency === 'nobody' ? 'Emergency changes are disabled.' : `Emergency changes require the ${emergency} role.`;
   return `Changes to ${projectLabel} require ${required}. ${undo} ${emergencyRule}`;
