@@ -249,6 +249,30 @@ it('warns in a dry run that undoes only part of an approved changeset', async ()
   );
 });
 
+it.each([
+  ['a single write', () => east.put({ discount: 50 })],
+  ['a changeset', () => east.patch(discount(50))],
+])('no longer reports %s as undone once its rollback is undone or its temporary undo expires', async (_name, write) => {
+  const isUndone = async (index: number) =>
+    (await east.activity()).find((change: { index: number }) => change.index === index).isUndone;
+  await write();
+  const rolledBack = await east.lastIndex();
+  await world.asAdmin('post', `${east.path}/rollback`).send({ targetVersion: 1, expectedVersion: 2 }).expect(200);
+  expect(await isUndone(rolledBack)).toBe(true);
+  const undo = await east.undo(await east.lastIndex());
+  expect(await isUndone(rolledBack)).toBe(false);
+  await east.undo(undo.body.index);
+  expect(await isUndone(rolledBack)).toBe(true);
+
+  await write();
+  const suspended = await east.lastIndex();
+  await east.open(discount(10), { until: inMinutes(1) });
+  expect(await isUndone(suspended)).toBe(true);
+  skipMinutes(2);
+  await waitForDiscount(east, 50);
+  expect(await isUndone(suspended)).toBe(false);
+});
+
 it('reports a changeset as undone only while it is', async () => {
   const items = [east, west].map((config) => ({ ...config.item(...discount(50)) }));
   const { id, index } = (await requests.post(items).expect(201)).body;

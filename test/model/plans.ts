@@ -176,13 +176,17 @@ function namedUndoState(model: Model, change: Change): UndoState | undefined {
     : 'partly';
 }
 
-/** Without an undo, a change also counts as undone where the next version of a config equals the previous one. */
+/** A change also counts as undone where a config's next version equals the previous one and is not undone itself. */
 export function undoStateOf(model: Model, change: Change): UndoState {
   const named = namedUndoState(model, change);
   const restored = change.writes.filter(({ config, version, before, after }) => {
     const next = config.versions[version + 1];
     const isComparable = config.versions.slice(version - 1, version + 2).every(({ removed }) => !removed);
-    return next && isComparable && isSame(next.content, before) && !isSame(after, before);
+    if (!next || !isComparable || !isSame(next.content, before) || isSame(after, before)) return false;
+    const nextChange = model.activity.find(({ writes }) =>
+      writes.some((write) => write.config === config && write.version === version + 1),
+    );
+    return !nextChange || namedUndoState(model, nextChange) !== 'undone';
   });
   const isRedone = undosOf(model, change).some((undo) => namedUndoState(model, undo) === 'undone');
   if (restored.length === change.writes.length && !isRedone) return 'undone';

@@ -1,7 +1,7 @@
 import type { EntityManager } from 'typeorm';
 import { loadChangesets } from '../changesets/changeset-history';
 import type { AppliedItem } from '../changesets/changeset-payload';
-import { isRestoredSql, joinAdjacentRevisions, loadUndoStatus } from '../changesets/undo-status';
+import { joinAdjacentRevisions, loadUndoStatus, restoredBySql } from '../changesets/undo-status';
 import type { ChangeLocation } from './newest-changes';
 
 /** A log entry that changed one or more configs. */
@@ -28,14 +28,15 @@ export interface AppliedChange {
  */
 const revisionsSql = `SELECT revision.project_id AS "projectId", revision.key, revision.operation, revision.version, revision.mod_index AS index, revision.note,
     revision.created_at AS "createdAt", revision.created_by AS "createdBy", records.subject_type = 'secret' AS "isSecretRotation",
-    ${isRestoredSql} AS "isUndone"
+    ${restoredBySql} AS "restoredBy"
   FROM unnest($1::text[], $2::bigint[]) AS requested(project_id, mod_index)
   JOIN config_revisions AS revision USING (project_id, mod_index) JOIN audit_records AS records ON records.index = revision.mod_index
   ${joinAdjacentRevisions}`;
 
+type SingleChange = Omit<AppliedChange, 'isUndone' | 'isPartlyUndone'> & { readonly restoredBy: number | null };
+
 type Revision = Pick<AppliedItem, 'projectId' | 'key' | 'operation' | 'version'> &
-  Pick<AppliedChange, 'createdBy' | 'note' | 'isUndone'> & {
-    readonly isSecretRotation: boolean;
+  Pick<SingleChange, 'createdBy' | 'note' | 'isSecretRotation' | 'restoredBy'> & {
     readonly index: string;
     readonly createdAt: Date | string;
   };
@@ -43,20 +44,19 @@ type Revision = Pick<AppliedItem, 'projectId' | 'key' | 'operation' | 'version'>
 async function loadSingleChanges(
   transaction: EntityManager,
   locations: readonly ChangeLocation[],
-): Promise<ReadonlyMap<number, AppliedChange>> {
+): Promise<ReadonlyMap<number, SingleChange>> {
   const parameters = [locations.map(({ projectId }) => projectId), locations.map(({ index }) => index)];
   const rows = locations.length === 0 ? [] : await transaction.query<Revision[]>(revisionsSql, parameters);
-  const byIndex = new Map<number, AppliedChange & { readonly items: AppliedItem[] }>();
-  for (const { index: indexText, createdAt, createdBy, note, isSecretRotation, isUndone, ...item } of rows) {
+  const byIndex = new Map<number, SingleChange & { readonly items: AppliedItem[] }>();
+  for (const { index: indexText, createdAt, createdBy, note, isSecretRotation, restoredBy, ...item } of rows) {
     const index = Number(indexText);
-    const metadata: Omit<AppliedChange, 'changeset' | 'items'> = {
+    const metadata: Omit<SingleChange, 'changeset' | 'items'> = {
       index,
       createdAt: new Date(createdAt).toISOString(),
       createdBy,
       note,
       isSecretRotation,
-      isUndone,
-      isPartlyUndone: false,
+      restoredBy,
     };
     const change = byIndex.get(index) ?? { ...metadata, changeset: null, items: [] };
     change.items.push({ ...item, previousVersion: item.operation === 'create' ? null : item.version - 1 });
@@ -78,7 +78,7 @@ export async function loadAppliedChanges(
     transaction,
     locations.filter(({ index }) => !changesets.has(index)),
   );
-  const undoStatusOf = await loadUndoStatus(transaction, indexes);
+  const undoStatusOf = await loadUndoStatus(transaction, [...changesets.values(), ...singleChanges.values()]);
   return locations.flatMap(({ index }) => {
     const [changeset, single] = [changesets.get(index), singleChanges.get(index)];
     if (!changeset) return single ? { ...single, ...undoStatusOf(single) } : [];

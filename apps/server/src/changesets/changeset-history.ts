@@ -231,10 +231,7 @@ async function withUndoStatus<Changeset extends StoredChangeset>(
   transaction: EntityManager,
   changesets: readonly Changeset[],
 ) {
-  const statusOf = await loadUndoStatus(
-    transaction,
-    changesets.map(({ index }) => index),
-  );
+  const statusOf = await loadUndoStatus(transaction, changesets);
   return changesets.map((changeset) => {
     const { isUndone, isPartlyUndone } = statusOf(changeset);
     return { ...changeset, ...(isUndone && { isUndone }), ...(isPartlyUndone && { isPartlyUndone }) };

@@ -6,17 +6,17 @@ export const joinAdjacentRevisions = `LEFT JOIN config_revisions AS before
     ON next.project_id = revision.project_id AND next.key = revision.key AND next.version = revision.version + 1`;
 
 /**
- * True if the version after `revision` is known to equal the version before it. A deleted or missing config has NULL
- * content, and so has a version that was pruned or erased.
+ * The log index of the version after `revision` if that is known to equal the version before it, and otherwise NULL. A
+ * deleted or missing config has NULL content, and so has a version that was pruned or erased.
  */
-export const isRestoredSql = `next.version IS NOT NULL
+export const restoredBySql = `to_json(CASE WHEN next.version IS NOT NULL
       AND coalesce(before.content_removed, revision.content_removed, next.content_removed) IS NULL
       AND next.content IS NOT DISTINCT FROM before.content AND (next.content IS NULL OR next.schema_id = before.schema_id)
-      AND (revision.content IS DISTINCT FROM before.content OR revision.schema_id <> before.schema_id)`;
+      AND (revision.content IS DISTINCT FROM before.content OR revision.schema_id <> before.schema_id)
+    THEN next.mod_index END)`;
 
-/** Counts for each changeset the configs that it changed, and those that were restored by their next version. */
-const restoredCountsSql = `SELECT items.index, count(*)::integer AS changed,
-    count(*) FILTER (WHERE ${isRestoredSql})::integer AS restored
+/** Lists for each changeset the change that restored each of the configs that it changed. */
+const restorationsSql = `SELECT items.index, json_agg(${restoredBySql}) AS "restoredBy"
   FROM changeset_items AS items JOIN config_revisions AS revision USING (project_id, key, version)
   ${joinAdjacentRevisions}
   WHERE items.index = ANY ($1) AND items.version IS DISTINCT FROM items.previous_version
@@ -57,23 +57,25 @@ interface PastChange {
   readonly index: number;
   /** For a changeset. It stays set when the undo is undone, so the undo states take precedence. */
   readonly revertedBy?: string | null;
-  /** For a single-config change, whether the next version restored the previous content. */
-  readonly isUndone?: boolean;
+  /** For a single-config change, the index of the next change if that restored the previous content. */
+  readonly restoredBy?: number | null;
 }
 
-/** Returns a function that says how much of the change at one of these indexes is undone now. */
-export async function loadUndoStatus(transaction: EntityManager, indexes: readonly number[]) {
-  const rows = await transaction.query<{ index: string; changed: number; restored: number }[]>(restoredCountsSql, [
-    indexes,
-  ]);
-  const counts = new Map(rows.map((row) => [Number(row.index), row]));
-  const states = await loadUndoStates(transaction, indexes);
-  return ({ index, revertedBy = null, isUndone = false }: PastChange) => {
-    const [state, { changed = 0, restored = 0 } = {}] = [states.get(index), counts.get(index)];
+/** Returns a function that says how much of one of these changes is undone now. */
+export async function loadUndoStatus(transaction: EntityManager, changes: readonly PastChange[]) {
+  const indexes = changes.map(({ index }) => index);
+  const rows = await transaction.query<{ index: string; restoredBy: (number | null)[] }[]>(restorationsSql, [indexes]);
+  const restorations = new Map(changes.map(({ index, restoredBy = null }) => [index, [restoredBy]]));
+  for (const { index, restoredBy } of rows) restorations.set(Number(index), restoredBy);
+  const restoringIndexes = [...restorations.values()].flat().filter((index) => index !== null);
+  const states = await loadUndoStates(transaction, [...new Set([...indexes, ...restoringIndexes])]);
+  // A rollback or a temporary undo does not name the change, and no longer counts once it is undone or has expired.
+  const stillRestores = (index: number | null): boolean => index !== null && !states.get(index)?.has('undone');
+  return ({ index, revertedBy = null }: PastChange) => {
+    const [state, restored] = [states.get(index), restorations.get(index)?.map(stillRestores) ?? [false]];
     // After a redo, the next versions of its configs no longer say anything about the change.
-    const isRedone = state?.has('redone') ?? false;
-    const isRestored = !isRedone && (isUndone || (changed > 0 && restored === changed));
+    const isRestored = !state?.has('redone') && !restored.includes(false);
     const isGone = isRestored || (state ? state.has('undone') : revertedBy !== null);
-    return { isUndone: isGone, isPartlyUndone: !isGone && (state ? state.has('partly') : restored > 0) };
+    return { isUndone: isGone, isPartlyUndone: !isGone && (state ? state.has('partly') : restored.includes(true)) };
   };
 }
