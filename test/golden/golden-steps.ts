@@ -44,7 +44,7 @@ import { sharedRequestSteps } from './golden-shared-request-steps';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
 import { suspensionSteps } from './golden-suspension-steps';
-import { backupTokenSteps, tokenSteps } from './golden-token-steps';
+import { backupTokenSteps, tokenRevocationSteps, tokenSteps } from './golden-token-steps';
 import { webhookPauseSteps, webhookSteps } from './golden-webhook-steps';
 
 const user = (userId: string, email = `${userId}@example.com`, isAdmin = false) => ({
@@ -384,4 +384,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...commentSteps,
   ...rolloutRecoverySteps,
   step('recorded-rejection', recordRejection, { code: 'config-not-found', detail: { detail: 'No such config.' } }),
+  ...tokenRevocationSteps,
 ];

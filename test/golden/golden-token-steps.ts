@@ -6,7 +6,7 @@ import { createProject } from '../../apps/server/src/projects/commands/create-pr
 import { createBackupToken } from '../../apps/server/src/tokens/commands/create-backup-token.command';
 import { createToken } from '../../apps/server/src/tokens/commands/create-token.command';
 import { recordTokenUse } from '../../apps/server/src/tokens/commands/record-token-use.command';
-import { revokeToken } from '../../apps/server/src/tokens/commands/revoke-token.command';
+import { revokeToken, revokeTokenV1 } from '../../apps/server/src/tokens/commands/revoke-token.command';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
 
@@ -56,8 +56,8 @@ export const tokenSteps: readonly GoldenStep[] = [
     withToken('ci'),
   ),
   step('token-note', recordTokenUse, { tokenIds: ['ci', 'gone'] }),
-  step('token-revoke', revokeToken, rootToken('ci'), 'root'),
-  step('token-revoke-again', revokeToken, rootToken('ci'), 'root'),
+  step('token-revoke', revokeTokenV1, rootToken('ci'), 'root'),
+  step('token-revoke-again', revokeTokenV1, rootToken('ci'), 'root'),
   step('token-revoked', updateConfig, change('4', 3), withToken('ci')),
 ];
 
@@ -67,4 +67,9 @@ export const backupTokenSteps: readonly GoldenStep[] = [
   step('backup-token', createBackupToken, backupToken, 'root'),
   step('backup-token-taken', createBackupToken, { ...backupToken, tokenId: 'other' }, 'root'),
   step('backup-token-writes', updateConfig, change('4', 3), withToken('backup')),
+];
+
+export const tokenRevocationSteps: readonly GoldenStep[] = [
+  step('token-revoke-v2', revokeToken, rootToken('backup'), 'root'),
+  step('token-revoke-v2-again', revokeToken, rootToken('backup'), 'root'),
 ];

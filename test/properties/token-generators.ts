@@ -1,7 +1,7 @@
 import { createBackupToken } from '../../apps/server/src/tokens/commands/create-backup-token.command';
 import { createToken } from '../../apps/server/src/tokens/commands/create-token.command';
 import { recordTokenUse } from '../../apps/server/src/tokens/commands/record-token-use.command';
-import { revokeToken } from '../../apps/server/src/tokens/commands/revoke-token.command';
+import { revokeToken, revokeTokenV1 } from '../../apps/server/src/tokens/commands/revoke-token.command';
 import { tokens as tokensTable } from '../../apps/server/src/tokens/tokens.table';
 import type { ProposalGenerator } from './proposal-generator';
 import { generatorFor } from './proposal-generator';
@@ -9,7 +9,7 @@ import type { GeneratorContext } from './generator-context';
 import { text } from './random-strings';
 
 function pickToken(context: GeneratorContext): { readonly userId: string; readonly tokenId: string } {
-  const existing = [...context.state.of(tokensTable).all()];
+  const existing = [...context.state.withDeleted(tokensTable).all()];
   if (existing.length === 0 || context.pick.chance(0.1)) return { userId: context.userId(), tokenId: 'nothing' };
   const { id: tokenId, userId } = context.pick.of(existing);
   return { userId, tokenId };
@@ -46,6 +46,7 @@ const aBackupToken: ProposalGenerator = (context) => {
 export const tokenGenerators: readonly ProposalGenerator[] = [
   aToken,
   aBackupToken,
+  generatorFor(revokeTokenV1, pickToken),
   generatorFor(revokeToken, pickToken),
   generatorFor(recordTokenUse, (context) => ({ tokenIds: [pickToken(context).tokenId, pickToken(context).tokenId] })),
 ];

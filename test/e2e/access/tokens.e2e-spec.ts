@@ -30,6 +30,21 @@ async function anApiToken(limits: object = {}, user = ada): Promise<ApiToken> {
 }
 
 describe('an API token', () => {
+  it('is listed and can be revoked while its project is deleted', async () => {
+    const project = await world.aProject();
+    const owner = await world.aMember(project, 'editor');
+    const tokensPath = `/v1/users/${owner.userId}/tokens`;
+    const revoked = await anApiToken({ projectId: project.id }, owner);
+    const kept = await anApiToken({ projectId: project.id }, owner);
+    await world.asAdmin('delete', `/v1/projects/${project.id}`).expect(204);
+    expect((await world.asAdmin('get', tokensPath)).body.items).toHaveLength(2);
+    expectProblem(await world.as(ada, 'delete', `${adaTokensPath}/${revoked.id}`), 404, 'token-not-found');
+    await world.asAdmin('delete', `${tokensPath}/${revoked.id}`).expect(204);
+    await world.asAdmin('post', `/v1/projects/${project.id}/restore`).expect(200);
+    await world.as(revoked, 'get', `/v1/projects/${project.id}`).expect(401);
+    await world.as(kept, 'get', `/v1/projects/${project.id}`).expect(200);
+  });
+
   it('is returned only once, and is listed with its last-used date', async () => {
     const createToken = () =>
       world.as(ada, 'post', adaTokensPath).set('Idempotency-Key', 'once').send({ name: 'ci', expiresInDays: 1 });

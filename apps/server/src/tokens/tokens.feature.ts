@@ -2,14 +2,14 @@ import type { Feature } from '../consensus/command.registry';
 import { createBackupToken } from './commands/create-backup-token.command';
 import { createToken } from './commands/create-token.command';
 import { recordTokenUse } from './commands/record-token-use.command';
-import { revokeToken } from './commands/revoke-token.command';
+import { revokeToken, revokeTokenV1 } from './commands/revoke-token.command';
 import { tokenDirectory } from './token.rules';
 import { tokenPermissions } from './tokens.permissions';
 import { tokenOfProject, tokenOfUser, tokens } from './tokens.table';
 
 export const tokensFeature: Feature = {
   tables: [tokens],
-  commands: [createToken, createBackupToken, revokeToken, recordTokenUse],
+  commands: [createToken, createBackupToken, revokeTokenV1, revokeToken, recordTokenUse],
   permissions: tokenPermissions,
   references: [tokenOfUser, tokenOfProject],
   tokens: tokenDirectory,

@@ -35,7 +35,7 @@ export class TokensService {
     requireUser(state, userId);
     const after = cursor === undefined ? undefined : decodeCursor(cursor, 1)[0];
     return toPage(
-      state.of(tokens).list('byUser', [userId], { after }),
+      state.withDeleted(tokens).list('byUser', [userId], { after }),
       { limit, maxBytes: this.settings.maxResponseBytes },
       (token) => toTokenDto(toTokenView(token)),
       ({ id }) => [id],

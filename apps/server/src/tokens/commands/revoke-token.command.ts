@@ -1,3 +1,4 @@
+import { reject } from '../../common/problems/rejected';
 import { defineCommand } from '../../consensus/command';
 import { selfOrSystemAdmin } from '../../users/users.permissions';
 import { requireToken, tokenSubject } from '../token.rules';
@@ -9,7 +10,7 @@ export interface RevokeToken {
 }
 
 /** System administrators can revoke any token, because a stolen one must be revocable without its owner. */
-export const revokeToken = defineCommand<RevokeToken, { readonly name: string }>({
+export const revokeTokenV1 = defineCommand<RevokeToken, { readonly name: string }>({
   type: 'token.revoke',
   version: 1,
   since: 2,
@@ -23,4 +24,18 @@ export const revokeToken = defineCommand<RevokeToken, { readonly name: string }>
     subject: tokenSubject(payload),
     summary: `revoke token${result ? ` ${JSON.stringify(result.name)}` : ''} of user ${payload.userId}`,
   }),
+});
+
+/** Also revokes a token of a deleted project, which would work again if the project were restored. */
+export const revokeToken = defineCommand<RevokeToken, { readonly name: string }>({
+  ...revokeTokenV1,
+  version: 2,
+  since: 4,
+  before: { command: revokeTokenV1, payload: (payload) => payload },
+  apply(state, { userId, tokenId }) {
+    const token = state.withDeleted(tokens).get(tokenId);
+    if (token?.userId !== userId) return reject('token-not-found');
+    state.of(tokens).delete(tokenId);
+    return { name: token.name };
+  },
 });
