@@ -128,6 +128,24 @@ describe('--stages', () => {
     expect(await contentOf(production.id)).toMatchObject({ port: 1 });
   });
 
+  it('warns that a rollout continues when its author is deleted', async () => {
+    await anInstance({ instance: 'web-1' });
+    const author = await world.aMember(project, 'editor');
+    await shell.with({ CG_TOKEN: author.accessToken }, '', 'set', 'web#/port', '2', '--stages', '--detach');
+
+    const { code, err } = await shell.with(
+      { CG_TOKEN: world.admin.accessToken },
+      '',
+      'user',
+      'delete',
+      author.email,
+      '--yes',
+    );
+
+    expect({ code, err }).toMatchObject({ code: 0, err: like(/rollouts continue .*cg rollout halt ID:\n {2}\w{8} /) });
+    expect(err).not.toContain('are not published');
+  });
+
   it('rolls out the files of cg apply, and publishes them at the end', async () => {
     const holder = await anInstance({ instance: 'web-1', status: 'starting' });
     await shell.cg('pull', 'configs');

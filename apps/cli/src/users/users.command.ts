@@ -107,7 +107,7 @@ const deleteCommand = (): Command =>
       }),
     );
 
-/** Lists the change requests that cannot be published once their author is deleted. */
+/** Lists the user's unpublished change requests, and what happens to them once the user is deleted. */
 async function describePendingRequests(api: Api, createdBy: string): Promise<readonly string[]> {
   const active = await api.list<ChangeRequest>('/v1/requests', { createdBy }).catch((error: unknown) => {
     // Older servers do not have this filter.
@@ -115,10 +115,15 @@ async function describePendingRequests(api: Api, createdBy: string): Promise<rea
     throw error;
   });
   const pending = active.filter(({ state, isLive }) => !isLive && state !== 'published' && state !== 'ended');
-  if (pending.length === 0) return [];
+  const rollingOut = pending.filter(({ rollout }) => rollout?.state === 'running' || rollout?.state === 'paused');
+  const list = (heading: string, requests: readonly ChangeRequest[]): readonly string[] =>
+    requests.length === 0 ? [] : [heading, ...requests.map((request) => `  ${shortId(request)}  ${request.title}`)];
   return [
-    'Without their author, these change requests are not published. An editor can take one over with cg requests reopen ID:',
-    ...pending.map((request) => `  ${shortId(request)}  ${request.title}`),
+    ...list(
+      'Without their author, these change requests are not published. An editor can take one over with cg requests reopen ID:',
+      pending.filter((request) => !rollingOut.includes(request)),
+    ),
+    ...list('These rollouts continue without their author. To stop one, run cg rollout halt ID:', rollingOut),
   ];
 }
 

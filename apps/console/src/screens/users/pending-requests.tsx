@@ -1,10 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import { api, dataOf } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
+import { isActive } from '../../api/rollouts';
 import { ErrorAlert } from '../../ui/error-alert';
 import { ScheduledTime } from '../../ui/scheduled-time';
 import { UserText } from '../../ui/user-text';
 
-/** Lists the change requests that cannot be published once their author is deleted. */
+/** Lists the user's unpublished change requests, and what happens to them once the user is deleted. */
 export function PendingRequests({ userId }: { userId: string }) {
   const { data, error } = useQuery({
     queryKey: ['requests', 'created by', userId],
@@ -15,12 +17,25 @@ export function PendingRequests({ userId }: { userId: string }) {
   if (error) return <ErrorAlert error={error} />;
   const pending =
     data?.items.filter(({ state, isLive }) => !isLive && state !== 'published' && state !== 'ended') ?? [];
-  if (pending.length === 0) return null;
+  const rollingOut = pending.filter(({ rollout }) => rollout && isActive(rollout));
   return (
     <>
-      <p>These change requests will not be published, unless another editor reopens them for new approval:</p>
+      <RequestList requests={pending.filter((request) => !rollingOut.includes(request))}>
+        These change requests will not be published, unless another editor reopens them for new approval:
+      </RequestList>
+      <RequestList requests={rollingOut}>These rollouts continue, unless you halt them:</RequestList>
+      {pending.length > 0 && data?.nextCursor && <p>More change requests are not listed here.</p>}
+    </>
+  );
+}
+
+function RequestList({ requests, children }: { requests: readonly ApiSchemas['RequestDto'][]; children: string }) {
+  if (requests.length === 0) return null;
+  return (
+    <>
+      <p>{children}</p>
       <ul className="changes">
-        {pending.map(({ id, title, publishAt, timeZone }) => (
+        {requests.map(({ id, title, publishAt, timeZone }) => (
           <li key={id}>
             <UserText>{title}</UserText>
             {publishAt !== null && (
@@ -30,7 +45,6 @@ export function PendingRequests({ userId }: { userId: string }) {
             )}
           </li>
         ))}
-        {data?.nextCursor && <li>and more</li>}
       </ul>
     </>
   );
