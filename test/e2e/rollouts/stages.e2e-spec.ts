@@ -1,3 +1,5 @@
+import { ChangeRequestPublisher } from '../../../apps/server/src/change-requests/change-request-publisher';
+import { ChangeRequestScheduler } from '../../../apps/server/src/change-requests/change-request-scheduler';
 import { eventually } from '../../support/eventually';
 import { expectProblem } from '../../support/problem';
 import { longStages, quickStages } from '../../support/rollouts';
@@ -215,6 +217,42 @@ describe('starting', () => {
     await rollouts.waitFor(id, { state: 'running' });
     await rollouts.control(id, 'halt', second).send({ note: 'Not today.' }).expect(200);
     expect((await requests.decide(id, 'approve', second)).body).toMatchObject({
+      rollout: { state: 'halted', reason: 'Not today.' },
+    });
+  });
+
+  it.each([
+    ["approver's node", 0],
+    ['scheduler', 1],
+  ])('does not restart a halted rollout if the %s starts it late', async (_name, latePosition) => {
+    const { world, shop, menu, rollouts, requests } = suite;
+    const reviewer = await world.aMember(shop, 'editor');
+    await requests.protect(shop).expect(200);
+    await rollouts.connectMany(2);
+    const id = await menu.open(discount(20), { stages: longStages, publishOnApproval: true });
+    const [publisher, scheduler] = [world.app.get(ChangeRequestPublisher), world.app.get(ChangeRequestScheduler)];
+    const publishDue = publisher.publishDue.bind(publisher);
+    const resume: (() => void)[] = [];
+    const spy = jest.spyOn(publisher, 'publishDue').mockImplementation(async (changeRequest) => {
+      if (changeRequest.id === id) await new Promise<void>((resolve) => resume.push(resolve));
+      return publishDue(changeRequest);
+    });
+    const paused = jest.spyOn(scheduler, 'perform').mockResolvedValue();
+    await scheduler.runPass();
+    const approval = requests.decide(id, 'approve', reviewer).then();
+    await eventually(() => resume.length === 1);
+    const pass = scheduler.runPass();
+    await eventually(() => resume.length === 2);
+    for (const mock of [spy, paused]) mock.mockRestore();
+
+    resume[1 - latePosition]!();
+    await rollouts.waitFor(id, { state: 'running' });
+    await rollouts.control(id, 'halt', reviewer).send({ note: 'Not today.' }).expect(200);
+    resume[latePosition]!();
+    await Promise.all([approval, pass]);
+
+    expect(await menu.request(id)).toMatchObject({
+      state: 'approved',
       rollout: { state: 'halted', reason: 'Not today.' },
     });
   });

@@ -7,7 +7,7 @@ import { describeErrors, Rejected, withoutAdvice } from '../common/problems/reje
 import { ConsensusService } from '../consensus/consensus.service';
 import { LeaderTasks } from '../consensus/leader-tasks';
 import type { LeaderTask } from '../consensus/leader-tasks';
-import { activeRolloutOf } from '../rollouts/core/rollout.rules';
+import { rollouts } from '../rollouts/core/rollouts.table';
 import { tokens } from '../tokens/tokens.table';
 import { ChangeRequestContents } from './change-request-contents';
 import { ChangeRequestPublisher } from './change-request-publisher';
@@ -123,9 +123,9 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
     try {
       await this.publisher.publishDue(changeRequest);
     } catch (error) {
-      // The node that received the last approval may have published it first.
+      // The node that received the last approval may have published it, or started its rollout, first.
       if ((this.consensus.state.of(changeRequests).get(changeRequest.id)?.state ?? 'published') === 'published') return;
-      if (activeRolloutOf(this.consensus.state, changeRequest.id)) return;
+      if (this.consensus.state.of(rollouts).get(changeRequest.id)) return;
       const problem = describePermanentFailure(error) ?? this.#describeStalledRollout(changeRequest, error);
       if (problem === undefined) throw error;
       await this.#stop(changeRequest, 'failed', problem);

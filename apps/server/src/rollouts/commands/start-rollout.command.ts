@@ -12,7 +12,7 @@ import type { StateView } from '../../consensus/state/state';
 import { checkProjectRole } from '../../projects/projects.permissions';
 import { anyUser } from '../../users/users.permissions';
 import { activeRolloutOf, haltRollout, rolloutOfConfig, rolloutRunningError, saveRollout } from '../core/rollout.rules';
-import { candidates } from '../core/rollouts.table';
+import { candidates, rollouts } from '../core/rollouts.table';
 import { safeguardsOf } from '../core/safeguards.rules';
 import { checksOf, stagedRollouts } from '../core/stages.rules';
 import type { Check } from '../core/stages.rules';
@@ -58,6 +58,9 @@ export const startRollout = defineCommand<StartRollout, RolloutResult>({
     const { items, request: _request, ...pending } = changeset;
     if (!stages) return reject('request-not-ready', 'It has no stages. Publish it, or edit it to add stages.');
     if (activeRolloutOf(state, requestId)) reject('rollout-not-ready', 'Its rollout is in progress already.');
+    // The approver's node and the leader both start a due rollout, and the slower one must not undo a halt.
+    if (changeset.request === 'due' && state.of(rollouts).get(requestId))
+      reject('rollout-not-ready', 'Its rollout was halted. Only a user can start it again.');
     checkProjectRole(state, context, { projectId }, role);
     tryEach(items, (item) => requireExpectedVersion(state, item));
     const isUndo = changeset.undo !== undefined;
