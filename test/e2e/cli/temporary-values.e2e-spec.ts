@@ -90,6 +90,19 @@ it('prints no expiry that a promotion did not set', async () => {
   );
 });
 
+it('warns that a later promotion makes a temporary promotion permanent', async () => {
+  await cg('env', 'create', 'staging');
+  await cg('promote', 'staging');
+  await cg('set', 'menu#/host', 'db.new');
+  expect(await cg('promote', 'staging', '--until', '+1h')).not.toContain('Warning');
+  await cg('set', 'menu#/other', '1');
+  expect(await cg('promote', 'staging')).toMatch(
+    /Warning: This also promotes .* to menu, so they will no longer expire/,
+  );
+  await cg('set', 'menu#/other', '2');
+  expect(await cg('promote', 'staging')).not.toContain('Warning');
+});
+
 it('names the scheduled change that protection blocks, and a new environment without protection', async () => {
   await menu.open([replace('/host', 'db.new')], { publishAt: inAnHour() });
   expect(await cg('protect', menu.project.name)).toMatch(/is scheduled for .*One more approval is needed/);

@@ -4,6 +4,7 @@ import { changeRequests } from '../change-requests/core/change-request.table';
 import { temporaryValuesOf } from '../change-requests/core/temporary-values.rules';
 import type { RequestContext } from '../common/http/request-context';
 import type { ConfigName } from '../configs/change-validator';
+import { baseVersionOf } from '../configs/config-base.rules';
 import { lastChangeIndexOf } from '../configs/config.rules';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
@@ -85,15 +86,20 @@ export class ExpiryWarnings {
     const { state } = this.consensus;
     const { currentContent: before, content: after, writtenPaths } = simulated;
     const warnings: ExpiryWarningDto[] = [];
-    for (const { requestId, inverse } of temporaryValuesOf(state, item)) {
+    const baseVersion = baseVersionOf(state, item);
+    const isPromotion = !item.planned && item.baseVersion !== undefined && item.baseVersion !== baseVersion;
+    for (const { requestId, inverse, promotedVersion } of temporaryValuesOf(state, item)) {
       if (requestId === item.planned?.releases) continue;
       const path = await this.worker.run('findTakenPath', { inverse, before, after, writtenPaths });
-      if (path === null) continue;
+      const replacesPromotion = isPromotion && promotedVersion !== null && promotedVersion === baseVersion;
+      if (path === null && !replacesPromotion) continue;
       const change = describeChange(requestId, state.of(changeRequests).get(requestId)?.title ?? '');
       const message =
         after === null
           ? `Deleting ${item.key} ends ${change}. Restoring the config makes the temporary value permanent; undoing the deletion keeps its expiry.`
-          : `This ends the expiry of ${describeValue(item, path)}: ${change} will not restore it.`;
+          : path === null
+            ? `This also promotes the values that ${change} promoted to ${item.key}, so they will no longer expire.`
+            : `This ends the expiry of ${describeValue(item, path)}: ${change} will not restore it.`;
       warnings.push({ requestId, kind: 'takes-over', message });
     }
     return warnings;
