@@ -303,6 +303,15 @@ it('webhook delete shows how to restore the webhook, and webhook restore does so
   expect(await cg('webhook', 'list', ...flags)).toMatch(/hook .* on /);
 });
 
+it('webhook restore says that a paused webhook is still off', async () => {
+  const { id: projectId, name } = await world.aProject();
+  const [path, url] = [`/v1/projects/${projectId}/webhooks`, `${world.url}/hook`];
+  const { body } = await world.asAdmin('post', path).send({ url }).expect(201);
+  await world.asAdmin('patch', `${path}/${body.id}`).send({ enabled: false }).expect(200);
+  await world.asAdmin('delete', `${path}/${body.id}`).expect(204);
+  expect(await shell.cg('webhook', 'restore', url, '-p', name)).toMatchObject({ code: 0, err: like(/hook is off/) });
+});
+
 it('delete, apply --prune, promote and new-key report how many instances are affected', async () => {
   const project = await world.aProject();
   const schema = await world.aSchema();

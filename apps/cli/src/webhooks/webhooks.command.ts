@@ -46,11 +46,14 @@ const listCommand = (): Command =>
           ID: ({ id }) => id,
         });
         for (const webhook of items.filter(({ disabledReason }) => disabledReason === 'restored'))
-          out.message(
-            `${webhookLabel(webhook)} is off because it came from a backup. To resume it, run: cg webhook new-secret ${webhook.id}${targetFlags}`,
-          );
+          out.message(describeDisabled(webhook, targetFlags));
       }),
     );
+
+const describeDisabled = (webhook: Webhook, targetFlags: string): string =>
+  webhook.disabledReason === 'restored'
+    ? `${webhookLabel(webhook)} is off because it came from a backup. To resume it, run: cg webhook new-secret ${webhook.id}${targetFlags}`
+    : `${webhookLabel(webhook)} is off, and is not notified until you enable it in the console.`;
 
 interface CreateOptions {
   readonly chat?: true;
@@ -161,12 +164,16 @@ const restoreCommand = (): Command =>
     .argument('<webhook>', 'URL or ID, as shown by cg webhook list --deleted')
     .addHelpText('after', '\nEvents that occurred while the webhook was deleted are not delivered.')
     .action(
-      withContext(async ({ api, out, currentProject }, urlOrId: string) => {
+      withContext(async ({ api, out, currentProject, targetFlags }, urlOrId: string) => {
         const project = await currentProject();
         const { id } = await findDeleted(api, urlOrId, deletedWebhooks(project));
         const restored = await api.change<Webhook>('POST', `${webhooksPath(project)}/${id}/restore`);
         out.object(restored, '');
-        out.message(`${webhookLabel(restored)} will be notified of changes in ${project.name} again.`);
+        out.message(
+          restored.enabled
+            ? `${webhookLabel(restored)} will be notified of changes in ${project.name} again.`
+            : describeDisabled(restored, targetFlags),
+        );
       }),
     );
 
