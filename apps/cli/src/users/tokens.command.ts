@@ -113,6 +113,7 @@ const revokeCommand = (): Command =>
             `This would revoke API token ${name}.`,
             usage,
             'This cannot be undone. Anything that uses it will need a new token.',
+            'Its unpublished change requests are withdrawn, even if they are approved, scheduled or rolling out.',
           ];
           abortCommand('failed', hangingIndent([...lines, 'Add --yes to confirm.']));
         }

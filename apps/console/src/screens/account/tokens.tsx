@@ -55,7 +55,10 @@ export function Tokens({ userId, isAdmin }: { userId: string; isAdmin: boolean }
                             {projectId ? <ProjectName id={projectId} /> : scope ? 'the cluster' : 'all your projects'}.{' '}
                             {lastUsedOn ? `It was last used on ${formatDay(lastUsedOn)}.` : 'It has never been used.'}
                           </p>
-                          <p>Anything that uses it will lose access immediately. This cannot be undone.</p>
+                          <p>
+                            Anything that uses it will lose access immediately. Its unpublished change requests are
+                            withdrawn, even if they are approved, scheduled or rolling out. This cannot be undone.
+                          </p>
                         </>
                       }
                       onConfirm={() => revoke.mutate(id)}
