@@ -23,6 +23,8 @@ export interface ClusterKeys {
   /** Keyed by node ID. Contains only the nodes that responded. */
   readonly reports: ReadonlyMap<string, KeyReport>;
   readonly members: readonly { readonly nodeId: string; readonly role: 'voter' | 'learner' }[];
+  /** The last reports of the replicas that recently left a shared database, and may be restarting. */
+  readonly departed: ReadonlyMap<string, KeyReport>;
   /** Whether some nodes may still run a release that does not report its keys. */
   readonly isUpgrading: boolean;
 }
@@ -91,7 +93,8 @@ export function exclusionReason(cluster: ClusterKeys, ownReport: KeyReport): str
  * - a key that is already in use, so that writes continue while a node is down, or
  * - if no key is in use yet, a key that a majority has and no responding node lacks.
  *
- * Excluded nodes are ignored in the last two cases. They do block a rotation, which is not urgent.
+ * Excluded nodes are ignored in the last two cases. They do block a rotation, which is not urgent, and so do replicas
+ * that left without the key.
  */
 export function chooseKey(cluster: ClusterKeys, ownReport: KeyReport): KeyChoice {
   const [preferred] = ownReport.keys;
@@ -100,6 +103,8 @@ export function chooseKey(cluster: ClusterKeys, ownReport: KeyReport): KeyChoice
   if (exclusion !== undefined) return { refusal: `${exclusion} Use another node, and correct SECRETS_KEYS here.` };
   const unresponsive = unresponsiveNodes(cluster);
   const isSafe = (key: KeyId): boolean => {
+    const isRotation = ownReport.inUse.length > 0 && !hasKey(ownReport.inUse, key);
+    if (isRotation && departedWithout(cluster, key).length > 0) return false;
     const reportsWithoutKey = [...cluster.reports.values()].filter(({ keys }) => !hasKey(keys, key));
     if (reportsWithoutKey.length === 0 && unresponsive.length === 0) return true;
     const servingWithoutKey = reportsWithoutKey.filter((other) => exclusionReason(cluster, other) === undefined);
@@ -120,8 +125,11 @@ export function chooseKey(cluster: ClusterKeys, ownReport: KeyReport): KeyChoice
 const unresponsiveNodes = ({ members, reports }: ClusterKeys): readonly string[] =>
   members.map(({ nodeId }) => nodeId).filter((nodeId) => !reports.has(nodeId));
 
-export const describeUnconfirmed = (cluster: ClusterKeys, { kid }: KeyId): string =>
-  `Key "${kid}" is not confirmed by ${listNames(unresponsiveNodes(cluster))} (unreachable, or not upgraded yet).`;
+const departedWithout = (cluster: ClusterKeys, key: KeyId): readonly string[] =>
+  nodesWhere({ ...cluster, reports: cluster.departed }, ({ keys }) => !hasKey(keys, key));
+
+export const describeUnconfirmed = (cluster: ClusterKeys, key: KeyId): string =>
+  `Key "${key.kid}" is not confirmed by ${listNames([...unresponsiveNodes(cluster), ...departedWithout(cluster, key)])} (unreachable, or not upgraded yet).`;
 
 function describeDifference(cluster: ClusterKeys, key: KeyId): string | undefined {
   const different = nodesWhere(cluster, (other) => hasConflictingKey(other, key));

@@ -24,6 +24,8 @@ const timeoutMs = 1_000;
 const transferTimeoutMs = 5_000;
 /** Long enough to cover a few missed responses, so that readiness does not flap. */
 const reportTtlMs = 10_000;
+/** A replica leaves a shared database whenever it stops. This is long enough for it to restart. */
+const departedReportTtlMs = 5 * 60_000;
 /** The first cluster version in which every node reports its keys. */
 const minReportingClusterVersion = 4;
 
@@ -46,6 +48,7 @@ export interface KeyStatus {
 export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnModuleDestroy {
   readonly #inventory: KeyInventory;
   readonly #peerReports = new Map<string, { readonly report: KeyReport; readonly at: number }>();
+  readonly #departedTtlMs: number;
   #usage: (KeyUsage & { readonly index: number }) | undefined;
   #cluster: ClusterKeys | undefined;
   #pendingComparison: Promise<void> | undefined;
@@ -59,8 +62,9 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
     private readonly keyring: Keyring,
     private readonly logger: PinoLogger,
     registry: CommandRegistry,
-    @Inject(SETTINGS) settings: Pick<Settings, 'jwtSecrets' | 'clusterSecrets' | 'dataDir'>,
+    @Inject(SETTINGS) settings: Pick<Settings, 'jwtSecrets' | 'clusterSecrets' | 'dataDir' | 'consensus'>,
   ) {
+    this.#departedTtlMs = settings.consensus === 'database' ? departedReportTtlMs : 0;
     this.#inventory = new KeyInventory(registry.encryptedColumns, keyring, new StringCipher(sharedSecrets(settings)));
   }
 
@@ -153,14 +157,13 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
     await Promise.all(others.map((nodeId) => this.#fetchReport(nodeId)));
     await this.#takeInventory();
     for (const [nodeId, { at }] of this.#peerReports)
-      if (!others.includes(nodeId) || performance.now() - at > reportTtlMs) this.#peerReports.delete(nodeId);
+      if (performance.now() - at >= (others.includes(nodeId) ? reportTtlMs : this.#departedTtlMs))
+        this.#peerReports.delete(nodeId);
     const ownReport = this.#ownReport();
-    const reports = new Map(Array.from(this.#peerReports, ([nodeId, { report }]) => [nodeId, report])).set(
-      ownId,
-      ownReport,
-    );
+    const peers = Array.from(this.#peerReports, ([nodeId, { report }]) => [nodeId, report] as const);
     this.#cluster = {
-      reports,
+      reports: new Map(peers.filter(([nodeId]) => others.includes(nodeId))).set(ownId, ownReport),
+      departed: new Map(peers.filter(([nodeId]) => !others.includes(nodeId))),
       members,
       isUpgrading: this.node.machine.state.clusterVersion < minReportingClusterVersion,
     };
