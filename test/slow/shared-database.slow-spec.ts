@@ -179,6 +179,31 @@ describe('replicas that share a database', () => {
     await replicas.nodes[leader]?.start();
     expect(await revisions(replicas.clients[leader], 'after-the-loss')).toEqual([1]);
   });
+
+  it('still count a replica that has just left, for key rotations and for connected instances', async () => {
+    const [leaving, staying] = [replicas.nodes[0]!, replicas.nodes[1]!];
+    const path = `/v1/projects/${project.id}`;
+    const newKeys = `b:${'n'.repeat(32)},${secretsKeys}`;
+    const waitForKeyStatus = (text: string) =>
+      eventually(`the key status contains ${text}`, async (seen) =>
+        seen(await (await fetch(`${staying.url}/ready`)).text()).includes(JSON.stringify(text).slice(1, -1)),
+      );
+    await call(one, 'PUT', `${path}/secrets/rotated`, { value: 'secret' });
+    await staying.kill();
+    staying.configure({ SECRETS_KEYS: newKeys });
+    await staying.start();
+    await waitForKeyStatus('is missing on replica-1');
+
+    await leaving.kill();
+    await eventually(async () => (await call<Cluster>(two, 'GET', '/v1/cluster')).members.length === 1);
+    expect(await call(two, 'GET', `${path}/instances`)).toMatchObject({ unreachableNodes: ['replica-1'] });
+    await waitForKeyStatus('Keys in use: "a". Key "b" is not confirmed by replica-1');
+
+    leaving.configure({ SECRETS_KEYS: newKeys });
+    await leaving.start();
+    await waitForKeyStatus('Keys in use: "b".');
+    expect(await call(two, 'GET', `${path}/instances`)).toMatchObject({ unreachableNodes: [] });
+  });
 });
 
 const releases = sampleUnlessNightly(releaseNames, (name) => name === releaseNames.at(-1));

@@ -35,7 +35,7 @@ export class NodeProcess {
 
   constructor(
     readonly url: string,
-    private readonly variables: Readonly<Record<string, string>>,
+    private variables: Readonly<Record<string, string>>,
     private readonly script = entry,
   ) {}
 
@@ -61,6 +61,11 @@ export class NodeProcess {
   ): Promise<NodeProcess> {
     const { url } = await createNodeDatabase();
     return NodeProcess.on(dataDir, { DATABASE_URL: url, ...variables }, script);
+  }
+
+  /** Changes settings for the next start. */
+  configure(variables: Readonly<Record<string, string>>): void {
+    this.variables = { ...this.variables, ...variables };
   }
 
   get pid(): number {

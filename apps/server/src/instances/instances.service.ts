@@ -10,6 +10,7 @@ import { ApiKeyUsage } from '../read/api-key-usage';
 import { WatchStreams } from '../read/watch/watch-streams';
 import { mergeConnections, toNodeConnections } from './connections.rules';
 import type { NodeConnections } from './connections.rules';
+import { DepartedReplicas } from './departed-replicas';
 import { identityOf, sdkOf } from './instance';
 import type { InstanceIdentity, SeenInstance } from './instance';
 import { InstanceRegistry } from './instance-registry';
@@ -67,6 +68,7 @@ export class InstancesService implements OnModuleInit {
     private readonly authentication: ApiKeyAuthentication,
     private readonly usage: ApiKeyUsage,
     private readonly stoppedNodes: StoppedNodes,
+    private readonly departedReplicas: DepartedReplicas,
   ) {}
 
   onModuleInit(): void {
@@ -164,9 +166,13 @@ export class InstancesService implements OnModuleInit {
 
   /** Sends the request to all other nodes. `unreachable` names those that did not respond and may have instances. */
   async requestFromPeers<PeerResponse>(method: string, body: object) {
+    const departed = this.departedReplicas.missingFrom(this.consensus.status().members);
     const { responses, unreachable } = await this.#broadcast<PeerResponse>(method, body);
     const reachable = responses.map(([nodeId]) => nodeId);
-    return { responses, unreachable: await this.stoppedNodes.omitFrom(unreachable, reachable) };
+    return {
+      responses,
+      unreachable: [...(await this.stoppedNodes.omitFrom(unreachable, reachable)), ...departed].sort(),
+    };
   }
 
   /** Sends the request to all other nodes. Returns their responses by node ID, and the IDs of the nodes that failed. */
