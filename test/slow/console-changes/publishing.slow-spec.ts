@@ -136,6 +136,25 @@ describeConsole('publishing from the console', () => {
     expect(await history()).toMatchObject([{ version: 2, note: 'The old one is taken.' }, { version: 1 }]);
   });
 
+  it('does not count an instance that watches only other configs', async () => {
+    await world.aConfig(project, await world.aSchema({}), 'other', 1);
+    const client = await connect({ urls: world.url, apiKey: project.apiKey, app: 'shop', keys: ['other'] });
+    try {
+      await eventually(async () => (await world.asAdmin('get', `/v1/projects/${project.id}/instances`)).body.items[0]);
+      await user.open(path);
+      await field(page, 'port').fill('8081');
+      await publish(page);
+      await page.getByText('No services connected').waitFor();
+      await page.getByRole('tab', { name: 'Used by' }).click();
+      await page.getByText('Services that use the SDK or cg agent appear here').waitFor();
+      const countFor = async (name: string) =>
+        (await world.asAdmin('delete', `/v1/projects/${project.id}/configs/${name}?dryRun=true`)).body.instances;
+      expect([await countFor(key), await countFor('other')]).toEqual([0, 1]);
+    } finally {
+      await client.close();
+    }
+  });
+
   it('shows how many instances are running the new version', async () => {
     const client = await connect({ urls: world.url, apiKey: project.apiKey, app: 'shop', instance: 'a' });
     try {

@@ -36,7 +36,9 @@ export async function reportSecretUsage(
     'Published a new version of ' +
       `${usedBy.length === 1 ? 'the config that references' : 'the configs that reference'} it: ${formatKeys(usedBy)}.`,
   );
-  const { items } = await api.get<ApiSchemas['InstancesDto']>(`/v1/projects/${project.id}/instances`);
+  const { items } = await api.get<ApiSchemas['InstancesDto']>(`/v1/projects/${project.id}/instances`, {
+    key: usedBy.length === 1 ? first : undefined,
+  });
   const runningCount = items.filter(({ lost }) => !lost).length;
   // An instance may watch only some of the configs, so waiting for one of them is not enough.
   const command = usedBy.length === 1 ? `run: cg wait ${first}` : 'run for each of these configs: cg wait KEY';

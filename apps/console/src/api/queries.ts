@@ -126,11 +126,17 @@ export const allMembersQuery = (projectId: string) =>
       }),
   });
 
-export const instancesQuery = (projectId: string) =>
+/** With a key, omits the instances that are known not to watch that config. */
+export const instancesQuery = (projectId: string, key?: string) =>
   queryOptions({
-    queryKey: ['project', projectId, 'instances'],
+    queryKey: ['project', projectId, 'instances', { key }],
     queryFn: ({ signal }) =>
-      dataOf(api.GET('/v1/projects/{projectId}/instances', { params: { path: { projectId } }, signal })),
+      dataOf(
+        api.GET('/v1/projects/{projectId}/instances', {
+          params: { path: { projectId }, query: { ...(key && { key }) } },
+          signal,
+        }),
+      ),
   });
 
 export interface ConfigFilter {

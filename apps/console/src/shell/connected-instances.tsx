@@ -3,8 +3,8 @@ import { instancesQuery } from '../api/queries';
 import { CurrentEnvironment } from './current-environment';
 
 /** Counts the connected service instances, which receive the changes published to this project. */
-function useInstanceCount(projectId: string) {
-  const { data, error, refetch } = useQuery(instancesQuery(projectId));
+function useInstanceCount(projectId: string, key?: string) {
+  const { data, error, refetch } = useQuery(instancesQuery(projectId, key));
   const count = data?.items.filter(({ lost }) => !lost).length;
   return { count, error: data ? null : error, refetch, unreachableNodes: data?.unreachableNodes ?? [] };
 }
@@ -22,19 +22,25 @@ export const formatInstanceCount = (count: number, target = 'it'): string =>
 export const PublishTarget = ({ projectId }: { projectId: string }) => (
   <span className="audience">
     <CurrentEnvironment projectId={projectId} />
-    <InstanceCount projectId={projectId}>{(count) => formatInstanceCount(count)}</InstanceCount>
+    <InstanceCount projectId={projectId}>
+      {(count) =>
+        count === 0 ? formatInstanceCount(count) : `${count} ${count === 1 ? 'instance' : 'instances'} connected`
+      }
+    </InstanceCount>
   </span>
 );
 
 interface InstanceCountProps {
   readonly projectId: string;
+  /** Counts only the instances that may watch this config. */
+  readonly configKey?: string;
   /** Formats the instance count. */
   readonly children: (count: number) => string;
 }
 
 /** Shows the instance count, or why it is unknown or incomplete. */
-export function InstanceCount({ projectId, children: describe }: InstanceCountProps) {
-  const { count, error, refetch, unreachableNodes } = useInstanceCount(projectId);
+export function InstanceCount({ projectId, configKey, children: describe }: InstanceCountProps) {
+  const { count, error, refetch, unreachableNodes } = useInstanceCount(projectId, configKey);
   if (error)
     return (
       <span role="alert" className="error">

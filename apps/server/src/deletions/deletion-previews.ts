@@ -69,7 +69,7 @@ export class DeletionPreviews {
       name: key,
       ...projectNamesOf(state, projectId),
       configs: 1,
-      ...(await this.#summarizeUsage(projectId, environmentsWithKey)),
+      ...(await this.#summarizeUsage(projectId, environmentsWithKey, key)),
       restorableUntil: restorableForever,
     };
   }
@@ -83,9 +83,10 @@ export class DeletionPreviews {
   async #summarizeUsage(
     projectId: string,
     environments: readonly Omit<AffectedEnvironmentDto, 'instances'>[],
+    key?: string,
   ): Promise<Pick<DeletionPreviewDto, 'environments' | 'instances' | 'unreachableNodes'>> {
     const ids = [projectId, ...environments.map((environment) => environment.projectId)];
-    const usages = await Promise.all(ids.map((id) => this.#countInstances(id)));
+    const usages = await Promise.all(ids.map((id) => this.#countInstances(id, key)));
     const unreachableNodes = [...new Set(usages.flatMap(({ unreachableNodeIds }) => unreachableNodeIds))].sort();
     return {
       environments: environments.map(({ projectId: id, name, configs: count }, index) => ({
@@ -100,8 +101,8 @@ export class DeletionPreviews {
   }
 
   /** Lost instances, which disappeared without disconnecting, do not count as running. */
-  async #countInstances(projectId: string): Promise<InstanceUsage> {
-    const { items, unreachableNodes, startingNodes } = await this.instances.list(projectId);
+  async #countInstances(projectId: string, key: string | undefined): Promise<InstanceUsage> {
+    const { items, unreachableNodes, startingNodes } = await this.instances.list(projectId, key);
     return {
       instances: items.filter(({ lost }) => !lost).length,
       unreachableNodeIds: [...unreachableNodes, ...startingNodes],

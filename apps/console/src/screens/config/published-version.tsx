@@ -14,16 +14,16 @@ import { PromoteConfig } from './promote-config';
 import { reloadConfig, type SeenVersion } from './publish-config';
 
 /** Shows how many connected instances have applied a change. */
-function RolloutStatus({ projectId, index }: { projectId: string; index: number }) {
+function RolloutStatus({ projectId, configKey, index }: { projectId: string; configKey: string; index: number }) {
   const { data } = useQuery({
-    ...instancesQuery(projectId),
+    ...instancesQuery(projectId, configKey),
     staleTime: 0,
     refetchInterval: ({ state }) =>
       state.data?.items.some(({ appliedIndex, lost }) => !lost && appliedIndex < index) ? 1_000 : false,
   });
   const appliedCount = data?.items.filter(({ appliedIndex, lost }) => !lost && appliedIndex >= index).length ?? 0;
   return (
-    <InstanceCount projectId={projectId}>
+    <InstanceCount projectId={projectId} configKey={configKey}>
       {(count) => (count === 0 ? formatInstanceCount(count) : `${appliedCount} of ${formatInstanceCount(count)}`)}
     </InstanceCount>
   );
@@ -103,7 +103,11 @@ export function PublishedVersion({ current, editSession }: PublishedVersionProps
             {publication.undoneVersion !== undefined && `: undid version ${publication.undoneVersion}`}.{' '}
             {isBase &&
               `${promotedTo.length > 0 ? `Promoted to ${promotedTo.join(' and ')}` : 'Not promoted to any environment yet'}. `}
-            <RolloutStatus projectId={current.projectId} index={publication.publishedConfig.modIndex} />
+            <RolloutStatus
+              projectId={current.projectId}
+              configKey={current.key}
+              index={publication.publishedConfig.modIndex}
+            />
           </span>
           {isBase && (
             <PromoteConfig projectId={current.projectId} configKey={current.key} onPromoted={recordPromotion} isSmall />

@@ -12,7 +12,7 @@ import { UserText } from '../../ui/user-text';
  * has disconnected, and `refused` that its API key was rejected.
  */
 export function UsedByTab({ current }: { current: ApiSchemas['ConfigDto'] }) {
-  const query = useQuery({ ...instancesQuery(current.projectId), refetchInterval: 3_000 });
+  const query = useQuery({ ...instancesQuery(current.projectId, current.key), refetchInterval: 3_000 });
   return (
     <QueryView query={query}>
       {({ items, unreachableNodes }) =>
