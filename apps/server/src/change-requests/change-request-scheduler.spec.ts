@@ -3,6 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import { reject } from '../common/problems/rejected';
 import type { ConsensusService } from '../consensus/consensus.service';
 import type { LeaderTasks } from '../consensus/leader-tasks';
+import { rollouts } from '../rollouts/core/rollouts.table';
 import type { ChangeRequestContents } from './change-request-contents';
 import type { ChangeRequestPublisher } from './change-request-publisher';
 import { ChangeRequestScheduler } from './change-request-scheduler';
@@ -15,6 +16,7 @@ interface DueStep {
   readonly state: 'open' | 'published';
   readonly openedIndex: number;
   readonly keys: readonly string[];
+  readonly stages?: string;
 }
 
 /** Runs one pass of the scheduler, and returns the IDs in the order in which it tried them. */
@@ -26,6 +28,7 @@ async function runSteps(steps: readonly DueStep[], failingId?: string): Promise<
     at: `2026-01-01T09:0${step.minute}:00.000Z`,
   }));
   const tables = new Map<unknown, object>([
+    [rollouts, { get: () => undefined }],
     [changeRequestTimers, { all: () => rows }],
     [changeRequests, { all: () => rows, get: (id: string) => rows.find((row) => row.id === id) }],
   ]);
@@ -71,6 +74,18 @@ it.each(['open', 'published'] as const)(
     expect(await runSteps(steps, 'failing')).toEqual(['failing', 'unrelated']);
   },
 );
+
+it.each([
+  ['a rollout that cannot start', { stages: '[]' }, ['failing', 'expiry']],
+  ['a schedule that must be retried', {}, ['failing']],
+])('decides whether an expiry waits for %s', async (_name, fields, tried) => {
+  const steps: readonly DueStep[] = [
+    { id: 'failing', minute: 0, state: 'open', openedIndex: 1, keys: ['a'], ...fields },
+    { id: 'expiry', minute: 1, state: 'published', openedIndex: 2, keys: ['a'] },
+    { id: 'schedule', minute: 2, state: 'open', openedIndex: 3, keys: ['a'] },
+  ];
+  expect(await runSteps(steps, 'failing')).toEqual(tried);
+});
 
 it('logs once why a due rollout cannot start, and fails it with that reason after five minutes', async () => {
   const row = { id: 'r', requestId: 'r', state: 'open', stages: '[]', tokenId: null, at: '2026-01-01T09:00:00.000Z' };

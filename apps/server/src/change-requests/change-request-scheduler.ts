@@ -20,7 +20,7 @@ import { TemporaryChangeExpiry } from './temporary-change-expiry';
 const tokenCheckIntervalMs = 60_000;
 /** How often an expiry that failed is tried again, in case its schema or secret has been repaired. */
 const expiryRetryMs = 10_000;
-/** Long enough for a node to restart. A rollout that waits holds back the expiries and schedules of its configs. */
+/** Long enough for a node to restart. A rollout that waits holds back the later schedules of its configs. */
 const maxRolloutDelayMs = 5 * 60_000;
 const itemsTimeoutMs = 30_000;
 
@@ -66,12 +66,17 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
 
   async #processDue(): Promise<void> {
     // A step that must be retried holds back the later steps of its configs, and only those.
-    const heldBack = new Set<string>();
+    // An expiry would halt a running rollout, so it does not wait for one that cannot start.
+    const heldBack = { schedules: new Set<string>(), expiries: new Set<string>() };
     for (const changeRequest of this.#findDue()) {
       const { items } = await this.contents.read(changeRequest, Deadline.after(itemsTimeoutMs));
       const configNames = items.map(({ projectId, key }) => `${projectId} ${key}`);
-      const isDone = !configNames.some((name) => heldBack.has(name)) && (await this.#process(changeRequest));
-      if (!isDone) for (const name of configNames) heldBack.add(name);
+      const blocked = changeRequest.state === 'published' ? heldBack.expiries : heldBack.schedules;
+      if (!configNames.some((name) => blocked.has(name)) && (await this.#process(changeRequest))) continue;
+      for (const name of configNames) {
+        heldBack.schedules.add(name);
+        if (!changeRequest.stages) heldBack.expiries.add(name);
+      }
     }
     await this.#withdrawRevoked();
   }
