@@ -11,12 +11,15 @@ type WarningContext = Pick<Context, 'out' | 'targetFlags'>;
 export function warnAboutExpiries(
   { out, targetFlags }: WarningContext,
   items: Previews,
-  { until }: ChangeOptions,
+  { at, until }: ChangeOptions,
 ): void {
   if (until !== undefined) return;
-  for (const { message, undoIndex } of items.flatMap(({ expiryWarnings = [] }) => expiryWarnings))
+  for (const { kind, message, undoIndex } of items.flatMap(({ expiryWarnings = [] }) => expiryWarnings))
     out.message([
       `Warning: ${message}`,
+      ...(at !== undefined && kind === 'takes-over'
+        ? ['This does not apply if it expires before the scheduled time.']
+        : []),
       ...(undoIndex === undefined ? [] : [`To keep the expiry, use this instead: cg undo ${undoIndex}${targetFlags}`]),
     ]);
 }
