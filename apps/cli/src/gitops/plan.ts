@@ -1,10 +1,12 @@
 import type { JsonValue, LineConflict, Override } from '@config-guardian/values';
 import { isSameJsonValue, mergeDocuments } from '@config-guardian/values';
-import { ApiError } from '../api/api-error';
 import type { StoredConfig } from '../configs/stored-config';
 import type { LocalConfig } from './local-configs';
 import { withKnownTypes } from './local-configs';
 import { mergeText } from './merge-text';
+
+/** The server no longer has the merge base: it was pruned, erased, or lost in a restore from a backup. */
+export class BaseGoneError extends Error {}
 
 /** Provides the common ancestor of a file and the server's config, from either the last pull or a commit. */
 export interface MergeBase {
@@ -14,7 +16,7 @@ export interface MergeBase {
   mappedNameOf(key: string): string | undefined;
   /**
    * Returns the base content, or undefined if there was none or it is unknown. At least one of `local` and `stored` is
-   * defined. Rejects with `version-gone` if the base was pruned or erased.
+   * defined. May reject with `BaseGoneError`.
    */
   contentOf(
     key: string,
@@ -51,7 +53,7 @@ export interface Conflict {
   readonly conflictingPaths?: readonly Override[];
   /** The lines of a text file that both sides changed differently. */
   readonly conflictingLines?: readonly LineConflict[];
-  /** The server's explanation, if the base was pruned or erased. */
+  /** The explanation, if the server no longer has the base. */
   readonly baseRemoval?: string;
 }
 
@@ -126,7 +128,7 @@ async function classify(
   try {
     base = await mergeBase.contentOf(key, file, stored);
   } catch (error) {
-    if (!(error instanceof ApiError) || error.code !== 'version-gone') throw error;
+    if (!(error instanceof BaseGoneError)) throw error;
     return { kind: 'conflict', key, local: file, stored, baseRemoval: error.message };
   }
   // Without the base's types, `port=1` would look like an edit once the server has another number.

@@ -12,6 +12,7 @@ import { committedValue } from './commit-merge-base';
 import type { GitFolder } from './git-folder';
 import type { LocalConfig } from './local-configs';
 import type { MergeBase } from './plan';
+import { BaseGoneError } from './plan';
 import type { PulledVersions } from './pulled-versions';
 
 /** Uses the last pull on this machine as the merge base, or a later commit that a colleague has already applied. */
@@ -60,7 +61,12 @@ export class PulledMergeBase implements MergeBase {
     // The recorded hash identifies the base even if the pulled version has been pruned since.
     if (stored && this.pulledVersions.isUnchanged(key, stored.content)) return stored.content;
     if (permanentBase !== undefined) return permanentBase;
-    return pulledVersion === undefined ? undefined : this.#fetchVersion(key, pulledVersion);
+    if (pulledVersion === undefined) return undefined;
+    const pulled = await this.#fetchVersion(key, pulledVersion);
+    if (pulled === undefined ? !stored : this.pulledVersions.isUnchanged(key, pulled)) return pulled;
+    throw new BaseGoneError(
+      `The server no longer has version ${pulledVersion} of ${key} as it was pulled, probably because a backup was restored.`,
+    );
   }
 
   /** A config that has a history on the server was deleted, possibly by a colleague after its file arrived through git. */
@@ -78,7 +84,7 @@ export class PulledMergeBase implements MergeBase {
         .content;
     } catch (error) {
       if (error instanceof ApiError && error.status === 404) return undefined;
-      throw error;
+      throw error instanceof ApiError && error.code === 'version-gone' ? new BaseGoneError(error.message) : error;
     }
   }
 }

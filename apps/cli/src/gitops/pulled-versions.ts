@@ -15,6 +15,8 @@ interface VersionRecord {
   readonly hash: string;
   /** The base as JSON, if the file was written without the version's temporary values. */
   readonly permanent?: string | undefined;
+  /** The hash of the version's content, if `hash` is that of `permanent`. Earlier releases did not record it. */
+  readonly contentHash?: string | undefined;
   /** Set if the file was added locally, and the version exists only because of another, temporary change. */
   readonly isNew?: true;
   /** The config's file, if it was mapped in `.files.yaml`. */
@@ -86,9 +88,15 @@ export class PulledVersions {
     return this.#records.get(key)?.hash === hashOf(value);
   }
 
-  /** Whether the recorded version is the server's current version. */
-  isCurrent({ key, version }: StoredConfig): boolean {
-    return this.#records.get(key)?.version === version;
+  /**
+   * Whether the recorded version is the server's current version. The number alone does not prove that, because a
+   * server that was restored from a backup reuses numbers.
+   */
+  isCurrent({ key, version, content }: StoredConfig): boolean {
+    const record = this.#records.get(key);
+    if (record?.version !== version) return false;
+    const contentHash = record.permanent === undefined ? record.hash : record.contentHash;
+    return contentHash === undefined || contentHash === hashOf(content);
   }
 
   /** Whether the file's config still has to be created once the recorded version expires. */
@@ -107,6 +115,7 @@ export class PulledVersions {
       version,
       hash: hashOf(base),
       permanent,
+      contentHash: permanent === undefined ? undefined : hashOf(content),
       mappedName: mappedNameOf(file),
       ...(isTemporary && isNew && { isNew }),
     });
