@@ -2,10 +2,12 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { takeBackup } from '../../support/backup-fixture';
 import { CommandLine, like } from '../../support/command-line';
+import { sharedWorld } from '../../support/shared-node';
 import { ValueChanges } from '../../support/value-changes';
 import type { World } from '../../support/world';
 import { adminEmail, adminPassword, aWorld } from '../../support/world';
 
+let world: World;
 let orders: ValueChanges;
 let shell: CommandLine;
 
@@ -29,6 +31,7 @@ async function pullNewProject(node: World): Promise<void> {
   await cg('pull', 'configs');
 }
 
+beforeAll(async () => void (world = await sharedWorld()));
 afterEach(() => shell.remove());
 
 describe('after a restore from a backup reuses version numbers', () => {
@@ -60,5 +63,28 @@ describe('after a restore from a backup reuses version numbers', () => {
     expect(await run('pull', 'configs')).toMatchObject(conflict);
     await run('pull', 'configs', '--force');
     expect(read()).toEqual({ pool: 10, host: 'b', tls: true });
+  });
+});
+
+describe('a file that returns after cg apply --prune', () => {
+  beforeEach(async () => {
+    await pullNewProject(world);
+    removeFile();
+    await cg('apply', 'configs', '--prune');
+  });
+
+  it('creates its config again, also after a pull', async () => {
+    await cg('pull', 'configs');
+    write();
+    await cg('pull', 'configs');
+    await cg('apply', 'configs');
+    expect(await orders.content()).toEqual(initial);
+  });
+
+  it('is a conflict if someone else has deleted the config since', async () => {
+    await cg('restore', 'orders');
+    await cg('delete', 'orders', '--yes');
+    write();
+    expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 1, err: like(/was deleted on the server/) });
   });
 });

@@ -72,7 +72,7 @@ export class PulledMergeBase implements MergeBase {
   /** A config that has a history on the server was deleted, possibly by a colleague after its file arrived through git. */
   async mayBeDeleted(key: string): Promise<boolean> {
     const latest = await listRevisions(this.api, this.project, key, { pageSize: 1, content: false }).next();
-    if (latest.done) return false;
+    if (latest.done || this.pulledVersions.isOwnDeletion(key, latest.value.version)) return false;
     // The end of the temporary config that a new file has matched is expected.
     return !this.pulledVersions.isNew(key) || this.pulledVersions.versionOf(key) !== latest.value.version - 1;
   }

@@ -35,6 +35,7 @@ interface UnconfirmedWrite {
 interface StateFile {
   readonly projects: Readonly<Record<string, VersionRecords>>;
   readonly sent?: Readonly<Record<string, Readonly<Record<string, UnconfirmedWrite>>>>;
+  readonly deleted?: Readonly<Record<string, Readonly<Record<string, number>>>>;
   readonly schemas?: Readonly<Record<string, string>>;
 }
 
@@ -51,6 +52,8 @@ export class PulledVersions {
   readonly #savedState: StateFile;
   readonly #records: Map<string, VersionRecord>;
   readonly #sent: Map<string, UnconfirmedWrite>;
+  /** The version of each deletion that came from this directory. */
+  readonly #deletions: Map<string, number>;
   /** The schema name of each config at the last pull from any project, because all projects share `.schemas.yaml`. */
   readonly schemaNames: Map<string, string>;
 
@@ -62,6 +65,7 @@ export class PulledVersions {
     this.#savedState = readStateFile(this.#file);
     this.#records = new Map(Object.entries(this.#savedState.projects[projectId] ?? {}));
     this.#sent = new Map(Object.entries(this.#savedState.sent?.[projectId] ?? {}));
+    this.#deletions = new Map(Object.entries(this.#savedState.deleted?.[projectId] ?? {}));
     this.schemaNames = new Map(Object.entries(this.#savedState.schemas ?? {}));
   }
 
@@ -120,6 +124,7 @@ export class PulledVersions {
       ...(isTemporary && isNew && { isNew }),
     });
     this.#sent.delete(key);
+    this.#deletions.delete(key);
   }
 
   /**
@@ -143,6 +148,15 @@ export class PulledVersions {
   forget(key: string): void {
     this.#records.delete(key);
     this.#sent.delete(key);
+  }
+
+  recordDeletion(key: string, version: number): void {
+    this.forget(key);
+    this.#deletions.set(key, version);
+  }
+
+  isOwnDeletion(key: string, version: number): boolean {
+    return this.#deletions.get(key) === version;
   }
 
   /**
@@ -175,12 +189,21 @@ export class PulledVersions {
     if (!existsSync(gitignore)) replaceFile(gitignore, '*\n');
     const { projectId } = this;
     const projects = { ...this.#savedState.projects, [projectId]: Object.fromEntries(this.#records) };
-    const { [projectId]: _before, ...otherProjects } = this.#savedState.sent ?? {};
-    const sent =
-      this.#sent.size === 0 ? otherProjects : { ...otherProjects, [projectId]: Object.fromEntries(this.#sent) };
-    const schemas = Object.fromEntries(this.schemaNames);
-    const stored = { format: 1, projects, schemas, ...(Object.keys(sent).length > 0 && { sent }) };
+    const stored = {
+      format: 1,
+      projects,
+      schemas: Object.fromEntries(this.schemaNames),
+      sent: this.#updateSection(this.#savedState.sent, Object.fromEntries(this.#sent)),
+      deleted: this.#updateSection(this.#savedState.deleted, Object.fromEntries(this.#deletions)),
+    };
     replaceFile(this.#file, `${JSON.stringify(stored, null, 1)}\n`);
+  }
+
+  /** Replaces this project's entries in an optional section of the file. Returns undefined if the section is empty. */
+  #updateSection(section: Readonly<Record<string, object>> | undefined, entries: object): object | undefined {
+    const projects = Object.entries({ ...section, [this.projectId]: entries });
+    const withEntries = projects.filter(([, project]) => Object.keys(project).length > 0);
+    return withEntries.length === 0 ? undefined : Object.fromEntries(withEntries);
   }
 }
 

@@ -58,7 +58,7 @@ export function recordApplied(
   const versions = new Map(changeset.items.map(({ key, version }) => [key, version]));
   for (const step of steps) {
     if (step.kind === 'delete') {
-      pulledVersions.forget(step.stored.key);
+      pulledVersions.recordDeletion(step.stored.key, versions.get(step.stored.key) ?? 0);
       continue;
     }
     const { key, value: content, path } = step.local;
