@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { takeBackup } from '../../support/backup-fixture';
 import { CommandLine, like } from '../../support/command-line';
 import { sharedWorld } from '../../support/shared-node';
-import { ValueChanges } from '../../support/value-changes';
+import { replace, ValueChanges } from '../../support/value-changes';
 import type { World } from '../../support/world';
 import { adminEmail, adminPassword, aWorld } from '../../support/world';
 
@@ -86,5 +86,147 @@ describe('a file that returns after cg apply --prune', () => {
     await cg('delete', 'orders', '--yes');
     write();
     expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 1, err: like(/was deleted on the server/) });
+  });
+});
+
+describe('after cg apply opens a change request', () => {
+  const open = async (...flags: readonly string[]): Promise<string> => {
+    const result = JSON.parse(await cg('apply', 'configs', '-o', 'json', ...flags)) as {
+      id: string;
+      requestId?: string;
+    };
+    return result.requestId ?? result.id;
+  };
+  const preview = (): Promise<string> => cg('apply', 'configs', '--dry-run');
+  const revert = '~ orders\n    /pool 99 → 10\n';
+
+  async function protect(): Promise<(...args: readonly string[]) => Promise<void>> {
+    await cg('protect', orders.project.name);
+    const { accessToken } = await world.aMember(orders.project, 'admin');
+    return async (...args) =>
+      expect(await shell.with({ CG_TOKEN: accessToken }, '', ...args)).toMatchObject({ code: 0 });
+  }
+
+  beforeEach(async () => {
+    await pullNewProject(world);
+    write({ pool: 99 });
+  });
+
+  it('requests a revert and a second edit once it is approved', async () => {
+    const review = await protect();
+    for (const pool of [99, 10, 20]) {
+      write({ pool });
+      await review('approve', await open('--publish-on-approval'), '--yes');
+      expect(await orders.content()).toEqual({ ...initial, pool });
+    }
+  });
+
+  it.each([
+    ['immediately', ['--request']],
+    ['by a rollout', ['--stages', '100%/1s', '--unstaged']],
+    ['on schedule', ['--at', '+5s']],
+  ])('shows, keeps and applies a revert if it is published %s', async (_description, flags) => {
+    await orders.waitForState(await open(...flags), 'published');
+    write();
+    expect(await shell.cg('diff', 'configs')).toMatchObject({ code: 1, out: revert });
+    await cg('pull', 'configs');
+    expect(await cg('apply', 'configs')).toBe(revert);
+  });
+
+  it('sends the edit again while it is pending, rejected or withdrawn', async () => {
+    const review = await protect();
+    const id = await open('--request');
+    const edit = '~ orders\n    /pool 10 → 99\n';
+    expect(await preview()).toBe(edit);
+    await review('reject', id, '--note', 'Too many');
+    expect(await preview()).toBe(edit);
+    await cg('withdraw', id);
+    await cg('pull', 'configs');
+    expect(await preview()).toBe(edit);
+  });
+
+  it('keeps an undo on the server', async () => {
+    await open('--request');
+    await cg('rollback', 'orders');
+    expect(await preview()).toBe('');
+    await cg('pull', 'configs');
+    expect(read()).toEqual(initial);
+  });
+
+  it('keeps the changes of others that were published with it', async () => {
+    await cg('set', 'orders#/host', 'b');
+    await open('--request');
+    write();
+    expect(await cg('apply', 'configs')).toBe(revert);
+    expect(read()).toEqual({ pool: 10, host: 'b' });
+  });
+
+  it('takes a pull before the publication into account', async () => {
+    const review = await protect();
+    const id = await open('--publish-on-approval');
+    await cg('set', 'orders#/host', 'b', '--emergency', 'Failover');
+    await cg('pull', 'configs');
+    await review('approve', id, '--yes');
+    write();
+    expect(await preview()).toBe('~ orders\n    /pool 99 → 10\n    /host "b" → "a"\n');
+  });
+
+  it('does not revert it because pull --force has discarded the edit', async () => {
+    const review = await protect();
+    const id = await open('--publish-on-approval');
+    shell.write(file, '{');
+    await cg('pull', 'configs', '--force');
+    await review('approve', id, '--yes');
+    expect(await preview()).toBe('');
+  });
+
+  it('treats an edit of the change request as a change on the server', async () => {
+    const review = await protect();
+    const id = await open('--request');
+    const edited = { title: 'Fewer', items: [orders.item(replace('/pool', 50))], publishOnApproval: true };
+    await world.asAdmin('put', `/v1/requests/${id}`).send(edited).expect(200);
+    await review('approve', id, '--yes');
+    write();
+    expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 1, err: like(/10 in the file, but 50 on the/) });
+    write({ pool: 99 });
+    expect(await preview()).toBe('');
+    await cg('pull', 'configs');
+    expect(read()).toEqual({ ...initial, pool: 50 });
+  });
+
+  it('follows it when another editor reopens it', async () => {
+    const review = await protect();
+    const author = await world.aMember(orders.project, 'editor');
+    const { out } = await shell.with(
+      { CG_TOKEN: author.accessToken },
+      '',
+      'apply',
+      'configs',
+      '--publish-on-approval',
+      '-o',
+      'json',
+    );
+    const { id } = JSON.parse(out) as { id: string };
+    await world.asAdmin('delete', `/v1/projects/${orders.project.id}/roles/${author.userId}`).expect(204);
+    const copy = JSON.parse(await cg('requests', 'reopen', id, '-o', 'json')) as { id: string };
+    await review('approve', copy.id, '--yes');
+    write();
+    expect(await preview()).toBe(revert);
+  });
+
+  it('keeps the original value as the base of a temporary change', async () => {
+    const id = await open('--until', '+1h');
+    await orders.expire(id).expect(200);
+    write({ pool: 20 });
+    expect(await preview()).toBe('~ orders\n    /pool 10 → 20\n');
+  });
+
+  it('creates a config again that it deleted, and edits one that it created', async () => {
+    removeFile();
+    await open('--request', '--prune');
+    write({ pool: 99 });
+    await open('--request');
+    write();
+    expect(await preview()).toBe(revert);
   });
 });

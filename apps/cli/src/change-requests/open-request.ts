@@ -47,6 +47,8 @@ export interface RequestDraft extends RequestSummary {
    * source.
    */
   readonly source?: string | undefined;
+  /** Called once the change request exists, before the command waits for a rollout. */
+  readonly onOpened?: (request: ChangeRequestDetails) => void;
 }
 
 type ChangeRequestContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
@@ -164,7 +166,7 @@ const contentPointer = '/items/0/content';
 
 async function openChangeRequest(
   { api, out, targetFlags }: ChangeRequestContext,
-  { patches = [], describeOutcome, ...draft }: RequestDraft,
+  { patches = [], describeOutcome, onOpened, ...draft }: RequestDraft,
   schedule: Schedule,
   options: ChangeOptions,
 ): Promise<void> {
@@ -184,6 +186,7 @@ async function openChangeRequest(
       return opened;
     },
   );
+  onOpened?.(changeRequest);
   if (publishAt !== undefined) out.message(`Scheduled for ${formatTime(publishAt, timeZone)}.`);
   if (until !== undefined && changeRequest.state !== 'ended') out.message(`Expires on ${formatTime(until, timeZone)}.`);
   if (options.stages) return rollOut({ api, out, targetFlags }, changeRequest, options);

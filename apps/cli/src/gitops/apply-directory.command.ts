@@ -45,7 +45,7 @@ import {
 import { SchemasFile } from './schemas-file';
 import type { Step } from './plan';
 import { createProposedSchemas, deleteUnusedSchemas } from './proposed-schemas';
-import { recordApplied, recordSent } from './record-apply';
+import { recordApplied, recordRequested, recordSent } from './record-apply';
 import { describeLostMapping, requireSafePrune } from './prune-guard';
 import type { Changeset } from './send-changeset';
 import { toChangesetItems, sendChangeset, withFileLocations } from './send-changeset';
@@ -250,6 +250,7 @@ async function submitApply(context: Context, plan: ApplyPlan, options: Options):
     items,
     patches: steps.map((step) => toPatch(comparison.project.id, step)),
     note: merge ? formatMergeNote(merge, note) : note,
+    onOpened: ({ id }) => recordRequested(comparison, steps, id, context.out),
     ...(await describeOrigin(comparison, directory, keys)),
   });
   if (options.until !== undefined) recordSent(comparison, steps, true);

@@ -28,6 +28,7 @@ import { findUnpublished } from './merged-commits';
 import type { SchemasFile } from './schemas-file';
 import type { MergeBase, Plan, Step } from './plan';
 import { createPlan } from './plan';
+import { catchUpWithRequests } from './published-requests';
 import { PulledMergeBase } from './pulled-merge-base';
 import { PulledVersions } from './pulled-versions';
 
@@ -73,6 +74,7 @@ export async function compareDirectory(
 ): Promise<Comparison> {
   const project = await currentProject();
   const pulledVersions = base === undefined ? new PulledVersions(directory, project.id) : undefined;
+  if (pulledVersions) await catchUpWithRequests(api, project.id, pulledVersions);
   const folder = await GitFolder.open(directory);
   let mergeBase: MergeBase;
   let merge: MergeRange | undefined;

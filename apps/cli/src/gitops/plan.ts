@@ -36,6 +36,7 @@ export type Step =
       readonly kind: 'update';
       readonly local: LocalConfig;
       readonly stored: StoredConfig;
+      readonly base: JsonValue;
       /** Whether `local.value` includes changes merged from the server. */
       readonly isMerged: boolean;
     }
@@ -146,10 +147,10 @@ async function classify(
   }
   if (base === undefined) return conflict;
   // If the server is unchanged, skip the merge to keep the file's field order.
-  if (isSameJsonValue(base, stored.content)) return { kind: 'update', local, stored, isMerged: false };
+  if (isSameJsonValue(base, stored.content)) return { kind: 'update', local, stored, base, isMerged: false };
   // An edit replaces a temporary value that the last pull or apply has reported.
   const outcome = mergeBase.isCurrent(stored)
-    ? toMergedOutcome(local, stored, overlayEdits(base, local.value, stored.content))
+    ? toMergedOutcome(base, local, stored, overlayEdits(base, local.value, stored.content))
     : mergeBothSides(base, local, stored);
   if (outcome.kind === 'conflict' || stored.permanentContent === undefined) return outcome;
   return { ...outcome, permanentFile: [key, overlayEdits(base, local.value, stored.permanentContent)] };
@@ -169,15 +170,18 @@ function mergeBothSides(base: JsonValue, local: LocalConfig, stored: StoredConfi
     mergedText?.conflicts.length === 0
       ? { content: mergedText.content }
       : mergeDocuments(base, stored.content, local.value);
-  return conflictingPaths.length > 0 ? { ...conflict, conflictingPaths } : toMergedOutcome(local, stored, content);
+  return conflictingPaths.length > 0
+    ? { ...conflict, conflictingPaths }
+    : toMergedOutcome(base, local, stored, content);
 }
 
-function toMergedOutcome(local: LocalConfig, stored: StoredConfig, content: JsonValue): Outcome {
+function toMergedOutcome(base: JsonValue, local: LocalConfig, stored: StoredConfig, content: JsonValue): Outcome {
   if (isSameJsonValue(content, stored.content)) return { kind: 'newer', key: stored.key };
   return {
     kind: 'update',
     local: { ...local, value: content },
     stored,
+    base,
     isMerged: !isSameJsonValue(content, local.value),
   };
 }

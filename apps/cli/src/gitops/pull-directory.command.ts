@@ -106,6 +106,7 @@ export const pullCommand = (): Command =>
               context.out.message(
                 `Saved a copy of ${fileToBackUp.path} as ${backUpFile(directory, fileToBackUp.path)}`,
               );
+            if (force) pulledVersions?.forgetRequested(key);
             const file = local ?? replaceableFiles.get(key) ?? missingFiles.find((missing) => missing.key === key);
             if (stored) {
               const content = fileContentOf(comparison, stored);

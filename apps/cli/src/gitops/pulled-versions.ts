@@ -3,19 +3,24 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isJsonArray, isJsonObject, jsonText, getOwnField, parseStored } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
+import type { ApiSchemas } from '../api/api-schemas';
 import { abortCommand } from '../command-line/command-error';
 import type { StoredConfig } from '../configs/stored-config';
 import { makeFolder } from '../files/make-folder';
 import { replaceFile } from '../files/replace-file';
 import type { FileMapping } from './file-mappings';
 import { mappedNameOf } from './file-mappings';
+import { overlayEdits } from './plan';
 
 interface VersionRecord {
   readonly version: number;
   readonly hash: string;
-  /** The base as JSON, if the file was written without the version's temporary values. */
+  /**
+   * The base as JSON, if the version may differ from it: the file was written without the version's temporary values,
+   * or a change request created the version.
+   */
   readonly permanent?: string | undefined;
-  /** The hash of the version's content, if `hash` is that of `permanent`. Earlier releases did not record it. */
+  /** With `permanent`, the hash of the content that the directory was synchronized with. Earlier releases omit it. */
   readonly contentHash?: string | undefined;
   /** Set if the file was added locally, and the version exists only because of another, temporary change. */
   readonly isNew?: true;
@@ -32,10 +37,22 @@ interface UnconfirmedWrite {
   readonly file?: string;
 }
 
+/** A local change in a change request that was unpublished at the last run. */
+interface RequestedEdit {
+  readonly requestId: string;
+  readonly key: string;
+  /** The merge base as JSON. Only an update has one. */
+  readonly base?: string | undefined;
+  /** The merge base after the publication, as JSON. Undefined for a deletion. */
+  readonly edited?: string | undefined;
+  readonly mappedName?: string | undefined;
+}
+
 interface StateFile {
   readonly projects: Readonly<Record<string, VersionRecords>>;
   readonly sent?: Readonly<Record<string, Readonly<Record<string, UnconfirmedWrite>>>>;
   readonly deleted?: Readonly<Record<string, Readonly<Record<string, number>>>>;
+  readonly requested?: Readonly<Record<string, readonly RequestedEdit[]>>;
   readonly schemas?: Readonly<Record<string, string>>;
 }
 
@@ -54,6 +71,8 @@ export class PulledVersions {
   readonly #sent: Map<string, UnconfirmedWrite>;
   /** The version of each deletion that came from this directory. */
   readonly #deletions: Map<string, number>;
+  /** Oldest first. */
+  #requested: readonly RequestedEdit[];
   /** The schema name of each config at the last pull from any project, because all projects share `.schemas.yaml`. */
   readonly schemaNames: Map<string, string>;
 
@@ -66,6 +85,7 @@ export class PulledVersions {
     this.#records = new Map(Object.entries(this.#savedState.projects[projectId] ?? {}));
     this.#sent = new Map(Object.entries(this.#savedState.sent?.[projectId] ?? {}));
     this.#deletions = new Map(Object.entries(this.#savedState.deleted?.[projectId] ?? {}));
+    this.#requested = this.#savedState.requested?.[projectId] ?? [];
     this.schemaNames = new Map(Object.entries(this.#savedState.schemas ?? {}));
   }
 
@@ -115,7 +135,7 @@ export class PulledVersions {
     isNew = this.isNew(key) && this.versionOf(key) === version,
   ): void {
     const permanent = base === content ? undefined : jsonText(base);
-    this.#records.set(key, {
+    this.#setRecord(key, {
       version,
       hash: hashOf(base),
       permanent,
@@ -123,6 +143,11 @@ export class PulledVersions {
       mappedName: mappedNameOf(file),
       ...(isTemporary && isNew && { isNew }),
     });
+    this.#requested = this.#requested.map((edit) => (edit.key === key ? rebaseEdit(edit, base) : edit));
+  }
+
+  #setRecord(key: string, record: VersionRecord): void {
+    this.#records.set(key, record);
     this.#sent.delete(key);
     this.#deletions.delete(key);
   }
@@ -157,6 +182,37 @@ export class PulledVersions {
 
   isOwnDeletion(key: string, version: number): boolean {
     return this.#deletions.get(key) === version;
+  }
+
+  get requestIds(): ReadonlySet<string> {
+    return new Set(this.#requested.map(({ requestId }) => requestId));
+  }
+
+  recordRequested(edits: readonly RequestedEdit[]): void {
+    this.#requested = [...this.#requested, ...edits];
+  }
+
+  /** Makes the key's pending edits count as changes on the server once they are published. */
+  forgetRequested(key: string): void {
+    this.#requested = this.#requested.filter((edit) => edit.key !== key);
+  }
+
+  /**
+   * Stops tracking a change request. The base of each published config becomes the requested file, not the published
+   * content: that may include changes by others, which the file lacks and must not revert.
+   */
+  closeRequest(id: string, published: readonly ApiSchemas['ChangesetItemDto'][]): void {
+    for (const { key, version, operation } of published) {
+      const edit = this.#requested.find((requested) => requested.requestId === id && requested.key === key);
+      if (!edit || (operation === 'delete') !== (edit.edited === undefined)) continue;
+      const { edited, mappedName } = edit;
+      if (edited === undefined) this.recordDeletion(key, version);
+      else {
+        const hash = hashOf(parseStored(edited));
+        this.#setRecord(key, { version, hash, permanent: edited, contentHash: hash, mappedName });
+      }
+    }
+    this.#requested = this.#requested.filter(({ requestId }) => requestId !== id);
   }
 
   /**
@@ -195,6 +251,7 @@ export class PulledVersions {
       schemas: Object.fromEntries(this.schemaNames),
       sent: this.#updateSection(this.#savedState.sent, Object.fromEntries(this.#sent)),
       deleted: this.#updateSection(this.#savedState.deleted, Object.fromEntries(this.#deletions)),
+      requested: this.#updateSection(this.#savedState.requested, this.#requested),
     };
     replaceFile(this.#file, `${JSON.stringify(stored, null, 1)}\n`);
   }
@@ -205,6 +262,14 @@ export class PulledVersions {
     const withEntries = projects.filter(([, project]) => Object.keys(project).length > 0);
     return withEntries.length === 0 ? undefined : Object.fromEntries(withEntries);
   }
+}
+
+/** Carries a pending edit over to a newer merge base. The newer base wins any conflict, because it is the later change. */
+function rebaseEdit(edit: RequestedEdit, newBase: JsonValue): RequestedEdit {
+  const { base, edited } = edit;
+  if (edited === undefined) return edit;
+  const rebased = base === undefined ? newBase : overlayEdits(parseStored(base), newBase, parseStored(edited));
+  return { ...edit, base: jsonText(newBase), edited: jsonText(rebased) };
 }
 
 function readStateFile(file: string): StateFile {

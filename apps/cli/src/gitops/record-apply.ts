@@ -1,11 +1,12 @@
 // Keeps the directory and its record of pulled versions in step with what `cg apply` sends to the server.
-import { isSameJsonValue } from '@config-guardian/values';
+import { isSameJsonValue, jsonText } from '@config-guardian/values';
 import type { Output } from '../command-line/output';
 import type { StoredConfig } from '../configs/stored-config';
 import { FormatError } from '../files/file-format';
 import type { Comparison } from './compare-directory';
 import { describeTemporaryValues } from './compare-directory';
 import { mappedNameOf } from './file-mappings';
+import { withKnownTypes } from './local-configs';
 import type { Plan, Step } from './plan';
 import { overlayEdits } from './plan';
 import type { Changeset } from './send-changeset';
@@ -35,6 +36,28 @@ export function recordSent({ pulledVersions, files }: Comparison, steps: readonl
     // Saving is retried after the response, and any error is reported then.
     if (!isFileError(error)) throw error;
   }
+}
+
+/** Records the edits in a new change request, so that a later run can tell its publication from a change by others. */
+export function recordRequested(
+  { pulledVersions, files }: Comparison,
+  steps: readonly Step[],
+  requestId: string,
+  out: Output,
+): void {
+  if (!pulledVersions) return;
+  pulledVersions.recordRequested(
+    steps.map((step) => {
+      if (step.kind === 'delete') return { requestId, key: step.stored.key };
+      const { local } = step;
+      const { key } = local;
+      const isUpdate = step.kind === 'update';
+      const { value } = isUpdate && step.isMerged ? withKnownTypes(files.get(key) ?? local, local.value) : local;
+      const base = isUpdate ? jsonText(step.base) : undefined;
+      return { requestId, key, base, edited: jsonText(value), mappedName: mappedNameOf(local) };
+    }),
+  );
+  tryWrite(out, 'Could not record the change request for the next run', () => pulledVersions.save());
 }
 
 /**
