@@ -34,6 +34,7 @@ import {
 } from './compare-directory';
 import { requireNoConflict } from './conflicts';
 import { earlierAppliesIn, reportEarlierApplies } from './earlier-applies';
+import { findInsertions, replaceObjects } from './field-order';
 import { parseDirectory, readDirectory } from './local-configs';
 import {
   isAlreadyRequested,
@@ -245,14 +246,25 @@ async function submitApply(context: Context, plan: ApplyPlan, options: Options):
   const { merge } = comparison;
   const { note, emergency } = options;
   const body = toChangesetBody(plan, options);
-  const buildDraft = async (): Promise<RequestDraft> => ({
-    title: body.title,
-    items,
-    patches: steps.map((step) => toPatch(comparison.project.id, step)),
-    note: merge ? formatMergeNote(merge, note) : note,
-    onOpened: ({ id }) => recordRequested(comparison, steps, id, context.out),
-    ...(await describeOrigin(comparison, directory, keys)),
-  });
+  const buildDraft = async (): Promise<RequestDraft> => {
+    const patches = steps.map((step) => toPatch(comparison.project.id, step));
+    return {
+      title: body.title,
+      items,
+      patches: patches.map(({ item }) => item),
+      note: merge ? formatMergeNote(merge, note) : note,
+      onOpened: ({ id, state }) => {
+        recordRequested(comparison, steps, id, context.out);
+        if (state !== 'open' && state !== 'approved') return;
+        for (const path of patches.flatMap(({ replacedPaths = [] }) => replacedPaths))
+          context.out.message(
+            `To keep the position of a new field, the change request replaces ${path} as a whole. ` +
+              'Any other change there outdates it.',
+          );
+      },
+      ...(await describeOrigin(comparison, directory, keys)),
+    };
+  };
   if (options.until !== undefined) recordSent(comparison, steps, true);
   return withFileLocations(steps, context.targetFlags, () =>
     applyOrOpenRequest(context, options, buildDraft, () => {
@@ -262,10 +274,23 @@ async function submitApply(context: Context, plan: ApplyPlan, options: Options):
   );
 }
 
-function toPatch(projectId: string, step: Step): ChangesetItem | undefined {
-  if (step.kind !== 'update') return undefined;
-  const { key, content, version: expectedVersion } = step.stored;
-  return patchForEdit(content, { projectId, key, content: step.local.value, expectedVersion });
+/** Returns the step's patch, if it has one, and the objects that it replaces only to keep their field order. */
+function toPatch(
+  projectId: string,
+  step: Step,
+): { readonly item?: ChangesetItem | undefined; readonly replacedPaths?: readonly string[] } {
+  if (step.kind !== 'update') return {};
+  const { key, content, permanentContent, version: expectedVersion } = step.stored;
+  const { value } = step.local;
+  const item = patchForEdit(content, { projectId, key, content: value, expectedVersion });
+  const paths = findInsertions(item?.patch ?? [], value);
+  if (!item?.patch || paths.length === 0) return { item };
+  // A patch would take over the temporary values in the objects that it replaces. A whole update leaves them alone.
+  if (permanentContent !== undefined || paths.includes('')) return { replacedPaths: [key] };
+  return {
+    item: { ...item, patch: replaceObjects(item.patch, paths, value) },
+    replacedPaths: paths.map((path) => `${key}#${path}`),
+  };
 }
 
 async function reportApplied(

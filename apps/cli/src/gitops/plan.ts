@@ -1,6 +1,7 @@
 import type { JsonValue, LineConflict, Override } from '@config-guardian/values';
 import { isSameJsonValue, mergeDocuments } from '@config-guardian/values';
 import type { StoredConfig } from '../configs/stored-config';
+import { placeNewFields } from './field-order';
 import type { LocalConfig } from './local-configs';
 import { withKnownTypes } from './local-configs';
 import { mergeText } from './merge-text';
@@ -179,7 +180,7 @@ function toMergedOutcome(base: JsonValue, local: LocalConfig, stored: StoredConf
   if (isSameJsonValue(content, stored.content)) return { kind: 'newer', key: stored.key };
   return {
     kind: 'update',
-    local: { ...local, value: content },
+    local: { ...local, value: placeNewFields(content, local.value, stored.content) },
     stored,
     base,
     isMerged: !isSameJsonValue(content, local.value),

@@ -1,0 +1,69 @@
+import { CommandLine, like } from '../../support/command-line';
+import { sharedWorld } from '../../support/shared-node';
+import { replace, ValueChanges } from '../../support/value-changes';
+import type { World } from '../../support/world';
+
+let world: World;
+let gateway: ValueChanges;
+let shell: CommandLine;
+
+const initial = { routes: { users: 1, legacy: 2 }, filters: [{ name: 'a', last: true }], port: 80 };
+const inserted = { ...initial, routes: { users: 1, news: 3, legacy: 2 } };
+
+function apply(content: object, ...flags: readonly string[]) {
+  shell.write('configs/gateway.json', JSON.stringify(content));
+  return shell.cg('apply', 'configs', ...flags);
+}
+
+const expectOnServer = async (content: object): Promise<void> =>
+  expect(JSON.stringify(await gateway.content())).toBe(JSON.stringify(content));
+
+beforeAll(async () => void (world = await sharedWorld()));
+beforeEach(async () => {
+  gateway = new ValueChanges(world, await world.aProject(), 'gateway');
+  await gateway.create(initial, (await world.aSchema({})).id);
+  shell = CommandLine.in(world, gateway.project);
+  await shell.cg('pull', 'configs');
+});
+afterEach(() => shell.remove());
+
+describe('cg apply keeps the position of a new field', () => {
+  it("when it merges the server's changes", async () => {
+    await shell.cg('set', 'gateway#/routes/legacy', '4');
+    await apply({ first: true, ...inserted });
+    await expectOnServer({ first: true, ...initial, routes: { users: 1, news: 3, legacy: 4 } });
+  });
+
+  it('in a change request, also in a list entry and at the top level', async () => {
+    const nested = { ...inserted, filters: [{ name: 'a', order: 1, last: true }, { name: 'b' }] };
+    for (const content of [nested, { first: true, ...nested, routes: { admin: 0, ...nested.routes } }]) {
+      await apply(content, '--request');
+      await expectOnServer(content);
+    }
+  });
+
+  it('in a scheduled change, which only a change of the same object outdates', async () => {
+    const { out, err } = await apply(inserted, '--at', '+1h', '-o', 'json');
+    const { id } = JSON.parse(out) as { id: string };
+    expect(err).toMatch(/replaces gateway#\/routes as a whole/);
+    await gateway.patch([replace('/port', 81)]).expect(201);
+    expect(await gateway.request(id)).toMatchObject({ isBehind: false });
+    await gateway.patch([replace('/routes/users', 5)]).expect(201);
+    expect(await gateway.request(id)).toMatchObject({ isBehind: true });
+  });
+
+  it("without making another change's temporary value permanent", async () => {
+    const until = new Date(Date.now() + 3_600_000).toISOString();
+    const id = await gateway.open([replace('/routes/users', 5)], { until });
+    await apply(inserted, '--request');
+    await gateway.expire(id).expect(200);
+    await expectOnServer(inserted);
+  });
+});
+
+it('cg apply requests only the new field if it is the last one', async () => {
+  const appended = { ...initial, routes: { legacy: 2, users: 1, news: 3, 404: 4 } };
+  const { out, err } = await apply(appended, '--at', '+1h', '-o', 'json');
+  expect(err).not.toEqual(like(/as a whole/));
+  expect(JSON.parse(out).items[0].patch).toMatchObject([{ path: '/routes/404' }, { path: '/routes/news' }]);
+});
