@@ -221,12 +221,14 @@ describe('after cg apply opens a change request', () => {
     expect(await preview()).toBe('~ orders\n    /pool 10 → 20\n');
   });
 
-  it('creates a config again that it deleted, and edits one that it created', async () => {
+  it('creates a config again that it deleted, and edits or deletes one that it created', async () => {
     removeFile();
     await open('--request', '--prune');
     write({ pool: 99 });
     await open('--request');
     write();
     expect(await preview()).toBe(revert);
+    removeFile();
+    expect(await cg('apply', 'configs', '--prune')).toMatch(/^- orders/);
   });
 });
