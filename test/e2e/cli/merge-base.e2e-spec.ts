@@ -214,9 +214,10 @@ describe('after cg apply opens a change request', () => {
     expect(await preview()).toBe(revert);
   });
 
-  it('keeps the original value as the base of a temporary change', async () => {
-    const id = await open('--until', '+1h');
-    await orders.expire(id).expect(200);
+  it('keeps the original value as the base of a temporary change, and warns about that', async () => {
+    const { out, err } = await shell.cg('apply', 'configs', '--until', '+1h', '-o', 'json');
+    expect(err).toMatch(/after the expiry makes it permanent.*cg pull configs/);
+    await orders.expire((JSON.parse(out) as { id: string }).id).expect(200);
     write({ pool: 20 });
     expect(await preview()).toBe('~ orders\n    /pool 10 → 20\n');
   });

@@ -255,6 +255,11 @@ async function submitApply(context: Context, plan: ApplyPlan, options: Options):
       note: merge ? formatMergeNote(merge, note) : note,
       onOpened: ({ id, state }) => {
         recordRequested(comparison, steps, id, context.out);
+        if (options.until !== undefined && comparison.pulledVersions)
+          context.out.message(
+            'Warning: The files still hold this change, so a cg apply after the expiry makes it permanent. To prevent ' +
+              `that, revert the files after the expiry, or run this while the change is live: cg pull ${directory}${context.targetFlags}`,
+          );
         if (state !== 'open' && state !== 'approved') return;
         for (const path of patches.flatMap(({ replacedPaths = [] }) => replacedPaths))
           context.out.message(
