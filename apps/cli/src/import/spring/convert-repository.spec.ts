@@ -170,6 +170,15 @@ describe('the conversion of a Spring config repository', () => {
     expect(() => convert({}, ['typo'])).toThrow('No folder with files matches the search path typo');
   });
 
+  it.each(['license', 'notice', 'changelog'])('imports the folder of an application named %s', (name) => {
+    const files = {
+      [`${name}/application.yml`]: 'x: 1',
+      [`${name}/NOTICE`]: '',
+      'node_modules/application.yml': 'x: 2',
+    };
+    expect(convert(files, ['{application}']).contents).toEqual({ [name]: { x: 1 } });
+  });
+
   it('gives each encrypted value a secret of its own', () => {
     const { contents } = convert({ 'a.yml': `${on('p, q')}"x y": "{cipher}01"\nx-y: "{cipher}02"\n` });
     const names = [...findSecretReferences(contents)].map(({ name }) => name);

@@ -39,8 +39,10 @@ const propertyExtensions = ['.yaml', '.yml', '.properties'];
 
 export const isPropertyFile = (path: string): boolean => propertyExtensions.includes(posix.extname(path));
 
-const housekeeping =
-  /^(?:\.|(?:readme|licen[cs]e|notice|changelog|contributing|codeowners)(?:\.(?:txt|rst))?$|(?:node_modules|pom\.xml|mvnw|mvnw\.cmd|Jenkinsfile|Thumbs\.db|__MACOSX)$)|\.(?:md|adoc|iml)$|~$/i;
+const ignoredName = /^(?:\.|(?:node_modules|__MACOSX)$)/i;
+/** A folder with such a name may belong to an application, such as `license`. */
+const ignoredFileName =
+  /^(?:(?:readme|licen[cs]e|notice|changelog|contributing|codeowners)(?:\.(?:txt|rst))?|pom\.xml|mvnw|mvnw\.cmd|Jenkinsfile|Thumbs\.db)$|\.(?:md|adoc|iml)$|~$/i;
 
 export function readRepository(directory: string, searchPaths: readonly string[], notes: ImportNote[]): Repository {
   if (!statSync(directory, { throwIfNoEntry: false })?.isDirectory())
@@ -78,7 +80,7 @@ function listFiles(root: string, folder: string, notes: ImportNote[]): readonly 
     const fullPath = join(root, path);
     // The output may be inside the checkout. A note about it or about .git would make the report depend on the run.
     if (entry.name === '.git' || (entry.isDirectory() && existsSync(join(fullPath, importFolderName)))) return [];
-    if (housekeeping.test(entry.name)) {
+    if (ignoredName.test(entry.name) || (!entry.isDirectory() && ignoredFileName.test(entry.name))) {
       notes.push({ kind: 'decision', subject: path, message: 'Ignored, because it is not configuration.' });
       return [];
     }
