@@ -170,6 +170,20 @@ describe('the conversion of a Spring config repository', () => {
     expect(() => convert({}, ['typo'])).toThrow('No folder with files matches the search path typo');
   });
 
+  it.each([
+    ['{application},shared', { application: { x: 'shared', y: 'shared' }, a: { z: 'shared' } }],
+    ['shared,{application}', { application: { x: 'shared', y: 'shared' }, a: { x: 'a', z: 'shared' } }],
+  ])('gives every application the shared folder with the search paths %s', (searchPaths, expected) => {
+    const files = { 'shared/application.yml': 'x: shared\ny: shared', 'shared/a.yml': 'z: shared', 'a/a.yml': 'x: a' };
+    expect(convert(files, searchPaths.split(',')).contents).toEqual(expected);
+  });
+
+  it('warns about a folder that may belong to an application or to a profile', () => {
+    const { contents, report } = convert({ 'prod/application.yml': 'x: 1' }, ['{application}', '{profile}']);
+    expect(contents).toEqual({ prod: { x: 1 } });
+    expect(report).toMatch(/^warning \{profile\}: .* earlier search path: prod\./m);
+  });
+
   it.each(['license', 'notice', 'changelog'])('imports the folder of an application named %s', (name) => {
     const files = {
       [`${name}/application.yml`]: 'x: 1',

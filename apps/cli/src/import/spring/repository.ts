@@ -48,7 +48,7 @@ export function readRepository(directory: string, searchPaths: readonly string[]
   if (!statSync(directory, { throwIfNoEntry: false })?.isDirectory())
     abortCommand('failed', `${directory} is not a directory. Pass a checkout of the config repository.`);
   const files = listFiles(realpathSync(directory), '', notes);
-  const locations = findLocations(files, searchPaths);
+  const locations = findLocations(files, searchPaths, notes);
   const propertyFiles = locations.flatMap((location) =>
     files
       .filter(({ path }) => folderOf(path) === location.folder && isPropertyFile(path))
@@ -95,7 +95,11 @@ function listFiles(root: string, folder: string, notes: ImportNote[]): readonly 
 }
 
 /** The root comes first, as in the server's git backend. */
-function findLocations(files: readonly RepositoryFile[], searchPaths: readonly string[]): readonly Location[] {
+function findLocations(
+  files: readonly RepositoryFile[],
+  searchPaths: readonly string[],
+  notes: ImportNote[],
+): readonly Location[] {
   const folders = [...new Set(files.map(({ path }) => folderOf(path)))].filter(Boolean);
   const locations = new Map<string, Location>([['', { folder: '' }]]);
   for (const searchPath of searchPaths) {
@@ -104,13 +108,34 @@ function findLocations(files: readonly RepositoryFile[], searchPaths: readonly s
     const matches = folders.filter((folder) => pattern.test(folder));
     if (matches.length === 0 && relativePath !== '')
       abortCommand('failed', `No folder with files matches the search path ${searchPath}. Correct or remove it.`);
-    for (const folder of matches.filter((match) => !locations.has(match))) {
+    const ambiguous: string[] = [];
+    for (const folder of matches) {
       const { application, profile } = pattern.exec(folder)?.groups ?? {};
-      locations.set(folder, { folder, application, profile });
+      const [earlier, location] = [locations.get(folder), { folder, application, profile }];
+      if (earlier && covers(earlier, location)) continue;
+      if (earlier && !covers(location, earlier)) ambiguous.push(folder);
+      else {
+        // With `{application},shared`, all other applications get the folder `shared` at the later position.
+        locations.delete(folder);
+        locations.set(folder, location);
+      }
     }
+    if (ambiguous.length > 0)
+      notes.push({
+        kind: 'warning',
+        subject: searchPath,
+        message:
+          `These folders were imported only for an earlier search path: ${ambiguous.join(', ')}. ` +
+          'If one is meant for this search path, move it so that no other matches it.',
+      });
   }
   return [...locations.values()];
 }
+
+/** Whether every request that searches the folder as `other` also searches it as the first location. */
+const covers = ({ application, profile }: Location, other: Location): boolean =>
+  (application === undefined || application === other.application) &&
+  (profile === undefined || profile === other.profile);
 
 function toPattern(searchPath: string): RegExp {
   const seen = new Set<string>();
