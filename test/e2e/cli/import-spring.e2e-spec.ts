@@ -72,6 +72,18 @@ describe('cg import spring, with recorded responses of Spring Cloud Config Serve
       expect(everything).not.toContain(secret);
   });
 
+  it.each([
+    ['the same import', false],
+    ['an earlier import', true],
+  ])('warns once if a {cipher} value of %s has the name of an existing secret', async (_name, importsFirst) => {
+    expect(await shell.with({}, 'another', 'secret', 'set', 'vault.db.password')).toMatchObject({ code: 0 });
+    if (importsFirst) expect(await importWith()).toMatchObject({ code: 0 });
+    const warnedSecrets = async () =>
+      (await importWith('--put-secrets', oldServer.url)).err.match(/(?<=^Warning: .*The secret )\S+(?= already)/gm);
+    expect(await warnedSecrets()).toEqual(['vault.db.password']);
+    expect(await warnedSecrets()).toBeNull();
+  });
+
   it('creates no secret if the old server cannot decrypt one', async () => {
     changeOldSource('vault-docker.properties', { 'db.password': undefined, 'invalid.db.password': '<n/a>' });
     expect(await importWith('--put-secrets', oldServer.url)).toMatchObject({

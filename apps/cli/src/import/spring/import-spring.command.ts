@@ -11,7 +11,7 @@ import { readIfExists } from '../write-folder';
 import { ConfigServer } from './config-server';
 import type { SpringImport } from './convert-repository';
 import { convertRepository } from './convert-repository';
-import { putSecrets } from './put-secrets';
+import { addPendingSecrets, putSecrets } from './put-secrets';
 import { ciphersName, parseCiphers } from './secret-names';
 import { verifySpring } from './verify';
 
@@ -57,11 +57,12 @@ export const importSpringCommand = (): Command =>
         if (earlierNames.size > 0)
           for (const { key, propertyName, secretName } of created)
             context.out.message(
-              `${key}: ${propertyName} has a new {cipher} value, and references the new secret ${secretName}. ` +
+              `${key}: ${propertyName} has a new {cipher} value, and references the secret ${secretName}. ` +
                 'Each environment needs this secret before you promote the config.',
             );
+        addPendingSecrets(options.out, created);
         const server = secretsServerOf(context, options);
-        if (server) await putSecrets(context, server, encryptedValues);
+        if (server) await putSecrets(context, server, encryptedValues, options.out);
         else if (created.length > 0 && options.verify === undefined)
           context.out.message(
             `The configs need ${formatCount(created.length, 'secret')} for their {cipher} values. ` +

@@ -1,21 +1,33 @@
 // Copies decrypted values from the old server to the project's secrets. They exist only in this process's memory.
-import { posix } from 'node:path';
+import { appendFileSync, rmSync } from 'node:fs';
+import { join, posix } from 'node:path';
 import { getOwnField } from '@config-guardian/values';
 import type { SpringPropertySource } from '@config-guardian/protocols';
 import type { Context } from '../../command-line/command';
 import { abortCommand } from '../../command-line/command-error';
 import { formatCount } from '../../command-line/output';
 import { listSecrets, secretsPath } from '../../secrets/secrets';
+import { readIfExists } from '../write-folder';
 import { activationOf } from './activation';
 import type { ConfigServer } from './config-server';
 import { suffixAfter } from './repository';
 import type { EncryptedValue } from './secret-names';
 
+/** The names that imports have given to new `{cipher}` values since the last `--put-secrets`, one on each line. */
+const pendingName = '.cg/pending-secrets';
+
+/** `--put-secrets` may follow in a later import, to which these values are no longer new. */
+export function addPendingSecrets(directory: string, values: readonly EncryptedValue[]): void {
+  if (values.length > 0)
+    appendFileSync(join(directory, pendingName), values.map(({ secretName }) => `${secretName}\n`).join(''));
+}
+
 /** Creates the missing secrets, or none if one of them cannot be decrypted. Existing ones may have been rotated. */
 export async function putSecrets(
-  { api, out, currentProject }: Context,
+  { api, out, currentProject, targetFlags }: Context,
   server: ConfigServer,
   encryptedValues: readonly EncryptedValue[],
+  directory: string,
 ): Promise<void> {
   const project = await currentProject();
   const existingNames = new Set((await listSecrets(api, project)).map(({ name }) => name));
@@ -38,6 +50,14 @@ export async function putSecrets(
     await api.change('PUT', `${secretsPath(project)}/${name}`, { value, expectedVersion: 0 });
     out.message(`Created secret ${name} in ${project.name}.`);
   }
+  const pendingNames = new Set(readIfExists(join(directory, pendingName))?.toString().split('\n'));
+  for (const { key, propertyName, secretName } of encryptedValues)
+    if (pendingNames.has(secretName) && existingNames.has(secretName))
+      out.message(
+        `Warning: ${key}: The secret ${secretName} already exists in ${project.name}, so it did not get the {cipher} ` +
+          `value of ${propertyName}. If the values differ, run: cg secret set ${secretName}${targetFlags}`,
+      );
+  rmSync(join(directory, pendingName), { force: true });
   const keptCount = encryptedValues.length - missing.length;
   if (keptCount > 0) out.message(`Left ${formatCount(keptCount, 'existing secret')} in ${project.name} unchanged.`);
   if (encryptedValues.length === 0) out.message('The repository has no {cipher} values, so no secret was created.');
