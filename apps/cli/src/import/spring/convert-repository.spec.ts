@@ -86,6 +86,16 @@ describe('the conversion of a Spring config repository', () => {
     expect(contents).toEqual({ a: { list: ['d'], commas: 'e,f', pages: { '[404]': 'x', '[500]': 'y' } } });
   });
 
+  it('orders the entries of a merged map as Spring binds them, those of the higher source first', () => {
+    const { contents } = convert({ 'a.yml': 'routes: {rest: /**}', 'a.properties': 'routes.news=/news/**' });
+    expect(jsonText(contents)).toBe('{"a":{"routes":{"news":"/news/**","rest":"/**"}}}');
+  });
+
+  it('warns only about integer keys that lose their order', () => {
+    const { report } = convert({ 'a.yml': 'x: {"500": a, "404": b}\ny: {"404": a, "500": b}\nz: {500: a, 404: b}' });
+    expect(report.match(/(?<=^warning a: The integer keys of )\w+/gm)).toEqual(['x']);
+  });
+
   it('keeps comments above their fields', () => {
     const { configs } = convert({
       'a.yml': '# Top\ndb.url: "x#y" # Trailing\ndb:\n  # Inner\n  hosts:\n    # Item\n    - a\n',

@@ -5,6 +5,7 @@ import type { FileOwner } from './applications';
 import { findOwners } from './applications';
 import type { SpringDocument } from './documents';
 import { readDocuments } from './documents';
+import { findSortedMaps } from './map-order';
 import type { MergedConfig, ProfileConflict } from './merge-documents';
 import { mergeDocuments } from './merge-documents';
 import { nestProperties } from './properties';
@@ -43,6 +44,7 @@ export function convertRepository(
   const resources = readResources(repository, notes).filter(({ key, source }) => claimKey(key, source));
   notes.push(
     ...conflicts.map(describeConflict),
+    ...validConfigs.flatMap(warnAboutSortedKeys),
     ...encryptedValues.map(({ secretName, propertyName, property: { file, line } }) => ({
       kind: 'decision' as const,
       subject: `${file.path}:${line}`,
@@ -108,6 +110,15 @@ function proposeSchema(values: ReadonlyMap<string, { readonly value: JsonValue }
   for (const name of values.keys()) if (/^logging\.level[.[]/.test(name)) samples.set(name, { value: null });
   return inferSchema(nestProperties(samples));
 }
+
+const warnAboutSortedKeys = ({ key, properties }: MergedConfig): readonly ImportNote[] =>
+  findSortedMaps([...properties].map(([name, { value }]) => [name, value] as const)).map((name) => ({
+    kind: 'warning',
+    subject: key,
+    message:
+      `The integer keys of ${name} are served first, in ascending order. ` +
+      'If their order matters, write them in brackets, such as "[404]".',
+  }));
 
 const describeConflict = ({ fileKey, winner, loser }: ProfileConflict): ImportNote => ({
   kind: 'warning',

@@ -47,11 +47,15 @@ export function removeOverridden(lower: Map<string, unknown>, higher: ReadonlyMa
   for (const name of lower.keys()) if (isOverridden(name)) lower.delete(name);
 }
 
-/** Merges `higher` into `lower`, so that a service binds the same values from the result as from both. */
+/**
+ * Merges `higher` into `lower`, so that a service binds the same values from the result as from both. Spring fills a map
+ * from the highest source down, so the properties of `higher` come first.
+ */
 export function overlay<Value>(lower: Map<string, Value>, higher: ReadonlyMap<string, Value>): void {
-  const isOverridden = overriddenBy(higher.keys(), lower.keys());
-  for (const name of lower.keys()) if (isOverridden(name) && !higher.has(name)) lower.delete(name);
-  for (const [name, value] of higher) lower.set(name, value);
+  removeOverridden(lower, higher);
+  const merged = [...higher, ...lower];
+  lower.clear();
+  for (const [name, value] of merged) lower.set(name, value);
 }
 
 interface NameTree {
@@ -74,7 +78,7 @@ export function nestProperties(properties: ReadonlyMap<string, Pick<Property, 'v
   return toObject(root);
 }
 
-function splitName(name: string): readonly string[] {
+export function splitName(name: string): readonly string[] {
   // Nested loggers would change their paths and types whenever a parent logger is added or removed.
   const [, logger] = /^logging\.level\.([^[]+)$/.exec(name) ?? [];
   if (logger !== undefined) return ['logging', 'level', logger];

@@ -10,6 +10,7 @@ import { compareTexts, maskSecrets, toConfigSet } from '../verification';
 import { isActivationProperty } from './activation';
 import type { ConfigServer } from './config-server';
 import type { SpringImport } from './convert-repository';
+import { findReorderedMaps } from './map-order';
 import type { ProfileConflict } from './merge-documents';
 import { readProfileGroups } from './profile-groups';
 import { overlay } from './properties';
@@ -29,6 +30,8 @@ export async function verifySpring(
   const comparisons: Verification[] = [];
   const coveredKeys = new Set(result.configs.map(({ key }) => key));
   const failures: string[] = [];
+  /** The first request in which each map has another order. */
+  const reorderedMaps = new Map<string, string>();
   const compare = (label: string, oldTexts: Texts | number, ourTexts: Texts): void => {
     if (typeof oldTexts !== 'number') return void comparisons.push(compareTexts(oldTexts, ourTexts, Object.is));
     failures.push(`The old server returned HTTP ${oldTexts} for ${label}.`);
@@ -40,6 +43,9 @@ export async function verifySpring(
     const { propertySources } = springEnvironment(configs, { names: [application], profiles });
     for (const { name } of propertySources) coveredKeys.add(name);
     compare(label, typeof oldSources === 'number' ? oldSources : bind(label, oldSources), bind(label, propertySources));
+    if (typeof oldSources !== 'number')
+      for (const name of findReorderedMaps(oldSources.map(entriesOf), propertySources.map(entriesOf)))
+        if (!reorderedMaps.has(name)) reorderedMaps.set(name, label);
   }
   if (failures.length === requests.length)
     abortCommand('failed', `${failures[0]} All other requests failed too. Check the URL and that server's log.`);
@@ -59,10 +65,18 @@ export async function verifySpring(
   return {
     count: comparisons.reduce((sum, { count }) => sum + count, 0),
     differences: comparisons.flatMap(({ differences }) => differences),
-    // These are not differences, because most such profiles, such as dev and prod, are never active together.
-    exceptions: result.conflicts.map((conflict) => describeException(result, conflict)),
+    // These are not differences: most such profiles are never active together, and the order of most maps has no effect.
+    exceptions: [
+      ...result.conflicts.map((conflict) => describeException(result, conflict)),
+      ...[...reorderedMaps].map(
+        ([name, label]) =>
+          `${label} ${name}: the entries have another order. This matters if the first match wins, as with routes.`,
+      ),
+    ],
   };
 }
+
+const entriesOf = ({ source }: SpringPropertySource) => Object.entries(source);
 
 function describeException({ configs, owners }: SpringImport, { fileKey, winner, loser }: ProfileConflict): string {
   const groups = readProfileGroups(configs, owners.get(fileKey)?.application ?? fileKey);
