@@ -96,6 +96,14 @@ describe('the conversion of a Spring config repository', () => {
     expect(report.match(/(?<=^warning a: The integer keys of )\w+/gm)).toEqual(['x']);
   });
 
+  it('lets a property override another spelling of its name, except inside brackets', () => {
+    const { contents } = convert({
+      'a.yml': `max-size: 1\nallowed-origins: [a, b]\nmap: {"[a-b]": 1}\n${on('p')}max_size: 2`,
+      'a.properties': 'maxSize=3\nallowedOrigins[0]=z\nmap[aB]=2',
+    });
+    expect(contents).toEqual({ a: { maxSize: '3', allowedOrigins: ['z'], map: { '[aB]': '2', '[a-b]': 1 } } });
+  });
+
   it('keeps comments above their fields', () => {
     const { configs } = convert({
       'a.yml': '# Top\ndb.url: "x#y" # Trailing\ndb:\n  # Inner\n  hosts:\n    # Item\n    - a\n',
@@ -137,7 +145,7 @@ describe('the conversion of a Spring config repository', () => {
     ['a.properties', 'x=1\n#---\n# Docker\ny=2\n', 'a.properties:2: Spring does not start a new document'],
     ['a.properties', 'x=1\ny=ü\n', 'a.properties:2: The file is UTF-8'],
     ['a.yml', 'spring.config.import: other.yml\n', 'a.yml:1: Config Guardian does not load'],
-    ['a.yml', 'maxSize: 1\n---\nmax-size: 2\n', 'a: Has both maxSize and max-size'],
+    ['a.yml', 'maxSize: 1\n---\nmax-size: 2\n', 'a: Left out maxSize, because max-size'],
     ['a.yml', `${on('p')}x: 1\n${on('q')}x: 2\n`, 'must list q after p'],
     ['a.YML', 'x: 1\n', 'only lowercase extensions'],
     ['folder/a.yml', 'x: 1\n', 'pass --search-paths'],

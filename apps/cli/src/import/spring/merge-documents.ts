@@ -4,7 +4,7 @@ import { profileDocumentKey } from '@config-guardian/protocols';
 import type { ImportNote } from '../import-result';
 import type { FileOwner } from './applications';
 import type { SourcedProperty, SpringDocument } from './documents';
-import { overlay, overriddenBy, removeOverridden } from './properties';
+import { overlay, overriddenBy, relaxedName, removeOverridden } from './properties';
 
 export interface MergedConfig {
   readonly key: string;
@@ -91,7 +91,6 @@ class MergedFile {
     };
     this.#configs.set(profile, config);
     this.#reportOverrides(config, document);
-    this.#warnAboutSpellings(config, document);
     overlay(config.properties, document.properties);
     config.documents.push(document);
   }
@@ -105,25 +104,25 @@ class MergedFile {
 
   #reportOverrides(config: MergedConfig, document: SpringDocument): void {
     const names = overriddenNames(config, document);
-    if (names.length > 0)
-      this.notes.push({
-        kind: 'decision',
-        subject: config.key,
-        message: `A later document in ${document.file.path} overrides ${names.join(', ')}. The earlier values were left out.`,
-      });
+    if (names.length === 0) return;
+    this.notes.push({
+      kind: 'decision',
+      subject: config.key,
+      message: `A later document in ${document.file.path} overrides ${names.join(', ')}. The earlier values were left out.`,
+    });
+    this.#warnAboutSpellings(config, document);
   }
 
-  /** Spring binds `maxSize` and `max-size` to the same field, and their rank is lost when they share a source. */
+  /** Relaxed binding does not apply to a placeholder such as `${maxSize}`, which then no longer finds its property. */
   #warnAboutSpellings({ key, properties }: MergedConfig, document: SpringDocument): void {
-    const relaxed = (name: string): string => name.toLowerCase().replace(/[-_]/g, '');
-    const earlierNames = new Map([...properties.keys()].map((name) => [relaxed(name), name]));
+    const earlierNames = new Map([...properties.keys()].map((name) => [relaxedName(name), name]));
     for (const name of document.properties.keys()) {
-      const earlier = earlierNames.get(relaxed(name));
+      const earlier = earlierNames.get(relaxedName(name));
       if (earlier !== undefined && !document.properties.has(earlier))
         this.notes.push({
           kind: 'warning',
           subject: key,
-          message: `Has both ${earlier} and ${name}, which overrides it in ${document.file.path}. Remove ${earlier}.`,
+          message: `Left out ${earlier}, because ${name} overrides it in ${document.file.path}. Check that no placeholder needs that spelling.`,
         });
     }
   }

@@ -23,19 +23,24 @@ export interface ParsedFile {
 export const childName = (parent: string, field: string): string =>
   parent === '' || field.startsWith('[') ? parent + field : `${parent}.${field}`;
 
+/** Spring's relaxed binding treats `maxSize`, `max-size` and `max_size` as one name. Keys in brackets are exact. */
+export const relaxedName = (name: string): string =>
+  name.replace(/\[[^\]]*\]|[^[]+/g, (part) => (part.startsWith('[') ? part : part.toLowerCase().replace(/[-_]/g, '')));
+
 /**
  * Returns a test for the properties of `lower` that `higher` overrides. Spring binds a list from one source only, so a
  * list overrides every item of another list. It may also be written as a single comma-separated value.
  */
 export function overriddenBy(higher: Iterable<string>, lower: Iterable<string>): (name: string) => boolean {
-  const higherNames = new Set(higher);
-  const [higherLists, lowerLists] = [listNamesIn(higherNames), listNamesIn(lower)];
+  const higherNames = new Set([...higher].map(relaxedName));
+  const [higherLists, lowerLists] = [listNamesIn(higherNames), listNamesIn([...lower].map(relaxedName))];
   const isReplaced = (list: string): boolean =>
     lowerLists.has(list) && (higherLists.has(list) || higherNames.has(list));
-  return (name) =>
+  const isOverridden = (name: string): boolean =>
     higherNames.has(name) ||
     higherLists.has(name) ||
     [...name.matchAll(/\[\d+\]/g)].some(({ index }) => isReplaced(name.slice(0, index)));
+  return (name) => isOverridden(relaxedName(name));
 }
 
 /** A list starts at index 0. Other numbers in brackets are the keys of a map, which Spring merges across sources. */
