@@ -19,7 +19,7 @@ import type { FormatName, JsonValue, MaybeJson } from '@config-guardian/values';
 import { FormatError } from '../files/file-format';
 import { readConfigFile, renderConfigFile } from '../files/file-formats';
 import { isSecretOrTemplate } from '../secrets/templates';
-import type { MergeOutcome } from './merge-edits';
+import type { KeptSecret, MergeOutcome } from './merge-edits';
 
 /**
  * Discards all edits except secrets. A secret is a conflict if the source has changed around it, so that it is unclear
@@ -41,15 +41,33 @@ export function keepSecrets(format: FormatName, edited: Buffer, imported: Buffer
   }
 }
 
-/** Returns the pointers of a file's secret references. */
-export function locateSecrets(format: FormatName, bytes: Buffer, isTemplate: boolean): readonly string[] {
+/** Returns undefined for a file that is missing or invalid. */
+export function readContent(format: FormatName, bytes: Buffer | undefined, isTemplate = false): MaybeJson {
   try {
-    const content = isTemplate ? { $template: bytes.toString() } : readConfigFile('', bytes, format).value;
-    return [...findSecretReferences(content)].map(({ pointer }) => pointer);
+    return bytes && (isTemplate ? { $template: bytes.toString() } : readConfigFile('', bytes, format).value);
   } catch (error) {
-    if (error instanceof FormatError) return [];
+    if (error instanceof FormatError) return undefined;
     throw error;
   }
+}
+
+/** Returns the secret references in fields that the source no longer has. */
+export function findOrphanedSecrets(source: MaybeJson, local: MaybeJson, parent = ''): readonly KeptSecret[] {
+  if (local === undefined) return [];
+  if (isJsonObject(local) && !isSecretOrTemplate(local))
+    return Object.entries(local).flatMap(([name, field]) =>
+      findOrphanedSecrets(valueAt(source ?? null, [name]), field, appendToken(parent, name)),
+    );
+  if (source !== undefined) return [];
+  return [...findSecretReferences(local)].map(({ pointer, name }) => ({ pointer: parent + pointer, name }));
+}
+
+/** Whether the source has a plain value where the file has neither that value nor a secret. */
+export function hasNewValues(source: MaybeJson, local: MaybeJson): boolean {
+  if (source === undefined || isSecretOrTemplate(source)) return false;
+  if (isJsonArray(source) || isJsonObject(source))
+    return Object.keys(source).some((token) => hasNewValues(valueAt(source, [token]), valueAt(local ?? null, [token])));
+  return !matches(local, source);
 }
 
 const hasSecrets = (value: JsonValue): boolean => !findSecretReferences(value).next().done;

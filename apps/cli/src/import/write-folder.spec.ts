@@ -147,6 +147,25 @@ describe('writeFolder', () => {
       expect(write({}, true).removed).toContain('app.yaml');
     });
 
+    it.each<[string, Record<string, JsonValue>]>([
+      ['field', { app: { mail: { pw: 'pw' } }, other: {} }],
+      ['existing file', { app: {}, other: { pw: 'pw' } }],
+    ])('writes nothing if the value of a secret may have moved to another %s', (_name, moved) => {
+      write({ app: { pw: 'pw' }, other: {} });
+      edit('app.yaml', 'pw: { $secret: a }\n');
+
+      expect(() => write(moved, true)).toThrow('would overwrite: /pw.');
+      write({ app: {}, other: {} }, true);
+      expect(contents()).toEqual({ app: {}, other: {} });
+    });
+
+    it("moves and removes the source's own references", () => {
+      write({ app: { x: a, y: b } });
+      edit('app.yaml', JSON.stringify({ x: a, y: b, extra: 1 }));
+      write({ app: { moved: a, port: 1 } }, true);
+      expect(contents()).toEqual({ app: { moved: a, port: 1 } });
+    });
+
     it('keeps a text file a template, and takes its other lines from the source', () => {
       write({ site: 'port 1\npassword pw\n' });
       edit('files/site', 'port 5\npassword {{secret a}}\n');

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { findSecretReferences } from '@config-guardian/values';
 import type { FormatName } from '@config-guardian/values';
 import { abortCommand } from '../command-line/command-error';
 import { makeFolder } from '../files/make-folder';
@@ -12,7 +13,7 @@ import { attributesFileName, keepLineEndings } from '../gitops/line-endings';
 import { describeBadTarget, listDirectory } from '../gitops/local-configs';
 import { importFolderName } from '../gitops/proposed-schemas';
 import type { FolderFiles } from './folder-files';
-import { keepSecrets, locateSecrets } from './keep-secrets';
+import { findOrphanedSecrets, hasNewValues, keepSecrets, readContent } from './keep-secrets';
 import type { KeptSecret, MergeOutcome } from './merge-edits';
 import { mergeEdits } from './merge-edits';
 
@@ -54,7 +55,6 @@ export function writeFolder(directory: string, folder: FolderFiles, force: boole
     keptSecrets.push(...outcome.secrets.map((secret) => ({ file, ...secret })));
   };
   const templates = findLocalTemplates(directory, folder);
-  const hasNewConfigs = configFiles.some(({ name }) => !previous.has(name));
   for (const name of names) {
     const path = join(directory, name);
     const [current, next, last] = [readIfExists(path), files.get(name), previous.get(name)];
@@ -64,13 +64,10 @@ export function writeFolder(directory: string, folder: FolderFiles, force: boole
     else if (!isEdited || !current) changed.set(name, next);
     else if (force) {
       replaced.push(path);
-      if (next) take(name, keepSecrets(formatOf(name, folder), current, next, templates.has(name)));
-      else {
-        // The values that these secrets replace may have moved to a new file.
-        const secrets = hasNewConfigs ? locateSecrets(formatOf(name, folder), current, templates.has(name)) : [];
-        if (secrets.length > 0) take(name, { conflicts: secrets.filter((pointer) => pointer !== '') });
-        else changed.set(name, undefined);
-      }
+      const moved = findMovedSecrets(directory, folder, templates, name, originals.get(last));
+      if (moved.length > 0) take(name, { conflicts: moved.filter((pointer) => pointer !== '') });
+      else if (next) take(name, keepSecrets(formatOf(name, folder), current, next, templates.has(name)));
+      else changed.set(name, undefined);
     } else {
       const base = originals.get(last);
       merged.push(name);
@@ -105,6 +102,26 @@ export function writeFolder(directory: string, folder: FolderFiles, force: boole
   };
 }
 
+/** Returns the pointers of the secrets that the import would remove from a file, if their plain values may have moved. */
+function findMovedSecrets(
+  directory: string,
+  folder: FolderFiles,
+  templates: ReadonlySet<string>,
+  file: string,
+  base: Buffer | undefined,
+): readonly string[] {
+  const imported = (name: string) => readContent(formatOf(name, folder), folder.files.get(name));
+  const local = (name: string) =>
+    readContent(formatOf(name, folder), readIfExists(join(directory, name)), templates.has(name));
+  const orphans = findOrphanedSecrets(imported(file), local(file));
+  const names = folder.configFiles.map(({ name }) => name);
+  if (orphans.length === 0 || !names.some((name) => hasNewValues(imported(name), local(name)))) return [];
+  // The references of this import or the last one do not replace plain values.
+  const sources = [readContent(formatOf(file, folder), base), ...names.map(imported)];
+  const references = [...findSecretReferences(sources.map((content) => content ?? null))];
+  return orphans.filter(({ name }) => !references.some((each) => each.name === name)).map(({ pointer }) => pointer);
+}
+
 /** Returns the names of the text files that are templates in the directory, but not in the import. */
 function findLocalTemplates(directory: string, { configFiles }: FolderFiles): ReadonlySet<string> {
   const names = new Set(readMappings(directory).files.flatMap(({ name, isTemplate }) => (isTemplate ? name : [])));
@@ -120,7 +137,8 @@ function renderMappings({ configFiles }: FolderFiles, templates: ReadonlySet<str
 const describeRemedy = (directory: string, force: boolean): string =>
   force
     ? 'Nothing was written, because it is unclear which values of the source these secrets replace. Make each list ' +
-      'or template match the source except for its secrets, or delete the file to import it with plain values.'
+      'or template match the source except for its secrets, and move or remove secrets whose fields the source no ' +
+      'longer has. To import a file with plain values, delete it.'
     : "Nothing was written. Take the source's values there, use another --out, or add --force to overwrite your " +
       `changes and keep copies in ${backupDirectory(directory)}.`;
 
