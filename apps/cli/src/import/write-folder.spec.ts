@@ -60,6 +60,16 @@ describe('writeFolder', () => {
     expect(contents()).toEqual({ a: { n1: 5 }, b: { n: 2 } });
   });
 
+  it('does not count line endings that git converted as an edit, except in a text config', () => {
+    write({ a: { n: 1 }, b: { n: 1 }, c: 'text\n' });
+    for (const name of ['a.yaml', 'b.yaml', 'files/c', '.files.yaml', '.import/report.md', '.import/checksums'])
+      edit(name, readFileSync(join(directory, name), 'utf8').replaceAll('\n', '\r\n'));
+    rmSync(join(directory, '.cg'), { recursive: true });
+
+    expect(write({ a: { n: 2 }, b: { n: 1 }, c: 'text\n', d: 'new' }).kept).toEqual(['files/c']);
+    expect(contents()).toEqual({ a: { n: 2 }, b: { n: 1 }, c: 'text\r\n', d: 'new' });
+  });
+
   it('writes nothing if a file and its source both changed, and keeps a copy when forced', () => {
     write({ a: { x: 1 }, b: { x: 1 } });
     edit('b.yaml', 'x: 5\n');

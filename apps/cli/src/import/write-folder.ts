@@ -58,8 +58,9 @@ export function writeFolder(directory: string, folder: FolderFiles, force: boole
   for (const name of names) {
     const path = join(directory, name);
     const [current, next, last] = [readIfExists(path), files.get(name), previous.get(name)];
-    if (checksumOf(current) === checksumOf(next)) continue;
-    const isEdited = checksumOf(current) !== last;
+    const currentChecksums = checksumsOfCheckout(name, current);
+    if (currentChecksums.includes(checksumOf(next))) continue;
+    const isEdited = !currentChecksums.includes(last);
     if (isEdited && checksumOf(next) === last && !force) kept.push(name);
     else if (!isEdited || !current) changed.set(name, next);
     else if (force) {
@@ -100,6 +101,12 @@ export function writeFolder(directory: string, folder: FolderFiles, force: boole
     merged,
     keptSecrets,
   };
+}
+
+/** Git may have converted the line endings to CRLF, except in text configs, whose `.gitattributes` entry prevents it. */
+function checksumsOfCheckout(name: string, bytes: Buffer | undefined): readonly (string | undefined)[] {
+  if (!bytes || name.startsWith('files/')) return [checksumOf(bytes)];
+  return [bytes, Buffer.from(bytes.toString().replaceAll('\r\n', '\n'))].map(checksumOf);
 }
 
 /** Returns the pointers of the secrets that the import would remove from a file, if their plain values may have moved. */
