@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { jsonText, parseStored } from '@config-guardian/values';
 import type { JsonObject } from '@config-guardian/values';
 
@@ -35,8 +36,14 @@ export const recordingPath = join(folder, 'recorded-responses.json');
 export const readRecording = (): SpringRecording =>
   parseStored(readFileSync(recordingPath, 'utf8')) as unknown as SpringRecording;
 
-/** Serves a recording on a loopback port, behind Basic authentication. Later changes to the recording take effect. */
-export async function serveRecording(recording: SpringRecording): Promise<{ readonly url: string; close(): void }> {
+/**
+ * Serves a recording on a loopback port, behind Basic authentication. Later changes to the recording take effect.
+ * `POST /decrypt` is disabled unless `plainTexts` has the ciphertext.
+ */
+export async function serveRecording(
+  recording: SpringRecording,
+  plainTexts: ReadonlyMap<string, string> = new Map(),
+): Promise<{ readonly url: string; close(): void }> {
   const { user, password } = hardCases.basicAuth;
   const bodyOf = (path: string): string | undefined => {
     const sources = Object.entries(recording.sources).map(([name, source]) => ({ name, source }));
@@ -44,9 +51,16 @@ export async function serveRecording(recording: SpringRecording): Promise<{ read
     if (positions) return jsonText({ propertySources: positions.map((position) => sources[Number(position)]) });
     return recording.resources[path.replace(/^application\/default\/(?:main\/|(?=[^/]+$))/, '')];
   };
-  const server = createServer(({ url = '', headers }, response) => {
+  const server = createServer((request, response) => {
+    const { url = '', headers } = request;
     const body = bodyOf(decodeURIComponent(url.replace(/^\/|\?.*/g, '')));
     if (headers.authorization !== `Basic ${btoa(`${user}:${password}`)}`) response.writeHead(401).end();
+    else if (url.startsWith('/decrypt/'))
+      void text(request).then((cipher) =>
+        response
+          .writeHead(plainTexts.has(cipher) ? 200 : 404, { 'Content-Type': 'text/plain' })
+          .end(plainTexts.get(cipher)),
+      );
     else response.writeHead(body === undefined ? 404 : 200).end(body);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');

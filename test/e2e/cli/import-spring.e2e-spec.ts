@@ -97,6 +97,21 @@ describe('cg import spring, with recorded responses of Spring Cloud Config Serve
     expect(await reorderedMaps()).toEqual(['scalars/default keys', 'scalars/default paths']);
   });
 
+  it('creates no secret if the old server serves the value of another commit', async () => {
+    const file = readFileSync(join(hardCases.directory, 'vault-docker.properties'), 'utf8');
+    const [, cipher = ''] = /\{cipher\}(\w+)/.exec(file) ?? [];
+    oldServer.close();
+    oldServer = await serveRecording(recording, new Map([[cipher, hardCases.secrets['vault-docker.db.password']]]));
+    changeOldSource('vault-docker.properties', { 'db.password': 'previous' });
+    expect(await importWith('--put-secrets', oldServer.url)).toMatchObject({
+      code: 1,
+      err: like(/vault-docker.properties:1: db.password .*serves another value.*\nNo secret was created/),
+    });
+
+    changeOldSource('vault-docker.properties', { 'db.password': hardCases.secrets['vault-docker.db.password'] });
+    expect(await importWith('--put-secrets', oldServer.url)).toMatchObject({ code: 0 });
+  });
+
   it('creates no secret if the old server cannot decrypt one', async () => {
     changeOldSource('vault-docker.properties', { 'db.password': undefined, 'invalid.db.password': '<n/a>' });
     expect(await importWith('--put-secrets', oldServer.url)).toMatchObject({

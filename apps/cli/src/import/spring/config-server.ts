@@ -2,7 +2,7 @@ import { unescape } from 'node:querystring';
 import { isJsonArray, isJsonObject, parseStored } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { SpringPropertySource } from '@config-guardian/protocols';
-import type { ApiResponse, Server } from '../../api/send-request';
+import type { ApiRequest, ApiResponse, Server } from '../../api/send-request';
 import { sendRequest } from '../../api/send-request';
 import { abortCommand } from '../../command-line/command-error';
 
@@ -42,8 +42,7 @@ export class ConfigServer {
     application: string,
     profiles: readonly string[],
   ): Promise<readonly SpringPropertySource[] | number> {
-    const path = `/${encodeURIComponent(application)}/${profiles.map(encodeURIComponent).join()}`;
-    const { status, text } = await this.#get(path, 'application/json');
+    const { status, text } = await this.#get(pathOf(application, profiles), 'application/json');
     if (status !== 200) return status;
     return (
       parseSources(text) ??
@@ -65,13 +64,28 @@ export class ConfigServer {
     return 404;
   }
 
-  async #get(path: string, type: string): Promise<ApiResponse> {
+  /** Returns undefined if the server does not decrypt it, because this endpoint is often disabled or blocked. */
+  async decrypt(application: string, profiles: readonly string[], ciphertext: string): Promise<string | undefined> {
+    const { status, headers, text } = await this.#send({
+      method: 'POST',
+      path: `/decrypt${pathOf(application, profiles)}`,
+      headers: { Accept: 'text/plain', 'Content-Type': 'text/plain' },
+      body: ciphertext,
+    });
+    return status === 200 && headers['content-type']?.startsWith('text/plain') ? text : undefined;
+  }
+
+  #send(request: Omit<ApiRequest, 'timeoutMs'>): Promise<ApiResponse> {
     const { credentials } = this;
     const headers = {
-      Accept: type,
+      ...request.headers,
       ...(credentials !== undefined && { Authorization: `Basic ${Buffer.from(credentials).toString('base64')}` }),
     };
-    const response = await sendRequest(this.server, { method: 'GET', path, headers, timeoutMs });
+    return sendRequest(this.server, { ...request, headers, timeoutMs });
+  }
+
+  async #get(path: string, type: string): Promise<ApiResponse> {
+    const response = await this.#send({ method: 'GET', path, headers: { Accept: type } });
     if (response.status === 401 || response.status === 403)
       abortCommand(
         'failed',
@@ -80,6 +94,9 @@ export class ConfigServer {
     return response;
   }
 }
+
+const pathOf = (application: string, profiles: readonly string[]): string =>
+  `/${encodeURIComponent(application)}/${profiles.map(encodeURIComponent).join()}`;
 
 function parseSources(text: string): readonly SpringPropertySource[] | undefined {
   let body: JsonValue;

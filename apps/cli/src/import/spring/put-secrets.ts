@@ -73,14 +73,20 @@ async function decrypt(
   const { application = stem } = location;
   const fileProfile = (suffixAfter(application, stem) ?? suffixAfter('application', stem))?.slice(1);
   const profiles = [fileProfile, property.activation.profiles[0]].filter((profile): profile is string => !!profile);
-  const sources = await server.environment(application, profiles.length > 0 ? [...new Set(profiles)] : ['default']);
+  const requested = profiles.length > 0 ? [...new Set(profiles)] : ['default'];
+  const sources = await server.environment(application, requested);
   if (typeof sources === 'number') return { problem: `${server.url} returned HTTP ${sources} for ${application}.` };
   for (const { source } of sources.filter((candidate) => isSourceOf(encrypted, candidate))) {
     if (getOwnField(source, `invalid.${propertyName}`) !== undefined)
       return { problem: 'the old server cannot decrypt it. Check its encryption key.' };
     const value = getOwnField(source, propertyName);
     if (value === property.value) return { problem: 'the old server serves it encrypted.' };
-    if (typeof value === 'string') return { value };
+    if (typeof value !== 'string') continue;
+    // The property was found by its name, and may have another ciphertext in the server's commit.
+    const expected = await server.decrypt(application, requested, (property.value as string).slice('{cipher}'.length));
+    return expected === undefined || expected === value
+      ? { value }
+      : { problem: 'the old server serves another value. Check that it uses the same commit.' };
   }
   return { problem: 'the old server does not serve it. Check that it uses the same commit and search paths.' };
 }
