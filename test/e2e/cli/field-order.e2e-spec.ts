@@ -52,6 +52,15 @@ describe('cg apply keeps the position of a new field', () => {
     expect(await gateway.request(id)).toMatchObject({ isBehind: true });
   });
 
+  it('in a scheduled change that follows the expiry of a value elsewhere in the config', async () => {
+    const temporaryId = await gateway.open([replace('/port', 81)], {
+      until: new Date(Date.now() + 1_800_000).toISOString(),
+    });
+    const { id } = JSON.parse((await apply(inserted, '--at', '+1h', '-o', 'json')).out) as { id: string };
+    await gateway.expire(temporaryId).expect(200);
+    expect(await gateway.request(id)).toMatchObject({ isBehind: false, items: [{ content: inserted }] });
+  });
+
   it("without making another change's temporary value permanent", async () => {
     const until = new Date(Date.now() + 3_600_000).toISOString();
     const id = await gateway.open([replace('/routes/users', 5)], { until });

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { takeBackup } from '../../support/backup-fixture';
@@ -112,6 +113,17 @@ describe('after cg apply opens a change request', () => {
     write({ pool: 99 });
   });
 
+  it('does not revert it from another git branch', async () => {
+    const git = (...args: readonly string[]) => execFileSync('git', args, { cwd: shell.folder, stdio: 'pipe' });
+    git('init', '--initial-branch', 'pool');
+    git('-c', 'user.name=Ada', '-c', 'user.email=ada@example.com', 'commit', '--allow-empty', '--message', 'Start');
+    await orders.waitForState(await open('--request'), 'published');
+    git('switch', '--create', 'host');
+    write({ host: 'b' });
+    await open('--request');
+    expect(await orders.content()).toEqual({ pool: 99, host: 'b' });
+  });
+
   it('requests a revert and a second edit once it is approved', async () => {
     const review = await protect();
     for (const pool of [99, 10, 20]) {
@@ -216,7 +228,7 @@ describe('after cg apply opens a change request', () => {
 
   it('keeps the original value as the base of a temporary change, and warns about that', async () => {
     const { out, err } = await shell.cg('apply', 'configs', '--until', '+1h', '-o', 'json');
-    expect(err).toMatch(/after the expiry makes it permanent.*cg pull configs/);
+    expect(err).toMatch(/after the expiry can make it permanent.*cg pull configs/);
     await orders.expire((JSON.parse(out) as { id: string }).id).expect(200);
     write({ pool: 20 });
     expect(await preview()).toBe('~ orders\n    /pool 10 → 20\n');

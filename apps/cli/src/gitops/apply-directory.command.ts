@@ -1,3 +1,4 @@
+import { isSameJsonValue, tokensOf, valueAt } from '@config-guardian/values';
 import type { Command } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Context } from '../command-line/command';
@@ -257,14 +258,14 @@ async function submitApply(context: Context, plan: ApplyPlan, options: Options):
         recordRequested(comparison, steps, id, context.out);
         if (options.until !== undefined && comparison.pulledVersions)
           context.out.message(
-            'Warning: The files still hold this change, so a cg apply after the expiry makes it permanent. To prevent ' +
+            'Warning: The files still hold this change, so a cg apply after the expiry can make it permanent. To prevent ' +
               `that, revert the files after the expiry, or run this while the change is live: cg pull ${directory}${context.targetFlags}`,
           );
         if (state !== 'open' && state !== 'approved') return;
         for (const path of patches.flatMap(({ replacedPaths = [] }) => replacedPaths))
           context.out.message(
             `To keep the position of a new field, the change request replaces ${path} as a whole. ` +
-              'Any other change there outdates it.',
+              'Any other change there, including an expiry, outdates it.',
           );
       },
       ...(await describeOrigin(comparison, directory, keys)),
@@ -285,13 +286,19 @@ function toPatch(
   step: Step,
 ): { readonly item?: ChangesetItem | undefined; readonly replacedPaths?: readonly string[] } {
   if (step.kind !== 'update') return {};
-  const { key, content, permanentContent, version: expectedVersion } = step.stored;
+  const { key, content, permanentContent = content, version: expectedVersion } = step.stored;
   const { value } = step.local;
   const item = patchForEdit(content, { projectId, key, content: value, expectedVersion });
   const paths = findInsertions(item?.patch ?? [], value);
   if (!item?.patch || paths.length === 0) return { item };
   // A patch would take over the temporary values in the objects that it replaces. A whole update leaves them alone.
-  if (permanentContent !== undefined || paths.includes('')) return { replacedPaths: [key] };
+  const hasTemporaryValue = (path: string): boolean => {
+    const [live = null, permanent = null] = [content, permanentContent].map((side) =>
+      valueAt(side, tokensOf(path) ?? []),
+    );
+    return !isSameJsonValue(live, permanent);
+  };
+  if (paths.includes('') || paths.some(hasTemporaryValue)) return { replacedPaths: [key] };
   return {
     item: { ...item, patch: replaceObjects(item.patch, paths, value) },
     replacedPaths: paths.map((path) => `${key}#${path}`),

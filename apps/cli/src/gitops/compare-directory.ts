@@ -34,6 +34,8 @@ import { PulledVersions } from './pulled-versions';
 
 /** The result of comparing a directory of config files with a project on the server. */
 export interface Comparison {
+  /** Identifies the checked-out git branch. Empty outside a git checkout. */
+  readonly branch: string;
   readonly directory: string;
   readonly project: Project;
   /** The flags to append to suggested commands. */
@@ -74,8 +76,9 @@ export async function compareDirectory(
 ): Promise<Comparison> {
   const project = await currentProject();
   const pulledVersions = base === undefined ? new PulledVersions(directory, project.id) : undefined;
-  if (pulledVersions) await catchUpWithRequests(api, project.id, pulledVersions);
   const folder = await GitFolder.open(directory);
+  const branch = typeof folder === 'string' ? '' : await folder.source();
+  if (pulledVersions) await catchUpWithRequests(api, project.id, pulledVersions, branch);
   let mergeBase: MergeBase;
   let merge: MergeRange | undefined;
   if (pulledVersions) mergeBase = new PulledMergeBase(api, project, folder, pulledVersions);
@@ -117,6 +120,7 @@ export async function compareDirectory(
   }
   return {
     directory,
+    branch,
     mergeBase,
     project,
     targetFlags,

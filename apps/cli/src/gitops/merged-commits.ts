@@ -152,13 +152,12 @@ const hashOf = (parts: readonly string[]): string => createHash('sha256').update
  * same source.
  */
 export async function describeOrigin(
-  { folder, merge }: { readonly folder: GitFolder | string; readonly merge: MergeRange | undefined },
+  { branch, merge }: { readonly branch: string; readonly merge: MergeRange | undefined },
   directory: string,
   keys: readonly string[],
 ): Promise<{ readonly authors?: readonly string[]; readonly source: string }> {
   if (!merge) {
     // Outside CI, the source is the machine, the directory and the branch, if any.
-    const branch = typeof folder === 'string' ? '' : await folder.source();
     return { source: hashOf([hostname(), resolve(directory), branch, ...keys]) };
   }
   const source = [await merge.folder.source(), ...keys].join(' ');

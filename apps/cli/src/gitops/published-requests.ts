@@ -10,8 +10,13 @@ type PublishedItems = readonly ApiSchemas['ChangesetItemDto'][];
  * Advances the merge base over the directory's change requests that have been published since the last run. Otherwise
  * their edits would look like changes that someone else made on the server.
  */
-export async function catchUpWithRequests(api: Api, projectId: string, pulledVersions: PulledVersions): Promise<void> {
-  for (const id of pulledVersions.requestIds) {
+export async function catchUpWithRequests(
+  api: Api,
+  projectId: string,
+  pulledVersions: PulledVersions,
+  branch: string,
+): Promise<void> {
+  for (const id of pulledVersions.requestIdsOf(branch)) {
     const items = await fetchOutcome(api, id).catch((error: unknown) => {
       // The change request was lost in a restore from a backup.
       if (error instanceof ApiError && error.status === 404) return [];

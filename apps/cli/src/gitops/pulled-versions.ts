@@ -40,6 +40,8 @@ interface UnconfirmedWrite {
 /** A local change in a change request that was unpublished at the last run. */
 interface RequestedEdit {
   readonly requestId: string;
+  /** Identifies the git branch whose file has the edit. */
+  readonly branch: string;
   readonly key: string;
   /** The merge base as JSON. Only an update has one. */
   readonly base?: string | undefined;
@@ -184,8 +186,9 @@ export class PulledVersions {
     return this.#deletions.get(key) === version;
   }
 
-  get requestIds(): ReadonlySet<string> {
-    return new Set(this.#requested.map(({ requestId }) => requestId));
+  /** All branches share this record, but only the files of one have a change request's edits. */
+  requestIdsOf(branch: string): ReadonlySet<string> {
+    return new Set(this.#requested.filter((edit) => edit.branch === branch).map(({ requestId }) => requestId));
   }
 
   recordRequested(edits: readonly RequestedEdit[]): void {

@@ -40,7 +40,7 @@ export function recordSent({ pulledVersions, files }: Comparison, steps: readonl
 
 /** Records the edits in a new change request, so that a later run can tell its publication from a change by others. */
 export function recordRequested(
-  { pulledVersions, files }: Comparison,
+  { pulledVersions, files, branch }: Comparison,
   steps: readonly Step[],
   requestId: string,
   out: Output,
@@ -48,13 +48,13 @@ export function recordRequested(
   if (!pulledVersions) return;
   pulledVersions.recordRequested(
     steps.map((step) => {
-      if (step.kind === 'delete') return { requestId, key: step.stored.key };
+      if (step.kind === 'delete') return { requestId, branch, key: step.stored.key };
       const { local } = step;
       const { key } = local;
       const isUpdate = step.kind === 'update';
       const { value } = isUpdate && step.isMerged ? withKnownTypes(files.get(key) ?? local, local.value) : local;
       const base = isUpdate ? jsonText(step.base) : undefined;
-      return { requestId, key, base, edited: jsonText(value), mappedName: mappedNameOf(local) };
+      return { requestId, branch, key, base, edited: jsonText(value), mappedName: mappedNameOf(local) };
     }),
   );
   tryWrite(out, 'Could not record the change request for the next run', () => pulledVersions.save());
