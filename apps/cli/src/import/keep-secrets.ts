@@ -51,14 +51,16 @@ export function readContent(format: FormatName, bytes: Buffer | undefined, isTem
   }
 }
 
-/** Returns the secret references in fields that the source no longer has. */
+/** Returns the secret references in fields that the source no longer has, or that have another shape there. */
 export function findOrphanedSecrets(source: MaybeJson, local: MaybeJson, parent = ''): readonly KeptSecret[] {
   if (local === undefined) return [];
   if (isJsonObject(local) && !isSecretOrTemplate(local))
     return Object.entries(local).flatMap(([name, field]) =>
       findOrphanedSecrets(valueAt(source ?? null, [name]), field, appendToken(parent, name)),
     );
-  if (source !== undefined) return [];
+  const isContainer = (value: JsonValue): boolean =>
+    isJsonArray(value) || (isJsonObject(value) && !isSecretOrTemplate(value));
+  if (source !== undefined && (isJsonArray(local) ? isJsonArray(source) : !isContainer(source))) return [];
   return [...findSecretReferences(local)].map(({ pointer, name }) => ({ pointer: parent + pointer, name }));
 }
 

@@ -159,6 +159,7 @@ describe('writeFolder', () => {
 
     it.each<[string, Record<string, JsonValue>]>([
       ['field', { app: { mail: { pw: 'pw' } }, other: {} }],
+      ['level', { app: { pw: { main: 'pw' } }, other: {} }],
       ['existing file', { app: {}, other: { pw: 'pw' } }],
     ])('writes nothing if the value of a secret may have moved to another %s', (_name, moved) => {
       write({ app: { pw: 'pw' }, other: {} });

@@ -113,7 +113,7 @@ class MergedFile {
     this.#warnAboutSpellings(config, document);
   }
 
-  /** Relaxed binding does not apply to a placeholder such as `${maxSize}`, which then no longer finds its property. */
+  /** Relaxed binding does not apply to a placeholder such as `${maxSize}`, or to the keys of a map. */
   #warnAboutSpellings({ key, properties }: MergedConfig, document: SpringDocument): void {
     const earlierNames = new Map([...properties.keys()].map((name) => [relaxedName(name), name]));
     for (const name of document.properties.keys()) {
@@ -122,7 +122,7 @@ class MergedFile {
         this.notes.push({
           kind: 'warning',
           subject: key,
-          message: `Left out ${earlier}, because ${name} overrides it in ${document.file.path}. Check that no placeholder needs that spelling.`,
+          message: `Left out ${earlier}, because ${name} overrides it in ${document.file.path}. Check that no placeholder or map key needs that spelling.`,
         });
     }
   }
