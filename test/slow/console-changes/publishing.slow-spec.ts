@@ -237,7 +237,7 @@ describeConsole('publishing from the console', () => {
     const renewal = async (): Promise<string> => {
       const renewalRequest = visitorPage.waitForRequest(/\/console\/session$/);
       // Start waiting before the response can arrive.
-      const isRenewed = renewalRequest.then(() => visitorPage.waitForResponse(/\/instances$/));
+      const isRenewed = renewalRequest.then(() => visitorPage.waitForResponse(/\/instances\?/));
       await visitorPage.clock.fastForward(accessTokenMs);
       await isRenewed;
       return (await renewalRequest).method();
