@@ -96,12 +96,43 @@ describe('the conversion of a Spring config repository', () => {
     expect(report.match(/(?<=^warning a: The integer keys of )\w+/gm)).toEqual(['x']);
   });
 
-  it('lets a property override another spelling of its name, except inside brackets', () => {
+  it('gives other spellings of a name the winning value, except inside brackets', () => {
     const { contents } = convert({
       'a.yml': `max-size: 1\nallowed-origins: [a, b]\nmap: {"[a-b]": 1}\n${on('p')}max_size: 2`,
       'a.properties': 'maxSize=3\nallowedOrigins[0]=z\nmap[aB]=2',
     });
-    expect(contents).toEqual({ a: { maxSize: '3', allowedOrigins: ['z'], map: { '[aB]': '2', '[a-b]': 1 } } });
+    expect(contents).toEqual({
+      a: {
+        maxSize: '3',
+        'max-size': '3',
+        allowedOrigins: ['z'],
+        'allowed-origins': ['z'],
+        map: { '[aB]': '2', '[a-b]': 1 },
+      },
+      'a.on.p': { max_size: '3' },
+    });
+  });
+
+  // Spring Boot 3.5 binds these entries, in this order, from the two files.
+  it('keeps map keys that differ only by dashes', () => {
+    const { contents } = convert({
+      'a.yml': 'map: {ab: low}\nroutes: {users: {path: /low}}',
+      'a.properties': 'map.a-b=high\nroutes.user-s.path=/high',
+    });
+    expect(jsonText(contents)).toBe(
+      '{"a":{"map":{"a-b":"high","ab":"high"},"routes":{"user-s":{"path":"/high"},"users":{"path":"/high"}}}}',
+    );
+  });
+
+  it('gives another spelling a whole list, and the same secret', () => {
+    const { contents } = convert({
+      'a.yml':
+        'a-b: [1, 2]\nc-d: 1,2\ne: [{f-g: 1}]\nmy-key: old\n---\naB: 3,4\ncD: [3]\ne: [{fG: 2}]\nmyKey: "{cipher}01"',
+    });
+    const secret = { $secret: 'a.myKey' };
+    expect(contents).toEqual({
+      a: { aB: '3,4', 'a-b': '3,4', cD: [3], 'c-d': [3], e: [{ fG: 2 }], myKey: secret, 'my-key': secret },
+    });
   });
 
   it('keeps comments above their fields', () => {
@@ -145,7 +176,7 @@ describe('the conversion of a Spring config repository', () => {
     ['a.properties', 'x=1\n#---\n# Docker\ny=2\n', 'a.properties:2: Spring does not start a new document'],
     ['a.properties', 'x=1\ny=ü\n', 'a.properties:2: The file is UTF-8'],
     ['a.yml', 'spring.config.import: other.yml\n', 'a.yml:1: Config Guardian does not load'],
-    ['a.yml', 'maxSize: 1\n---\nmax-size: 2\n', 'a: Left out maxSize, because max-size'],
+    ['a.yml', 'maxSize: 1\n---\nmax-size: 2\n', 'a: maxSize has the value of max-size'],
     ['a.yml', `${on('p')}x: 1\n${on('q')}x: 2\n`, 'must list q after p'],
     ['a.YML', 'x: 1\n', 'only lowercase extensions'],
     ['folder/a.yml', 'x: 1\n', 'pass --search-paths'],

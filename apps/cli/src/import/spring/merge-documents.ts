@@ -4,7 +4,8 @@ import { profileDocumentKey } from '@config-guardian/protocols';
 import type { ImportNote } from '../import-result';
 import type { FileOwner } from './applications';
 import type { SourcedProperty, SpringDocument } from './documents';
-import { overlay, overriddenBy, relaxedName, removeOverridden } from './properties';
+import type { Spellings } from './properties';
+import { overlay, overriddenBy, removeOverridden } from './properties';
 
 export interface MergedConfig {
   readonly key: string;
@@ -91,14 +92,14 @@ class MergedFile {
     };
     this.#configs.set(profile, config);
     this.#reportOverrides(config, document);
-    overlay(config.properties, document.properties);
+    this.#warnAboutSpellings(config, document, overlay(config.properties, document.properties));
     config.documents.push(document);
   }
 
   #remove(document: SpringDocument, isAffected: (config: MergedConfig) => boolean): void {
     for (const config of this.configs().filter(isAffected)) {
       this.#reportOverrides(config, document);
-      removeOverridden(config.properties, document.properties);
+      this.#warnAboutSpellings(config, document, removeOverridden(config.properties, document.properties));
     }
   }
 
@@ -110,21 +111,17 @@ class MergedFile {
       subject: config.key,
       message: `A later document in ${document.file.path} overrides ${names.join(', ')}. The earlier values were left out.`,
     });
-    this.#warnAboutSpellings(config, document);
   }
 
-  /** Relaxed binding does not apply to a placeholder such as `${maxSize}`, or to the keys of a map. */
-  #warnAboutSpellings({ key, properties }: MergedConfig, document: SpringDocument): void {
-    const earlierNames = new Map([...properties.keys()].map((name) => [relaxedName(name), name]));
-    for (const name of document.properties.keys()) {
-      const earlier = earlierNames.get(relaxedName(name));
-      if (earlier !== undefined && !document.properties.has(earlier))
-        this.notes.push({
-          kind: 'warning',
-          subject: key,
-          message: `Left out ${earlier}, because ${name} overrides it in ${document.file.path}. Check that no placeholder or map key needs that spelling.`,
-        });
-    }
+  #warnAboutSpellings({ key }: MergedConfig, { file }: SpringDocument, spellings: Spellings): void {
+    for (const [earlier, later] of spellings)
+      this.notes.push({
+        kind: 'warning',
+        subject: key,
+        message:
+          `${earlier} has the value of ${later}, which overrides it in ${file.path}. Both are kept, because they may be ` +
+          'keys of a map. Otherwise use one spelling in the repository, or a later change to only one may have no effect.',
+      });
   }
 
   #findConflicts(document: SpringDocument): void {

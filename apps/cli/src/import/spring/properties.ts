@@ -24,43 +24,85 @@ export const childName = (parent: string, field: string): string =>
   parent === '' || field.startsWith('[') ? parent + field : `${parent}.${field}`;
 
 /** Spring's relaxed binding treats `maxSize`, `max-size` and `max_size` as one name. Keys in brackets are exact. */
-export const relaxedName = (name: string): string =>
+const relaxedName = (name: string): string =>
   name.replace(/\[[^\]]*\]|[^[]+/g, (part) => (part.startsWith('[') ? part : part.toLowerCase().replace(/[-_]/g, '')));
 
+/** Returns the lists that enclose a property, outermost first, and then the property itself. */
+const rootsOf = (name: string): readonly string[] => [
+  ...[...name.matchAll(/\[\d+\]/g)].map(({ index }) => name.slice(0, index)),
+  name,
+];
+
 /**
- * Returns a test for the properties of `lower` that `higher` overrides. Spring binds a list from one source only, so a
- * list overrides every item of another list. It may also be written as a single comma-separated value.
+ * Returns a function that finds what `higher` overrides of a property in `lower`: the property, or a list that encloses
+ * it. Spring binds a list from one source only, so a list overrides every item of another list. It may also be written
+ * as a single comma-separated value.
  */
-export function overriddenBy(higher: Iterable<string>, lower: Iterable<string>): (name: string) => boolean {
+function overriddenRoots(higher: Iterable<string>, lower: Iterable<string>): (name: string) => string | undefined {
   const higherNames = new Set([...higher].map(relaxedName));
   const [higherLists, lowerLists] = [listNamesIn(higherNames), listNamesIn([...lower].map(relaxedName))];
-  const isReplaced = (list: string): boolean =>
-    lowerLists.has(list) && (higherLists.has(list) || higherNames.has(list));
-  const isOverridden = (name: string): boolean =>
-    higherNames.has(name) ||
-    higherLists.has(name) ||
-    [...name.matchAll(/\[\d+\]/g)].some(({ index }) => isReplaced(name.slice(0, index)));
-  return (name) => isOverridden(relaxedName(name));
+  return (name) =>
+    rootsOf(name).find((root) => {
+      const relaxed = relaxedName(root);
+      return (root === name || lowerLists.has(relaxed)) && (higherLists.has(relaxed) || higherNames.has(relaxed));
+    });
+}
+
+/** Returns a test for the properties of `lower` that `higher` overrides. */
+export function overriddenBy(higher: Iterable<string>, lower: Iterable<string>): (name: string) => boolean {
+  const findRoot = overriddenRoots(higher, lower);
+  return (name) => findRoot(name) !== undefined;
 }
 
 /** A list starts at index 0. Other numbers in brackets are the keys of a map, which Spring merges across sources. */
 const listNamesIn = (names: Iterable<string>): ReadonlySet<string> =>
   new Set([...names].flatMap((name) => [...name.matchAll(/\[0\]/g)].map(({ index }) => name.slice(0, index))));
 
-export function removeOverridden(lower: Map<string, unknown>, higher: ReadonlyMap<string, unknown>): void {
-  const isOverridden = overriddenBy(higher.keys(), lower.keys());
-  for (const name of lower.keys()) if (isOverridden(name)) lower.delete(name);
+/** Each overridden name that was kept, with the spelling that overrides it. */
+export type Spellings = ReadonlyMap<string, string>;
+
+/**
+ * Removes the properties that `higher` overrides. A name in another spelling stays, with the value from `higher`: it may
+ * be a map key, and Spring binds `a-b` and `ab` as two entries that both have the value of the highest source.
+ */
+export function removeOverridden<Value>(lower: Map<string, Value>, higher: ReadonlyMap<string, Value>): Spellings {
+  const findRoot = overriddenRoots(higher.keys(), lower.keys());
+  const winners = new Map<string, { root: string; rest: string; value: Value }[]>();
+  for (const [name, value] of higher)
+    for (const root of rootsOf(name)) {
+      const group = winners.get(relaxedName(root)) ?? [];
+      group.push({ root, rest: name.slice(root.length), value });
+      winners.set(relaxedName(root), group);
+    }
+  const spellings = new Map<string, string>();
+  const entries = [...lower];
+  lower.clear();
+  for (const [name, value] of entries) {
+    const root = findRoot(name);
+    if (root === undefined) {
+      lower.set(name, value);
+      continue;
+    }
+    const replacements = winners.get(relaxedName(root)) ?? [];
+    if (spellings.has(root) || replacements.some((winner) => winner.root === root)) continue;
+    for (const winner of replacements) {
+      lower.set(root + winner.rest, winner.value);
+      spellings.set(root, winner.root);
+    }
+  }
+  return spellings;
 }
 
 /**
  * Merges `higher` into `lower`, so that a service binds the same values from the result as from both. Spring fills a map
  * from the highest source down, so the properties of `higher` come first.
  */
-export function overlay<Value>(lower: Map<string, Value>, higher: ReadonlyMap<string, Value>): void {
-  removeOverridden(lower, higher);
+export function overlay<Value>(lower: Map<string, Value>, higher: ReadonlyMap<string, Value>): Spellings {
+  const spellings = removeOverridden(lower, higher);
   const merged = [...higher, ...lower];
   lower.clear();
   for (const [name, value] of merged) lower.set(name, value);
+  return spellings;
 }
 
 interface NameTree {
