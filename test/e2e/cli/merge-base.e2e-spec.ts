@@ -99,6 +99,9 @@ describe('after cg apply opens a change request', () => {
     return result.requestId ?? result.id;
   };
   const preview = (): Promise<string> => cg('apply', 'configs', '--dry-run');
+  const git = (...args: readonly string[]) => execFileSync('git', args, { cwd: shell.folder, stdio: 'pipe' });
+  const commit = () =>
+    git('-c', 'user.name=Ada', '-c', 'user.email=ada@example.com', 'commit', '--allow-empty', '--message', 'Start');
   const revert = '~ orders\n    /pool 99 → 10\n';
 
   async function protect(): Promise<(...args: readonly string[]) => Promise<void>> {
@@ -114,9 +117,8 @@ describe('after cg apply opens a change request', () => {
   });
 
   it('does not revert it from another git branch', async () => {
-    const git = (...args: readonly string[]) => execFileSync('git', args, { cwd: shell.folder, stdio: 'pipe' });
     git('init', '--initial-branch', 'pool');
-    git('-c', 'user.name=Ada', '-c', 'user.email=ada@example.com', 'commit', '--allow-empty', '--message', 'Start');
+    commit();
     await orders.waitForState(await open('--request'), 'published');
     git('switch', '--create', 'host');
     write({ host: 'b' });
@@ -226,12 +228,39 @@ describe('after cg apply opens a change request', () => {
     expect(await preview()).toBe(revert);
   });
 
-  it('keeps the original value as the base of a temporary change, and warns about that', async () => {
-    const { out, err } = await shell.cg('apply', 'configs', '--until', '+1h', '-o', 'json');
-    expect(err).toMatch(/after the expiry can make it permanent.*cg pull configs/);
-    await orders.expire((JSON.parse(out) as { id: string }).id).expect(200);
-    write({ pool: 20 });
-    expect(await preview()).toBe('~ orders\n    /pool 10 → 20\n');
+  it.each([
+    ['with', true],
+    ['without', false],
+  ])('keeps the expiry of a temporary change, %s a cg apply before it', async (_description, appliesBefore) => {
+    const id = await open('--until', '+1h');
+    if (appliesBefore) await cg('apply', 'configs');
+    await orders.expire(id).expect(200);
+    write({ pool: 99, host: 'b' });
+    expect(await cg('apply', 'configs')).toBe('~ orders\n    /host "a" → "b"\n');
+    expect(read()).toEqual({ pool: 10, host: 'b' });
+  });
+
+  it('keeps the expiry of a temporary change that was published with the changes of others', async () => {
+    await cg('set', 'orders#/host', 'b');
+    await orders.waitForState(await open('--until', '+3s'), 'ended');
+    expect(await preview()).toBe('');
+    await cg('pull', 'configs');
+    expect(read()).toEqual({ pool: 10, host: 'b' });
+  });
+
+  it('sends a temporary change again that was never published', async () => {
+    await protect();
+    await cg('withdraw', await open('--until', '+1h'));
+    expect(await preview()).toBe('~ orders\n    /pool 10 → 99\n');
+  });
+
+  it('warns about a temporary change only if git can take it elsewhere', async () => {
+    const applyTemporarily = async () => (await shell.cg('apply', 'configs', '--until', '+1h')).err;
+    expect(await applyTemporarily()).not.toContain('Warning');
+    git('init');
+    commit();
+    write({ pool: 99, host: 'b' });
+    expect(await applyTemporarily()).toContain('Warning: Do not commit');
   });
 
   it('creates a config again that it deleted, and edits or deletes one that it created', async () => {

@@ -203,12 +203,13 @@ describe('a directory of config files', () => {
     expect(await cg('pull', directory)).toContain('Removed');
   });
 
-  it('does not repeat its own temporary deletion after the expiry', async () => {
+  it.each(['pull', 'apply', 'diff'])('does not repeat its own temporary deletion after cg %s', async (command) => {
     await cg('pull', directory);
     rmSync(join(directory, 'menu.json'));
     const id = await forAnHour('apply', directory, 'menu', '--prune');
-    await cg('pull', directory);
+    expect(await cg(command, directory)).not.toContain('Warning');
     await menu.expire(id);
+    expect(await cg('apply', directory, '--prune')).toContain('Nothing to change');
     await cg('pull', directory);
     expect(JSON.parse(read())).toEqual(initial);
   });
@@ -259,10 +260,10 @@ describe('a directory of config files', () => {
     );
   });
 
-  it('does not repeat its own temporary creation after the expiry', async () => {
+  it.each(['pull', 'diff'])('does not repeat its own temporary creation after cg %s', async (command) => {
     addSaleFile();
     const id = await forAnHour('apply', directory);
-    await cg('pull', directory);
+    await cg(command, directory);
     await menu.expire(id).expect(200);
     expect(await cg('apply', directory)).toContain('Nothing to change');
   });

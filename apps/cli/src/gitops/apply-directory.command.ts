@@ -256,10 +256,9 @@ async function submitApply(context: Context, plan: ApplyPlan, options: Options):
       note: merge ? formatMergeNote(merge, note) : note,
       onOpened: ({ id, state }) => {
         recordRequested(comparison, steps, id, context.out);
-        if (options.until !== undefined && comparison.pulledVersions)
+        if (options.until !== undefined && comparison.pulledVersions && typeof comparison.folder !== 'string')
           context.out.message(
-            'Warning: The files still hold this change, so a cg apply after the expiry can make it permanent. To prevent ' +
-              `that, revert the files after the expiry, or run this while the change is live: cg pull ${directory}${context.targetFlags}`,
+            'Warning: Do not commit this temporary change. A cg apply in another checkout or branch can make it permanent.',
           );
         if (state !== 'open' && state !== 'approved') return;
         for (const path of patches.flatMap(({ replacedPaths = [] }) => replacedPaths))
@@ -271,7 +270,6 @@ async function submitApply(context: Context, plan: ApplyPlan, options: Options):
       ...(await describeOrigin(comparison, directory, keys)),
     };
   };
-  if (options.until !== undefined) recordSent(comparison, steps, true);
   return withFileLocations(steps, context.targetFlags, () =>
     applyOrOpenRequest(context, options, buildDraft, () => {
       recordSent(comparison, steps);

@@ -204,8 +204,7 @@ export function warnAboutTemporaryMatches(
   for (const key of plan.goneKeys) {
     if (!temporaryDeletions?.has(key)) continue;
     if (!pulledVersions) warn(key, 'cg delete');
-    else if (pulledVersions.versionOf(key) !== undefined && !pulledVersions.hasSentDeletion(key))
-      warn(key, 'cg apply --prune');
+    else if (pulledVersions.versionOf(key) !== undefined) warn(key, 'cg apply --prune');
   }
 }
 

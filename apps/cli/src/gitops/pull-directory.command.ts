@@ -196,7 +196,7 @@ async function withoutTemporaryConfigs(
   for (const key of deletions) {
     if (files.has(key)) out.message(`Kept the file for ${key}: it is only temporarily deleted on the server.`);
     // As long as it is recorded, the missing file counts as a deletion after the expiry.
-    else if (force || pulledVersions?.hasSentDeletion(key)) pulledVersions?.forget(key);
+    else if (force) pulledVersions?.forget(key);
   }
   warnAboutTemporaryMatches(out, comparison, deletions);
   const outdatedKeys = plan.outdatedKeys.filter((key) => !deletions.has(key));

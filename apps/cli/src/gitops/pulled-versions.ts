@@ -59,8 +59,6 @@ interface StateFile {
 }
 
 const stateFolder = '.cg';
-/** Takes the place of the content's hash for a deletion. */
-const deletionHash = 'deleted';
 
 /**
  * Records, per project, which config version each file is based on. The record is only valid on this machine, so it is
@@ -225,14 +223,6 @@ export class PulledVersions {
   recordSent(key: string, content: JsonValue, file: JsonValue): void {
     const isSame = hashOf(file) === hashOf(content);
     this.#sent.set(key, { hash: hashOf(content), ...(!isSame && { file: jsonText(file) }) });
-  }
-
-  recordSentDeletion(key: string): void {
-    this.#sent.set(key, { hash: deletionHash });
-  }
-
-  hasSentDeletion(key: string): boolean {
-    return this.#sent.get(key)?.hash === deletionHash;
   }
 
   /** If the server's current content was sent from this directory, returns the file's content at that time. */

@@ -16,13 +16,10 @@ import { updateFile } from './write-files';
  * Records what is about to be sent. If this run is interrupted before the response, the next run would otherwise
  * mistake the change for another user's.
  */
-export function recordSent({ pulledVersions, files }: Comparison, steps: readonly Step[], isTemporary = false): void {
+export function recordSent({ pulledVersions, files }: Comparison, steps: readonly Step[]): void {
   if (!pulledVersions) return;
   for (const step of steps) {
-    if (step.kind === 'delete') {
-      if (isTemporary) pulledVersions.recordSentDeletion(step.stored.key);
-      continue;
-    }
+    if (step.kind === 'delete') continue;
     const { key, value } = step.local;
     pulledVersions.recordSent(
       key,
