@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { OnModuleDestroy } from '@nestjs/common';
-import { inExpiryOrder } from '../change-requests/core/temporary-values.rules';
+import { inversesOf } from '../change-requests/core/temporary-values.rules';
 import type { Deadline } from '../common/deadline';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
@@ -74,7 +74,7 @@ export class ConfigList implements OnModuleDestroy {
     // Inverses only fit the content of the same state, so read all of them before the first await.
     const jobs = page.items.map(({ projectId, key, content }) => {
       if (!content) return undefined;
-      const inverses = inExpiryOrder(state, { projectId, key }).flatMap(({ inverse }) => inverse ?? []);
+      const inverses = inversesOf(state, { projectId, key });
       return inverses.length > 0 ? { content: content.text, inverses } : undefined;
     });
     return jobs.some(Boolean) ? this.#withPermanentContents(page, jobs) : page;

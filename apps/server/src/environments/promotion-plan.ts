@@ -1,3 +1,4 @@
+import { expiriesIn, inversesOf } from '../change-requests/core/temporary-values.rules';
 import { lastVersionOf } from '../changesets/changeset.rules';
 import { baseVersionOf } from '../configs/config-base.rules';
 import { TimeSlicer } from '../common/time-slicer';
@@ -30,6 +31,8 @@ export interface PlannedConfig {
   readonly baseVersion: number | null;
   /** The environment's current config. */
   readonly current: ConfigEntity | undefined;
+  /** The serialized inverses of the temporary changes of `current`, in order of expiry. */
+  readonly inverses: readonly string[];
   /** True if the request listed this key, in which case a config deleted in the environment is recreated. */
   readonly isExplicitlyRequested: boolean;
 }
@@ -60,6 +63,12 @@ export async function planPromotion(state: StateView, promotion: PromotionInput)
     bases: selectRows(state, configBases, environmentId, promotion),
     current: selectRows(state, configs, environmentId, promotion),
   };
+  const inversesByKey = new Map(
+    Array.from(expiriesIn(state, environmentId).keys(), (key) => [
+      key,
+      inversesOf(state, { projectId: environmentId, key }),
+    ]),
+  );
   const slicer = new TimeSlicer();
   const sources = new Map([
     ...(await toEntries(rows.existing, contentVersionOf, slicer)),
@@ -79,7 +88,8 @@ export async function planPromotion(state: StateView, promotion: PromotionInput)
     await slicer.next();
     const [sourceVersion, baseVersion, current] = [sources.get(key), bases.get(key) ?? null, currentByKey.get(key)];
     if (sourceVersion === undefined || (sourceVersion === baseVersion && (current || !isExplicitlyRequested))) continue;
-    planned.push({ key, sourceVersion, baseVersion, current, isExplicitlyRequested });
+    const inverses = inversesByKey.get(key) ?? [];
+    planned.push({ key, sourceVersion, baseVersion, current, inverses, isExplicitlyRequested });
   }
   return planned;
 }

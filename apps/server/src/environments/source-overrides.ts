@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { JsonText, maxQuotedLength, shorten } from '@config-guardian/values';
-import { expiriesIn, valueChanges } from '../change-requests/core/temporary-values.rules';
+import { expiriesIn, inversesOf, valueChanges } from '../change-requests/core/temporary-values.rules';
 import type { ChangeInput } from '../changesets/change-input';
 import { enforceChangesetLimits, itemSizeBytes } from '../changesets/changeset-size';
 import { lastVersionOf } from '../changesets/changeset.rules';
@@ -125,6 +125,7 @@ export class SourceOverrides {
     ): never =>
       reject(code, { errors: [{ pointer: `/include/${include.findIndex((each) => each === override)}`, message }] });
     const [base, source, current] = [parentId, fromId, environmentId].map((id) => state.of(configs).get(id, key));
+    const inverses = inversesOf(state, { projectId: environmentId, key });
     const lastVersion = lastVersionOf(state, { projectId: parentId, key });
     const sourceBase = baseVersionOf(state, { projectId: fromId, key });
     const baseVersion = baseVersionOf(state, { projectId: environmentId, key });
@@ -152,7 +153,7 @@ export class SourceOverrides {
     const stored = await this.versions.read(parentId, baseVersion === null ? [] : [[key, baseVersion]]);
     const versions: ProjectVersionLookup = (_key, version) =>
       version === sourceVersion ? newBase : stored(key, version);
-    const planned = { key, sourceVersion, baseVersion, current, isExplicitlyRequested: true };
+    const planned = { key, sourceVersion, baseVersion, current, inverses, isExplicitlyRequested: true };
     const promoted = await this.promotedChanges.promote(planned, environmentId, versions, maxBytes);
 
     const inBase = { projectId: parentId, key, content: new JsonText(newBase.content) };

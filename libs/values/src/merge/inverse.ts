@@ -3,12 +3,11 @@ import { StructuralIds } from '../diff/structural-ids';
 import { isSameJsonValue } from '../json/json-equality';
 import { appendToken, tokensOf } from '../json/json-pointer';
 import { getOwnField, isJsonArray, isJsonObject, setOwnField } from '../json/json-value';
-import type { JsonObject, JsonValue } from '../json/json-value';
-import { referencedSecretName } from '../json/secret-references';
-import { templateText, textOf } from '../json/templates';
+import type { JsonValue } from '../json/json-value';
+import { textOf } from '../json/templates';
 import { applyLineInverse, combineLineInverses, rangesOf, TextWrite } from './line-inverse';
 import type { LineInverse } from './line-inverse';
-import { mergeDocuments } from './merge-documents';
+import { fieldOf, hasFields, mergeBaseOf, mergeDocuments } from './merge-documents';
 import type { MaybeJson } from './merge-documents';
 import { areSameKindOfText, mergesByLines } from './text-values';
 
@@ -30,13 +29,6 @@ const isLineInverse = (inverse: Inverse | undefined): inverse is LineInverse =>
 /** Compares values that may be absent. */
 export const isSameValue = (a: MaybeJson, b: MaybeJson): boolean =>
   a === undefined || b === undefined ? a === b : isSameJsonValue(a, b);
-
-const fieldOf = (value: MaybeJson, name: string): MaybeJson =>
-  isJsonObject(value) ? getOwnField(value, name) : undefined;
-
-/** A secret reference or a template is one value, although it is written as an object. */
-const hasFields = (value: MaybeJson): value is JsonObject =>
-  isJsonObject(value) && (referencedSecretName(value) ?? templateText(value)) === undefined;
 
 /** Returns undefined if there are no entries. */
 function toFields(entries: readonly (readonly [string, Inverse | undefined])[]): Inverse | undefined {
@@ -122,9 +114,15 @@ export function followBase(inverse: Inverse, oldBase: MaybeJson, newBase: MaybeJ
   if ('fields' in inverse) {
     // The promotion kept this object as a whole, so none of its fields came from the base.
     if (!isJsonObject(oldBase) || !isJsonObject(newBase)) return inverse;
-    const entries = Object.entries(inverse.fields).map(
-      ([name, field]) => [name, followBase(field, fieldOf(oldBase, name), fieldOf(newBase, name))] as const,
-    );
+    const entries = Object.entries(inverse.fields).map(([name, field]) => {
+      const newField = fieldOf(newBase, name);
+      const oldField = mergeBaseOf(
+        fieldOf(oldBase, name),
+        newField,
+        'fields' in field ? {} : applyInverse(field, undefined),
+      );
+      return [name, followBase(field, oldField, newField)] as const;
+    });
     return toFields(entries) ?? inverse;
   }
   const { content } = mergeDocuments(oldBase, newBase, inverse.value);

@@ -1,6 +1,7 @@
 import { appendToken } from '../json/json-pointer';
 import type { JsonObject, JsonValue } from '../json/json-value';
 import { isJsonObject, getOwnField, setOwnField } from '../json/json-value';
+import { referencedSecretName } from '../json/secret-references';
 import { templateText } from '../json/templates';
 import { StructuralIds } from '../diff/structural-ids';
 
@@ -31,29 +32,39 @@ export interface Merged {
  * value that the environment's value (`derived`) was derived from. Concurrent edits of one config merge the same way,
  * with `parent` as the version that the other user published.
  *
- * Objects are merged field by field. Arrays, scalars and values that are not objects on all three sides are replaced
- * as a whole. The result has the parent's fields in the parent's order, then the fields that only the environment has.
+ * Objects are merged field by field, also those that both sides added. Any other value is replaced as a whole, and so
+ * is a document that both sides created. The result has the parent's fields in the parent's order, then the fields that
+ * only the environment has.
+ *
+ * `permanent` is `derived` without its temporary values. An object that was added temporarily stays whole, because
+ * merging fields into it would end its expiry.
  */
-export function mergeDocuments(base: MaybeJson, parent: MaybeJson, derived: MaybeJson): Merged {
+export function mergeDocuments(base: MaybeJson, parent: MaybeJson, derived: MaybeJson, permanent = derived): Merged {
   const ids = new StructuralIds();
   const kept: Override[] = [];
   const ended: Override[] = [];
-  const merge = (before: MaybeJson, parentValue: MaybeJson, value: MaybeJson, pointer: string): MaybeJson => {
+  const merge = (
+    before: MaybeJson,
+    parentValue: MaybeJson,
+    value: MaybeJson,
+    permanentValue: MaybeJson,
+    pointer: string,
+  ): MaybeJson => {
     if (isSame(ids, value, before)) return parentValue;
     if (
       isJsonObject(before) &&
       isJsonObject(parentValue) &&
       isJsonObject(value) &&
-      !mixesTemplates(before, parentValue, value)
+      isSameKind(before, parentValue, value)
     ) {
       const merged: Record<string, JsonValue> = {};
       for (const name of namesOf(parentValue, value, before)) {
-        const [baseField, parentField, derivedField] = [
-          getOwnField(before, name),
-          getOwnField(parentValue, name),
-          getOwnField(value, name),
-        ];
-        const result = merge(baseField, parentField, derivedField, appendToken(pointer, name));
+        const [baseField, parentField, derivedField, permanentField] = [before, parentValue, value, permanentValue].map(
+          (object) => fieldOf(object, name),
+        );
+        const mergesFields = hasFields(permanentField) && !isSame(ids, parentField, derivedField);
+        const mergeBase = mergesFields ? mergeBaseOf(baseField, parentField, derivedField) : baseField;
+        const result = merge(mergeBase, parentField, derivedField, permanentField, appendToken(pointer, name));
         if (result !== undefined) setOwnField(merged, name, result);
       }
       return merged;
@@ -63,9 +74,19 @@ export function mergeDocuments(base: MaybeJson, parent: MaybeJson, derived: Mayb
       (matchesParent ? ended : kept).push({ pointer, value, parentValue });
     return matchesParent ? parentValue : value;
   };
-  const content = merge(base, parent, derived, '');
+  const content = merge(base, parent, derived, permanent, '');
   return { content, kept, ended };
 }
+
+/** Returns the value that a field is merged against. An object that both sides added counts as having been empty. */
+export const mergeBaseOf = (base: MaybeJson, parent: MaybeJson, derived: MaybeJson): MaybeJson =>
+  base === undefined && hasFields(parent) && hasFields(derived) ? {} : base;
+
+/** A secret reference or a template is one value, although it is written as an object. */
+export const hasFields = (value: MaybeJson): value is JsonObject => isJsonObject(value) && kindOf(value) === 'object';
+
+export const fieldOf = (value: MaybeJson, name: string): MaybeJson =>
+  isJsonObject(value) ? getOwnField(value, name) : undefined;
 
 /**
  * Lists an environment's overrides: the differences between its content (`derived`) and the parent value that it was
@@ -76,7 +97,7 @@ export function overridesIn(base: MaybeJson, derived: MaybeJson): readonly Overr
   const overrides: Override[] = [];
   const compare = (parentValue: MaybeJson, value: MaybeJson, pointer: string): void => {
     if (isSame(ids, value, parentValue)) return;
-    if (isJsonObject(parentValue) && isJsonObject(value) && !mixesTemplates(parentValue, value))
+    if (isJsonObject(parentValue) && isJsonObject(value) && isSameKind(parentValue, value))
       for (const name of namesOf(parentValue, value))
         compare(getOwnField(parentValue, name), getOwnField(value, name), appendToken(pointer, name));
     else overrides.push({ pointer, value, parentValue });
@@ -85,9 +106,13 @@ export function overridesIn(base: MaybeJson, derived: MaybeJson): readonly Overr
   return overrides;
 }
 
-/** A template must not gain the fields of an ordinary object, or an object become a template by losing them. */
-const mixesTemplates = (...objects: readonly JsonObject[]): boolean =>
-  new Set(objects.map((object) => Object.hasOwn(object, '$template') && templateText(object) !== undefined)).size > 1;
+function kindOf(object: JsonObject): 'object' | 'secret' | 'template' {
+  if (Object.hasOwn(object, '$secret') && referencedSecretName(object) !== undefined) return 'secret';
+  return Object.hasOwn(object, '$template') && templateText(object) !== undefined ? 'template' : 'object';
+}
+
+/** A secret reference or a template must not gain the fields of an object, or an object become one by losing them. */
+const isSameKind = (...objects: readonly JsonObject[]): boolean => new Set(objects.map(kindOf)).size === 1;
 
 /** Ignores field order. Numbers are compared as written. */
 const isSame = (ids: StructuralIds, a: MaybeJson, b: MaybeJson): boolean =>

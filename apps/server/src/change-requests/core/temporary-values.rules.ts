@@ -57,6 +57,10 @@ export function inExpiryOrder(state: StateView, { projectId, key }: ConfigName):
     .map(({ row }) => row);
 }
 
+/** Returns the serialized inverses of a config's temporary values, in order of expiry. They fit only its current content. */
+export const inversesOf = (state: StateView, config: ConfigName): readonly string[] =>
+  inExpiryOrder(state, config).flatMap(({ inverse }) => inverse ?? []);
+
 /** Returns the configs in which a temporary change still has values to restore. */
 export function configsOwnedBy(
   state: StateView,

@@ -8,6 +8,7 @@ import {
   parseStored,
 } from '@config-guardian/values';
 import type { MaybeJson, Override, PatchStep } from '@config-guardian/values';
+import { permanentContentOf } from '../../configs/permanent-content';
 
 /** Inputs of a three-way merge as canonical JSON. Null means that the config does not exist on that side. */
 export interface MergeRequest {
@@ -18,6 +19,8 @@ export interface MergeRequest {
    */
   readonly parent?: string | null;
   readonly current: string | null;
+  /** The serialized inverses of the temporary changes of `current`, in order of expiry. */
+  readonly inverses?: readonly string[];
   /** Merges the edits of a text by lines. A promotion does not, because it keeps an overridden text whole. */
   readonly byLines?: boolean;
   /** If set, the result is `base` with the overrides of `current` at or below these pointers, listed in `kept`. */
@@ -52,7 +55,15 @@ export interface MergedTexts {
 /** The size of the field names and punctuation of one override. */
 const overheadBytes = 50;
 
-export function mergeTexts({ base, parent, current, take, byLines, maxBytes = 64 * 1024 }: MergeRequest): MergedTexts {
+export function mergeTexts({
+  base,
+  parent,
+  current,
+  inverses = [],
+  take,
+  byLines,
+  maxBytes = 64 * 1024,
+}: MergeRequest): MergedTexts {
   const limitOverrides = (overrides: readonly Override[], parentValue: string | null): readonly OverrideText[] =>
     serializeIfFits(overrides, maxBytes) ?? [
       {
@@ -78,7 +89,9 @@ export function mergeTexts({ base, parent, current, take, byLines, maxBytes = 64
   const [baseValue, parentValue, value] = [base, parent, current].map(parse);
   const text = byLines ? mergeTextContents(baseValue, value, parentValue) : undefined;
   if (text?.conflicts.length === 0) return { content: jsonText(text.content), kept: [], ended: [] };
-  const { content, kept, ended } = mergeDocuments(baseValue, parentValue, value);
+  const permanent =
+    current !== null && inverses.length > 0 ? parse(permanentContentOf({ content: current, inverses })) : value;
+  const { content, kept, ended } = mergeDocuments(baseValue, parentValue, value, permanent);
   return {
     content: content === undefined ? null : jsonText(content),
     kept: limitOverrides(kept, parent),
