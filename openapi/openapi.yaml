@@ -38691,6 +38691,18 @@ components:
         - key
         - pointer
         - reason
+    NewOverrideDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+        key:
+          type: string
+          example: menu
+      required:
+        - projectId
+        - key
     ProposedUndoDto:
       type: object
       properties:
@@ -38720,6 +38732,11 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/LeftAloneDto"
+        newOverrides:
+          description: Present if the change is a promotion, and these configs have been promoted again since. The values that the undo restores in them become overrides, which later promotions keep.
+          type: array
+          items:
+            $ref: "#/components/schemas/NewOverrideDto"
         hasDeletedProject:
           type: boolean
           example: true

@@ -364,7 +364,8 @@ describe('an undo', () => {
     await menu.patch(discount(20)).expect(201);
     const [{ index }] = (await promote(production)).changesets;
     await production.patch([replace('/title', 'Own')]).expect(201);
-    const { items, reverts } = await production.planUndo(index);
+    const { items, reverts, newOverrides } = await production.planUndo(index);
+    expect(newOverrides).toBeUndefined();
     expect((await requests.open(world.admin, items, { reverts }).expect(201)).body).toMatchObject({
       state: 'published',
       reverts,

@@ -32,13 +32,20 @@ async function undoChange(context: Context, change: number, options: Confirmable
   const propose = (after?: Proposal['items'][number]) =>
     context.api.check<UndoPlan>(`/v1/activity/${change}/undo`, { after: after && `${after.projectId}/${after.key}` });
   const plan = await propose();
-  const { items, hasMore, leftAlone = [], hasDeletedProject } = plan;
+  const { items, hasMore, leftAlone = [], newOverrides = [], hasDeletedProject } = plan;
   const projectLabelOf = await loadProjectLabels(context.api, [...items, ...leftAlone]);
+  const inProject = (id: string): string => (projectLabelOf ? ` in ${projectLabelOf(id)}` : '');
   for (const { projectId, key, pointer, reason, lines = [] } of leftAlone) {
-    const project = projectLabelOf ? ` in ${projectLabelOf(projectId)}` : '';
     const lineList = lines.length === 0 ? '' : ` (${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')})`;
-    context.out.message(`Leaving ${key}${pointer && `#${pointer}`}${lineList}${project} alone: ${reasons[reason]}.`);
+    context.out.message(
+      `Leaving ${key}${pointer && `#${pointer}`}${lineList}${inProject(projectId)} alone: ${reasons[reason]}.`,
+    );
   }
+  for (const { projectId, key } of newOverrides)
+    context.out.message(
+      `Warning: ${key}${inProject(projectId)} has been promoted again since, so the restored values become overrides, which later promotions keep. ` +
+        'To remove them, set the same values in the base project and promote.',
+    );
   if (hasDeletedProject) context.out.message('Leaving a deleted project alone: it keeps the change if it is restored.');
   await applyProposal(context, options, {
     title: titleOf(plan),

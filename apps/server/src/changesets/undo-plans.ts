@@ -39,6 +39,8 @@ export interface UndoPlan {
   readonly undo: UndoneChange;
   readonly items: readonly ChangeInput[];
   readonly leftAlone: readonly (ConfigName & LeftAlone)[];
+  /** The configs that were promoted again after the undone promotion, so that the restored values become overrides. */
+  readonly newOverrides: readonly ConfigName[];
 }
 
 export interface RevertPlan extends Pick<UndoPlan, 'undo' | 'items'> {
@@ -101,6 +103,7 @@ export class UndoPlans {
     const takeovers = await this.#loadTakeovers(change.index, context);
     const items: ChangeInput[] = [];
     const leftAlone: (ConfigName & LeftAlone)[] = [];
+    const newOverrides: ConfigName[] = [];
     let isPartial = hasDeletedProject;
     const slicer = new TimeSlicer();
     for (const item of changed) {
@@ -108,6 +111,7 @@ export class UndoPlans {
       try {
         const planned = await this.#planItem(change, item, currentStateOf(this.consensus.state, item), takeovers);
         if (planned.isNeeded) items.push(planned.change);
+        if (planned.createsOverrides) newOverrides.push({ projectId: item.projectId, key: item.key });
         for (const part of planned.leftAlone) leftAlone.push({ projectId: item.projectId, key: item.key, ...part });
       } catch (error) {
         const isRequired =
@@ -119,7 +123,7 @@ export class UndoPlans {
       }
       await slicer.next();
     }
-    return { undo: { ...change, isComplete: leftAlone.length === 0 && !isPartial }, items, leftAlone };
+    return { undo: { ...change, isComplete: leftAlone.length === 0 && !isPartial }, items, leftAlone, newOverrides };
   }
 
   /** Environments share their keys, so a key and a version do not tell which of them blocks the undo. */
@@ -266,7 +270,13 @@ export class UndoPlans {
       !isSameState(current, target) ||
       (target.content !== null && releasesValues) ||
       (target.content !== null && restores.length > 0);
-    return { change: { ...changeToState(item, current, target), planned }, isNeeded, leftAlone };
+    const createsOverrides =
+      before.baseVersion !== after.baseVersion &&
+      target.baseVersion !== before.baseVersion &&
+      target.baseVersion !== null &&
+      target.content !== null &&
+      target.content !== current.content;
+    return { change: { ...changeToState(item, current, target), planned }, isNeeded, leftAlone, createsOverrides };
   }
 
   /** Returns undefined unless the config's base version has changed from `oldVersion`. */

@@ -53,7 +53,7 @@ export class UndoController {
   ) {
     const { after }: ProposeUndoDto = dto;
     const change = await this.plans.load(index, context);
-    const { items, leftAlone } = await this.plans.plan(change, context);
+    const { items, leftAlone, newOverrides } = await this.plans.plan(change, context);
     const last = items.findIndex(({ projectId, key }) => `${projectId}/${key}` === after);
     if (after !== undefined && last === -1)
       reject('version-conflict', 'The config named by `after` is not part of the undo now. Preview the undo again.');
@@ -62,6 +62,7 @@ export class UndoController {
       ...(await this.proposals.propose(items.slice(last + 1), context)),
       reverts,
       leftAlone,
+      ...(newOverrides.length > 0 && { newOverrides }),
       ...(change.hasDeletedProject && { hasDeletedProject: true }),
     };
   }

@@ -1,4 +1,4 @@
-import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
 import { IsString, MaxLength, ValidateIf } from 'class-validator';
 import { ProposedChangesDto } from '../changesets/proposed-changes.dto';
 
@@ -54,6 +54,8 @@ export class LeftAloneDto {
   readonly lines?: readonly number[];
 }
 
+export class NewOverrideDto extends PickType(LeftAloneDto, ['projectId', 'key']) {}
+
 export class ProposedUndoDto extends ProposedChangesDto {
   @ApiProperty({
     type: 'integer',
@@ -65,6 +67,14 @@ export class ProposedUndoDto extends ProposedChangesDto {
 
   @ApiProperty({ type: [LeftAloneDto], description: 'The parts of the change that stay. At most 20 per config.' })
   readonly leftAlone: readonly LeftAloneDto[];
+
+  @ApiPropertyOptional({
+    type: [NewOverrideDto],
+    description:
+      'Present if the change is a promotion, and these configs have been promoted again since. The values that the ' +
+      'undo restores in them become overrides, which later promotions keep.',
+  })
+  readonly newOverrides?: readonly NewOverrideDto[];
 
   @ApiPropertyOptional({
     example: true,

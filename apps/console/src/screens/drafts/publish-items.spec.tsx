@@ -130,6 +130,12 @@ describe('PublishItems', () => {
     expect(postedBodies('/v1/changesets')).toMatchObject([{ reverts: 7, items: [{ key: 'a' }, { key: 'a' }] }]);
   });
 
+  it('warns if an undo turns values into overrides', async () => {
+    renderDialog(true, validPreviews, { reverts: 7, leftAlone: [], newOverrides: [{ projectId: 'live', key: 'b' }] });
+    const warning = await screen.findByRole('status', { name: 'The restored values become overrides' });
+    expect(warning.textContent).toContain('A later promotion also changed b.');
+  });
+
   it('names the secrets that a rollback leaves, and does not report success', async () => {
     const respond = () => ({ index: 9 });
     const { user } = renderDialog(true, validPreviews, { changedSecrets: ['password'], respond });

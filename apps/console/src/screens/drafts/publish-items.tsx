@@ -41,7 +41,7 @@ type ConfigRef = Pick<Item, 'projectId' | 'key'>;
 
 /** Changes proposed by the server, each with a dry-run preview. */
 export type Proposal = ApiSchemas['ProposedChangesDto'] &
-  Partial<Pick<UndoPlan, 'reverts' | 'leftAlone'>> &
+  Partial<Pick<UndoPlan, 'reverts' | 'leftAlone' | 'newOverrides'>> &
   Pick<ApiSchemas['RestorationDto'], 'changedSecrets' | 'skippedKeys'> & {
     /** For each item, the patch that a change request gets in its place, if there is one. */
     readonly patches?: readonly ChangeItem['patch'][];
@@ -106,6 +106,7 @@ export function PublishItems({ queryKey, fetchProposal, emptyMessage, intro, ...
           <Stack>
             {intro}
             <LeftAloneWarning leftAlone={proposal.leftAlone ?? []} />
+            {proposal.newOverrides && <NewOverridesWarning configs={proposal.newOverrides} />}
             <ChangedSecretsWarning names={proposal.changedSecrets} />
             {proposal.hasMore && (
               <p>Showing the first {proposal.items.length}. Publish these, then repeat for the rest.</p>
@@ -138,6 +139,14 @@ function LeftAloneWarning({ leftAlone }: { leftAlone: readonly LeftAlone[] }) {
     </Alert>
   );
 }
+
+const NewOverridesWarning = ({ configs }: { configs: readonly ConfigRef[] }) => (
+  <Alert color="orange" icon={<Icon name="alert" />} role="status" title="The restored values become overrides">
+    A later promotion also changed{' '}
+    <UserText>{truncate([...new Set(configs.map(({ key }) => key))].join(', '), 200)}</UserText>. Future promotions keep
+    these overrides. To remove them, set the same values in the base project and promote.
+  </Alert>
+);
 
 interface Outcome {
   readonly changes: readonly PastChange[];
