@@ -59,6 +59,7 @@ export { mergeDocuments, overridesIn } from './merge/merge-documents';
 export type { MaybeJson, Merged, Override } from './merge/merge-documents';
 export { mergeLists } from './merge/merge-lists';
 export { applyPatch, PatchMismatch } from './diff/apply-patch';
+export { summarizePatch } from './diff/patch-summary';
 export type { PatchStep } from './diff/apply-patch';
 export {
   applyInverse,

@@ -117,6 +117,37 @@ const scenarios: Readonly<Record<string, () => Promise<void>>> = {
     expect((await cg('activity', '-n', '200')).out).toMatch(new RegExp(`^${change} .*\\n +\\(partly undone\\)$`, 'm'));
   },
 
+  async 'warns that undoing an earlier promotion leaves overrides'() {
+    const base = await world.aProject();
+    const inBase = (...args: readonly string[]) => cg(...args, '-p', base.name);
+    await world.aConfig(base, schema, 'pool', { min: 1, max: 1 });
+    const live = await world.asAdmin('post', `/v1/projects/${base.id}/environments`).send({ name: 'live' }).expect(201);
+    const promote = async (): Promise<number> =>
+      (await world.asAdmin('post', `/v1/projects/${live.body.id}/promotions`).send({}).expect(200)).body.changesets[0]
+        .index;
+    await promote();
+    await inBase('set', 'pool#/min', '2');
+    const change = await promote();
+    await inBase('set', 'pool#/max', '2');
+    await promote();
+    expect((await inBase('undo', String(change))).err).toMatch(/^Warning: pool.* the restored values become overrides/);
+  },
+
+  async 'shows a removal that is repeated as one step'() {
+    await create('limits', { n: 1 });
+    const path = '/old';
+    const patch = [
+      { op: 'add', path, value: null },
+      { op: 'replace', path, value: null },
+      { op: 'remove', path },
+    ];
+    const items = [{ projectId: project.id, key: 'limits', operation: 'patch', patch }];
+    const publishAt = new Date(Date.now() + 3_600_000).toISOString();
+    const { body } = await world.asAdmin('post', '/v1/requests').send({ title: 'Keep', items, publishAt }).expect(201);
+    const { out } = await cg('requests', 'show', body.id);
+    expect(out.match(/\/old .*/g)).toEqual(['/old is removed']);
+  },
+
   async 'warns that a second rollback returns to the version that was rolled back'() {
     await create('menu', { n: 1 });
     for (const n of [2, 3]) await write('menu', { n });

@@ -1,4 +1,4 @@
-import { jsonText } from '@config-guardian/values';
+import { jsonText, summarizePatch } from '@config-guardian/values';
 import type { Api } from '../api/api';
 import type { ApiSchemas } from '../api/api-schemas';
 import { errorMessage, isSafeguardError, withFlagNames } from '../api/policy-errors';
@@ -68,7 +68,7 @@ function describeHiddenSteps(
   changes: ReviewedItem['changes'],
 ): readonly string[] {
   const isInside = (pointer: string, parent: string): boolean => `${pointer}/`.startsWith(`${parent}/`);
-  return patch.flatMap(({ op, path, value = null }) => {
+  return summarizePatch(patch).flatMap(({ op, path, value = null }) => {
     const target = path.replace(/\/-$/, '');
     const isShown = changes.some(({ pointer }) => isInside(pointer, target) || isInside(target, pointer));
     if (isShown && op !== 'test') return [];

@@ -1,4 +1,4 @@
-import { truncate } from '@config-guardian/values';
+import { summarizePatch, truncate } from '@config-guardian/values';
 import type { PatchOperation } from '../../json/json-patches';
 import { formatSecretReferences } from '../../json/secret-references';
 import { summarizeText } from '../../json/text-values';
@@ -22,7 +22,7 @@ export function PatchList({ patch }: { patch: readonly PatchOperation[] }) {
   const isPlainData = useIsPlainData();
   return (
     <ul className="changes">
-      {patch.map(({ op, path, value }, position) => (
+      {summarizePatch(patch).map(({ op, path, value }, position) => (
         // oxlint-disable-next-line react/no-array-index-key -- A patch may name a path twice, and is never reordered.
         <li key={position}>
           {wordings[op][0]} <PatchPath path={isPlainData ? path : path.replace(/\/\$template$/, '')} />
