@@ -179,8 +179,9 @@ describe('a directory of config files', () => {
     expect(await menu.content()).toEqual(initial);
   });
 
-  const forAnHour = async (...args: readonly string[]): Promise<string> =>
-    (JSON.parse((await shell.cg(...args, '--until', '+1h', '-o', 'json')).out) as { id: string }).id;
+  const open = async (until: string, ...args: readonly string[]): Promise<string> =>
+    (JSON.parse((await shell.cg(...args, '--until', until, '-o', 'json')).out) as { id: string }).id;
+  const forAnHour = (...args: readonly string[]): Promise<string> => open('+1h', ...args);
 
   it('gets no file for a temporarily created config', async () => {
     await forAnHour('set', 'sale', '{"on":true}', '--schema', schema.id);
@@ -266,6 +267,40 @@ describe('a directory of config files', () => {
     await cg(command, directory);
     await menu.expire(id).expect(200);
     expect(await cg('apply', directory)).toContain('Nothing to change');
+  });
+
+  it('creates the config of a new file whose key has existed temporarily, but not of one that was deleted', async () => {
+    await cg('pull', directory);
+    await menu.waitForState(await open('+3s', 'set', 'sale', '{"on":true}', '--schema', schema.id), 'ended');
+    addSaleFile();
+    expect(await cg('apply', directory)).toContain('Changed 1 config');
+    rmSync(join(directory, '.cg'), { recursive: true });
+    const conflict = { code: 1, err: like(/Conflict in sale/) };
+    const id = await forAnHour('delete', 'sale');
+    expect(await shell.cg('apply', directory)).toMatchObject(conflict);
+    await menu.expire(id).expect(200);
+    await cg('delete', 'sale', '--request');
+    expect(await shell.cg('apply', directory)).toMatchObject(conflict);
+  });
+
+  it.each([
+    ['cg pull', false],
+    ['hand', true],
+  ])('creates its own expired config again after the file was removed by %s', async (_description, removesFile) => {
+    addSaleFile();
+    await menu.expire(await forAnHour('apply', directory)).expect(200);
+    if (removesFile) rmSync(join(directory, 'sale.json'));
+    await cg('pull', directory);
+    writeFileSync(join(directory, 'sale.json'), '{"on":true}');
+    writeFileSync(join(directory, '.schemas.yaml'), `sale: ${schema.id}\n`);
+    expect(await cg('apply', directory)).toContain('Changed 1 config');
+  });
+
+  it('does not repeat the temporary creation of another checkout', async () => {
+    addSaleFile();
+    await menu.expire(await forAnHour('apply', directory)).expect(200);
+    rmSync(join(directory, '.cg'), { recursive: true });
+    expect(await shell.cg('apply', directory)).toMatchObject({ code: 1, err: like(/Conflict in sale/) });
   });
 
   it('warns that an edited list replaces its temporary entries', async () => {

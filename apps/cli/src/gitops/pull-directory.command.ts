@@ -121,7 +121,7 @@ export const pullCommand = (): Command =>
                   `${asOf === undefined ? `${key} was deleted on the server` : `${key} did not exist at that time`}.`,
               );
             }
-            pulledVersions?.forget(key);
+            pulledVersions?.recordPulledDeletion(key);
           });
         }
         for (const step of plan.steps) {
@@ -198,6 +198,7 @@ async function withoutTemporaryConfigs(
     // As long as it is recorded, the missing file counts as a deletion after the expiry.
     else if (force) pulledVersions?.forget(key);
   }
+  for (const key of plan.goneKeys) if (!deletions.has(key)) pulledVersions?.recordPulledDeletion(key);
   warnAboutTemporaryMatches(out, comparison, deletions);
   const outdatedKeys = plan.outdatedKeys.filter((key) => !deletions.has(key));
   const conflicts = plan.conflicts.filter(({ key }) => !deletions.has(key));

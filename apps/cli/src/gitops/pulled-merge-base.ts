@@ -3,6 +3,9 @@ import type { JsonValue } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
+import type { ChangeRequest } from '../change-requests/change-request';
+import { ignoreUnsupported } from '../change-requests/failed-checks';
+import type { Revision } from '../configs/revisions';
 import { listRevisions } from '../configs/revisions';
 import type { StoredConfig } from '../configs/stored-config';
 import { configUrlPath } from '../configs/stored-config';
@@ -11,6 +14,7 @@ import { AppliedCommits } from './applied-commits';
 import { committedValue } from './commit-merge-base';
 import type { GitFolder } from './git-folder';
 import type { LocalConfig } from './local-configs';
+import { applyTitlePrefix } from './merged-commits';
 import type { MergeBase } from './plan';
 import { BaseGoneError } from './plan';
 import type { PulledVersions } from './pulled-versions';
@@ -74,7 +78,20 @@ export class PulledMergeBase implements MergeBase {
     const latest = await listRevisions(this.api, this.project, key, { pageSize: 1, content: false }).next();
     if (latest.done || this.pulledVersions.isOwnDeletion(key, latest.value.version)) return false;
     // The end of the temporary config that a new file has matched is expected.
-    return !this.pulledVersions.isNew(key) || this.pulledVersions.versionOf(key) !== latest.value.version - 1;
+    if (this.pulledVersions.isNew(key) && this.pulledVersions.versionOf(key) === latest.value.version - 1) return false;
+    const expired = await this.#findExpiredChange(latest.value).catch(ignoreUnsupported);
+    // The file that cg apply --until sent from another checkout may have arrived through git.
+    return !expired || (expired.title.startsWith(applyTitlePrefix) && !this.pulledVersions.hasFollowedDeletion(key));
+  }
+
+  /** Returns the temporary change whose expiry created the version, if any. */
+  async #findExpiredChange({ key, modIndex, createdAt }: Revision): Promise<ChangeRequest | undefined> {
+    const query = { projectId: this.project.id, key, since: createdAt, until: createdAt };
+    const { items } = await this.api.get<ApiSchemas['PageOfActivityDto']>('/v1/activity', query);
+    const change = items.find(({ index }) => index === modIndex);
+    if (!change?.changeRequestId || change.temporary) return undefined;
+    const request = await this.api.get<ChangeRequest>(`/v1/requests/${change.changeRequestId}`);
+    return request.until === null ? undefined : request;
   }
 
   /** Returns undefined if the server has no such version. */

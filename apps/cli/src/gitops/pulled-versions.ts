@@ -69,7 +69,7 @@ export class PulledVersions {
   readonly #savedState: StateFile;
   readonly #records: Map<string, VersionRecord>;
   readonly #sent: Map<string, UnconfirmedWrite>;
-  /** The version of each deletion that came from this directory. */
+  /** The version of each deletion that came from this directory, or 0 for one that it pulled. */
   readonly #deletions: Map<string, number>;
   /** Oldest first. */
   #requested: readonly RequestedEdit[];
@@ -178,6 +178,15 @@ export class PulledVersions {
   recordDeletion(key: string, version: number): void {
     this.forget(key);
     this.#deletions.set(key, version);
+  }
+
+  recordPulledDeletion(key: string): void {
+    this.recordDeletion(key, 0);
+  }
+
+  /** Whether the directory has been without the key's file since a deletion. */
+  hasFollowedDeletion(key: string): boolean {
+    return this.#deletions.has(key);
   }
 
   isOwnDeletion(key: string, version: number): boolean {
