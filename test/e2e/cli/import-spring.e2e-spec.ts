@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { CommandLine, like } from '../../support/command-line';
 import type { SpringRecording } from '../../support/recorded-spring-server';
@@ -75,13 +75,46 @@ describe('cg import spring, with recorded responses of Spring Cloud Config Serve
   it.each([
     ['the same import', false],
     ['an earlier import', true],
-  ])('warns once if a {cipher} value of %s has the name of an existing secret', async (_name, importsFirst) => {
+  ])('fails while a {cipher} value of %s has the name of an existing secret', async (_name, importsFirst) => {
     expect(await shell.with({}, 'another', 'secret', 'set', 'vault.db.password')).toMatchObject({ code: 0 });
     if (importsFirst) expect(await importWith()).toMatchObject({ code: 0 });
-    const warnedSecrets = async () =>
-      (await importWith('--put-secrets', oldServer.url)).err.match(/(?<=^Warning: .*The secret )\S+(?= already)/gm);
-    expect(await warnedSecrets()).toEqual(['vault.db.password']);
-    expect(await warnedSecrets()).toBeNull();
+    const collision = {
+      code: 1,
+      err: like(/secret vault.db.password already exists.*\nBefore .*delete configs\/.cg\/pending-secrets/),
+    };
+    expect(await importWith('--put-secrets', oldServer.url)).toMatchObject(collision);
+    expect(await importWith('--put-secrets', oldServer.url)).toMatchObject(collision);
+    rmSync(join(shell.folder, 'configs/.cg/pending-secrets'));
+    expect(await importWith('--put-secrets', oldServer.url)).toMatchObject({ code: 0, err: like(/Left 3 existing/) });
+  });
+
+  it('gives a new {cipher} value another name than the secret that replaced its plain value', async () => {
+    mkdirSync(join(shell.folder, 'repo'));
+    const importPassword = (password: string) => {
+      shell.write('repo/orders.yml', `db:\n  password: '${password}'\n`);
+      return shell.cg('import', 'spring', 'repo', '--out', 'configs');
+    };
+    const reference = (name: string) => shell.write('configs/orders.yaml', `db:\n  password: { $secret: ${name} }\n`);
+    await importPassword('plain');
+    reference('orders.db.password');
+    const { code, err } = await importPassword('{cipher}01');
+    const [, name = ''] = /\/db\/password \(the source references the secret (\S+)\)/.exec(err) ?? [];
+    expect({ code, name }).toEqual({ code: 1, name: like(/^orders.db.password-\w{8}$/) });
+    reference(name);
+    expect(await importPassword('{cipher}01')).toMatchObject({ code: 0, err: like(/The configs need 1 secret/) });
+    expect(shell.read('configs/.import/ciphers')).toContain(`  ${name}  `);
+  });
+
+  it('does not give a new {cipher} value the name of a secret that another file references', async () => {
+    for (const name of ['repo', 'configs']) mkdirSync(join(shell.folder, name));
+    shell.write('configs/mail.json', '{"url": {"$template": "smtp://{{secret orders.token}}@mail"}}');
+    shell.write('repo/orders.yml', "token: '{cipher}01'\n");
+    for (const outcome of [/Imported/, /Nothing to change/])
+      expect(await shell.cg('import', 'spring', 'repo', '--out', 'configs')).toMatchObject({
+        code: 0,
+        err: like(outcome),
+      });
+    expect(shell.read('configs/orders.yaml')).toMatch(/\$secret: orders.token-\w{8}\n/);
   });
 
   it('reports a map whose entries have another order, and no other map', async () => {
@@ -123,6 +156,8 @@ describe('cg import spring, with recorded responses of Spring Cloud Config Serve
       code: 1,
       err: like(/its secret is missing. .*cg secret set vault.db.password/),
     });
+    await shell.with({}, 'by hand', 'secret', 'set', 'vault-docker.db.password');
+    expect(await importWith('--put-secrets', oldServer.url)).toMatchObject({ code: 0 });
   });
 
   it('compares the folder, with credentials in the URL, and does not count secrets as verified', async () => {

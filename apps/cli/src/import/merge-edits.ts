@@ -1,6 +1,6 @@
 // Combines a new import of a file with the edits that were made to the file since the last import.
 import { isJsonArray, isJsonObject, mergeDocuments, referencedSecretName } from '@config-guardian/values';
-import type { FormatName, JsonValue } from '@config-guardian/values';
+import type { FormatName, JsonValue, Override } from '@config-guardian/values';
 import { FormatError } from '../files/file-format';
 import { readConfigFile, renderConfigFile } from '../files/file-formats';
 import { mergeText } from '../gitops/merge-text';
@@ -27,12 +27,19 @@ export function mergeEdits(format: FormatName, base: Buffer, edited: Buffer, imp
     const { content = null, kept = [] } = text ? { content: text.content } : mergeDocuments(before, source, local);
     const secrets = kept.flatMap(({ pointer, value, parentValue }) => secretInPlaceOf(parentValue, value, pointer));
     const conflicts = kept.filter(({ pointer }) => !secrets.some((secret) => secret.pointer === pointer));
-    if (conflicts.length > 0) return { conflicts: conflicts.flatMap(({ pointer }) => pointer || []) };
+    if (conflicts.length > 0) return { conflicts: conflicts.flatMap(describeConflict) };
     return { bytes: renderConfigFile(format, content, edited), secrets };
   } catch (error) {
     if (error instanceof FormatError) return { conflicts: [] };
     throw error;
   }
+}
+
+/** The import chooses the names of secrets, so the user cannot look them up in the source. */
+function describeConflict({ pointer, parentValue }: Override): readonly string[] {
+  const name = pointer.endsWith('/$secret') ? parentValue : referencedSecretName(parentValue);
+  if (pointer === '') return [];
+  return [typeof name === 'string' ? `${pointer} (the source references the secret ${name})` : pointer];
 }
 
 const read = (format: FormatName, bytes: Buffer): JsonValue => readConfigFile('', bytes, format).value;

@@ -89,7 +89,8 @@ export function writeFolder(directory: string, folder: FolderFiles, force: boole
   // The checksums come last, so that the next run completes an import that was killed.
   withRollback(directory, [...changed.keys(), attributesFileName, gitignoreName, originalsName, checksumsName], () => {
     ignoreState();
-    for (const [name, bytes] of changed) setFile(join(directory, name), bytes);
+    // Sorting writes `.import/ciphers` before the files that reference its names, which would otherwise count as taken.
+    for (const name of [...changed.keys()].sort()) setFile(join(directory, name), changed.get(name));
     for (const { name, format } of configFiles) if (format === 'text') keepLineEndings(directory, name);
     setFile(join(directory, originalsName), Buffer.from(texts), 0o600);
     setFile(join(directory, checksumsName), Buffer.from(checksums));

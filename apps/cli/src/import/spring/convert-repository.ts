@@ -30,6 +30,7 @@ export function convertRepository(
   directory: string,
   searchPaths: readonly string[] = [],
   earlierCiphers = '',
+  reservedSecrets: readonly string[] = [],
 ): SpringImport {
   const notes: ImportNote[] = [];
   const repository = readRepository(directory, searchPaths, notes);
@@ -38,7 +39,7 @@ export function convertRepository(
   const { configs: mergedConfigs, conflicts } = mergeDocuments(documents, owners, notes);
   const claimKey = keyClaimer(notes);
   const validConfigs = mergedConfigs.filter((config) => claimKey(config.key, sourceOf(config)));
-  const { values, ciphers } = nameSecrets(validConfigs, earlierCiphers);
+  const { values, ciphers } = nameSecrets(validConfigs, earlierCiphers, reservedSecrets);
   const configs = validConfigs.map((config) => toConfig(config, values));
   const encryptedValues = [...new Map(values.map((value) => [value.secretName, value])).values()];
   const resources = readResources(repository, notes).filter(({ key, source }) => claimKey(key, source));

@@ -12,7 +12,7 @@ import { ConfigServer } from './config-server';
 import type { SpringImport } from './convert-repository';
 import { convertRepository } from './convert-repository';
 import { addPendingSecrets, putSecrets } from './put-secrets';
-import { ciphersName, parseCiphers } from './secret-names';
+import { ciphersName, parseCiphers, readReservedNames } from './secret-names';
 import { verifySpring } from './verify';
 
 interface Options extends ImportOptions {
@@ -48,8 +48,8 @@ export const importSpringCommand = (): Command =>
     {
       read(context, directory, options) {
         requireValidOptions(context, directory, options);
-        const ciphers = readIfExists(join(options.out, importFolderName, ciphersName))?.toString();
-        return convertRepository(directory, options.searchPaths, ciphers);
+        const ciphers = readIfExists(join(options.out, importFolderName, ciphersName))?.toString() ?? '';
+        return convertRepository(directory, options.searchPaths, ciphers, readReservedNames(options.out, ciphers));
       },
       async afterWrite(context, { encryptedValues }, options, earlier) {
         const earlierNames = new Set(parseCiphers(earlier.get(ciphersName) ?? '').map(({ secretName }) => secretName));

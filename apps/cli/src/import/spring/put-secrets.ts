@@ -1,5 +1,5 @@
 // Copies decrypted values from the old server to the project's secrets. They exist only in this process's memory.
-import { appendFileSync, rmSync } from 'node:fs';
+import { appendFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { getOwnField } from '@config-guardian/values';
 import type { SpringPropertySource } from '@config-guardian/protocols';
@@ -13,14 +13,16 @@ import type { ConfigServer } from './config-server';
 import { suffixAfter } from './repository';
 import type { EncryptedValue } from './secret-names';
 
-/** The names that imports have given to new `{cipher}` values since the last `--put-secrets`, one on each line. */
+/** The names of new `{cipher}` values, one on each line, until `--put-secrets` finds that the project does not use them. */
 const pendingName = '.cg/pending-secrets';
 
 /** `--put-secrets` may follow in a later import, to which these values are no longer new. */
 export function addPendingSecrets(directory: string, values: readonly EncryptedValue[]): void {
-  if (values.length > 0)
-    appendFileSync(join(directory, pendingName), values.map(({ secretName }) => `${secretName}\n`).join(''));
+  if (values.length > 0) appendFileSync(join(directory, pendingName), formatNames(values));
 }
+
+const formatNames = (values: readonly EncryptedValue[]): string =>
+  values.map(({ secretName }) => `${secretName}\n`).join('');
 
 /** Creates the missing secrets, or none if one of them cannot be decrypted. Existing ones may have been rotated. */
 export async function putSecrets(
@@ -32,6 +34,14 @@ export async function putSecrets(
   const project = await currentProject();
   const existingNames = new Set((await listSecrets(api, project)).map(({ name }) => name));
   const missing = encryptedValues.filter(({ secretName }) => !existingNames.has(secretName));
+  const pendingPath = join(directory, pendingName);
+  const pendingNames = new Set(readIfExists(pendingPath)?.toString().split(/\r?\n/));
+  const collisions = encryptedValues.filter(
+    ({ secretName }) => pendingNames.has(secretName) && existingNames.has(secretName),
+  );
+  // A secret that is created from now on, also by hand after an error, is meant for its {cipher} value.
+  if (collisions.length === 0) rmSync(pendingPath, { force: true });
+  else writeFileSync(pendingPath, formatNames(collisions));
   const plainTexts = new Map<string, string>();
   const errors: string[] = [];
   for (const encrypted of missing) {
@@ -50,14 +60,15 @@ export async function putSecrets(
     await api.change('PUT', `${secretsPath(project)}/${name}`, { value, expectedVersion: 0 });
     out.message(`Created secret ${name} in ${project.name}.`);
   }
-  const pendingNames = new Set(readIfExists(join(directory, pendingName))?.toString().split('\n'));
-  for (const { key, propertyName, secretName } of encryptedValues)
-    if (pendingNames.has(secretName) && existingNames.has(secretName))
-      out.message(
-        `Warning: ${key}: The secret ${secretName} already exists in ${project.name}, so it did not get the {cipher} ` +
-          `value of ${propertyName}. If the values differ, run: cg secret set ${secretName}${targetFlags}`,
-      );
-  rmSync(join(directory, pendingName), { force: true });
+  if (collisions.length > 0)
+    abortCommand('differs', [
+      ...collisions.map(
+        ({ key, propertyName, secretName }) =>
+          `${key}: The secret ${secretName} already exists in ${project.name}, so it did not get the {cipher} value of ${propertyName}.`,
+      ),
+      `Before you apply the configs, rotate each secret whose value differs: cg secret set NAME${targetFlags}. ` +
+        `Then delete ${pendingPath} to accept the existing secrets.`,
+    ]);
   const keptCount = encryptedValues.length - missing.length;
   if (keptCount > 0) out.message(`Left ${formatCount(keptCount, 'existing secret')} in ${project.name} unchanged.`);
   if (encryptedValues.length === 0) out.message('The repository has no {cipher} values, so no secret was created.');

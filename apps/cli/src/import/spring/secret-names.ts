@@ -1,9 +1,12 @@
 // An import never overwrites a secret, so a name must stand for the same {cipher} value in every import.
-import { jsonText } from '@config-guardian/values';
+import { existsSync } from 'node:fs';
+import { findSecretReferences, jsonText, tokensOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
+import { readFiles } from '../../gitops/local-configs';
 import { checksumOf } from '../write-folder';
 import type { SourcedProperty } from './documents';
 import type { MergedConfig } from './merge-documents';
+import { childName } from './properties';
 
 export const ciphersName = 'ciphers';
 
@@ -28,10 +31,21 @@ interface Fingerprint {
 type Usage = Fingerprint & Omit<EncryptedValue, 'secretName'>;
 type Entry = Fingerprint & { readonly secretName: string };
 
+/** Returns the secrets that the user has referenced in a folder, and the names that the paths of these references imply. */
+export function readReservedNames(directory: string, earlierCiphers: string): readonly string[] {
+  const importedNames = new Set(parseCiphers(earlierCiphers).map(({ secretName }) => secretName));
+  return [...(existsSync(directory) ? readFiles(directory, []).configs.values() : [])].flatMap(({ key, value }) =>
+    [...findSecretReferences(value)].flatMap(({ name, pointer }) =>
+      importedNames.has(name) ? [] : [name, toSecretName(key, tokensOf(pointer)?.reduce(childName, '') ?? '')],
+    ),
+  );
+}
+
 /** `earlierCiphers` is the `ciphers` of the last import. It includes unused names, because their secrets may still exist. */
 export function nameSecrets(
   configs: readonly MergedConfig[],
   earlierCiphers: string,
+  reservedNames: readonly string[],
 ): { readonly values: readonly EncryptedValue[]; readonly ciphers: string } {
   const earlier = parseCiphers(earlierCiphers);
   const usages = configs.flatMap(findUsages);
@@ -40,17 +54,22 @@ export function nameSecrets(
   const usedNames = new Set(keptNames.values());
   const earlierNames = new Set(earlier.map(({ secretName }) => secretName));
   const isUnused = ({ secretName }: Entry): boolean => !usedNames.has(secretName);
-  const newName = (path: string): string => {
-    let name = path;
-    for (let number = 2; usedNames.has(name) || earlierNames.has(name); number++) name = `${path}-${number}`;
+  const firstFree = (stem: string): string => {
+    let name = stem;
+    for (let number = 2; usedNames.has(name) || earlierNames.has(name); number++) name = `${stem}-${number}`;
     return name;
   };
+  // Unlike the next number, the checksum stays the same after the user resolves a conflict by referencing this name.
+  const newName = ({ path, cipher }: Usage): string =>
+    firstFree(
+      [path, firstFree(path)].some((name) => reservedNames.includes(name)) ? `${path}-${cipher.slice(0, 8)}` : path,
+    );
   const values = usages.map((usage) => {
     const secretName =
       keptNames.get(usage) ??
       namesByProperty.get(usage.property) ??
       earlier.find((entry) => entry.cipher === usage.cipher && isUnused(entry))?.secretName ??
-      newName(usage.path);
+      newName(usage);
     namesByProperty.set(usage.property, secretName);
     usedNames.add(secretName);
     return { ...usage, secretName };
@@ -78,13 +97,16 @@ const hash = (value: JsonValue): string => checksumOf(Buffer.from(jsonText(value
 
 const withoutIndexes = (name: string): string => name.replace(/\[\d+\]/g, '[]');
 
+const toSecretName = (key: string, propertyName: string): string =>
+  `${key}.${propertyName}`
+    .replace(/\[(\d+)\]/g, '.$1')
+    .replace(/[^\w.-]+/g, '-')
+    .slice(0, 240);
+
 const findUsages = ({ key, properties }: MergedConfig): readonly Usage[] =>
   [...properties].flatMap(([propertyName, property]) => {
     if (typeof property.value !== 'string' || !property.value.startsWith('{cipher}')) return [];
-    const path = `${key}.${propertyName}`
-      .replace(/\[(\d+)\]/g, '.$1')
-      .replace(/[^\w.-]+/g, '-')
-      .slice(0, 240);
+    const path = toSecretName(key, propertyName);
     const [itemName] = /^.*\[\d+\]/.exec(propertyName) ?? [];
     const siblings = itemName === undefined ? [] : [...properties].filter(([name]) => name.startsWith(itemName));
     const item = hash([key, withoutIndexes(propertyName), ...siblings.map(([, { value }]) => value)]);
