@@ -26,6 +26,16 @@ it.each([
   expect([describeKeptOverride('production', override), describeRemovedOverride(override)]).toEqual([kept, ended]);
 });
 
+it.each([
+  [{ value: 9 }, '9 (not in the base project)'],
+  [{ parentValue: 2 }, 'removed, not 2'],
+  [{ value: null, parentValue: 2 }, 'null, not 2'],
+])('tells a missing value from null in %j', (values, text) => {
+  expect(describeKeptOverride('production', { key: 'app', pointer: '/port', ...values })).toBe(
+    `production keeps its override of app/port: ${text}.`,
+  );
+});
+
 it('shows an overridden template as a diff by lines', () => {
   const override = { key: 'app.conf', pointer: '/$template', parentValue: 'a\nb\n', value: 'a\nc\n' };
   const diff = ['  @@ -1,2 +1,2 @@', '   a', '  -b', '  +c'];

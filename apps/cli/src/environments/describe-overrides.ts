@@ -45,8 +45,11 @@ export function describeKeptOverride(
   const fields = pointer === '' ? overridesIn(parentValue, value) : [];
   if (fields.some((field) => field.pointer !== ''))
     return fields.flatMap((field) => describeKeptOverride(environment, { key, ...field }));
-  const values = isCut ? '(values omitted)' : formatShortValuePair(value, parentValue).join(', not ');
-  return `${environment} keeps its override of ${key}${pointer}${isCut ? '' : ':'} ${values}.`;
+  const subject = `${environment} keeps its override of ${key}${pointer}`;
+  if (isCut) return `${subject} (values omitted).`;
+  if (value === undefined) return `${subject}: removed, not ${formatShortValue(parentValue)}.`;
+  if (parentValue === undefined) return `${subject}: ${formatShortValue(value)} (not in the base project).`;
+  return `${subject}: ${formatShortValuePair(value, parentValue).join(', not ')}.`;
 }
 
 /** Describes an override that a promotion removes because the base project now has the same value. */
