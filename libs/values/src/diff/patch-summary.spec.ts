@@ -13,9 +13,11 @@ it('keeps only the removal of a field that is added, replaced and removed', () =
   ]);
 });
 
-it.each([[['add /a', 'replace /a']], [['add /a', 'replace /b', 'remove /a']], [['add /a', 'replace /a', 'remove /b']]])(
-  'keeps all of %j',
-  (steps) => {
-    expect(summarize(...steps)).toEqual(steps);
-  },
-);
+it.each([
+  [['add /a/0', 'replace /a/0', 'remove /a/0']],
+  [['add /a', 'replace /a']],
+  [['add /a', 'replace /b', 'remove /a']],
+  [['add /a', 'replace /a', 'remove /b']],
+])('keeps all of %j', (steps) => {
+  expect(summarize(...steps)).toEqual(steps);
+});
