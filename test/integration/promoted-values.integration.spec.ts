@@ -1,4 +1,5 @@
 import { LogClock } from '../../apps/server/src/consensus/log-clock';
+import { expectProblem } from '../support/problem';
 import { replace, ValueChanges } from '../support/value-changes';
 import { aWorld } from '../support/world';
 import type { World } from '../support/world';
@@ -57,6 +58,16 @@ describe('an object that the base and an environment both add', () => {
     skipMinutes(1);
     await production.waitForState(id, 'ended');
     expect(await production.content()).toEqual({ ...initial, delivery: { fee: 2 } });
+  });
+
+  it('is a conflict for a scheduled promotion if the environment then adds it temporarily', async () => {
+    const request = { title: 'Promote', promotion: { projectId: production.project.id }, publishAt: inMinutes(60) };
+    const { body } = await world.asAdmin('post', '/v1/requests').send(request).expect(201);
+    await production.open(add('/delivery', { city: 'Oslo' }), { until: inMinutes(120) });
+    const response = await world.asAdmin('post', `/v1/requests/${body.id}/update`).send({ hash: body.hash });
+    expect(expectProblem(response, 409, 'version-conflict').errors).toMatchObject([
+      { message: expect.stringContaining('menu/delivery') },
+    ]);
   });
 
   it.each([

@@ -183,7 +183,9 @@ function mergeConcurrentChange(current: StoredConfig, original: StoredConfig, ed
     if (lines.length === 0) return text.content;
     return abortWithConflict(`${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')} of ${key}`);
   }
-  const { content = null, kept: conflicts } = mergeDocuments(original.content, current.content, edited);
+  // The response does not say which values are temporary, so any added object may be.
+  const permanent = current.until ? null : current.content;
+  const { content = null, kept: conflicts } = mergeDocuments(original.content, current.content, edited, permanent);
   if (conflicts.length === 0) return content;
   return abortWithConflict(conflicts.map(({ pointer }) => `${key}${pointer && `#${pointer}`}`).join(', '));
 }

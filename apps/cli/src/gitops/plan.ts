@@ -151,15 +151,15 @@ async function classify(
   if (isSameJsonValue(base, stored.content)) return { kind: 'update', local, stored, base, isMerged: false };
   // An edit replaces a temporary value that the last pull or apply has reported.
   const outcome = mergeBase.isCurrent(stored)
-    ? toMergedOutcome(base, local, stored, overlayEdits(base, local.value, stored.content))
+    ? toMergedOutcome(base, local, stored, overlayEdits(base, local.value, stored.content, stored.permanentContent))
     : mergeBothSides(base, local, stored);
   if (outcome.kind === 'conflict' || stored.permanentContent === undefined) return outcome;
   return { ...outcome, permanentFile: [key, overlayEdits(base, local.value, stored.permanentContent)] };
 }
 
 /** Repeats the edits from `base` to `edited` on `target`. They win any conflict. */
-export const overlayEdits = (base: JsonValue, edited: JsonValue, target: JsonValue): JsonValue =>
-  (mergeText(base, edited, target) ?? mergeDocuments(base, target, edited)).content ?? null;
+export const overlayEdits = (base: JsonValue, edited: JsonValue, target: JsonValue, permanent = target): JsonValue =>
+  (mergeText(base, edited, target) ?? mergeDocuments(base, target, edited, permanent)).content ?? null;
 
 function mergeBothSides(base: JsonValue, local: LocalConfig, stored: StoredConfig): Outcome {
   const conflict: Conflict = { kind: 'conflict', key: stored.key, local, stored };
@@ -170,7 +170,7 @@ function mergeBothSides(base: JsonValue, local: LocalConfig, stored: StoredConfi
   const { content = null, kept: conflictingPaths = [] } =
     mergedText?.conflicts.length === 0
       ? { content: mergedText.content }
-      : mergeDocuments(base, stored.content, local.value);
+      : mergeDocuments(base, stored.content, local.value, stored.permanentContent);
   return conflictingPaths.length > 0
     ? { ...conflict, conflictingPaths }
     : toMergedOutcome(base, local, stored, content);

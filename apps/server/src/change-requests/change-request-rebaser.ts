@@ -17,6 +17,7 @@ import { templatesIn } from '../secrets/core/templates';
 import { baseVersionField, toChangeInput } from './change-request-contents';
 import type { ChangeRequestEntity } from './core/change-request.entity';
 import type { RequestItemEntity } from './core/request-item.entity';
+import { inversesOf } from './core/temporary-values.rules';
 
 /** Rebases the items of a change request onto the current versions of their configs. */
 @Injectable()
@@ -103,6 +104,7 @@ export class ChangeRequestRebaser {
     const conflict = current ? 'has changed since, and this change request would delete it' : 'has been deleted since';
     if (!current || content === null)
       return [{ message: `${key} ${conflict}; withdraw the change request and open a new one` }];
+    const inverses = inversesOf(this.consensus.state, item);
     const revision =
       expectedVersion === 0 ? undefined : await this.history.revision(projectId, key, expectedVersion, context);
     // The schema of a deleted config is no base for its re-creation.
@@ -111,6 +113,7 @@ export class ChangeRequestRebaser {
       base: base?.content ?? null,
       parent: current.content,
       current: content,
+      ...(inverses.length > 0 && { stored: { content: current.content, inverses } }),
       byLines: true,
     });
     if (kept.length > 0)

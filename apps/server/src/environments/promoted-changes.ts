@@ -76,7 +76,7 @@ export class PromotedChanges {
       base: baseContent,
       parent: sourceContent,
       current: current.content,
-      inverses: planned.inverses,
+      ...(planned.inverses.length > 0 && { stored: { content: current.content, inverses: planned.inverses } }),
       maxBytes,
     });
     const report = { key, kept, ended };

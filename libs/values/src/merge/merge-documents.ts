@@ -36,8 +36,8 @@ export interface Merged {
  * is a document that both sides created. The result has the parent's fields in the parent's order, then the fields that
  * only the environment has.
  *
- * `permanent` is `derived` without its temporary values. An object that was added temporarily stays whole, because
- * merging fields into it would end its expiry.
+ * `permanent` is the side that is stored in the config, without its temporary values. An object that was added
+ * temporarily stays whole, because merging fields into it would end its expiry.
  */
 export function mergeDocuments(base: MaybeJson, parent: MaybeJson, derived: MaybeJson, permanent = derived): Merged {
   const ids = new StructuralIds();

@@ -9,6 +9,7 @@ import {
 } from '@config-guardian/values';
 import type { MaybeJson, Override, PatchStep } from '@config-guardian/values';
 import { permanentContentOf } from '../../configs/permanent-content';
+import type { TemporaryContent } from '../../configs/permanent-content';
 
 /** Inputs of a three-way merge as canonical JSON. Null means that the config does not exist on that side. */
 export interface MergeRequest {
@@ -19,8 +20,8 @@ export interface MergeRequest {
    */
   readonly parent?: string | null;
   readonly current: string | null;
-  /** The serialized inverses of the temporary changes of `current`, in order of expiry. */
-  readonly inverses?: readonly string[];
+  /** The side that is stored in the config to be written, if that has temporary values. */
+  readonly stored?: TemporaryContent;
   /** Merges the edits of a text by lines. A promotion does not, because it keeps an overridden text whole. */
   readonly byLines?: boolean;
   /** If set, the result is `base` with the overrides of `current` at or below these pointers, listed in `kept`. */
@@ -59,7 +60,7 @@ export function mergeTexts({
   base,
   parent,
   current,
-  inverses = [],
+  stored,
   take,
   byLines,
   maxBytes = 64 * 1024,
@@ -89,8 +90,7 @@ export function mergeTexts({
   const [baseValue, parentValue, value] = [base, parent, current].map(parse);
   const text = byLines ? mergeTextContents(baseValue, value, parentValue) : undefined;
   if (text?.conflicts.length === 0) return { content: jsonText(text.content), kept: [], ended: [] };
-  const permanent =
-    current !== null && inverses.length > 0 ? parse(permanentContentOf({ content: current, inverses })) : value;
+  const permanent = stored ? parse(permanentContentOf(stored)) : value;
   const { content, kept, ended } = mergeDocuments(baseValue, parentValue, value, permanent);
   return {
     content: content === undefined ? null : jsonText(content),
