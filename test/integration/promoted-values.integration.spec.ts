@@ -52,6 +52,19 @@ describe('an object that the base and an environment both add', () => {
     expect(await listOverrides()).toMatchObject([{ pointer: '/delivery/city' }]);
   });
 
+  it('is merged in a protected environment once the promotion is approved', async () => {
+    const reviewer = await world.aMember(production.project, 'editor');
+    await production.patch(add('/delivery', { city: 'Oslo' })).expect(201);
+    await world.asAdmin('put', `/v1/projects/${production.project.id}/protection`).send({ approvals: 1 }).expect(200);
+    const request = { title: 'Promote', promotion: { projectId: production.project.id }, publishOnApproval: true };
+    const { body } = await world.asAdmin('post', '/v1/requests').send(request).expect(201);
+    expect(await production.content()).toEqual({ ...initial, delivery: { city: 'Oslo' } });
+    await world.as(reviewer, 'post', `/v1/requests/${body.id}/approve`).send({ hash: body.hash }).expect(200);
+    await production.waitForState(body.id, 'published');
+    expect(await production.content()).toEqual({ ...initial, delivery: { fee: 2, city: 'Oslo' } });
+    expect(await listOverrides()).toMatchObject([{ pointer: '/delivery/city' }]);
+  });
+
   it('still expires if the environment added it temporarily', async () => {
     const id = await production.open(add('/delivery', { city: 'Oslo' }), { until: inMinutes(1) });
     expect((await promote()).kept).toMatchObject([{ pointer: '/delivery' }]);

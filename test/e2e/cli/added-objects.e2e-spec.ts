@@ -50,3 +50,21 @@ describe('cg apply of an object that was also added on the server', () => {
     expect(await menu.content()).toEqual({ n: 1, delivery: { fee: 2 } });
   });
 });
+
+describe('cg edit of an object that is also added while the editor is open', () => {
+  function editOwnObject(options = '') {
+    const editor = `cg set 'menu#/delivery' '{"city":"Oslo"}' ${options}; echo '{"n":1,"delivery":{"fee":2}}' > "$1"`;
+    return shell.bash('cg edit menu', { EDITOR: 'editor' }, { editor });
+  }
+
+  it('merges their fields', async () => {
+    expect(await editOwnObject()).toMatchObject({ code: 0 });
+    expect(await menu.content()).toEqual({ n: 1, delivery: { city: 'Oslo', fee: 2 } });
+  });
+
+  it('reports a conflict if that object is temporary', async () => {
+    expect(await editOwnObject('--until +1h')).toMatchObject({ code: 1, err: like(/also changed menu#\/delivery\./) });
+    const { content, until } = await menu.read();
+    expect([content, until]).toEqual([{ n: 1, delivery: { city: 'Oslo' } }, expect.any(String)]);
+  });
+});

@@ -83,6 +83,23 @@ describeConsole('activity', () => {
     await page.getByText('No matching activity').waitFor();
   });
 
+  it('warns that undoing an earlier promotion creates overrides', async () => {
+    for (const [index, content] of [{ timeout: 5 }, { timeout: 5, retries: 2 }].entries()) {
+      await world
+        .as(ada, 'put', pathOf(shop))
+        .send({ content, expectedVersion: index + 1 })
+        .expect(200);
+      await world.asAdmin('post', `/v1/projects/${production.id}/promotions`).send({}).expect(200);
+    }
+    await user.signIn(bob, `/projects/${shop.id}/activity?where=${production.id}&last=day`);
+    await row('30 → 5').getByRole('button', { name: 'Undo' }).click();
+    await dialog().getByText('The restored values become overrides').waitFor();
+    await dialog().getByRole('button', { name: 'Undo', exact: true }).click();
+    await user.page.getByText(/^Undid /).waitFor();
+    const { body } = await world.asAdmin('get', `${pathOf(production)}/overrides`).expect(200);
+    expect(body).toMatchObject([{ pointer: '/timeout' }]);
+  });
+
   it('rolls back to a change with approval, and names the approver even after their deletion', async () => {
     const { page } = user;
     for (const version of [1, 2, 3]) await update(production, version, version);

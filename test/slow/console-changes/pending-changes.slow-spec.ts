@@ -75,6 +75,25 @@ describeConsole('pending and temporary changes in the console', () => {
     expect([content, until]).toEqual([{ pct: 20 }, undefined]);
   });
 
+  it('warns before it publishes a draft that was merged into a temporary object', async () => {
+    const delivery = { type: 'object', properties: { fee: { type: 'integer' }, city: { type: 'string' } } };
+    await world.aConfig(project, await world.aSchema({ type: 'object', properties: { delivery } }), 'shop', {});
+    await user.navigate(`/projects/${project.id}/configs/shop`);
+    await button('Add delivery').click();
+    await button('Add fee').click();
+    await field(page, 'fee').fill('2');
+    const patch = [{ op: 'add', path: '/delivery', value: { city: 'Oslo' } }];
+    const items = [{ projectId: project.id, key: 'shop', operation: 'patch', patch }];
+    await openRequest({ title: 'Trial', items, until: inHours(1) });
+    await button('Merge').click();
+    await button('Review').click();
+    await page.getByText(/ends the expiry of shop.*delivery/).waitFor();
+    await inDialog('Publish').click();
+    await page.getByText('Version 3 published').waitFor();
+    const { body } = await world.asAdmin('get', `/v1/projects/${project.id}/configs/shop`).expect(200);
+    expect([body.content, body.until]).toEqual([{ delivery: { city: 'Oslo', fee: 2 } }, undefined]);
+  });
+
   it('schedules the value that a config has now', async () => {
     await openRequest({ title: 'Ramp up', items: setPct(50), publishAt: inHours(1) });
     await user.navigate(configPath());
