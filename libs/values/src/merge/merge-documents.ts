@@ -38,6 +38,9 @@ export interface Merged {
  *
  * `permanent` is the side that is stored in the config, without its temporary values. An object that was added
  * temporarily stays whole, because merging fields into it would end its expiry.
+ *
+ * The state machine calls this function, `mergeBaseOf`, `hasFields` and `fieldOf` through `inverse.ts`. Once format 4
+ * is released, their results must not change.
  */
 export function mergeDocuments(base: MaybeJson, parent: MaybeJson, derived: MaybeJson, permanent = derived): Merged {
   const ids = new StructuralIds();
