@@ -95,6 +95,8 @@ module.exports = {
   reporters: ['default', '<rootDir>/test/support/slowest-reporter.cjs'],
   // Twice the cores of a small machine, because tests of whole nodes mostly wait.
   maxWorkers: 4,
+  // On a busy machine, a worker with no open handles can need more than the default 500 ms to exit, which Jest reports as a leak.
+  workerGracefulExitTimeout: 10_000,
   collectCoverageFrom: ['apps/server/src/**/*.ts', 'libs/*/src/**/*.ts', '!**/*.spec.ts'],
   coverageReporters: ['text-summary', 'json-summary', 'lcov'],
   coverageThreshold: { global: { lines: 85 } },
