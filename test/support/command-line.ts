@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { toShellExitCode } from '../../apps/cli/src/command-line/signals';
-import { compileCacheVariable } from './compile-cache';
+import { runInWarmProcess } from './warm-cg';
 import type { TestProject, World } from './world';
 
 /** `TEST_CG` selects another executable to test, such as the output of `npm run build:standalone`. */
@@ -34,6 +34,12 @@ export const like = (pattern: RegExp): string => expect.stringMatching(pattern) 
 
 type Variables = Readonly<Record<string, string>>;
 
+/** `cg run` and `cg agent` manage their process, and Node reads these variables only when it starts. */
+const needsNewProcess = (args: readonly string[], variables: Variables): boolean =>
+  process.env['TEST_CG'] !== undefined ||
+  args.some((arg) => arg === 'run' || arg === 'agent') ||
+  Object.keys(variables).some((name) => /^(NODE_|LANG|LC_)/.test(name));
+
 /** A user who runs `cg` in an empty folder, with only the given environment variables. */
 export class CommandLine {
   readonly folder = mkdtempSync(join(tmpdir(), 'cg-'));
@@ -52,6 +58,8 @@ export class CommandLine {
 
   /** Runs `cg` with extra variables and piped stdin. */
   with(variables: Variables, input: string, ...args: readonly string[]): Promise<CommandOutput> {
+    if (!needsNewProcess(args, { ...this.variables, ...variables }))
+      return runInWarmProcess({ args, input, ...this.#options(variables) });
     const child = this.start(args, variables);
     child.stdin?.end(input);
     return waitForExit(child);
@@ -130,7 +138,7 @@ export class CommandLine {
 
   #options(variables: Variables): { readonly cwd: string; readonly env: NodeJS.ProcessEnv } {
     const path = `${dirname(process.execPath)}:${process.env['PATH']}`;
-    const defaults = { PATH: path, HOME: this.folder, TMPDIR: this.folder, ...compileCacheVariable };
+    const defaults = { PATH: path, HOME: this.folder, TMPDIR: this.folder };
     return { cwd: this.folder, env: { ...defaults, ...this.variables, ...variables } };
   }
 }

@@ -1,7 +1,6 @@
 import { execFile } from 'node:child_process';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
-import { compileCacheVariable } from './compile-cache';
 
 /** A block of commands in a document, and the output block that follows it, if any. */
 export interface DocumentedStep {
@@ -47,7 +46,7 @@ export async function runSession(
   const { stdout } = await promisify(execFile)('bash', ['-c', script.replaceAll(documentedUrl, url)], {
     cwd,
     // The documents' time zone, because `cg` prints local times.
-    env: { PATH, HOME, XDG_CONFIG_HOME: join(cwd, '.config'), TZ: 'Europe/Berlin', ...compileCacheVariable },
+    env: { PATH, HOME, XDG_CONFIG_HOME: join(cwd, '.config'), TZ: 'Europe/Berlin' },
     timeout: 280_000,
   });
   return stdout
