@@ -2,7 +2,7 @@
 // `npm run build`.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { join, relative, sep } from 'node:path';
+import { join, posix, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -23,6 +23,8 @@ export async function bundleCommandLine() {
       // Use its ESM build: bundlers cannot follow the requires in the default one.
       alias: { 'jsonc-parser': join(root, 'node_modules', 'jsonc-parser', 'lib', 'esm', 'main.js') },
     },
+    // A module runs only when one of its exports is used (see `joinModules`), so none may rely on import side effects.
+    treeshake: { moduleSideEffects: false },
     logLevel: 'warn',
     // The bundler would leave an unresolved import for run time, where no other packages are installed.
     onLog(level, log, defaultHandler) {
@@ -32,8 +34,12 @@ export async function bundleCommandLine() {
   });
   const { output } = await bundle.generate({
     format: 'cjs',
-    chunkFileNames: '[name]-[hash].js',
-    minify: { compress: true, mangle: false, codegen: false },
+    exports: 'named',
+    preserveModules: true,
+    preserveModulesRoot: root,
+    comments: false,
+    // Function names are kept for stack traces, and line breaks because Node prints the line of an uncaught error.
+    minify: { compress: true, mangle: { keepNames: true }, codegen: false },
   });
   await bundle.close();
   if (unresolvedImports.length > 0)
@@ -43,7 +49,7 @@ export async function bundleCommandLine() {
     .filter((id) => existsSync(id))
     .map((id) => relative(root, id));
   mkdirSync(outputDirectory, { recursive: true });
-  writeAtomically('cg.js', joinChunks(output), 0o755);
+  writeAtomically('cg.js', joinModules(output), 0o755);
   for (const name of ['package.json', 'README.md']) writeAtomically(name, readFileSync(join(sourceDirectory, name)));
   writeAtomically('LICENSE', readFileSync(join(root, 'LICENSE')));
   writeAtomically('LICENSES.txt', licencesOf(files));
@@ -52,29 +58,43 @@ export async function bundleCommandLine() {
 }
 
 /**
- * Joins the chunks into one file, each as a function that runs on first use: `cg agent`, which runs for months, loads
- * only a third of the code and of Node's modules. Characters outside Latin-1 are escaped, because they would double the
- * source's memory use.
+ * Joins the modules into one file. Each module, and each slow built-in, loads when one of its exports is first read, so
+ * a command pays in start-up time and memory only for the code that it uses.
+ *
+ * The modules are stored in a comment, which V8 skips much faster than functions. Non-ASCII characters are escaped,
+ * because they slow down decoding and can double the source's memory use.
  */
-function joinChunks(chunks) {
-  const functions = chunks.map(
-    ({ fileName, code }) => `${JSON.stringify(`./${fileName}`)}(require, module, exports) {\n${code}\n}`,
-  );
-  const text = `#!/usr/bin/env node
-const parts = {\n${functions.join(',\n')}\n};
+function joinModules(modules) {
+  const ids = new Map(modules.map(({ fileName }, id) => [fileName, id]));
+  const offsets = [0];
+  const sources = modules.map(({ fileName, code }) => {
+    const source = `// cg:${fileName}\n${code}\n`
+      .replace(/require\("(\.\.?\/[^"]+)"\)/g, (_, path) => `require(${ids.get(posix.join(fileName, '..', path))})`)
+      .replace(/[^\0-\x7f]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
+      .replace(/\*(\\*)\//g, '*\\$1/');
+    offsets.push(offsets.at(-1) + source.length);
+    return source;
+  });
+  return String.raw`#!/usr/bin/env node
+const sources = String(() => {/*${sources.join('')}*/}).slice('() => {/*'.length);
+const offsets = [${offsets.join()}];
+const slowBuiltIn = /^node:(child_process|crypto|https|inspector|tls|zlib|\w+\/\w+)$/;
 const loaded = new Map();
-function load(name) {
-  if (!Object.hasOwn(parts, name)) return require(name);
-  if (!loaded.has(name)) {
-    const module = { exports: {} };
-    loaded.set(name, module);
-    parts[name](load, module, module.exports);
-  }
-  return loaded.get(name).exports;
+function load(id) {
+  if (typeof id === 'string' && !slowBuiltIn.test(id)) return require(id);
+  // The proxy intercepts only the first read, because evaluation replaces the prototype.
+  if (!loaded.has(id)) loaded.set(id, Object.create(new Proxy({}, { get: (_, key) => evaluate(id, loaded.get(id))[key] })));
+  return loaded.get(id);
 }
-load(${JSON.stringify(`./${chunks.find(({ isEntry }) => isEntry).fileName}`)});
+function evaluate(id, exports) {
+  if (typeof id === 'string') return Object.setPrototypeOf(exports, require(id));
+  const source = sources.slice(offsets[id], offsets[id + 1]).replace(/\*\\(\\*)\//g, '*$1/');
+  const filename = source.slice('// '.length, source.indexOf('\n'));
+  require('node:vm').compileFunction(source, ['require', 'exports'], { filename })(load, Object.setPrototypeOf(exports, null));
+  return exports;
+}
+evaluate(${modules.findIndex(({ isEntry }) => isEntry)}, {});
 `;
-  return text.replace(/[^\0-\xff]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
 /** Inputs of every bundle. The lock file covers dependency changes. */

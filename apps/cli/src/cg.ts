@@ -13,5 +13,5 @@ void run(process.argv.slice(2), async (args) =>
   // The agent runs for months, so it saves memory by not loading the other commands.
   args[0] === 'agent'
     ? createRootCommand().addCommand(agentCommand())
-    : (await import('./program.later.js')).createProgramWithCompletion(args),
+    : (await import('./program.later.js')).createProgramFor(args),
 );

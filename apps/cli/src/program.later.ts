@@ -6,7 +6,7 @@ import { loginCommand } from './auth/login.command';
 import { logoutCommand } from './auth/logout.command';
 import { whoamiCommand } from './auth/whoami.command';
 import { agentCommand } from './agent/agent.command';
-import { createRootCommand } from './command-line/define-command';
+import { createRootCommand, skipGlobalOptions } from './command-line/define-command';
 import { withExamples } from './command-line/examples';
 import { addCompletion } from './completion/completion';
 import { compareCommand } from './configs/compare-configs.command';
@@ -47,41 +47,55 @@ import { typesCommand } from './type-generator/generate-types.command';
 import { runCommand } from './processes/run-program.command';
 import { waitCommand } from './configs/wait-for-version.command';
 
-const commandsByHeading: Readonly<Record<string, readonly (() => Command)[]>> = {
-  'Authentication:': [loginCommand, logoutCommand, whoamiCommand],
-  'Reading configs:': [listCommand, getCommand, historyCommand, activityCommand, compareCommand, watchCommand],
-  'Changing configs:': [
-    setCommand,
-    editCommand,
-    replaceCommand,
-    undoCommand,
-    rollbackCommand,
-    deleteCommand,
-    secretCommand,
-  ],
-  'Change requests:': [requestsCommand, approveCommand, rejectCommand, publishCommand, withdrawCommand],
-  'Rollouts:': [rolloutCommand, safeguardsCommand],
-  'GitOps:': [pullCommand, diffCommand, applyCommand],
-  'Migration:': [importCommand],
-  'Environments:': [environmentsCommand, promoteCommand],
-  'Administration:': [
-    projectCommand,
-    protectCommand,
-    retentionCommand,
-    eraseCommand,
-    schemaCommand,
-    userCommand,
-    roleCommand,
-    tokenCommand,
-    webhookCommand,
-  ],
-  'Development:': [runCommand, typesCommand, waitCommand],
-  'Sidecar:': [agentCommand],
+/** The arrow functions keep the bundle from loading a command's module before the command is needed. */
+const commandsByHeading: Readonly<Record<string, Readonly<Record<string, () => Command>>>> = {
+  'Authentication:': { login: () => loginCommand(), logout: () => logoutCommand(), whoami: () => whoamiCommand() },
+  'Reading configs:': {
+    list: () => listCommand(),
+    get: () => getCommand(),
+    history: () => historyCommand(),
+    activity: () => activityCommand(),
+    compare: () => compareCommand(),
+    watch: () => watchCommand(),
+  },
+  'Changing configs:': {
+    set: () => setCommand(),
+    edit: () => editCommand(),
+    replace: () => replaceCommand(),
+    undo: () => undoCommand(),
+    rollback: () => rollbackCommand(),
+    delete: () => deleteCommand(),
+    secret: () => secretCommand(),
+  },
+  'Change requests:': {
+    requests: () => requestsCommand(),
+    approve: () => approveCommand(),
+    reject: () => rejectCommand(),
+    publish: () => publishCommand(),
+    withdraw: () => withdrawCommand(),
+  },
+  'Rollouts:': { rollout: () => rolloutCommand(), safeguards: () => safeguardsCommand() },
+  'GitOps:': { pull: () => pullCommand(), diff: () => diffCommand(), apply: () => applyCommand() },
+  'Migration:': { import: () => importCommand() },
+  'Environments:': { env: () => environmentsCommand(), promote: () => promoteCommand() },
+  'Administration:': {
+    project: () => projectCommand(),
+    protect: () => protectCommand(),
+    retention: () => retentionCommand(),
+    erase: () => eraseCommand(),
+    schema: () => schemaCommand(),
+    user: () => userCommand(),
+    role: () => roleCommand(),
+    token: () => tokenCommand(),
+    webhook: () => webhookCommand(),
+  },
+  'Development:': { run: () => runCommand(), types: () => typesCommand(), wait: () => waitCommand() },
+  'Sidecar:': { agent: () => agentCommand() },
 };
 
 const examples = ['cg login https://config.example.com', 'cg list -p shop', "cg set 'checkout#/port' 9090 -p shop"];
 
-export function createProgram(): Command {
+export function createProgram(isNeeded: (name: string) => boolean = () => true): Command {
   const root = withExamples(createRootCommand(), examples)
     .description('Manage Config Guardian from the command line.')
     .showHelpAfterError('Run `cg --help` to list the commands.')
@@ -91,7 +105,7 @@ export function createProgram(): Command {
     );
   for (const [heading, commands] of Object.entries(commandsByHeading)) {
     root.commandsGroup(heading);
-    for (const command of commands) root.addCommand(command());
+    for (const [name, create] of Object.entries(commands)) if (isNeeded(name)) root.addCommand(create());
   }
   return root.commandsGroup('Shell:').helpCommand('help [command]', 'Show help for a command');
 }
@@ -101,4 +115,12 @@ export async function createProgramWithCompletion(args: readonly string[]): Prom
   const root = createProgram();
   await addCompletion(root, args);
   return root;
+}
+
+/** Builds only the command that the arguments name. Help, completion, aliases and unknown names need all commands. */
+export async function createProgramFor(args: readonly string[]): Promise<Command> {
+  const name = skipGlobalOptions(args)[0];
+  const root = createProgram((candidate) => candidate === name);
+  const printsVersion = name === '-V' || args[0] === '--version';
+  return root.commands.length > 0 || printsVersion ? root : createProgramWithCompletion(args);
 }

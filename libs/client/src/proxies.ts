@@ -2,10 +2,6 @@ import { BlockList, isIP } from 'node:net';
 
 type Variables = Readonly<Record<string, string | undefined>>;
 
-const loopback = new BlockList();
-loopback.addSubnet('127.0.0.0', 8, 'ipv4');
-loopback.addAddress('::1', 'ipv6');
-
 /**
  * Finds the proxy for a URL as curl does: `HTTP_PROXY` or `HTTPS_PROXY`, preferring lower case, unless `NO_PROXY`
  * matches the host. Loopback addresses never use a proxy. Throws an error that names the variable if it is not an HTTP
@@ -33,7 +29,7 @@ const readVariable = (environment: Variables, name: string): string =>
 const hostOf = ({ hostname }: URL): string => hostname.replace(/^\[(.*)\]$/, '$1').replace(/\.$/, '');
 
 const isLoopback = (host: string): boolean =>
-  isIP(host) === 0 ? /^(?:.+\.)?localhost$/.test(host) : loopback.check(host, familyOf(host));
+  isIP(host) === 0 ? /^(?:.+\.)?localhost$/.test(host) : isInRange(host, '127.0.0.0/8') || isInRange(host, '::1');
 
 const familyOf = (address: string): 'ipv4' | 'ipv6' => (isIP(address) === 6 ? 'ipv6' : 'ipv4');
 

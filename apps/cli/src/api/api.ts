@@ -33,6 +33,9 @@ const lostResponseRetry = { timeoutMs: 30_000, maxBackoffMs: 2_000 } as const;
 /** A stream ends when its access token expires after 15 minutes, so reconnect before that. */
 const streamTimeoutMs = 10 * 60_000;
 
+/** The `performance` global would load a dozen of Node's modules. */
+const uptimeMs = (): number => process.uptime() * 1_000;
+
 /** Whether the string is a UUID rather than a name. */
 export const isId = (text: string): boolean => /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(text);
 
@@ -121,16 +124,16 @@ export class Api {
       const isLastAttempt = (): boolean =>
         responseLostAt === undefined
           ? attempt >= maxAttempts || elapsedMs >= retryTimeoutMs
-          : attempt >= maxAttempts && performance.now() - responseLostAt >= this.retryTimeoutMs;
-      const sentAt = performance.now();
+          : attempt >= maxAttempts && uptimeMs() - responseLostAt >= this.retryTimeoutMs;
+      const sentAt = uptimeMs();
       const response = await this.#send(request).catch((error: unknown) => {
         if (!(error instanceof ConnectionError)) throw error;
-        if (error.wasConnected) responseLostAt ??= performance.now();
+        if (error.wasConnected) responseLostAt ??= uptimeMs();
         if (responseLostAt === undefined) throw error;
         if (isLastAttempt()) throw new ConnectionError(error.message, true);
         return error;
       });
-      elapsedMs += performance.now() - sentAt;
+      elapsedMs += uptimeMs() - sentAt;
       if (!(response instanceof ConnectionError)) {
         if (response.status < 300) return response;
         if (response.status === 401 && !isRenewed && (await this.access.renew())) {

@@ -2,7 +2,6 @@ import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { Agent as HttpAgent } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
 import { readFileSync } from 'node:fs';
-import { buffer } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
 import { beginRequest } from '../../../../libs/client/src/outgoing-request';
 import { findProxy } from '../../../../libs/client/src/proxies';
@@ -35,15 +34,21 @@ export interface ApiResponse {
   readonly text: string;
 }
 
-/** The requests of one command reuse a connection. */
-const agents = { 'http:': new HttpAgent({ keepAlive: true }), 'https:': new HttpsAgent({ keepAlive: true }) };
+let httpsAgent: HttpsAgent | undefined;
+/** The requests of one command reuse a connection. TLS is slow to load, so its agent is created on first use. */
+const agents = {
+  'http:': new HttpAgent({ keepAlive: true }),
+  get 'https:'() {
+    return (httpsAgent ??= new HttpsAgent({ keepAlive: true }));
+  },
+};
 
 /** Sends the request once, without retries. */
 export async function sendRequest(server: Server, request: ApiRequest): Promise<ApiResponse> {
   const incoming = await openRequest(server, request);
   const { statusCode: status = 0, headers } = incoming;
   try {
-    const bytes = await buffer(incoming);
+    const bytes = Buffer.concat(await incoming.toArray());
     return { status, headers, text: (headers['content-encoding'] === 'gzip' ? gunzipSync(bytes) : bytes).toString() };
   } catch (error) {
     throw new ConnectionError(`The response from ${server.url} was interrupted: ${describeCause(error)}`, true);

@@ -1,7 +1,6 @@
 import { chmodSync, readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { lock } from 'proper-lockfile';
 import type { Server } from '../api/send-request';
 import { abortCommand } from '../command-line/command-error';
 import { makeFolder } from '../files/make-folder';
@@ -62,6 +61,8 @@ export class SessionStore {
     } catch (error) {
       failToSave((error as Error).message);
     }
+    // The bundle would load a CommonJS package together with this module, which every command needs.
+    const { lock } = await import('proper-lockfile');
     try {
       return await lock(this.#file, {
         realpath: false,

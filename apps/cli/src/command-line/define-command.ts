@@ -11,6 +11,13 @@ const globalOptions = (): readonly Option[] => [
   new Option('--profile <name>', 'Login profile to use (CG_PROFILE)'),
 ];
 
+/** Drops the leading global options and their values. */
+export function skipGlobalOptions(args: readonly string[]): readonly string[] {
+  const [first = ''] = args;
+  const option = globalOptions().find(({ short, long }) => first === short || first.split('=')[0] === long);
+  return option ? skipGlobalOptions(args.slice(first.includes('=') ? 1 : 2)) : args;
+}
+
 /** Creates the root command, without subcommands. */
 export function createRootCommand(): Command {
   const program = new Command('cg')

@@ -1,4 +1,4 @@
-import { close, url } from 'node:inspector';
+import { close } from 'node:inspector';
 
 /**
  * By default, SIGUSR1 opens Node's debugger, through which any local user could read the process's secrets. Installing
@@ -13,6 +13,5 @@ export function disableDebuggerSignal(): void {
   setImmediate(closeDebugger);
 }
 
-function closeDebugger(): void {
-  if (url() !== undefined) close();
-}
+/** `close` is an alias of `process._debugEnd`, which does not need the slow-loading inspector module. */
+const closeDebugger = (): void => ((process as { _debugEnd?: () => void })._debugEnd ?? close)();
