@@ -4,8 +4,9 @@ import { readdirSync } from 'node:fs';
 import { build, buildAll, toolFolders } from './build.mjs';
 
 const [name, ...args] = process.argv.slice(2);
-const files = readdirSync('test/load');
-const names = files.filter((file) => file.endsWith('.bench.ts')).map((file) => file.replace('.bench.ts', ''));
+const names = readdirSync('test/load')
+  .filter((file) => file.endsWith('.bench.ts'))
+  .map((file) => file.replace('.bench.ts', ''));
 if (!names.includes(name)) {
   console.error(`Usage: npm run bench -- NAME [ARGUMENT...]\nBenchmarks: ${names.join(', ')}`);
   process.exit(2);
@@ -13,9 +14,7 @@ if (!names.includes(name)) {
 
 await buildAll();
 await build('dist/tools', toolFolders);
-// A benchmark that patches the sources while they load has a launcher.
-const launcher = `${name}.bench.cjs`;
-const program = files.includes(launcher) ? `test/load/${launcher}` : `dist/tools/test/load/${name}.bench.js`;
+const program = `dist/tools/test/load/${name}.bench.js`;
 const { status } = spawnSync(process.execPath, ['--expose-gc', '--no-warnings', program, ...args], {
   stdio: 'inherit',
 });

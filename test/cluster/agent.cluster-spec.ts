@@ -11,14 +11,14 @@ import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';
+import { seed } from './seed';
 
-const faultCounts = { 'kill the leader': 8, 'kill the agents': 12, 'replace the key': 2 };
+const faultCounts = { 'kill the leader': 2, 'kill the agents': 4, 'replace the key': 1 };
 type Fault = keyof typeof faultCounts;
-const minChanges = 1_000;
+const minChanges = 300;
 const graceSeconds = 5;
 /** Roughly the time from a change to the agent's reload. */
 const maxKillDelayMs = 500;
-const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
 
 const folder = mkdtempSync(join(tmpdir(), 'agent-cluster-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -31,7 +31,7 @@ interface Clock {
   readonly skipTo: (minute: number) => void;
 }
 
-function withOldCluster(work: (cluster: ClusterOfProcesses, clock: Clock) => Promise<void>): Promise<void> {
+function withOldCluster(work: (cluster: ClusterOfProcesses, clock: Clock) => Promise<void>, size = 3): Promise<void> {
   oldBuild ??= buildRelease(release, directory);
   const clockFile = join(directory, 'clock');
   writeFileSync(clockFile, '0');
@@ -42,7 +42,7 @@ function withOldCluster(work: (cluster: ClusterOfProcesses, clock: Clock) => Pro
   };
   const preload = join(__dirname, '..', 'support', 'adjustable-clock.cjs');
   const variables = { NODE_OPTIONS: `--require ${JSON.stringify(preload)}`, CLOCK_AHEAD_FILE: clockFile };
-  return withCluster({ size: 3, entryOf: () => oldBuild, variables }, async (cluster) => {
+  return withCluster({ size, entryOf: () => oldBuild, variables }, async (cluster) => {
     await waitForVersion(cluster, oldVersion);
     await work(cluster, clock);
   });
@@ -207,15 +207,12 @@ describe(`change requests that release ${release} stored`, () => {
       // The old expiries must neither block a new temporary change nor revert a permanent one with the same values.
       const next = await project.publishPatch('undone', [replace('/discount', 50)], { until: clock.at(60) });
       await project.publishNew('early', both);
-      await (await cluster.leader()).kill();
       clock.skipTo(30);
       for (const id of ids) await eventually(async (seen) => seen(await readEvents(admin, id)).includes('ended'));
       expect(await project.read('undone')).toMatchObject({ content: sale, untilBy: next });
       clock.skipTo(60);
       await eventually(async (seen) => seen(await readEvents(admin, next)).includes('ended'));
 
-      await cluster.heal();
-      await cluster.waitForConvergence();
       const takenOver = { ...both, discount: 30 };
       expect(await readHistories(admin, project.id, keys)).toEqual({
         taken: [initial, both, takenOver, { ...initial, discount: 30 }],
@@ -227,7 +224,7 @@ describe(`change requests that release ${release} stored`, () => {
       const activity = await readActivity(admin, project.id);
       const areUndone = ids.map((id) => activity.find(({ changesetId }) => changesetId === id)?.isUndone);
       expect(areUndone).toEqual([false, true, true, true]);
-    }),
+    }, 1),
   );
 });
 

@@ -13,10 +13,10 @@ import { withCluster } from './processes/cluster-of-processes';
 import { checkProtection } from './change-requests/protection-checker';
 import { SimulatedUsers, readProtectionHistory } from './change-requests/simulated-users';
 import { protectionMutations } from './change-requests/protection-mutations';
+import { sampleBySeed, seed } from './seed';
 
-const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
 const keys = ['alpha', 'beta', 'gamma', 'delta', 'epsilon'];
-const lengthMs = Number(process.env.CLUSTER_SECONDS ?? 30) * 1_000;
+const lengthMs = Number(process.env.CLUSTER_SECONDS ?? 20) * 1_000;
 const clockAhead = join(__dirname, '..', 'support', 'clock-ahead.cjs');
 
 describe('a protected project', () => {
@@ -49,7 +49,7 @@ describe('a protected project', () => {
     beforeAll(() => void (directory = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'))));
     afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-    it.each(protectionMutations)('is caught by the checker: $name', ({ expectedFault, ...mutation }) => {
+    it.each(sampleBySeed(protectionMutations))('is caught by the checker: $name', ({ expectedFault, ...mutation }) => {
       const entry = writeMutatedBuild(directory, mutation);
       return withCluster({ size: 1, entryOf: () => entry }, async (cluster) => {
         const project = await createProject(cluster.admin, 'protected', keys);

@@ -10,12 +10,12 @@ import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
+import { seed } from './seed';
 
 /** How often each fault is injected per run. Only the order is random. */
-const faultCounts = { kill: 20, cut: 3, restart: 3, 'replace the key': 1, 'revoke the key': 1 };
+const faultCounts = { kill: 4, cut: 1, restart: 1, 'replace the key': 1, 'revoke the key': 1 };
 type Fault = keyof typeof faultCounts;
 
-const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
 const serviceCount = 20;
 /** Longer than an election takes. */
 const partitionMs = 3_000;

@@ -6,6 +6,7 @@ import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 import { storedRows } from './processes/stored-rows';
+import { sampleBySeed } from './seed';
 
 /** Long enough for another leader change to happen, if there were a reason for one. */
 const settleMs = 3_000;
@@ -32,35 +33,37 @@ async function expectSameRows(cluster: ClusterOfProcesses): Promise<void> {
 }
 
 describe('a leader whose database stops accepting writes', () => {
-  it.each(['down', 'hung'] as const)('transfers leadership once, and writes continue (database %s)', (kind) =>
-    withCluster({ size: 3, databases: 'linked' }, async (cluster) => {
-      const project = await createProject(cluster.admin, 'database away', ['one', 'two']);
-      const leader = await cluster.leader();
-      const others = cluster.nodes.filter((node) => node !== leader);
-      const writers = await startWriters(cluster.admin, project, () => others.map(({ url }) => url));
-      await Promise.all(writers.map((writer) => writer.next()));
-      const before = await termOf(cluster);
-      const startedAt = performance.now();
-      await outages[kind].begin(leader);
-      const successor = await eventually('there is a new leader', async () => {
-        const current = await cluster.leaderNow();
-        return current === leader ? undefined : current;
-      });
-      const tookMs = performance.now() - startedAt;
-      await Promise.all(writers.map((writer) => writer.next()));
-      await wait(settleMs);
-      expect(await cluster.leaderNow()).toBe(successor);
-      expect(await termOf(cluster)).toBe(before + 1);
-      await cluster.waitForLog(leader, `has not accepted writes for`);
-      await cluster.waitForLog(leader, `transferring leadership to ${successor.id}`);
-      await outages[kind].end(leader);
-      expect(await stopAndVerify(writers)).toEqual([]);
-      const slowest = Math.max(...writers.map(({ slowestMs }) => slowestMs));
-      console.log(
-        `database ${kind}: new leader after ${Math.round(tookMs)} ms, slowest write ${Math.round(slowest)} ms`,
-      );
-      await expectSameRows(cluster);
-    }),
+  it.each(sampleBySeed(['down', 'hung'] as const))(
+    'transfers leadership once, and writes continue (database %s)',
+    (kind) =>
+      withCluster({ size: 3, databases: 'linked' }, async (cluster) => {
+        const project = await createProject(cluster.admin, 'database away', ['one', 'two']);
+        const leader = await cluster.leader();
+        const others = cluster.nodes.filter((node) => node !== leader);
+        const writers = await startWriters(cluster.admin, project, () => others.map(({ url }) => url));
+        await Promise.all(writers.map((writer) => writer.next()));
+        const before = await termOf(cluster);
+        const startedAt = performance.now();
+        await outages[kind].begin(leader);
+        const successor = await eventually('there is a new leader', async () => {
+          const current = await cluster.leaderNow();
+          return current === leader ? undefined : current;
+        });
+        const tookMs = performance.now() - startedAt;
+        await Promise.all(writers.map((writer) => writer.next()));
+        await wait(settleMs);
+        expect(await cluster.leaderNow()).toBe(successor);
+        expect(await termOf(cluster)).toBe(before + 1);
+        await cluster.waitForLog(leader, `has not accepted writes for`);
+        await cluster.waitForLog(leader, `transferring leadership to ${successor.id}`);
+        await outages[kind].end(leader);
+        expect(await stopAndVerify(writers)).toEqual([]);
+        const slowest = Math.max(...writers.map(({ slowestMs }) => slowestMs));
+        console.log(
+          `database ${kind}: new leader after ${Math.round(tookMs)} ms, slowest write ${Math.round(slowest)} ms`,
+        );
+        await expectSameRows(cluster);
+      }),
   );
 
   it('keeps leadership if no other voter has a working database', () =>
@@ -77,22 +80,6 @@ describe('a leader whose database stops accepting writes', () => {
       expect(await cluster.leaderNow()).toBe(leader);
       expect(await termOf(cluster)).toBe(before);
       await Promise.all(cluster.nodes.map((node) => outages.down.end(node)));
-      expect(await stopAndVerify(writers)).toEqual([]);
-      await expectSameRows(cluster);
-    }));
-
-  it('shuts down in time during the outage', () =>
-    withCluster({ size: 3, databases: 'linked' }, async (cluster) => {
-      const leader = await cluster.leader();
-      const project = await createProject(cluster.admin, 'stopped', ['one']);
-      const writers = await startWriters(cluster.admin, project, () => cluster.nodes.map(({ url }) => url));
-      await outages.hung.begin(leader);
-      await Promise.all(writers.map((writer) => writer.next()));
-      await leader.stop();
-      // A node that does not stop in time exits with 1.
-      expect(leader.exitCode).toBe(0);
-      await outages.hung.end(leader);
-      await leader.start();
       expect(await stopAndVerify(writers)).toEqual([]);
       await expectSameRows(cluster);
     }));

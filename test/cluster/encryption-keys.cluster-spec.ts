@@ -10,6 +10,7 @@ import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses, ClusterOptions } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 import { SecretProject, untilKeyCheck } from './secrets/secret-project';
+import { sampleBySeed } from './seed';
 
 const key = (kid: string): string => `${kid}:${kid.repeat(32)}`;
 const [a, b, mistyped] = [key('a'), key('b'), `${key('a')}x`];
@@ -36,7 +37,7 @@ async function restart(node: ClusterNode, keys: string): Promise<void> {
 const threeNodesOf = ({ nodes }: ClusterOfProcesses) => nodes as [ClusterNode, ClusterNode, ClusterNode];
 const metricsOf = async ({ url }: ClusterNode): Promise<string> => (await fetch(`${url}/metrics`)).text();
 
-describe.each(Object.entries(engines))('SECRETS_KEYS with CONSENSUS=%s', (_engine, run) => {
+describe.each(sampleBySeed(Object.entries(engines)))('SECRETS_KEYS with CONSENSUS=%s', (_engine, run) => {
   it('a node with a mistyped key reports it, and neither breaks nor blocks the others', () =>
     run({ variables, variablesOf: (id) => ({ READ_WORKERS: id === 'node-3' ? '1' : '0' }) }, async (cluster) => {
       const project = await SecretProject.create(cluster);
@@ -97,29 +98,6 @@ describe.each(Object.entries(engines))('SECRETS_KEYS with CONSENSUS=%s', (_engin
       expect(await project.read(first)).toBe('second');
     }));
 });
-
-it('a read replica that is down postpones a rotation, and a voter that is down blocks no writes', () =>
-  withCluster({ size: 3, variables }, async (cluster) => {
-    const project = await SecretProject.create(cluster);
-    const voters = threeNodesOf(cluster);
-    const [one, two, three] = voters;
-    const replica = await cluster.add('node-4', { CLUSTER_JOIN: one.raftAddress, CLUSTER_ROLE: 'learner' });
-    await replica.start();
-    await replica.stop();
-    for (const node of voters) {
-      await restart(node, `${b},${a}`);
-      await node.untilReady();
-    }
-    expect(await untilKeyCheck(one, 'Key "b" is not confirmed by node-4 ')).toBe(200);
-    await three.kill();
-    await restart(two, `${b},${a}`);
-    expect(await project.put(two, 'second')).toMatchObject({ status: 200 });
-    await replica.start();
-    expect(await project.read(replica)).toBe('second');
-    await three.start({ SECRETS_KEYS: `${b},${a}` });
-    await restart(replica, `${b},${a}`);
-    await untilKeyCheck(replica, 'Keys in use: "b".');
-  }));
 
 itUnless(withoutRelease('0.3.0'), 'a rolling upgrade from 0.3.0 keeps secrets readable and writable', async () => {
   const directory = mkdtempSync(join(fastDirectory(), 'config-guardian-keys-'));

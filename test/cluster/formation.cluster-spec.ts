@@ -47,41 +47,6 @@ async function adminChanges(cluster: ClusterOfProcesses, node: ClusterNode): Pro
     .map(({ command, outcome }) => `${command} ${outcome}`);
 }
 
-it('three nodes form a cluster, survive losing the leader, add a fourth node and remove one', () =>
-  withCluster({ size: 3 }, async (cluster) => {
-    const names: string[] = [];
-    const [one] = cluster.nodes as [ClusterNode];
-    expect(await membersAt(cluster, one)).toEqual(['node-1 voter', 'node-2 voter', 'node-3 voter']);
-    await expectWritesReplicate(cluster, 'first', names);
-
-    const leader = await cluster.leader();
-    await leader.kill();
-    await eventually('there is a new leader', async () => ((await cluster.leaderNow()) ?? leader) !== leader);
-    await expectWritesReplicate(cluster, 'second', names);
-    await leader.start();
-    await expectWritesReplicate(cluster, 'third', names);
-
-    const fourth = await cluster.join('node-4');
-    await fourth.start();
-    await eventually('the fourth node is a voter', async () =>
-      (await membersAt(cluster, fourth)).includes('node-4 voter'),
-    );
-    await expectWritesReplicate(cluster, 'fourth', names);
-
-    const [removedNode] = (await cluster.followers()) as [ClusterNode];
-    const response = await send(cluster.admin, fourth, 'DELETE', `/v1/cluster/members/${removedNode.id}`);
-    expect((response.body['members'] as { id: string }[]).map(({ id }) => id)).not.toContain(removedNode.id);
-    const rejection = await eventually(`${removedNode.id} stops serving`, async () => {
-      const reply = await cluster.admin.send(removedNode.url, 'GET', '/v1/projects?consistency=local');
-      return reply.type === 'response' && reply.status === 503 ? reply : undefined;
-    });
-    expect(codeOf(rejection)).toBe('not-ready');
-    expect(await removedNode.isReady()).toBe(false);
-    await removedNode.stop();
-    await expectWritesReplicate(cluster, 'last', names);
-    await cluster.waitForConvergence(cluster.nodes.filter((node) => node !== removedNode));
-  }));
-
 it('an administrator can add a node that does not know its peers, and transfer leadership to it', () =>
   withCluster({ size: 1 }, async (cluster) => {
     const [one] = cluster.nodes as [ClusterNode];

@@ -18,9 +18,6 @@ const keys = ['alpha', 'beta', 'gamma', 'delta', 'epsilon'];
 const fullRunMs = 60_000;
 const minCounts = { writes: 200, reads: 200, changesets: 1, wholeReads: 1 };
 
-/** `CLUSTER_SEED` reproduces a run's schedule and random choices, but not the machine's timing. */
-export const firstSeed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
-
 export interface Run extends ClusterOptions {
   readonly seed: number;
   readonly lengthMs: number;

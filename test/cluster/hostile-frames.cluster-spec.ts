@@ -10,9 +10,9 @@ import { clusterSecret } from './processes/cluster-of-processes';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 import { refusedConnections } from './processes/refused-connections';
+import { seed } from './seed';
 import { dialAs, FRAME_HEADER_BYTES, header, UntrustedClient } from './strangers/untrusted-client';
 
-const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
 const hello = 1;
 /** Longer than a leader election takes. */
 const settleMs = 2_000;

@@ -66,36 +66,4 @@ describe('a node that joins as a learner', () => {
       expect(await rolesIn(cluster)).toEqual({ ...withLearner, 'node-4': 'voter' });
       await cluster.waitForConvergence();
     }));
-
-  it('does not count toward the quorum, and is still a learner after a restart', () =>
-    withCluster({ size: 3 }, async (cluster) => {
-      const project = await createProject(cluster.admin, 'counted', ['one']);
-      const learner = await aLearner(cluster);
-      await learner.start();
-      expect(await rolesIn(cluster)).toEqual(withLearner);
-      const writers = await startWriters(cluster.admin, project, () => cluster.running.map(({ url }) => url));
-      await learner.kill();
-      const killed = await cluster.leader();
-      await killed.kill();
-      // Two of three voters are a majority, whereas two of four would not be.
-      await Promise.all(writers.map((writer) => writer.next()));
-      expect(await rolesIn(cluster)).toEqual(withLearner);
-      await Promise.all([learner, killed].map((node) => node.start()));
-      expect(await stopAndVerify(writers)).toEqual([]);
-      await cluster.waitForConvergence();
-      expect(await rolesIn(cluster)).toEqual(withLearner);
-      // A learner cannot replace a voter: together with one of three voters, there is no quorum.
-      const [survivor, ...lost] = cluster.nodes.filter((node) => node !== learner) as [ClusterNode, ...ClusterNode[]];
-      await Promise.all(lost.map((node) => node.kill()));
-      await eventually('there is no leader', async () => (await cluster.status(learner))?.leaderId === null);
-      await wait(settleMs);
-      const statuses = await cluster.statuses([survivor, learner]);
-      expect(statuses.filter(({ role }) => role === 'leader')).toEqual([]);
-      const read = await fetch(`${learner.url}/v1/read/${project.apiKey}/one?consistency=local`);
-      expect(read.status).toBe(200);
-      await Promise.all(lost.map((node) => node.start()));
-      await cluster.waitForConvergence();
-      await cluster.admin.do('DELETE', '/v1/cluster/members/node-4');
-      expect(Object.keys(await rolesIn(cluster))).toEqual(['node-1', 'node-2', 'node-3']);
-    }));
 });

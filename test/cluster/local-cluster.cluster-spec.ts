@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { postgresProcessesOf, inspectProcess } from '../../apps/server/src/database/embedded-postgres/running-process';
 import { eventually } from '../support/eventually';
 import { fastDirectory } from '../support/postgres-directory';
+import { sampleBySeed } from './seed';
 
 const nodeNumbers = [1, 2, 3];
 const startTimeoutMs = 90_000;
@@ -78,14 +79,16 @@ class LocalCluster {
   }
 }
 
-describe.each([
-  { command: 'npm run cluster', args: [], passwordFile: /\S*data\/cluster\/node-[123]\/admin-password/ },
-  {
-    command: 'npm run cluster -- --database',
-    args: ['--database'],
-    passwordFile: /\S*data\/replicas\/admin-password/,
-  },
-])('$command', ({ args, passwordFile }) => {
+describe.each(
+  sampleBySeed([
+    { command: 'npm run cluster', args: [], passwordFile: /\S*data\/cluster\/node-[123]\/admin-password/ },
+    {
+      command: 'npm run cluster -- --database',
+      args: ['--database'],
+      passwordFile: /\S*data\/replicas\/admin-password/,
+    },
+  ]),
+)('$command', ({ args, passwordFile }) => {
   let directory: string;
   let cluster: LocalCluster;
 

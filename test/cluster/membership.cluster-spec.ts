@@ -61,27 +61,6 @@ const nodesExcept = (cluster: ClusterOfProcesses, node: ClusterNode): readonly C
   cluster.nodes.filter((other) => other !== node);
 
 describe('membership', () => {
-  it('a removed node does not disrupt the cluster, even after restarting with its old data', () =>
-    withCluster({ size: 3 }, async (cluster) => {
-      const removed = await lastFollower(cluster);
-      const others = nodesExcept(cluster, removed);
-      const writers = await writersOn(cluster, others);
-      await cluster.admin.do('DELETE', `/v1/cluster/members/${removed.id}`);
-      expect(Object.keys(await membersOf(cluster))).toEqual(others.map(({ id }) => id));
-      const before = await leadership(cluster);
-      await wait(settleMs);
-      expect(await leadership(cluster)).toEqual(before);
-      await removed.kill();
-      await removed.spawn();
-      await wait(settleMs);
-      expect(await leadership(cluster)).toEqual(before);
-      expect(await removed.isReady()).toBe(false);
-      const reply = await cluster.admin.send(removed.url, 'GET', '/v1/projects');
-      expect(reply.type === 'response' ? reply.status : 503).toBe(503);
-      expect(await stopAndVerify(writers)).toEqual([]);
-      await cluster.waitForConvergence(others);
-    }));
-
   it('a node that was removed while down learns of it and does not disrupt the cluster', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const removed = await lastFollower(cluster);

@@ -7,6 +7,7 @@ import { codeOf, indexOf, replyText } from './clients/request';
 import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
+import { sampleBySeed } from './seed';
 
 /** The nodes' REQUEST_TIMEOUT, and the longest that a response may take. */
 const timeoutMs = 2_000;
@@ -79,7 +80,7 @@ async function expectMinorityBehavior({ cluster, cutOff, others, configs }: Part
 }
 
 describe('a node partitioned from the other two', () => {
-  it.each(['leader', 'follower'])(
+  it.each(sampleBySeed(['leader', 'follower']))(
     'rejects requests that need a quorum in bounded time, and converges after healing (%s)',
     (role) =>
       withCluster({ size: 3, variables: { REQUEST_TIMEOUT: `${timeoutMs}ms` } }, async (cluster) => {

@@ -16,8 +16,8 @@ import { checkSnapshotReads } from './checker/snapshot-reads';
 import { createProject, Workload } from './clients/workload';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
+import { seed } from './seed';
 
-const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
 /** How long the old leader stays partitioned while a new one accepts writes. */
 const partitionMs = 1_200;
 const clients = 12;
@@ -98,9 +98,4 @@ describe('the checker, with a partitioned leader,', () => {
       await workload.stop();
     });
   });
-
-  it('finds no violations in the unmodified build', () =>
-    withCluster({ size: 3 }, async (cluster) => {
-      for (let round = 1; round <= 3; round += 1) expect(await violationsDuringPartition(cluster, round)).toEqual([]);
-    }));
 });

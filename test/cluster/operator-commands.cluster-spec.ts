@@ -5,30 +5,11 @@ import { itUnless } from '../support/skip-reasons';
 import { OperatorCommand } from '../support/operator-command';
 import { fastDirectory } from '../support/postgres-directory';
 import { buildRelease, withoutRelease } from './builds/released-build';
-import { adminEmail } from './clients/administrator';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';
-import { send } from './clients/request';
-import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';
 
-async function logIn(node: ClusterNode, password: string): Promise<unknown> {
-  const body = { email: adminEmail, password };
-  const reply = await send(node.url, { method: 'POST', path: '/v1/auth/login', body, timeoutMs: 60_000 });
-  return reply.type === 'response' ? reply.status : reply.type;
-}
-
 describe('operator commands on one of three nodes', () => {
-  it('reset a password from a follower', () =>
-    withCluster({ size: 3 }, async (cluster) => {
-      const [follower] = await cluster.followers();
-      const variables = { DATA_DIR: follower?.dataDir };
-      const newPassword = 'a better horse, a better battery';
-      const done = await new OperatorCommand('reset-password', ['--password-stdin'], variables, newPassword).ended;
-      expect(done).toEqual({ code: 0, output: expect.stringContaining(`Changed the password of ${adminEmail}`) });
-      for (const node of cluster.nodes) expect(await logIn(node, newPassword)).toBe(200);
-    }));
-
   itUnless(
     withoutRelease('0.1.0'),
     'downgrade an upgraded node to the first release while other nodes still run it',

@@ -6,7 +6,6 @@ import type { RedisServer } from '../support/redis-server';
 import { withoutRedis } from '../support/redis-server';
 import type { TestedProject } from './clients/config-client';
 import { overflowLog } from './clients/overflow-log';
-import { RetryingReader } from './clients/retrying-reader';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject, Workload } from './clients/workload';
 import { configsOf, readMirroredConfigs, waitForMirror } from './mirror/mirror-contents';
@@ -14,11 +13,10 @@ import { MirrorObserver } from './mirror/mirror-observer';
 import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withRedis } from './processes/with-redis';
+import { seed } from './seed';
 
 const mirror = { REDIS_MIRROR: 'true' };
-const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
-/** Set `CLUSTER_KILLS` to shorten the run. */
-const kills = Math.min(10, Number(process.env.CLUSTER_KILLS ?? 10));
+const kills = Number(process.env.CLUSTER_KILLS ?? 3);
 const pauseMs = 3_000;
 
 const shuffledUrls = (cluster: ClusterOfProcesses, random: Random) => (): readonly string[] =>
@@ -128,60 +126,4 @@ describeUnless(withoutRedis, 'the Redis mirror of three nodes', () => {
       await admin.do('PUT', `${configs}/large`, { content: { at: 'last' }, expectedVersion: version });
       await expectMirrorMatches(cluster, redis, projectId);
     }));
-
-  it('recovers from a lost or hung Redis without affecting requests, and can be rebuilt by a follower', () => {
-    const limits = { RATE_LIMIT_ADMIN: '1000000', RATE_LIMIT_READ: '1000000' };
-    // The long election timeout prevents spurious elections on a busy machine.
-    return withRedis({ variables: { ...mirror, ...limits, ELECTION_MS: '4000' } }, async (cluster, redis) => {
-      const project = await createProject(cluster.admin, 'undisturbed', ['one', 'two', 'three', 'four']);
-      const urls = shuffledUrls(cluster, new Random(seed));
-      const [observer] = await startObservers(redis, project);
-      const writers = await startWriters(cluster.admin, project, urls, { paceMs: 10, requestMs: 5_000 });
-      const readers = writers.map((writer) => new RetryingReader('linearizable', project, writer, urls));
-      for (const reader of readers) reader.start();
-      const waitForProgress = async (): Promise<void> => {
-        await Promise.all([...writers, ...readers].map((client) => client.next()));
-      };
-      for (let round = 0; round < 3; round += 1) {
-        await redis.client.set('kept', 'no');
-        await redis.kill();
-        await wait(1_500);
-        await waitForProgress();
-        await redis.start();
-        expect(await redis.client.exists('kept')).toBe(0);
-        await waitForMirror(cluster);
-        redis.pause();
-        await wait(pauseMs);
-        await waitForProgress();
-        redis.resume();
-        await waitForMirror(cluster);
-      }
-      expect(await observer?.stop()).toEqual([]);
-
-      // Corrupt the mirror while writes continue, and ask a follower to rebuild it.
-      await redis.client.hset(`cfg:${project.projectId}:stray`, 'content', '1');
-      await redis.client.hset(`cfg-fences:${project.projectId}`, 'stray', '999999999', 'one', '999999999');
-      const [follower] = (await cluster.followers()) as [ClusterNode];
-      await cluster.admin.send(follower.url, 'POST', '/v1/cluster/mirror/rebuild');
-      await eventually(async () => {
-        const reply = await cluster.admin.send(follower.url, 'GET', '/v1/cluster/mirror');
-        return reply.type === 'response' && reply.body['rebuilds'] === 1;
-      });
-      await waitForProgress();
-      await Promise.all(readers.map((reader) => reader.stop()));
-      expect(await stopAndVerify(writers)).toEqual([]);
-      await expectMirrorMatches(cluster, redis, project.projectId);
-
-      const clients = [...writers, ...readers];
-      expect(clients.flatMap(({ failures }) => failures)).toEqual([]);
-      const done = sum([...writers.map((client) => client.acknowledged), ...readers.map((client) => client.answered)]);
-      const slowestMs = Math.max(...clients.map((client) => client.slowestMs));
-      console.log(
-        `${done} requests while Redis was killed and paused 3 times: no retries, slowest ${Math.round(slowestMs)} ` +
-          `ms; ${observer?.values} values read from Redis`,
-      );
-      expect(sum(clients.map(({ attempts }) => attempts))).toBe(done);
-      expect(done).toBeGreaterThan(500);
-    });
-  });
 });

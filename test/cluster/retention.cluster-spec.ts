@@ -15,6 +15,7 @@ import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { storedRows } from './processes/stored-rows';
+import { sampleBySeed } from './seed';
 
 const leaked = 'hunter2-must-not-survive';
 const isPruned = "content_removed = 'pruned'";
@@ -94,14 +95,19 @@ async function pruneWithKills(cluster: ClusterOfProcesses): Promise<void> {
   await expectErasedEverywhere(cluster);
 }
 
-it('pruning and erasure survive kills of the leader', () =>
-  withCluster({ size: 3 }, async (cluster) => {
-    await pruneWithKills(cluster);
-    await expectEqualDatabases(cluster);
-  }));
+const pruningByEngine = {
+  raft: () =>
+    withCluster({ size: 3 }, async (cluster) => {
+      await pruneWithKills(cluster);
+      await expectEqualDatabases(cluster);
+    }),
+  database: () => withReplicas(pruneWithKills),
+};
 
-it('pruning and erasure survive kills of the lease holder, and leave nothing in the shared log', () =>
-  withReplicas(pruneWithKills));
+it.each(sampleBySeed(Object.entries(pruningByEngine)))(
+  'pruning and erasure survive kills of the leader, and leave nothing in the log (CONSENSUS=%s)',
+  (_engine, run) => run(),
+);
 
 it('an erasure purges the log of a quiet cluster, and a lagging and a joining node catch up from snapshots', () =>
   withCluster({ size: 3, variables: { LOG_LEVEL: 'info' } }, async (cluster) => {

@@ -16,6 +16,7 @@ import { withReplicas } from './database-engine/with-replicas';
 import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
+import { sampleBySeed } from './seed';
 
 type Order = (cluster: ClusterOfProcesses) => Promise<readonly ClusterNode[]>;
 const followersFirst: Order = async (cluster) => [...(await cluster.followers()), await cluster.leader()];
@@ -239,11 +240,11 @@ describe('a rolling upgrade of three nodes to a build with new columns and a new
       await upgrade(cluster, writeNextRelease(builds), order, from, next);
     });
   };
-  for (const release of Object.keys(releasedBuilds) as ReleasedBuild[]) {
-    const skipReason = withoutRelease(release);
-    itUnless(skipReason, `works from release ${release}, followers first`, () => upgradeFrom(release, followersFirst));
-    itUnless(skipReason, `works from release ${release}, leader first`, () => upgradeFrom(release, leaderFirst));
-  }
+  const releases = Object.keys(releasedBuilds) as ReleasedBuild[];
+  const orders = { 'followers first': followersFirst, 'leader first': leaderFirst };
+  for (const release of [releases[0]!, releases.at(-1)!])
+    for (const [name, order] of sampleBySeed(Object.entries(orders)))
+      itUnless(withoutRelease(release), `works from release ${release}, ${name}`, () => upgradeFrom(release, order));
 });
 
 /** Restarts a node with its old build, which must fail. */

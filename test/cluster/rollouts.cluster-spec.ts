@@ -6,7 +6,6 @@ import { eventually } from '../support/eventually';
 import { fastDirectory } from '../support/postgres-directory';
 import { writeMutatedBuild } from './builds/build-mutations';
 import { withReplicas } from './database-engine/with-replicas';
-import { firstSeed as seed } from './history-run';
 import { Nemesis } from './nemesis/nemesis';
 import type { Fault } from './nemesis/schedule';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
@@ -17,9 +16,10 @@ import { rolloutMutations } from './rollouts/rollout-mutations';
 import { play, scenarios } from './rollouts/scenarios';
 import type { PlayedRollout, Players, Scenario } from './rollouts/scenarios';
 import { StagedProject } from './rollouts/staged-project';
+import { sampleBySeed, seed } from './seed';
 import { hangTimeoutMs } from './timeout';
 
-/** How many times each fault is injected. */
+/** How many times each sampled fault is injected. */
 const runs = Number(process.env.CLUSTER_RUNS ?? 1);
 const variables = { REQUEST_TIMEOUT: '5s' };
 /** Rollouts start at random times within this window, so that a fault meets them in different stages. */
@@ -74,7 +74,7 @@ const runUnderFaults = (cluster: ClusterOfProcesses, disruptions: readonly Disru
   withFleet(cluster, async (players) => {
     const { staged, fleet, random } = players;
     const all: PlayedRollout[] = [];
-    const rounds = Array.from({ length: runs }, () => random.shuffle(disruptions)).flat();
+    const rounds = Array.from({ length: runs }, () => random.shuffle(sampleBySeed(disruptions, 2))).flat();
     for (const [round, disruption] of rounds.entries()) {
       const name = `${round}.${disruption.join('-')}`;
       const faultRandom = random.fork();
@@ -99,23 +99,22 @@ const runUnderFaults = (cluster: ClusterOfProcesses, disruptions: readonly Disru
 describe('rollouts that race with halts, rejections and emergencies', () => {
   const timeoutMs = 2 * hangTimeoutMs * runs;
 
-  it(
-    'keep their guarantees while Raft nodes are killed and partitioned',
-    () =>
+  const runByFaults = {
+    'Raft nodes are killed or partitioned': () =>
       withCluster({ size: 3, variables }, (cluster) =>
         runUnderFaults(cluster, [...processFaults, ['cut', 'leader'], ['cut', 'follower']]),
       ),
-    timeoutMs,
-  );
-
-  it(
-    'keep their guarantees while replicas are killed and cut off from their shared database',
-    () =>
+    'replicas are killed or cut off from their shared database': () =>
       withReplicas(
         (cluster) =>
           runUnderFaults(cluster, [...processFaults, ['database-crash', 'leader'], ['database-crash', 'follower']]),
         { variables },
       ),
+  };
+
+  it.each(sampleBySeed(Object.entries(runByFaults)))(
+    'keep their guarantees while %s',
+    (_faults, run) => run(),
     timeoutMs,
   );
 
@@ -124,19 +123,22 @@ describe('rollouts that race with halts, rejections and emergencies', () => {
     beforeAll(() => void (directory = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'))));
     afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-    it.each(rolloutMutations)('are caught by the checker: $name', ({ scenario, expectedViolation, ...mutation }) => {
-      const entry = writeMutatedBuild(directory, mutation);
-      return withCluster({ size: 1, entryOf: () => entry }, (cluster) =>
-        withFleet(cluster, async (players) => {
-          let round = 0;
-          // A race reaches the mutated line only if it is won.
-          await eventually(expectedViolation, async (seen) => {
-            const played = await playAll(String(round++), [scenario], players);
-            const violations = seen(await checkRollouts(players.staged, players.fleet, played));
-            return violations.some((violation) => violation.includes(expectedViolation));
-          });
-        }),
-      );
-    });
+    it.each(sampleBySeed(rolloutMutations))(
+      'are caught by the checker: $name',
+      ({ scenario, expectedViolation, ...mutation }) => {
+        const entry = writeMutatedBuild(directory, mutation);
+        return withCluster({ size: 1, entryOf: () => entry }, (cluster) =>
+          withFleet(cluster, async (players) => {
+            let round = 0;
+            // A race reaches the mutated line only if it is won.
+            await eventually(expectedViolation, async (seen) => {
+              const played = await playAll(String(round++), [scenario], players);
+              const violations = seen(await checkRollouts(players.staged, players.fleet, played));
+              return violations.some((violation) => violation.includes(expectedViolation));
+            });
+          }),
+        );
+      },
+    );
   });
 });

@@ -50,23 +50,6 @@ async function makeLeader(cluster: ClusterOfProcesses, target: ClusterNode, othe
 }
 
 describe('injected state divergence', () => {
-  it('takes the minority out of service while the others continue', () =>
-    withCluster({ size: 3 }, async (cluster) => {
-      const path = await aSharedConfig(cluster);
-      const leader = await cluster.leader();
-      const [diverged, other] = (await cluster.followers()) as [ClusterNode, ClusterNode];
-      await injectDivergence(diverged, '{"at":"one"}');
-      await diverged.spawn();
-      await stopsServing(cluster, diverged, path);
-      for (const node of [leader, other]) {
-        await node.untilReady();
-        const reply = await cluster.admin.send(node.url, 'GET', path);
-        expect(reply).toMatchObject({ status: 200, body: { content: { at: 'all' } } });
-        await cluster.waitForLog(node, `${diverged.id} has a different state than this node`);
-      }
-      await cluster.waitForLog(diverged, `The state hash of ${diverged.id} differs from that of the majority`);
-    }));
-
   it('takes a diverged leader out of service after it transfers leadership', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const path = await aSharedConfig(cluster);

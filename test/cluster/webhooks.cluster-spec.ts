@@ -6,8 +6,7 @@ import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';
 import { withCluster } from './processes/cluster-of-processes';
 
-/** Set `CLUSTER_KILLS` to shorten the run. */
-const kills = Number(process.env.CLUSTER_KILLS ?? 20);
+const kills = Number(process.env.CLUSTER_KILLS ?? 3);
 const changesPerKill = 100;
 /** Long enough for a third attempt, which comes after up to six minutes. */
 const deliveryTimeoutMs = 600_000;

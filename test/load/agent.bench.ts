@@ -8,7 +8,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../support/eventually';
-import { contentOf, flagOf } from './client-flag-server';
 import { cpuTime } from './cpu-time';
 import { fakeNode } from './fake-node';
 import { printTable } from './load-run';
@@ -31,6 +30,14 @@ interface AgentFigures {
   readonly cpuSecondsPerHour: number;
 }
 
+const keyOf = (n: number): string => `service-${n % 97}.config-${n}`;
+
+/** About 400 bytes. */
+function contentOf(n: number): string {
+  const endpoints = Array.from({ length: 5 }, (_, at) => ({ host: `node-${n}-${at}.example.com`, port: 8_000 + at }));
+  return JSON.stringify({ name: keyOf(n), endpoints, isBeta: n % 2 === 0, note: `the value ${n}`.repeat(5) });
+}
+
 /** Linux only. */
 function readMemoryMb(pid: number, name: 'VmRSS' | 'RssAnon'): number {
   return (
@@ -47,7 +54,7 @@ async function measureProcess({ pid = 0 }: ChildProcess): Promise<AgentFigures> 
 }
 
 async function measureAgent(configs: number, folder: string): Promise<AgentFigures> {
-  const contents = Array.from({ length: configs }, (_, n) => [flagOf(n), contentOf(n)] as const);
+  const contents = Array.from({ length: configs }, (_, n) => [keyOf(n), contentOf(n)] as const);
   const server = createServer(fakeNode(contents)).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -60,7 +67,7 @@ async function measureAgent(configs: number, folder: string): Promise<AgentFigur
     '--app',
     'bench',
     '--write',
-    `${flagOf(0)}=${outputFile}`,
+    `${keyOf(0)}=${outputFile}`,
   ];
   const agent = spawn(node, [join('dist', 'apps', 'cli', 'cg.js'), 'agent', ...options], { stdio: 'ignore' });
   try {

@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,8 +12,8 @@ import { BenchCluster } from './bench-cluster';
 /**
  * Compares durable HTTP updates on three fully enabled nodes with a three-member etcd cluster and with release 0.3.0. All use the same
  * documents, number of keep-alive connections and disk, and alternate within one run: once against the leader and once
- * spread over all nodes. Also measures a mixed admin load and the bare Raft log. `npm run bench -- cluster [rounds
- * seconds [load name filters]]`
+ * spread over all nodes. Also measures a mixed admin load.
+ * `npm run bench -- cluster [rounds seconds [load name filters]]`
  */
 const [rounds = '5', seconds = '5', ...filters] = process.argv.slice(2);
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
@@ -67,13 +66,6 @@ function printRatio(results: Results, ours: string, other: string): void {
   );
 }
 
-function printBareLog(): void {
-  const script = join(__dirname, 'raft-log.bench.js');
-  const env = { ...process.env, ROUNDS: '3' };
-  print('The bare log:');
-  spawnSync(process.execPath, [script], { stdio: 'inherit', env });
-}
-
 async function main(): Promise<void> {
   const directory = mkdtempSync(join(process.env.BENCH_DIR ?? tmpdir(), 'config-guardian-bench-'));
   const etcd = EtcdCluster.isInstalled() ? await EtcdCluster.start(directory) : undefined;
@@ -110,7 +102,6 @@ async function main(): Promise<void> {
     await Promise.all([cluster.stop(), released?.stop(), etcd?.stop()]);
     rmSync(directory, { recursive: true, force: true });
   }
-  if (filters.length === 0) printBareLog();
 }
 
 main().catch((error: unknown) => {

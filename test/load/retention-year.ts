@@ -1,14 +1,18 @@
 import { randomBytes, randomUUID } from 'node:crypto';
+import type { INestApplication } from '@nestjs/common';
 import { openChangeRequest } from '../../apps/server/src/change-requests/commands/open-change-request.command';
 import { withdrawChangeRequest } from '../../apps/server/src/change-requests/commands/withdraw-change-request.command';
 import { Deadline } from '../../apps/server/src/common/deadline';
 import { newestClusterVersion } from '../../apps/server/src/common/release';
+import { parseSettings } from '../../apps/server/src/common/settings/settings';
 import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
 import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
 import { configs } from '../../apps/server/src/configs/configs.table';
 import type { CommandDefinition, CommandResult } from '../../apps/server/src/consensus/command';
+import { ConsensusNode } from '../../apps/server/src/consensus/consensus-node';
 import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
 import { LogClock } from '../../apps/server/src/consensus/log-clock';
+import { createApp } from '../../apps/server/src/create-app';
 import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
 import { hashApiKey } from '../../apps/server/src/projects/api-key';
 import { setRetention } from '../../apps/server/src/retention/commands/set-retention.command';
@@ -19,14 +23,13 @@ import { users } from '../../apps/server/src/users/users.table';
 import { createWebhook } from '../../apps/server/src/webhooks/commands/create-webhook.command';
 import { deleteWebhook } from '../../apps/server/src/webhooks/commands/delete-webhook.command';
 import { eventually } from '../support/eventually';
-import { GrowthNode } from './growth-node';
-import { apiKeyOf, contextOf } from './queries-seed';
 
 export const key = 'pricing.rules';
 /** The IDs are as long as those that the API generates, because they are most of what remains of a write. */
 export const projectId = randomUUID();
 /** A project without a policy, so its change requests keep their values. */
 export const otherProjectId = randomUUID();
+const apiKeyOf = (project: number): string => `cfg_${String(project).padStart(43, '0')}`;
 export const apiKey = apiKeyOf(0);
 const [schemaId, webhookId] = [randomUUID(), randomUUID()];
 
@@ -49,16 +52,22 @@ export class SimulatedYear {
   readonly #consensus: ConsensusService;
 
   private constructor(
-    private readonly node: GrowthNode,
+    private readonly app: INestApplication,
     private readonly clock: { behindMs: number },
   ) {
-    this.#consensus = node.app.get(ConsensusService, { strict: false });
+    this.#consensus = app.get(ConsensusService, { strict: false });
   }
 
   static async start(variables: Readonly<Record<string, string>>, writes: number): Promise<SimulatedYear> {
     const clock = { behindMs: writes * 60_000 };
     Object.defineProperty(LogClock.prototype, 'now', { get: () => Date.now() - clock.behindMs });
-    const year = new SimulatedYear(await GrowthNode.start(variables), clock);
+    const onFatal = (error: Error): never => {
+      throw error;
+    };
+    const app = await createApp({ settings: parseSettings({ ...variables }), onFatal });
+    await app.listen(0, '127.0.0.1');
+    await app.get(ConsensusNode).started;
+    const year = new SimulatedYear(app, clock);
     await year.#createConfigs();
     return year;
   }
@@ -105,7 +114,7 @@ export class SimulatedYear {
   }
 
   async prune(): Promise<void> {
-    await this.node.app.get(HistoryPruner, { strict: false }).prune();
+    await this.app.get(HistoryPruner, { strict: false }).prune();
   }
 
   flush(): Promise<void> {
@@ -113,7 +122,7 @@ export class SimulatedYear {
   }
 
   close(): Promise<void> {
-    return this.node.close();
+    return this.app.close();
   }
 
   async #createConfigs(): Promise<void> {
@@ -140,7 +149,18 @@ export class SimulatedYear {
   ): Promise<unknown> {
     const adminId = this.#consensus.state.of(users).find('email', 'admin@example.com')?.id ?? '';
     const id = randomUUID();
-    const context = { ...contextOf(adminId), requestId: randomUUID(), commandId: id, fingerprint: id };
-    return this.#consensus.execute(command, payload, context);
+    return this.#consensus.execute(command, payload, {
+      requestId: randomUUID(),
+      trace: null,
+      deadline: Deadline.after(600_000),
+      idempotencyKey: null,
+      ifMatch: null,
+      ifNoneMatch: null,
+      address: '127.0.0.1',
+      fingerprint: id,
+      actorId: adminId,
+      commandId: id,
+      apiKeyProjectId: null,
+    });
   }
 }

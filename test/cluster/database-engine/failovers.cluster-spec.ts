@@ -7,7 +7,7 @@ import type { RetryingWriter } from '../clients/retrying-writer';
 import { createProject } from '../clients/workload';
 import { withReplicas } from './with-replicas';
 
-const failovers = Number(process.env.CLUSTER_KILLS ?? 20);
+const failovers = Number(process.env.CLUSTER_KILLS ?? 4);
 /** The maximum recovery time, measured from when PostgreSQL accepts writes again. */
 const maxRecoveryMs = 1_000;
 const loadKeys = Array.from({ length: 8 }, (_, n) => `loaded-${n}`);

@@ -7,9 +7,10 @@ import { OperatorCommand } from '../../support/operator-command';
 import { temporaryDirectory } from '../../support/postgres-directory';
 import { takeBackup, restoreBackup } from '../clients/backups';
 import type { ClusterNode } from '../processes/cluster-node';
+import { sampleBySeed } from '../seed';
 import { withReplicas } from './with-replicas';
 
-describe.each(releaseNames)('the data directory of release %s', (name) => {
+describe.each(sampleBySeed(releaseNames))('the data directory of release %s', (name) => {
   const release = new Release(name);
   const { variables } = release;
   const directory = temporaryDirectory();

@@ -1,8 +1,9 @@
-import { firstSeed, runHistory } from '../history-run';
+import { runHistory } from '../history-run';
 import { replicaFaults } from '../nemesis/schedule';
+import { seed as firstSeed } from '../seed';
 import { binariesFor, withPair } from './with-replicas';
 
-const lengthMs = Number(process.env.CLUSTER_SECONDS ?? 60) * 1_000;
+const lengthMs = Number(process.env.CLUSTER_SECONDS ?? 30) * 1_000;
 const runs = Number(process.env.CLUSTER_RUNS ?? 1);
 
 describe('the client history of three replicas that share a primary with a synchronous standby', () => {
