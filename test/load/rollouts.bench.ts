@@ -17,8 +17,6 @@ import { RolloutStream } from './rollout-stream';
  * Measures a rollout in its last stage, in which every stream on three nodes holds the candidate: the CPU time of the
  * nodes while it runs, and the time from sending a halt until each holder has it. The instances are bare sockets that
  * report as the library does. `npm run bench -- rollouts [streams apps halts seconds]`
- *
- * `npm run bench -- releases` compares the cost of reads and of the library's `get` with a release.
  */
 const [streamCount = 10_000, appCount = 1, halts = 20, seconds = 30] = process.argv.slice(2).map(Number);
 const stages = [{ percent: 100, seconds: 3_600 }];
