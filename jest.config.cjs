@@ -79,6 +79,7 @@ const setupByKind = {
   integration: postgres,
   e2e: nodes,
   slow: nodes,
+  nightly: nodes,
   interop: nodes,
   cluster: {
     ...postgres,

@@ -36,7 +36,9 @@ for (const schema of Object.values(document.components.schemas)) {
     schema['additionalProperties'] = false;
 }
 
-const ajv = addFormats(new Ajv({ strict: false, allErrors: true, validateFormats: true }));
+// Most validators run only a few times, so compiling them quickly matters more than their speed.
+const fastCompilation = { inlineRefs: false, validateSchema: false, code: { optimize: false } };
+const ajv = addFormats(new Ajv({ strict: false, allErrors: true, validateFormats: true, ...fastCompilation }));
 ajv.addSchema({ $id: 'openapi', components: document.components });
 const compiled = new Map<string, ValidateFunction>();
 

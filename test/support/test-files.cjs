@@ -11,6 +11,7 @@ const suffixes = {
   unit: /\.spec\.tsx?$/,
   e2e: /\.e2e-spec\.ts$/,
   slow: /\.slow-spec\.ts$/,
+  nightly: /\.nightly-spec\.ts$/,
   cluster: /\.cluster-spec\.ts$/,
   interop: /\.interop-spec\.ts$/,
 };
