@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 automountServiceAccountToken: false
 ---
 # Source: config-guardian/templates/updater.yaml
@@ -22,8 +22,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 ---
@@ -36,9 +36,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 type: Opaque
 stringData:
   cluster-secret: "only-for-development"
@@ -54,9 +54,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 data:
   LOG_LEVEL: "debug"
 ---
@@ -69,8 +69,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 data:
@@ -179,8 +179,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 rules:
@@ -210,8 +210,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 roleRef:
@@ -232,9 +232,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     app.kubernetes.io/component: clients
 spec:
   type: ClusterIP
@@ -257,9 +257,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     app.kubernetes.io/component: peers
 spec:
   clusterIP: None
@@ -286,8 +286,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 spec:
@@ -307,8 +307,8 @@ spec:
         app.kubernetes.io/instance: config-guardian
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: config-guardian-updater
-        app.kubernetes.io/version: 0.4.0
-        helm.sh/chart: config-guardian-0.4.0
+        app.kubernetes.io/version: 0.5.0
+        helm.sh/chart: config-guardian-0.5.0
       annotations:
         checksum/script: 966e1f35461d2d0f28eda6c534ff3513e2e639856d831152bdf85ad6c41bc330
     spec:
@@ -323,7 +323,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: updater
-          image: config-guardian:0.4.0
+          image: config-guardian:0.5.0
           imagePullPolicy: IfNotPresent
           command: [node, /run/updater/updater.mjs]
           env:
@@ -332,7 +332,7 @@ spec:
             - name: STATEFULSET
               value: "config-guardian"
             - name: CHECKSUM
-              value: "ad32085e970719fc5328b39b0dc353dac55d97aab529413e4d0f18c17ebb837a"
+              value: "2bb96bdc242c55e2a9f4c8b018476d08949a700bdf694bae24cc0b34d546c21a"
             - name: NODE_EXTRA_CA_CERTS
               value: /var/run/secrets/kubernetes.io/serviceaccount/ca.crt
           readinessProbe:
@@ -373,12 +373,12 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     app.kubernetes.io/component: member
   annotations:
-    checksum/pods: "ad32085e970719fc5328b39b0dc353dac55d97aab529413e4d0f18c17ebb837a"
+    checksum/pods: "2bb96bdc242c55e2a9f4c8b018476d08949a700bdf694bae24cc0b34d546c21a"
 spec:
   replicas: 1
   serviceName: config-guardian-peers
@@ -401,8 +401,8 @@ spec:
         app.kubernetes.io/instance: config-guardian
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: config-guardian
-        app.kubernetes.io/version: 0.4.0
-        helm.sh/chart: config-guardian-0.4.0
+        app.kubernetes.io/version: 0.5.0
+        helm.sh/chart: config-guardian-0.5.0
       annotations:
         checksum/config: d932dbbb3b3dd8beee7bbd56077ed70743fd8fc05445a8807139c05253e5e899
     spec:
@@ -430,7 +430,7 @@ spec:
                     app.kubernetes.io/component: member
       containers:
         - name: node
-          image: config-guardian:0.4.0
+          image: config-guardian:0.5.0
           imagePullPolicy: IfNotPresent
           # The initial nodes form the cluster. Added and renamed nodes join it.
           command: [sh, -c]

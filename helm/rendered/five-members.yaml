@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 spec:
   podSelector:
     matchLabels:
@@ -42,9 +42,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 spec:
   # Evict one pod at a time, regardless of the cluster size, so that each can catch up first.
   maxUnavailable: 1
@@ -63,9 +63,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 automountServiceAccountToken: false
 ---
 # Source: config-guardian/templates/updater.yaml
@@ -77,8 +77,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 ---
@@ -91,9 +91,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 data:
   LOG_LEVEL: "info"
 ---
@@ -106,8 +106,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 data:
@@ -216,8 +216,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 rules:
@@ -247,8 +247,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 roleRef:
@@ -269,9 +269,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     app.kubernetes.io/component: clients
   annotations:
     example.com/internal: "true"
@@ -296,9 +296,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     app.kubernetes.io/component: peers
 spec:
   clusterIP: None
@@ -325,8 +325,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 spec:
@@ -346,8 +346,8 @@ spec:
         app.kubernetes.io/instance: config-guardian
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: config-guardian-updater
-        app.kubernetes.io/version: 0.4.0
-        helm.sh/chart: config-guardian-0.4.0
+        app.kubernetes.io/version: 0.5.0
+        helm.sh/chart: config-guardian-0.5.0
       annotations:
         checksum/script: 966e1f35461d2d0f28eda6c534ff3513e2e639856d831152bdf85ad6c41bc330
     spec:
@@ -362,7 +362,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: updater
-          image: config-guardian:0.4.0
+          image: config-guardian:0.5.0
           imagePullPolicy: IfNotPresent
           command: [node, /run/updater/updater.mjs]
           env:
@@ -371,7 +371,7 @@ spec:
             - name: STATEFULSET
               value: "config-guardian"
             - name: CHECKSUM
-              value: "cee410c56a3a3c4f7e3f29bd5d1ebdb5a2ce49264c6e632042b1a6588117dcb1"
+              value: "d6c37529f72394bbb3849324a4997880a0a597df6dcb6c2003922eb1b102d579"
             - name: NODE_EXTRA_CA_CERTS
               value: /var/run/secrets/kubernetes.io/serviceaccount/ca.crt
           readinessProbe:
@@ -412,12 +412,12 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     app.kubernetes.io/component: member
   annotations:
-    checksum/pods: "cee410c56a3a3c4f7e3f29bd5d1ebdb5a2ce49264c6e632042b1a6588117dcb1"
+    checksum/pods: "d6c37529f72394bbb3849324a4997880a0a597df6dcb6c2003922eb1b102d579"
 spec:
   replicas: 5
   serviceName: config-guardian-peers
@@ -440,8 +440,8 @@ spec:
         app.kubernetes.io/instance: config-guardian
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: config-guardian
-        app.kubernetes.io/version: 0.4.0
-        helm.sh/chart: config-guardian-0.4.0
+        app.kubernetes.io/version: 0.5.0
+        helm.sh/chart: config-guardian-0.5.0
       annotations:
         checksum/config: f3bf8d6461d0e3caeb4f3b95d3421143601603fa53d7ec9f4634d2a6722b32f2
     spec:
@@ -514,7 +514,7 @@ spec:
               mountPath: /var/run/postgresql
       containers:
         - name: node
-          image: config-guardian:0.4.0
+          image: config-guardian:0.5.0
           imagePullPolicy: IfNotPresent
           # The initial nodes form the cluster. Added and renamed nodes join it.
           command: [sh, -c]

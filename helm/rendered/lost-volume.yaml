@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 spec:
   podSelector:
     matchLabels:
@@ -42,9 +42,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 spec:
   # Evict one pod at a time, regardless of the cluster size, so that each can catch up first.
   maxUnavailable: 1
@@ -63,9 +63,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 automountServiceAccountToken: false
 ---
 # Source: config-guardian/templates/updater.yaml
@@ -77,8 +77,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 ---
@@ -91,9 +91,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 data:
   LOG_LEVEL: "info"
   # Kept out of the pod template so that a change restarts no pods. The failing pod reads it on its next attempt.
@@ -108,8 +108,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 data:
@@ -218,8 +218,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 rules:
@@ -249,8 +249,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 roleRef:
@@ -271,9 +271,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     app.kubernetes.io/component: clients
 spec:
   type: ClusterIP
@@ -296,9 +296,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     app.kubernetes.io/component: peers
 spec:
   clusterIP: None
@@ -325,8 +325,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 spec:
@@ -346,8 +346,8 @@ spec:
         app.kubernetes.io/instance: config-guardian
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: config-guardian-updater
-        app.kubernetes.io/version: 0.4.0
-        helm.sh/chart: config-guardian-0.4.0
+        app.kubernetes.io/version: 0.5.0
+        helm.sh/chart: config-guardian-0.5.0
       annotations:
         checksum/script: 966e1f35461d2d0f28eda6c534ff3513e2e639856d831152bdf85ad6c41bc330
     spec:
@@ -362,7 +362,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: updater
-          image: config-guardian:0.4.0
+          image: config-guardian:0.5.0
           imagePullPolicy: IfNotPresent
           command: [node, /run/updater/updater.mjs]
           env:
@@ -371,7 +371,7 @@ spec:
             - name: STATEFULSET
               value: "config-guardian"
             - name: CHECKSUM
-              value: "2eb9b6c1fad364535fe7f0556acf99c64d28e2b09b2c9afdf4d93c2747b1c67a"
+              value: "5ac4d3e83bf46ebe784aab2cd04911b047831d7a235b366eb2cfa59229510bb8"
             - name: NODE_EXTRA_CA_CERTS
               value: /var/run/secrets/kubernetes.io/serviceaccount/ca.crt
           readinessProbe:
@@ -412,12 +412,12 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     app.kubernetes.io/component: member
   annotations:
-    checksum/pods: "2eb9b6c1fad364535fe7f0556acf99c64d28e2b09b2c9afdf4d93c2747b1c67a"
+    checksum/pods: "5ac4d3e83bf46ebe784aab2cd04911b047831d7a235b366eb2cfa59229510bb8"
 spec:
   replicas: 3
   serviceName: config-guardian-peers
@@ -440,8 +440,8 @@ spec:
         app.kubernetes.io/instance: config-guardian
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: config-guardian
-        app.kubernetes.io/version: 0.4.0
-        helm.sh/chart: config-guardian-0.4.0
+        app.kubernetes.io/version: 0.5.0
+        helm.sh/chart: config-guardian-0.5.0
       annotations:
         checksum/config: f3bf8d6461d0e3caeb4f3b95d3421143601603fa53d7ec9f4634d2a6722b32f2
     spec:
@@ -514,7 +514,7 @@ spec:
               mountPath: /var/run/postgresql
       containers:
         - name: node
-          image: config-guardian:0.4.0
+          image: config-guardian:0.5.0
           imagePullPolicy: IfNotPresent
           # The initial nodes form the cluster. Added and renamed nodes join it.
           command: [sh, -c]

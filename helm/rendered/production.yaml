@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 spec:
   podSelector:
     matchLabels:
@@ -49,9 +49,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 spec:
   # Evict one pod at a time, regardless of the cluster size, so that each can catch up first.
   maxUnavailable: 1
@@ -70,9 +70,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 automountServiceAccountToken: false
 ---
 # Source: config-guardian/templates/updater.yaml
@@ -84,8 +84,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 ---
@@ -98,9 +98,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 data:
   AUTH_RULES: "strict"
   LOG_LEVEL: "info"
@@ -117,9 +117,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     grafana_dashboard: "1"
 data:
   operators.json: |-
@@ -2988,8 +2988,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 data:
@@ -3098,8 +3098,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 rules:
@@ -3129,8 +3129,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 roleRef:
@@ -3151,9 +3151,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     app.kubernetes.io/component: clients
 spec:
   type: ClusterIP
@@ -3176,9 +3176,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     app.kubernetes.io/component: peers
 spec:
   clusterIP: None
@@ -3205,8 +3205,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 spec:
@@ -3226,8 +3226,8 @@ spec:
         app.kubernetes.io/instance: config-guardian
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: config-guardian-updater
-        app.kubernetes.io/version: 0.4.0
-        helm.sh/chart: config-guardian-0.4.0
+        app.kubernetes.io/version: 0.5.0
+        helm.sh/chart: config-guardian-0.5.0
       annotations:
         checksum/script: 966e1f35461d2d0f28eda6c534ff3513e2e639856d831152bdf85ad6c41bc330
     spec:
@@ -3253,7 +3253,7 @@ spec:
             - name: STATEFULSET
               value: "config-guardian"
             - name: CHECKSUM
-              value: "8dd5dd4df571254e197beb441ce03ae8edb9fb92f4526806ff470bd097159254"
+              value: "c69ed12b55ac648977434229e5264272589a8192c520132de8f7226767901bd4"
             - name: NODE_EXTRA_CA_CERTS
               value: /var/run/secrets/kubernetes.io/serviceaccount/ca.crt
           readinessProbe:
@@ -3294,12 +3294,12 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     app.kubernetes.io/component: member
   annotations:
-    checksum/pods: "8dd5dd4df571254e197beb441ce03ae8edb9fb92f4526806ff470bd097159254"
+    checksum/pods: "c69ed12b55ac648977434229e5264272589a8192c520132de8f7226767901bd4"
 spec:
   replicas: 3
   serviceName: config-guardian-peers
@@ -3322,8 +3322,8 @@ spec:
         app.kubernetes.io/instance: config-guardian
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: config-guardian
-        app.kubernetes.io/version: 0.4.0
-        helm.sh/chart: config-guardian-0.4.0
+        app.kubernetes.io/version: 0.5.0
+        helm.sh/chart: config-guardian-0.5.0
       annotations:
         checksum/config: 5f7076372653b83312351bef734cb6cdbb00da29e647ce7c5f33c4d3b9be875f
     spec:
@@ -3562,9 +3562,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
   annotations:
     nginx.ingress.kubernetes.io/ssl-redirect: "false"
 spec:
@@ -3601,9 +3601,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 spec:
   # A cluster is identified by its namespace and service labels. The chart wraps these rules in a PrometheusRule, and
   # docker-compose.yml mounts them directly. npm test -- test/alert-rules tests them with promtool.
@@ -3727,9 +3727,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 spec:
   # A cluster is identified by its namespace and service labels. Each alert has a section in docs/runbook.md.
   # Critical alerts should page; warnings can wait for working hours.
@@ -4164,9 +4164,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 spec:
   # The rules expect the job name config-guardian.
   jobLabel: app.kubernetes.io/name

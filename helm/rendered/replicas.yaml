@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 spec:
   podSelector:
     matchLabels:
@@ -42,9 +42,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 spec:
   # Evict one pod at a time, regardless of the cluster size, so that each can catch up first.
   maxUnavailable: 1
@@ -63,9 +63,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     app.kubernetes.io/component: replica
 spec:
   maxUnavailable: 1
@@ -84,9 +84,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 automountServiceAccountToken: false
 ---
 # Source: config-guardian/templates/updater.yaml
@@ -98,8 +98,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 ---
@@ -112,9 +112,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 data:
   LOG_LEVEL: "info"
 ---
@@ -127,8 +127,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 data:
@@ -237,8 +237,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 rules:
@@ -268,8 +268,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 roleRef:
@@ -290,9 +290,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     app.kubernetes.io/component: read
 spec:
   type: ClusterIP
@@ -315,9 +315,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     app.kubernetes.io/component: clients
 spec:
   type: ClusterIP
@@ -340,9 +340,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     app.kubernetes.io/component: peers
 spec:
   clusterIP: None
@@ -369,8 +369,8 @@ metadata:
     app.kubernetes.io/instance: config-guardian
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: config-guardian-updater
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: config-guardian-0.5.0
   name: config-guardian-updater
   namespace: config
 spec:
@@ -390,8 +390,8 @@ spec:
         app.kubernetes.io/instance: config-guardian
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: config-guardian-updater
-        app.kubernetes.io/version: 0.4.0
-        helm.sh/chart: config-guardian-0.4.0
+        app.kubernetes.io/version: 0.5.0
+        helm.sh/chart: config-guardian-0.5.0
       annotations:
         checksum/script: 966e1f35461d2d0f28eda6c534ff3513e2e639856d831152bdf85ad6c41bc330
     spec:
@@ -406,7 +406,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: updater
-          image: config-guardian:0.4.0
+          image: config-guardian:0.5.0
           imagePullPolicy: IfNotPresent
           command: [node, /run/updater/updater.mjs]
           env:
@@ -415,7 +415,7 @@ spec:
             - name: STATEFULSET
               value: "config-guardian"
             - name: CHECKSUM
-              value: "2eb9b6c1fad364535fe7f0556acf99c64d28e2b09b2c9afdf4d93c2747b1c67a"
+              value: "5ac4d3e83bf46ebe784aab2cd04911b047831d7a235b366eb2cfa59229510bb8"
             - name: NODE_EXTRA_CA_CERTS
               value: /var/run/secrets/kubernetes.io/serviceaccount/ca.crt
           readinessProbe:
@@ -456,9 +456,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     app.kubernetes.io/component: replica
 spec:
   scaleTargetRef:
@@ -501,9 +501,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     app.kubernetes.io/component: replica
 spec:
   # The HorizontalPodAutoscaler sets the replica count.
@@ -525,8 +525,8 @@ spec:
         app.kubernetes.io/instance: config-guardian
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: config-guardian
-        app.kubernetes.io/version: 0.4.0
-        helm.sh/chart: config-guardian-0.4.0
+        app.kubernetes.io/version: 0.5.0
+        helm.sh/chart: config-guardian-0.5.0
       annotations:
         checksum/config: f3bf8d6461d0e3caeb4f3b95d3421143601603fa53d7ec9f4634d2a6722b32f2
     spec:
@@ -599,7 +599,7 @@ spec:
               mountPath: /var/run/postgresql
       containers:
         - name: node
-          image: config-guardian:0.4.0
+          image: config-guardian:0.5.0
           imagePullPolicy: IfNotPresent
           envFrom:
             - configMapRef:
@@ -733,12 +733,12 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
     app.kubernetes.io/component: member
   annotations:
-    checksum/pods: "2eb9b6c1fad364535fe7f0556acf99c64d28e2b09b2c9afdf4d93c2747b1c67a"
+    checksum/pods: "5ac4d3e83bf46ebe784aab2cd04911b047831d7a235b366eb2cfa59229510bb8"
 spec:
   replicas: 3
   serviceName: config-guardian-peers
@@ -761,8 +761,8 @@ spec:
         app.kubernetes.io/instance: config-guardian
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: config-guardian
-        app.kubernetes.io/version: 0.4.0
-        helm.sh/chart: config-guardian-0.4.0
+        app.kubernetes.io/version: 0.5.0
+        helm.sh/chart: config-guardian-0.5.0
       annotations:
         checksum/config: f3bf8d6461d0e3caeb4f3b95d3421143601603fa53d7ec9f4634d2a6722b32f2
     spec:
@@ -835,7 +835,7 @@ spec:
               mountPath: /var/run/postgresql
       containers:
         - name: node
-          image: config-guardian:0.4.0
+          image: config-guardian:0.5.0
           imagePullPolicy: IfNotPresent
           # The initial nodes form the cluster. Added and renamed nodes join it.
           command: [sh, -c]
@@ -978,9 +978,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 spec:
   # A cluster is identified by its namespace and service labels. The chart wraps these rules in a PrometheusRule, and
   # docker-compose.yml mounts them directly. npm test -- test/alert-rules tests them with promtool.
@@ -1104,9 +1104,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 spec:
   # A cluster is identified by its namespace and service labels. Each alert has a section in docs/runbook.md.
   # Critical alerts should page; warnings can wait for working hours.
@@ -1541,9 +1541,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
+    helm.sh/chart: config-guardian-0.5.0
 spec:
   # The rules expect the job name config-guardian.
   jobLabel: app.kubernetes.io/name

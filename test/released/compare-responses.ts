@@ -22,7 +22,13 @@ const ignoredFields: readonly {
   { path: /./, fields: /^nextCursor$/, reason: 'cursors are opaque' },
   { path: /^\/problems/, fields: /^items\.(title|explanation)$/, reason: 'it is human-readable text' },
   { path: /^\/v1\/requests/, fields: /^(items\.)?problem$/, reason: 'it is human-readable text' },
+  { path: /^\/v1\/rollouts\//, fields: /^waitingFor$/, reason: 'it is human-readable text' },
   { path: /\/promotions$/, fields: /^changesets\.items\.errors\.message$/, reason: 'it is human-readable text' },
+  {
+    path: /\/last-changes/,
+    fields: /^items\.(key|version|operation)$/,
+    reason: 'any config of the last changeset may be returned',
+  },
   { path: /^\/ready/, fields: /^checks\.\w+\.detail$/, reason: 'it is human-readable text' },
   {
     path: /\/configs\/large\/diff/,
@@ -47,7 +53,7 @@ const ignoredFields: readonly {
 ];
 const problemTextFields = /^(title|detail)$/;
 
-/** Wrong results that a release returned. Each correction turns the recorded body into the right one. */
+/** Wrong results that releases before 0.4.0 returned. Each correction turns the recorded body into the right one. */
 const corrections: readonly { readonly text: RegExp; readonly correct: (text: string) => string }[] = [
   {
     // The undo of a creation that was edited later proposed an item without a schema, which nobody could submit.
@@ -66,14 +72,21 @@ const corrections: readonly { readonly text: RegExp; readonly correct: (text: st
   },
 ];
 
-/** Running temporary changes, which had no actions, can now be expired. */
+/** Running temporary changes had no actions before 0.4.0. */
 const withoutNewActions = (text: string): string => text.replaceAll('"actions":["expire"]', '"actions":[]');
 
 /** Lists that gain items in later builds. Recorded items are matched by ID or code. */
 const growingLists = /^\/(problems|v1\/auth\/sessions|v1\/projects\/[^/]+\/permissions)(\?|$)/;
 
-/** Returns one line for each thing that the current response has lost or changed. New fields are allowed. */
-export function responseDifferences(released: RecordedExchange, current: RecordedResponse): readonly string[] {
+/**
+ * Returns one line for each thing that the current response has lost or changed. New fields are allowed. Only releases
+ * before 0.4.0 need corrections.
+ */
+export function responseDifferences(
+  released: RecordedExchange,
+  current: RecordedResponse,
+  needsCorrections = false,
+): readonly string[] {
   const { path, status, type } = released;
   if (current.status !== status || current.type !== type)
     return [`was ${status} ${type} and is ${current.status} ${current.type}: ${current.text.slice(0, 500)}`];
@@ -87,8 +100,9 @@ export function responseDifferences(released: RecordedExchange, current: Recorde
       (rule) => rule.path.test(path) && rule.fields.test(field) && (rule.text?.test(released.text) ?? true),
     );
   const read = type === 'application/yaml' ? (text: string): unknown => parse(text) : parseWithExactNumbers;
-  const expected = corrections.find(({ text }) => text.test(released.text))?.correct(released.text) ?? released.text;
-  return differences(read(expected), read(withoutNewActions(current.text)), '', {
+  const correction = needsCorrections ? corrections.find(({ text }) => text.test(released.text)) : undefined;
+  const expected = correction?.correct(released.text) ?? released.text;
+  return differences(read(expected), read(needsCorrections ? withoutNewActions(current.text) : current.text), '', {
     isCompared,
     mayGrow: growingLists.test(path),
   });

@@ -1,3 +1,7 @@
+import { once } from 'node:events';
+import type { IncomingMessage } from 'node:http';
+import { request as httpRequest } from 'node:http';
+import { gunzipSync } from 'node:zlib';
 import { waitTimeoutMs } from '../support/eventually';
 import type { RecordedUser } from './recorded-users';
 import { logIn, recordedUsers } from './recorded-users';
@@ -55,21 +59,31 @@ export function* requestsFor(scenario: Scenario, until: string): Generator<Recor
     for (const request of requestsForApiTokens(scenario))
       yield { ...request, headers: { ...request.headers, authorization: `Bearer ${token}` } };
   for (const apiKey of scenario.apiKeys) yield* requestsForApiKey(apiKey);
+  const headers = { authorization: `Basic ${btoa(`orders:${scenario.springApiKey}`)}` };
+  for (const suffix of ['', '/main', '/main/nginx.conf', '/nginx.conf?useDefaultLabel'])
+    yield { path: `/spring/orders/default${suffix}`, headers };
 }
 
 function* requestsForEveryUser(scenario: Scenario, until: string): Generator<RecordedRequest> {
-  const { users, projects, schemas, changesets, webhooks, changeRequests } = scenario;
+  const { users, projects, schemas, changesets, webhooks, changeRequests, rollouts } = scenario;
   const get = function* (base: string, suffixes: readonly string[]): Generator<RecordedRequest> {
     for (const suffix of suffixes) yield { path: `${base}${suffix}` };
   };
   yield* get('/v1/auth', ['/me', '/sessions?limit=200']);
   yield* get('/v1/users?limit=200', ['', '&q=example.com', '&q=%C3%9Cmit']);
   for (const id of users) yield* get(`/v1/users/${id}`, ['', '/roles', '/tokens']);
-  yield* get('/v1/projects?limit=200', ['', '&q=SHOP', '&q=%F0%9F%9B%92', '&include=environments']);
+  yield* get('/v1/projects?limit=200', [
+    '',
+    '&q=SHOP',
+    '&q=%F0%9F%9B%92',
+    '&include=environments',
+    '&include=environments-without-base',
+  ]);
   for (const { id } of projects) {
     const project = `/v1/projects/${id}`;
     yield* get(project, ['', '/permissions', '/roles', '/environments', '/instances', '/webhooks']);
-    yield* get(project, ['/protection', '/secrets', '/group-roles']);
+    yield* get(project, ['/protection', '/secrets', '/group-roles', '/retention', '/safeguards']);
+    yield* get(`${project}/values`, ['?limit=200', '/revision']);
     yield* get(`${project}/configs`, ['', '?include=content&limit=200']);
     yield* get(`${project}/configs`, ['?prefix=a.&limit=1', '?q=%D0%9A%D0%B0', '?q=443']);
     yield* get(`${project}/export`, ['', '?format=yaml']);
@@ -81,9 +95,11 @@ function* requestsForEveryUser(scenario: Scenario, until: string): Generator<Rec
     yield* get(webhook, ['', '/deliveries?limit=200']);
     if (deliveryId !== undefined) yield { path: `${webhook}/deliveries/${deliveryId}` };
   }
-  const filters = ['', '&waitingFor=me', ...changeRequestStates.map((state) => `&state=${state}`)];
+  const filters = ['', '&waitingFor=me', '&only=active', ...changeRequestStates.map((state) => `&state=${state}`)];
   yield* get('/v1/requests?limit=200', filters);
-  for (const id of changeRequests) yield { path: `/v1/requests/${id}` };
+  for (const id of changeRequests) yield* get(`/v1/requests/${id}`, ['', '/comments', '/approvers']);
+  yield* get('/v1/rollouts', ['', '?only=active', '?only=unfinished', ...rollouts.map((id) => `/${id}`)]);
+  yield* get('/v1', ['/overview?limit=200', `/deleted-users?ids=${users.join(',')}`, '/activity?key=prices']);
   yield* get('/v1', ['/activity?limit=200', `/people?ids=${users.join(',')}`]);
   yield* get('/v1/changesets', ['?limit=200', ...changesets.map((id) => `/${id}`)]);
   yield* get('/v1/configs', ['?q=443&limit=200', '?q=e&in=key&limit=200']);
@@ -111,7 +127,9 @@ function* requestsForAdmin(
       for (const version of versions) yield { path: `${config}/revisions/${version}` };
       for (const version of versions.slice(1)) yield { path: `${config}/diff?from=${version - 1}&to=${version}` };
       yield { path: `${config}/validate`, body: { content: 8 } };
+      if (key === 'database') yield { path: `${config}/erasures`, body: { versions: [1], dryRun: true } };
     }
+    yield { path: '/v1/approvers', body: { changes: [{ projectId: id, operation: 'patch' }] } };
     yield { path: `${project}/promotions`, body: { dryRun: true } };
     yield { path: `${project}/restorations`, body: { at: until } };
     yield { path: `/v1/compare?left=${id}@${until}&right=${id}` };
@@ -123,11 +141,13 @@ function* requestsForAdmin(
   yield* repeats;
 }
 
-function* requestsForApiTokens({ projects, schemas, changesets }: Scenario): Generator<RecordedRequest> {
+function* requestsForApiTokens({ projects, tokenProjects, schemas, changesets }: Scenario): Generator<RecordedRequest> {
   const globalPaths = ['/auth/me', '/projects?include=environments&limit=200', '/schemas?limit=200', '/changesets'];
   for (const path of [...globalPaths, '/configs?q=443', '/users', '/cluster', '/audit']) yield { path: `/v1${path}` };
-  for (const { id } of projects)
-    for (const suffix of ['', '/permissions', '/configs?include=content', '/export', '/environments', '/webhooks'])
+  // The permissions show what a token may do in each project. A few projects show that the routes enforce them.
+  for (const { id } of projects) yield { path: `/v1/projects/${id}/permissions` };
+  for (const id of tokenProjects)
+    for (const suffix of ['', '/configs?include=content', '/export', '/environments', '/webhooks'])
       yield { path: `/v1/projects/${id}${suffix}` };
   yield { path: `/v1/schemas/${schemas[0]?.id}` };
   for (const id of changesets.slice(-3)) yield { path: `/v1/changesets/${id}` };
@@ -141,7 +161,7 @@ function* requestsForApiKey({ apiKey, configs }: ScenarioApiKey): Generator<Reco
     { path: '/v1/watch', headers: { ...headers, ...resyncHeaders } },
   ];
   for (const key of configs)
-    yield* [`/v1/read/${apiKey}/${key}`, `/v1/read/${apiKey}/${key}?raw=true`].map((path) => ({ path }));
+    for (const query of ['', '?raw=true', '?format=text']) yield { path: `/v1/read/${apiKey}/${key}${query}` };
   yield { path: '/v1/read/web', headers };
 }
 
@@ -153,31 +173,45 @@ export const logInAll = async (url: string): Promise<Tokens> => ({
   olga: await logIn(url, 'olga'),
 });
 
+/** Uses `node:http`, because thousands of calls to `fetch` take several times the CPU time. */
 export async function sendRequest(
   url: string,
-  { path, as, headers = {}, body }: RecordedRequest,
+  { path, as, headers, body }: RecordedRequest,
   tokens: Tokens,
 ): Promise<RecordedResponse> {
-  const abort = new AbortController();
-  const bodyHeaders = body !== undefined && { 'content-type': 'application/json' };
-  const response = await fetch(`${url}${path}`, {
-    headers: { ...headers, ...bodyHeaders, ...(as && { authorization: tokens[as] }) },
-    ...(bodyHeaders && { method: 'POST', body: JSON.stringify(body) }),
-    signal: AbortSignal.any([abort.signal, AbortSignal.timeout(waitTimeoutMs)]),
+  const outgoing = httpRequest(`${url}${path}`, {
+    method: body === undefined ? 'GET' : 'POST',
+    headers: {
+      accept: '*/*',
+      'accept-encoding': 'gzip',
+      ...headers,
+      ...(body !== undefined && { 'content-type': 'application/json' }),
+      ...(as && { authorization: tokens[as] }),
+    },
+    timeout: waitTimeoutMs,
   });
-  const [type = ''] = (response.headers.get('content-type') ?? '').split(';');
-  const text = type === 'text/event-stream' ? await firstEvent(response) : await response.text();
-  abort.abort();
-  return { status: response.status, type, etag: response.headers.get('etag'), text };
+  outgoing.on('timeout', () => outgoing.destroy(new Error(`${path} timed out`))).end(JSON.stringify(body));
+  const [response] = (await once(outgoing, 'response')) as [IncomingMessage];
+  const [type = ''] = (response.headers['content-type'] ?? '').split(';');
+  const text = await (type === 'text/event-stream' ? firstEvent(response) : readText(response));
+  return { status: response.statusCode ?? 0, type, etag: response.headers.etag ?? null, text };
 }
 
-/** Returns the data of the first event of an open-ended stream. */
-async function firstEvent(response: Response): Promise<string> {
-  const decoder = new TextDecoder();
+async function readText(response: IncomingMessage): Promise<string> {
+  const chunks: Buffer[] = [];
+  await once(
+    response.on('data', (chunk: Buffer) => chunks.push(chunk)),
+    'end',
+  );
+  const bytes = Buffer.concat(chunks);
+  return (response.headers['content-encoding'] === 'gzip' ? gunzipSync(bytes) : bytes).toString();
+}
+
+/** Returns the data of the first event of an open-ended stream, and closes it. */
+async function firstEvent(response: IncomingMessage): Promise<string> {
   let text = '';
-  for await (const bytes of response.body ?? []) {
-    text += decoder.decode(bytes as Uint8Array, { stream: true });
-    const event = /^event: \w+\ndata: ([^\n]*)\n\n/m.exec(text);
+  for await (const chunk of response.setEncoding('utf8')) {
+    const event = /^event: \w+\ndata: ([^\n]*)\n\n/m.exec((text += chunk as string));
     if (event?.[1] !== undefined) return event[1];
   }
   throw new Error(`the stream ended before its first event: ${text}`);

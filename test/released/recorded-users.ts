@@ -1,3 +1,5 @@
+import { ApiClient } from '../support/api-client';
+
 /** The users in the recorded data. The recorded requests are sent as them. */
 export const recordedUsers = {
   admin: { email: 'admin@example.com', password: 'the first administrator' },
@@ -14,4 +16,10 @@ export async function logIn(url: string, person: RecordedUser): Promise<string> 
   });
   if (!response.ok) throw new Error(`${person} cannot log in: ${await response.text()}`);
   return `Bearer ${((await response.json()) as { accessToken: string }).accessToken}`;
+}
+
+export async function logInAs(url: string, user: RecordedUser): Promise<ApiClient> {
+  const client = new ApiClient(url);
+  await client.logIn(recordedUsers[user].email, recordedUsers[user].password);
+  return client;
 }

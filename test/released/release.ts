@@ -41,6 +41,7 @@ export class Release {
   /** The node's clock at the time of the recording. */
   readonly askedAt: string;
   readonly secretsKeys: string | undefined;
+  readonly activeRollouts: readonly { readonly requestId: string; readonly projectId: string }[];
 
   constructor(readonly name: string) {
     const recording = JSON.parse(decompress(readFileSync(this.file('answers.json.br'))).toString()) as Recording;
@@ -50,6 +51,8 @@ export class Release {
     this.sso = recording.sso;
     this.askedAt = recording.askedAt;
     this.secretsKeys = recording.secretsKeys;
+    const active = this.answers.find(({ path }) => path === '/v1/rollouts?only=active');
+    this.activeRollouts = active ? (JSON.parse(active.text) as { items: Release['activeRollouts'] }).items : [];
   }
 
   /** The environment for a node that replays this recording. */
@@ -92,6 +95,7 @@ export class Release {
         const differences = responseDifferences(
           exchange,
           await (exchange.path === '/ready' ? whenReady(send) : send()),
+          this.name.localeCompare('0.4.0', 'en', { numeric: true }) < 0,
         );
         if (differences.length > 0) changed[`${exchange.as ?? 'by key'} ${exchange.path}`] = differences;
       }
@@ -102,10 +106,19 @@ export class Release {
 
   /**
    * The expected responses of a node restored from the backup. It belongs to a new cluster, which has no idempotency
-   * records or deliveries, and whose webhooks are disabled until their secrets are rotated.
+   * records or deliveries, and whose webhooks are disabled until their secrets are rotated. The restore also halts
+   * active rollouts, so responses that show one are left out.
    */
   get exchangesAfterRestore(): readonly RecordedExchange[] {
+    const showsActiveRollout = ({ path, text }: RecordedExchange): boolean =>
+      this.activeRollouts.some(
+        ({ requestId, projectId }) =>
+          (/^\/v1\/(requests|rollouts)/.test(path) && text.includes(requestId)) ||
+          path.startsWith(`/v1/projects/${projectId}/values`) ||
+          path.endsWith('waitingFor=me'),
+      );
     return this.answers
+      .filter((exchange) => !showsActiveRollout(exchange))
       .filter(({ path, headers }) => path !== '/v1/cluster' && headers?.['idempotency-key'] === undefined)
       .filter(({ path }) => !path.includes('/deliveries/'))
       .map((exchange) => (exchange.status === 200 ? { ...exchange, text: textAfterRestore(exchange) } : exchange));
@@ -113,6 +126,8 @@ export class Release {
 }
 
 function textAfterRestore({ path, text }: RecordedExchange): string {
+  // A node with an external PostgreSQL cannot inspect the database's volume.
+  if (path === '/metrics') return text.replace(/^# TYPE config_guardian_database_volume_.*/gm, '');
   if (/\/deliveries\b/.test(path)) return JSON.stringify({ items: [], nextCursor: null });
   if (!/\/webhooks\b/.test(path)) return text;
   return JSON.stringify(JSON.parse(text), (_name, value: unknown) => (isWebhook(value) ? asRestored(value) : value));

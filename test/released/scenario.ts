@@ -1,9 +1,12 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { newestClusterVersion } from '../../apps/server/src/common/release';
 import type { ApiClient } from '../support/api-client';
 import { SsoSetup } from '../support/sso-setup';
 import { eventually } from '../support/eventually';
 import type { PendingChange } from './scenario/change-requests';
-import { seedChangeRequests, seedEarlierChangeRequests } from './scenario/change-requests';
+import { requestsInEveryState, seedChangeRequests, seedEarlierChangeRequests } from './scenario/change-requests';
 import { seedChangesets } from './scenario/changesets';
 import { seedEnvironments } from './scenario/environments';
 import type { ScenarioApiKey, SeededSchema } from './scenario/basics';
@@ -12,13 +15,22 @@ import { seedImports } from './scenario/imports';
 import type { RepeatableRequest } from './scenario/idempotent-requests';
 import { seedIdempotentRequests } from './scenario/idempotent-requests';
 import { seedRestores } from './scenario/restores';
+import { seedRetention } from './scenario/retention';
+import { seedRollouts } from './scenario/rollouts';
 import { seedSecrets } from './scenario/secrets';
 import type { SsoCredentials } from './scenario/sso';
 import { seedLeaver, seedSso } from './scenario/sso';
 import { Seeder } from './scenario/seeder';
 import { seedOneDayToken, seedTokens } from './scenario/tokens';
+import { seedValueChanges } from './scenario/value-changes';
 import type { SeededWebhook } from './scenario/webhooks';
-import { Receivers, seedChatWebhook, seedFailingWebhook, seedWebhooks } from './scenario/webhooks';
+import {
+  Receivers,
+  seedChatWebhook,
+  seedFailingWebhook,
+  seedThrottledWebhook,
+  seedWebhooks,
+} from './scenario/webhooks';
 
 /**
  * The resources that the recorded requests refer to. Deleted ones are included, because they still have a history or
@@ -32,10 +44,15 @@ export interface Scenario {
   readonly changesets: readonly string[];
   /** API tokens: valid, revoked and expired ones. */
   readonly tokens: readonly string[];
+  /** The projects in which the tokens have different roles. */
+  readonly tokenProjects: readonly string[];
   readonly webhooks: readonly SeededWebhook[];
   /** Requests with an Idempotency-Key, which later builds must replay. */
   readonly repeats: readonly RepeatableRequest[];
   readonly changeRequests: readonly string[];
+  readonly rollouts: readonly string[];
+  /** The API key of a project with a text config `nginx.conf` and a config `application`. */
+  readonly springApiKey: string;
   /** The log indexes of the latest config changes. */
   readonly activity: readonly number[];
   readonly pendingChanges: readonly PendingChange[];
@@ -59,8 +76,14 @@ export interface ScenarioProject {
 export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
   const receivers = await Receivers.start();
   const sso = await SsoSetup.start();
+  const prometheus = createServer((_request, response) => {
+    response.setHeader('content-type', 'application/json');
+    response.end(JSON.stringify({ status: 'success', data: { resultType: 'scalar', result: [0, '0'] } }));
+  });
+  await once(prometheus.listen(0, '127.0.0.1'), 'listening');
+  const PROMETHEUS_URL = `http://127.0.0.1:${(prometheus.address() as AddressInfo).port}`;
   const seederAt = async (daysAgo: number): Promise<Seeder> => {
-    const url = await nodeAt(daysAgo, { ...sso.variables, OIDC_ADMIN_GROUP: 'operators' });
+    const url = await nodeAt(daysAgo, { ...sso.variables, OIDC_ADMIN_GROUP: 'operators', PROMETHEUS_URL });
     sso.serve({ url });
     return Seeder.on(url);
   };
@@ -71,7 +94,9 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
     await untilNewestVersion(earlySeeder.admin);
     const expired = await seedOneDayToken(earlySeeder);
     const failingWebhook = await seedFailingWebhook(earlySeeder, receivers);
-    const earlierRequests = await seedEarlierChangeRequests(earlySeeder, Date.now() - 2 * 24 * 3_600_000);
+    const earlyMs = Date.now() - 2 * 24 * 3_600_000;
+    const earlierRequests = await seedEarlierChangeRequests(earlySeeder, earlyMs);
+    const retention = await seedRetention(earlySeeder, earlyMs);
     const leaver = await seedLeaver(sso);
 
     const seeder = await seederAt(0);
@@ -82,15 +107,19 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
     const repeats = await seedIdempotentRequests(seeder, basics);
     const tokens = await seedTokens(seeder, basics, tea.project);
     const secrets = await seedSecrets(seeder, basics);
-    const requests = await seedChangeRequests(seeder, basics, earlierRequests);
+    const dueAt = new Date(Date.now() + 12 * 3_600_000).toISOString();
+    const requests = await seedChangeRequests(seeder, basics, earlierRequests, dueAt);
+    const rollouts = await seedRollouts(seeder, basics);
+    const values = await seedValueChanges(seeder, basics, dueAt);
     const signedIn = await seedSso(seeder, sso, leaver);
     const restored = await seedRestores(seeder, basics);
     const webhooks = [
       ...(await seedWebhooks(seeder, basics, receivers, failingWebhook)),
       await seedChatWebhook(seeder, tea.project, receivers),
+      await seedThrottledWebhook(seeder, garden.project, receivers),
     ];
 
-    const activity = await seeder.admin.call<{ items: readonly { index: number }[] }>('GET', '/v1/activity?limit=12');
+    const activity = await seeder.admin.call<{ items: readonly { index: number }[] }>('GET', '/v1/activity?limit=30');
     const projects = new Set([
       ...basics.projects,
       ...changesets.projects,
@@ -99,30 +128,38 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
       garden.project,
       ...secrets.projects,
       ...requests.projects,
-      ...[signedIn, restored, ...webhooks].map(({ projectId }) => projectId),
+      ...values.projects,
+      ...[signedIn, restored, retention, rollouts, ...webhooks].map(({ projectId }) => projectId),
     ]);
+    for (const id of projects) await seeder.recordCurrentVersions(id);
     return {
-      users: [...basics.users, ...signedIn.users, restored.userId],
+      users: [...basics.users, ...signedIn.users, restored.userId, ...retention.users],
       projects: [...projects].map((id) => ({ id, configs: seeder.versionsIn(id) })),
       schemas: [
         ...basics.schemas,
-        ...[tea.schema, ...garden.schemas, restored.schemaId].map((id) => ({ id, versions: 1 })),
+        ...[tea.schema, ...garden.schemas, restored.schemaId, values.schema].map((id) => ({ id, versions: 1 })),
       ],
       apiKeys: [
         ...basics.apiKeys,
         ...tea.apiKeys.map((apiKey) => ({ apiKey, configs: ['checkout', 'banner'] })),
         ...secrets.apiKeys,
+        ...values.apiKeys,
+        rollouts.apiKey,
       ],
       changesets: [...changesets.changesets, ...tea.changesets, ...garden.changesets],
       tokens: [...tokens, expired, signedIn.credentials.apiTokens.developer, signedIn.credentials.apiTokens.operator],
+      tokenProjects: [tea.project, ...tea.environments.slice(1, 2), signedIn.projectId],
       webhooks,
       repeats,
-      changeRequests: requests.requests,
+      changeRequests: await requestsInEveryState(seeder.admin),
+      rollouts: rollouts.rollouts,
+      springApiKey: values.apiKeys[0]?.apiKey ?? '',
       activity: activity.items.map(({ index }) => index),
-      pendingChanges: requests.pending,
+      pendingChanges: [...requests.pending, ...values.pending],
       sso: signedIn.credentials,
     };
   } finally {
+    prometheus.close();
     await receivers.stop();
     await sso.close();
   }

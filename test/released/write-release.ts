@@ -1,17 +1,19 @@
-import { copyFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { EmbeddedServer } from '../support/embedded-server';
 import { eventually } from '../support/eventually';
 import { NodeProcess } from '../support/node-process';
 import { temporaryDirectory } from '../support/postgres-directory';
 import { allOperations } from '../support/operations';
-import { compress, packDirectory } from './archive';
+import { compress, decompress, packDirectory } from './archive';
 import { currentCommands } from './current-commands';
 import type { RecordedExchange, Recording, Tokens } from './recorded-requests';
 import { sendRequest, logInAll, requestsFor } from './recorded-requests';
 import { variablesAt } from './release';
 import { runScenario } from './scenario';
 import type { Scenario } from './scenario';
+import { erasedValue } from './scenario/retention';
 import { scenarioSecretsKeys } from './scenario/secrets';
 
 /** `npm run released -- VERSION` records this build's data and responses in `test/released/VERSION`. */
@@ -38,7 +40,9 @@ async function write(): Promise<void> {
     const scenario = await runScenario(nodeAt);
     const until = new Date().toISOString();
     const tokens = await logInAll(node.url);
-    await requireNoEmptyTables(dataDir);
+    const server = new EmbeddedServer(dataDir);
+    await requireNoEmptyColumns(server);
+    await removeDeadTuples(server);
     const backup = await fetch(`${node.url}/v1/cluster/backup`, { headers: { authorization: tokens.admin } });
     if (!backup.ok) throw new Error(`the backup returned ${backup.status}`);
     const backupFile = Buffer.from(await backup.arrayBuffer());
@@ -57,6 +61,9 @@ async function write(): Promise<void> {
     const secretsKeys = scenarioSecretsKeys;
     const recording: Recording = { askedAt, answers, webhooks, secretsKeys, pendingChanges, sso };
     writeFileSync(join(target, 'answers.json.br'), compress(Buffer.from(JSON.stringify(recording))));
+    const archive = decompress(readFileSync(join(target, 'data-directory.tar.br')));
+    if ([archive, gunzipSync(backupFile), JSON.stringify(recording)].some((data) => data.includes(erasedValue)))
+      throw new Error('the recording contains the erased value');
     copyFileSync(join('openapi', 'openapi.yaml'), join(target, 'openapi.yaml'));
     copyFileSync('.env.example', join(target, 'env.example'));
     writeFileSync(join(target, 'commands.json'), `${JSON.stringify(currentCommands(), null, 2)}\n`);
@@ -67,15 +74,30 @@ async function write(): Promise<void> {
   }
 }
 
-/** A table that is empty here would not be checked in later builds. */
-async function requireNoEmptyTables(dataDir: string): Promise<void> {
-  const server = new EmbeddedServer(dataDir);
-  const tables = await server.query(`SELECT tablename AS name FROM pg_tables WHERE schemaname = 'public' ORDER BY 1`);
-  for (const { name } of tables) {
-    const rows = await server.query(`SELECT 1 FROM "${String(name)}" LIMIT 1`);
-    if (rows.length === 0)
-      throw new Error(`the scenario leaves the table ${String(name)} empty; extend it to create a row there`);
+/** Only releases before 0.4.0 write `ending_changes`. Nodes, not users, write the rows of the other two tables. */
+const alwaysEmpty = /^(ending_changes\.|(cluster_members|former_clusters)\.(created|updated)_by$)/;
+
+/** A column without a value here would not be checked in later builds. */
+async function requireNoEmptyColumns(server: EmbeddedServer): Promise<void> {
+  const empty: string[] = [];
+  const tables = await server.query(`SELECT table_name AS name,
+    string_agg(format('count(%1$I) AS %1$I', column_name), ', ') AS counts
+    FROM information_schema.columns WHERE table_schema = 'public' GROUP BY 1 ORDER BY 1`);
+  for (const { name, counts } of tables as { name: string; counts: string }[]) {
+    const [row = {}] = await server.query(`SELECT ${counts} FROM "${name}"`);
+    empty.push(...Object.keys(row).flatMap((column) => (Number(row[column]) === 0 ? `${name}.${column}` : [])));
   }
+  const unexpected = empty.filter((column) => !alwaysEmpty.test(column));
+  if (unexpected.length > 0) throw new Error(`the scenario leaves ${unexpected.join(', ')} empty; extend it`);
+}
+
+/** Removes erased values from PostgreSQL's files, as docs/operate/retention.md describes. */
+async function removeDeadTuples(server: EmbeddedServer): Promise<void> {
+  const nextSegment = ['SELECT pg_switch_wal()', 'CHECKPOINT'];
+  for (const statement of ['DELETE FROM pg_statistic', 'VACUUM FULL', 'ANALYZE', ...nextSegment])
+    await server.query(statement);
+  const segments = await server.query('SELECT name FROM pg_ls_waldir()');
+  for (const statement of segments.flatMap(() => nextSegment)) await server.query(statement);
 }
 
 async function recordResponses(
@@ -85,8 +107,19 @@ async function recordResponses(
   tokens: Tokens,
 ): Promise<readonly RecordedExchange[]> {
   const answers: RecordedExchange[] = [];
-  for (const request of requestsFor(scenario, until))
-    answers.push({ ...request, ...(await sendRequest(url, request, tokens)) });
+  const errors = new Set<string>();
+  for (const request of requestsFor(scenario, until)) {
+    const response = await sendRequest(url, request, tokens);
+    // Each response is replayed in every later test run, so an error is kept only once per caller and route, except
+    // those that show whether a resource exists for the caller.
+    const route = request.path.replace(
+      /[\da-f-]{36}(?=\/(?!permissions))|[^/]+(?=\/overrides)|[^/]+\?format=text/g,
+      '',
+    );
+    const error = JSON.stringify([request.as, request.headers, route, response.status]);
+    if (!errors.has(error)) answers.push({ ...request, ...response });
+    if (response.status >= 400) errors.add(error);
+  }
   requireAllRoutesCovered(answers);
   return answers;
 }

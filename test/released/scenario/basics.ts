@@ -127,7 +127,8 @@ export async function seedBasics(seeder: Seeder): Promise<SeededBasics> {
   const oddKey = await regenerate(odd.id);
 
   await endSessions(admin.url);
-  await seeder.change('DELETE', `/v1/projects/${deleted.id}`);
+  await seeder.change('POST', `/v1/projects/${deleted.id}/environments`, { name: 'deleted-with-it' });
+  await seeder.change('DELETE', `/v1/projects/${deleted.id}?include=environments`);
   await seeder.change('DELETE', `/v1/users/${deletedUser}`);
   await seeder.change('PATCH', `/v1/projects/${big.id}`, { name: 'BIG', description: 'renamed' });
 

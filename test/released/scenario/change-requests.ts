@@ -1,12 +1,12 @@
-import { ApiClient } from '../../support/api-client';
+import type { ApiClient } from '../../support/api-client';
 import { eventually } from '../../support/eventually';
-import { recordedUsers } from '../recorded-users';
+import { logInAs } from '../recorded-users';
 import type { SeededBasics } from './basics';
 import type { Created, CreatedProject, Seeder } from './seeder';
 
 const hourMs = 3_600_000;
 
-interface ChangeRequest extends Created {
+export interface ChangeRequest extends Created {
   readonly hash: string;
   readonly state: string;
   readonly emergency: string | null;
@@ -25,7 +25,6 @@ export interface PendingChange {
 
 export interface SeededChangeRequests {
   readonly projects: readonly string[];
-  readonly requests: readonly string[];
   readonly pending: readonly PendingChange[];
 }
 
@@ -43,13 +42,17 @@ const update = (projectId: string, key: string, content: unknown): object => ({
   content,
 });
 
-const open = (author: ApiClient, title: string, fields: object): Promise<ChangeRequest> =>
+export const open = (author: ApiClient, title: string, fields: object): Promise<ChangeRequest> =>
   author.call('POST', '/v1/requests', { title, ...fields });
 
-const act = (actor: ApiClient, action: string, { id, hash }: ChangeRequest, note?: string): Promise<ChangeRequest> =>
-  actor.call('POST', `/v1/requests/${id}/${action}`, { hash, note });
+export const act = (
+  actor: ApiClient,
+  action: string,
+  { id, hash }: ChangeRequest,
+  note?: string,
+): Promise<ChangeRequest> => actor.call('POST', `/v1/requests/${id}/${action}`, { hash, note });
 
-const untilState = (client: ApiClient, id: string, state: string): Promise<true> =>
+export const untilState = (client: ApiClient, id: string, state: string): Promise<true> =>
   eventually(
     `change request ${id} is ${state}`,
     async () => (await client.call<ChangeRequest>('GET', `/v1/requests/${id}`)).state === state,
@@ -83,6 +86,7 @@ export async function seedChangeRequests(
   seeder: Seeder,
   { olga: olgaId, anything }: SeededBasics,
   earlier: EarlierChangeRequests,
+  dueAt: string,
 ): Promise<SeededChangeRequests> {
   const { admin } = seeder;
   await untilState(admin, earlier.missed, 'failed');
@@ -103,8 +107,7 @@ export async function seedChangeRequests(
   await seeder.change('PUT', `/v1/projects/${patisserie}/protection`, { approvals: 1 });
   await seeder.change('DELETE', `/v1/projects/${patisserie}/protection`);
 
-  const olga = new ApiClient(admin.url);
-  await olga.logIn(recordedUsers.olga.email, recordedUsers.olga.password);
+  const olga = await logInAs(admin.url, 'olga');
   const raisePrice = (key: string, fields: object = {}): Promise<ChangeRequest> =>
     open(olga, `Raise the price of ${key}`, { items: [update(bistro, key, { price: 2, name: key })], ...fields });
   const approved = async (key: string, fields?: object): Promise<ChangeRequest> =>
@@ -140,13 +143,12 @@ export async function seedChangeRequests(
 
   const later = (ms: number): string => new Date(Date.now() + ms).toISOString();
   await untilState(admin, (await approved('on-time', { publishAt: later(10_000) })).id, 'published');
-  const [dueAt, timeZone] = [later(12 * hourMs), 'Europe/Berlin'];
+  const timeZone = 'Europe/Berlin';
   const scheduled = await approved('scheduled', { publishAt: dueAt, timeZone });
   const happyHour = await approved('happy-hour', { publishAt: dueAt, until: later(14 * hourMs), timeZone });
   const temporary = await act(olga, 'publish', await approved('temporary', { until: dueAt }));
 
   const projects = [earlier.projectId, bistro, production, patisserie];
-  for (const projectId of projects) await seeder.recordCurrentVersions(projectId);
   const pending = (request: Created, key: string, state: PendingChange['state'], price: number): PendingChange => ({
     requestId: request.id,
     projectId: bistro,
@@ -157,7 +159,6 @@ export async function seedChangeRequests(
   });
   return {
     projects,
-    requests: await requestsInEveryState(admin),
     pending: [
       pending(scheduled, 'scheduled', 'published', 2),
       pending(happyHour, 'happy-hour', 'published', 2),
@@ -168,7 +169,7 @@ export async function seedChangeRequests(
 
 export const changeRequestStates = ['open', 'approved', 'rejected', 'failed', 'published', 'ended', 'withdrawn'];
 
-async function requestsInEveryState(admin: ApiClient): Promise<readonly string[]> {
+export async function requestsInEveryState(admin: ApiClient): Promise<readonly string[]> {
   const ids: string[] = [];
   for (const state of changeRequestStates) {
     const { items } = await admin.call<{ items: readonly Created[] }>('GET', `/v1/requests?state=${state}&limit=200`);

@@ -36,7 +36,6 @@ export async function seedSecrets(seeder: Seeder, { olga, anything }: SeededBasi
   for (const { items } of changesets) seeder.recordVersions(items);
 
   await setSecret(cellar, 'db-password', 'the rotated password');
-  await seeder.recordCurrentVersions(cellar.id);
   return {
     projects: [cellar.id, production.id],
     apiKeys: [cellar, production].map(({ apiKey }) => ({ apiKey, configs: ['database', 'tls'] })),

@@ -91,8 +91,8 @@ export class Seeder {
   /** Records versions that the node created itself, for example through a schedule or a secret rotation. */
   async recordCurrentVersions(projectId: string): Promise<void> {
     const path = `/v1/projects/${projectId}/configs?limit=200`;
-    const { items } = await this.admin.call<{ items: readonly ChangedConfig[] }>('GET', path);
-    this.recordVersions(items.map(({ key, version }) => ({ projectId, key, version })));
+    const { status, body } = await this.admin.send<{ items: readonly ChangedConfig[] }>('GET', path);
+    if (status !== 404) this.recordVersions(body.items.map(({ key, version }) => ({ projectId, key, version })));
   }
 
   recordVersions(changed: readonly ChangedConfig[]): void {

@@ -49,7 +49,7 @@ export async function seedLeaver(sso: SsoSetup): Promise<SsoUser> {
 export async function seedSso(seeder: Seeder, sso: SsoSetup, leaver: SsoUser): Promise<SeededSso> {
   const { admin } = seeder;
   await eventually('the node has noticed the removed user', async () => {
-    const { items } = await admin.call<{ items: readonly unknown[] }>('GET', '/v1/audit?command=account.refuse');
+    const { items } = await admin.call<{ items: readonly unknown[] }>('GET', '/v1/audit?command=account.suspend');
     return items.length > 0;
   });
 
@@ -75,14 +75,19 @@ export async function seedSso(seeder: Seeder, sso: SsoSetup, leaver: SsoUser): P
   if (!link.ok) throw new Error(`the account was not linked: ${await link.text()}`);
 
   // One `cg login` has completed, and another has been authorized but not redeemed.
-  const allowLogin = async (machine: string): Promise<string> => {
+  const allowLogin = async (machine: string, isLocal = false): Promise<string> => {
     const secret = randomBytes(32).toString('base64url');
     const code = hash('sha256', secret, 'hex').slice(0, 15);
-    await seeder.change('POST', '/v1/auth/grants', { code, machine }, { authorization: developer.authorization });
+    await seeder.change(
+      'POST',
+      '/v1/auth/grants',
+      { code, machine, isLocal },
+      { authorization: developer.authorization },
+    );
     return secret;
   };
   await admin.call('POST', '/v1/auth/exchange', { secret: await allowLogin('laptop') });
-  await allowLogin('desktop');
+  await allowLogin('desktop', true);
 
   return {
     projectId,

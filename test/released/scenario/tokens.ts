@@ -1,6 +1,6 @@
 import { ApiClient } from '../../support/api-client';
 import { eventually } from '../../support/eventually';
-import { recordedUsers } from '../recorded-users';
+import { logInAs } from '../recorded-users';
 import type { SeededBasics } from './basics';
 import type { Seeder } from './seeder';
 
@@ -28,7 +28,7 @@ export async function seedOneDayToken({ admin }: Seeder): Promise<string> {
   return token;
 }
 
-/** Seeds API tokens for two users: restricted, unrestricted and revoked. Returns the token values. */
+/** Seeds API tokens for two users: restricted, unrestricted, revoked and for backups. Returns the token values. */
 export async function seedTokens(
   seeder: Seeder,
   { admin: adminId, olga: olgaId }: SeededBasics,
@@ -44,8 +44,8 @@ export async function seedTokens(
   });
   const reader = await createToken(admin, adminId, { name: 'читатель 📖', role: 'viewer' });
   const revoked = await createToken(admin, adminId, { name: 'revoked' });
-  const olga = new ApiClient(url);
-  await olga.logIn(recordedUsers.olga.email, recordedUsers.olga.password);
+  const backups = await createToken(admin, adminId, { name: 'backups', scope: 'backup' });
+  const olga = await logInAs(url, 'olga');
   const olgasToken = await createToken(olga, olgaId, { name: 'a script of Olga', expiresInDays: 365 });
 
   await sendWithToken(url, pipeline.token, 'PUT', `/v1/projects/${teaHouse}/configs/menu`, {
@@ -57,7 +57,7 @@ export async function seedTokens(
   await untilUsesAreRecorded(admin, adminId, 4);
   await untilUsesAreRecorded(admin, olgaId, 1);
   await seeder.change('DELETE', `/v1/users/${adminId}/tokens/${revoked.id}`);
-  return [pipeline, reader, revoked, olgasToken].map(({ token }) => token);
+  return [pipeline, reader, revoked, backups, olgasToken].map(({ token }) => token);
 }
 
 /** The node records a token's last-used date after a short delay. */

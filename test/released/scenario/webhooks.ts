@@ -141,3 +141,16 @@ export async function seedChatWebhook(
   const [delivery] = await untilRecorded(seeder, webhook, ([first]) => first?.status === 'delivered');
   return { ...webhook, deliveryId: delivery?.id };
 }
+
+/** Seeds a webhook whose receiver has asked for a pause of a day. No other webhook may use `gone` afterwards. */
+export async function seedThrottledWebhook(
+  seeder: Seeder,
+  projectId: string,
+  { gone }: Receivers,
+): Promise<SeededWebhook> {
+  gone.respond = (response) => void response.writeHead(429, { 'retry-after': '86400' }).end();
+  const webhook = await create(seeder, projectId, gone);
+  await seeder.change('POST', `${hooksOf(projectId)}/${webhook.id}/test`);
+  await untilAttempts(seeder, webhook, 1);
+  return webhook;
+}

@@ -1,10 +1,10 @@
 /** Must match the version in package.json; a test checks this. */
-export const release = '0.4.0'; // x-release-please-version
+export const release = '0.5.0'; // x-release-please-version
 
 /**
  * The highest cluster version that this build supports. A cluster runs at a version that all its nodes support: it
  * rises once the last node is upgraded, and never falls. Increment this when adding a command version or changing the
- * state format. Release 0.1.0 supports 1, 0.2.0 supports 2, and 0.3.0 supports 3.
+ * state format. Release 0.1.0 supports 1, 0.2.0 supports 2, 0.3.0 supports 3, and 0.4.0 supports 4.
  */
 export const newestClusterVersion = 4;
 
