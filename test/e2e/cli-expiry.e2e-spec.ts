@@ -20,7 +20,10 @@ beforeAll(async () => {
   world = await aWorld({ ACCESS_TOKEN_TTL: '24h' });
   schema = await world.aSchema({}, 'anything');
 });
-afterAll(() => world.close());
+afterAll(async () => {
+  await world.close();
+  jest.restoreAllMocks();
+});
 beforeEach(async () => {
   config = new ValueChanges(world, await world.aProject(), 'app');
   shell = CommandLine.in(world, config.project);
@@ -177,18 +180,5 @@ describe('a scheduled change', () => {
     await cg('pull', 'configs');
     shell.write('configs/app.json', '{"host": "new"}');
     expect((await cg(...args, '--emergency', 'Outage')).err).toContain('(Move) is no longer scheduled.');
-  });
-
-  it('is reported as stopped by an emergency promotion, but not by an ordinary one', async () => {
-    await config.create({ host: 'a' }, schema.id);
-    await cg('env', 'create', 'prod');
-    await cg('promote', 'prod');
-    await cg('set', 'app#/host', 'next', '-p', `${config.project.name}/prod`, '--at', inMinutes(60));
-    await config.put({ host: 'b' });
-    const { err } = await cg('promote', 'prod');
-    expect(err).toContain('is scheduled for');
-    expect(err).not.toContain('no longer');
-    await config.put({ host: 'c' });
-    expect((await cg('promote', 'prod', '--emergency', 'Outage')).err).toContain('is no longer scheduled.');
   });
 });

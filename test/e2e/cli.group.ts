@@ -1,3 +1,3 @@
 import { runOnSharedNode } from '../support/shared-node';
 
-runOnSharedNode(__filename, { WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' });
+runOnSharedNode(__filename);

@@ -1,4 +1,4 @@
 import { runOnSharedNode } from '../support/shared-node';
 
-/** Tests of `cg` with config directories and git. */
+/** Tests of `cg` with config files, directories and git. */
 runOnSharedNode(__filename);

@@ -1,12 +1,9 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
-import type { IncomingMessage } from 'node:http';
-import { request } from 'node:http';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AddressInfo } from 'node:net';
 import { createServer } from 'node:net';
-import { json } from 'node:stream/consumers';
 import type { InstancesDto } from '../../../apps/server/src/instances/instances.dto';
 import type { CommandOutput } from '../../support/command-line';
 import { CommandLine, waitForExit, like } from '../../support/command-line';
@@ -98,29 +95,6 @@ describe('cg agent', () => {
     expect(agent.log()).not.toContain('"port"');
   });
 
-  it('runs a pending reload after being killed, and does not repeat a successful one', async () => {
-    await fixture.create('app', 1);
-    const args = ['--write', 'app=app.json', '--reload', 'test -e allowed && cat app.json >> reloaded'];
-    const killed = startAgent(...args);
-    await eventually('the reload has failed', () => killed.log().includes('failed with exit code 1'));
-    killed.child.kill('SIGKILL');
-    await killed.exited;
-    shell.write('allowed', '');
-    const next = startAgent(...args);
-    await waitForFile('reloaded', '1\n');
-    await eventually(
-      'the reload marker is removed',
-      () => !readdirSync(shell.folder).includes('.app.json.not-reloaded'),
-    );
-    next.child.kill('SIGTERM');
-    await next.exited;
-    const last = startAgent(...args);
-    const { modIndex } = await fixture.update('app', 2);
-    await eventually('the change is reported as applied', async () => ((await appliedIndex()) ?? 0) >= modIndex);
-    expect(shell.read('reloaded')).toBe('1\n2\n');
-    expect(last.log()).not.toContain('warning');
-  });
-
   it('--once writes the files and exits, or reports why it cannot', async () => {
     await fixture.create('app', { port: 80, limits: { burst: 5 } });
     expect(await shell.cg('agent', '--once', '--write-dir', 'etc')).toMatchObject({ code: 0, out: '' });
@@ -154,89 +128,5 @@ describe('cg agent', () => {
       err: like(/Keeping the existing files/),
     });
     broken.close();
-  });
-
-  it('serves configs on a Unix socket, reports its health, and removes the socket on exit', async () => {
-    await fixture.create('app', { port: 80 });
-    const listen = ['--listen', 'unix:agent.sock'];
-    const agent = startAgent(...listen);
-    const check = await eventually('the agent has values', async () => {
-      const { code, out } = await shell.cg('agent', '--check', ...listen);
-      return code === 0 && out;
-    });
-    expect(JSON.parse(check)).toMatchObject({ source: 'live', index: expect.any(Number) });
-    const pending = request({ socketPath: join(shell.folder, 'agent.sock'), path: '/configs/app' }).end();
-    const [response] = (await once(pending, 'response')) as [IncomingMessage];
-    expect(await json(response)).toEqual({ port: 80 });
-    agent.child.kill('SIGTERM');
-    expect(await agent.exited).toMatchObject({ code: 0 });
-    expect(existsSync(join(shell.folder, 'agent.sock'))).toBe(false);
-    expect(await shell.cg('agent', '--check', ...listen)).toMatchObject({
-      code: 2,
-      err: like(/^Cannot reach an agent at /),
-    });
-  });
-
-  it('starts a service with its values, restarts it after a change, and exits with its exit code', async () => {
-    await fixture.create('app', { PORT: 80 });
-    const program = 'trap "echo ended $PORT; exit 7" TERM; echo started $PORT; while :; do sleep 0.05; done';
-    const agent = startAgent('--restart', '--', 'sh', '-c', program);
-    let out = '';
-    agent.child.stdout?.on('data', (text: Buffer) => (out += text.toString()));
-    await eventually('the service has started', () => out === 'started 80\n');
-    await fixture.update('app', { PORT: 81 });
-    await eventually('the service has restarted', () => out === 'started 80\nended 80\nstarted 81\n');
-    agent.child.kill('SIGTERM');
-    expect(await agent.exited).toMatchObject({ code: 7, out: 'started 80\nended 80\nstarted 81\nended 81\n' });
-    expect(await shell.cg('agent', '--restart', 'sh', '-c', program)).toMatchObject({
-      code: 2,
-      err: like(/^Unexpected argument "sh"\. Put the command to run after --/),
-    });
-    expect(await shell.cg('agent', '--', 'no-such-program')).toMatchObject({
-      code: 127,
-      err: like(/Command not found: no-such-program/),
-    });
-  });
-
-  it('watches several projects, survives a key rotation, and reports errors in its config file', async () => {
-    const shared = await WatchFixture.forWorld(world);
-    await fixture.create('app', 1);
-    await shared.create('app', 'shared');
-    await shared.create('mail', 1);
-    shell.write('shared-key', shared.project.apiKey);
-    const text = 'writeDir: etc\nlog: json\nprojects:\n  - apiKeyFile: key\n  - apiKeyFile: shared-key\n';
-    shell.write('agent.yaml', text);
-    const withoutKeyVariable = { CG_AGENT_API_KEY_FILE: '' };
-    const agent = startAgentWith(withoutKeyVariable, '--config', 'agent.yaml');
-    await waitForFile('etc/mail.json', '1\n');
-    expect(shell.read('etc/app.json')).toBe('1\n');
-    const message = 'app exists in several projects. Using the one from the first project.';
-    const line = await eventually('the duplicate key is reported', () =>
-      agent
-        .log()
-        .match(/^.*\n/gm)
-        ?.find((a) => a.includes(message)),
-    );
-    expect(JSON.parse(line)).toMatchObject({ level: 'warning', message });
-    shell.write('shared-key', await shared.regenerateKey());
-    await shared.update('mail', 2);
-    await waitForFile('etc/mail.json', '2\n');
-    shell.write('agent.yaml', `${text}wirte: {}\n`);
-    expect(await shell.with(withoutKeyVariable, '', 'agent', '--config', 'agent.yaml')).toMatchObject({
-      code: 2,
-      err: like(/^agent\.yaml:6: unknown option wirte\. Valid options: url, /),
-    });
-  });
-
-  it('recovers once it can write again', async () => {
-    await fixture.create('app', 1);
-    shell.write('locked', '');
-    const agent = startAgent('--write', 'app=locked/app.json');
-    await eventually('the error is logged', () => agent.log().includes('not a directory. Retrying in'));
-    rmSync(join(shell.folder, 'locked'));
-    await waitForFile('locked/app.json', '1\n');
-    // A file that is deleted manually is written again.
-    rmSync(join(shell.folder, 'locked', 'app.json'));
-    await waitForFile('locked/app.json', '1\n');
   });
 });

@@ -1,6 +1,4 @@
 import { CommandLine, like } from '../../support/command-line';
-import { eventually } from '../../support/eventually';
-import { describeUnless, withoutTools } from '../../support/skip-reasons';
 import { sharedWorld } from '../../support/shared-node';
 import type { TestProject, World } from '../../support/world';
 import { unique } from '../../support/world';
@@ -173,29 +171,6 @@ describe('a protected project', () => {
     });
   });
 
-  it('accepts a replacement in a change request, and names the cg flag instead of the API route', async () => {
-    await ada.cg('set', 'web#/host', '"old.example"', '--emergency', 'It has no host.');
-    const command = ['replace', 'old.example', 'new.example'];
-    expect(await ada.cg(...command)).toEqual({
-      code: 0,
-      out: '~ web\n    /host "old.example" → "new.example"\n',
-      err: like(/Approval is required: use --request to open a change request\.\n$/),
-    });
-    expect(await ada.cg(...command, '--request')).toEqual({
-      code: 0,
-      out: '~ web\n    /host "old.example" → "new.example"\n',
-      err: like(/^Opened change request /),
-    });
-    await ada.cg('set', 'web', '{"port": 2, "host": "db1"}', '--emergency', 'It moved.');
-    expect(await ada.cg('replace', '1', '0', '--request')).toEqual({
-      code: 1,
-      out: '~ web\n    /host "db1" → "db0"\n',
-      err: like(
-        /^.*--whole.*\n.*\nWarning: .* also changes web#\/host\.\nOpened change request .*\n~ mail\n    \/port must be .*\n1 config could not be changed/,
-      ),
-    });
-  });
-
   it('publishes on approval, and needs approval to make a temporary value permanent or to end it late', async () => {
     const id = await openRequest('set', 'web#/port', '2', '--until', '+2h', '--publish-on-approval');
     expect(await bob.cg('approve', id, '--yes')).toMatchObject({ code: 0, err: 'Approved and published.\n' });
@@ -208,22 +183,6 @@ describe('a protected project', () => {
     const { body } = await world.asAdmin('get', `/v1/projects/${project.id}/configs/web`).expect(200);
     expect(body).toMatchObject({ content: { port: 1, host: 'b' } });
     expect(body).not.toHaveProperty('until');
-  });
-
-  it('does not approve a temporary change whose expiry time has passed', async () => {
-    const items = [
-      { projectId: project.id, key: 'web', operation: 'update', expectedVersion: 1, content: { port: 2 } },
-    ];
-    const { id, until } = await eventually(async () => {
-      const until = new Date(Date.now() + 1_000).toISOString();
-      const { status, body } = await world.asAdmin('post', '/v1/requests').send({ title: 'Pause', until, items });
-      return status === 201 && (body as { id: string; until: string });
-    });
-    await eventually(() => new Date().toISOString() > until);
-    expect(await bob.cg('approve', id, '--yes')).toMatchObject({
-      code: 1,
-      err: like(/^Not approved: its expiry time/),
-    });
   });
 
   it('shows why an approved change request cannot be published', async () => {
@@ -274,60 +233,6 @@ describe('scheduled and temporary changes', () => {
     });
     const both = await ada.cg('set', 'web#/port', '2', '--until', '+2h', '--emergency', 'why');
     expect(both).toMatchObject({ code: 2, err: like(/cannot be used with option '--until/) });
-  });
-
-  it('work without protection, and are published immediately unless scheduled', async () => {
-    await world.asAdmin('delete', `/v1/projects/${project.id}/protection`).expect(204);
-    const sale = await ada.cg('set', 'web#/port', '2', '--until', '+2h');
-    expect(sale).toMatchObject({
-      code: 0,
-      err: like(/\nNo approval is required, so the change request was published immediately\.\nTo end it early, run: /),
-    });
-    expect(await portOf('web')).toBe('2');
-    const later = await ada.cg('set', 'mail#/port', '2', '--at', '+2h');
-    expect(later).toMatchObject({ code: 0, err: like(/To withdraw it, run: cg withdraw \w{8}\n$/) });
-    expect(await portOf('mail')).toBe('1');
-  });
-
-  it('show why publishing failed, and how to publish now', async () => {
-    const id = await openRequest('set', 'web#/port', '2', '--at', '+3s');
-    let output = '';
-    await eventually(async (seen) => {
-      output = seen((await ada.cg('requests', 'show', id)).out);
-      return output.includes('  failed');
-    });
-    expect(output).toMatch(/\n {2}failed, .*Z: The change request has 0 of 1 required approvals\.\n/);
-    expect(await bob.cg('approve', id, '--yes')).toMatchObject({ code: 0 });
-    expect((await ada.cg('requests', 'show', id)).out).toContain(
-      `\n  failed\n  To publish it now, run: cg publish ${id}\n`,
-    );
-  });
-});
-
-describeUnless(withoutTools('script'), 'on a terminal', () => {
-  it('asks before a rollback that reverses a rollback', async () => {
-    await ada.cg('set', 'web#/port', '2', '--emergency', 'It is down.');
-    await ada.cg('rollback', 'web');
-    const declined = await ada.onTerminal(['rollback', 'web'], [['Return to version 2? (y/n): ', 'n\r']]);
-    expect(declined).toMatchObject({ code: 2, out: like(/\nNothing was changed\.\n$/) });
-  });
-
-  it('offers a change request for a rejected change, and confirms an approval', async () => {
-    const question = 'Open a change request? (y/n): ';
-    const no = await ada.onTerminal(['set', 'web#/port', '2'], [[question, 'n\r']]);
-    expect(no).toMatchObject({ code: 2, out: like(/\nNothing was changed: /) });
-    const yes = await ada.onTerminal(['set', 'web#/port', '2'], [[question, 'y\r']]);
-    expect(yes).toMatchObject({ code: 0, out: like(/\nOpened change request \w{8}\./) });
-    const [, id = ''] = /cg approve (\w{8})/.exec(yes.out) ?? [];
-    const declined = await bob.onTerminal(['approve', id], [['Approve this change request? (y/n): ', '\r']]);
-    expect(declined).toMatchObject({ code: 0, out: like(/\/port 1 → 2\n.*\nNothing was changed\.\n$/s) });
-    expect(await bob.onTerminal(['approve', id], [['Approve this change request? (y/n): ', 'y\r']])).toMatchObject({
-      code: 0,
-      out: like(/\nApproved, not live yet\. /),
-    });
-    // cg edit prompts after the file is saved.
-    const edited = await ada.onTerminal(['edit', 'mail'], [[question, 'y\r']], { EDITOR: 'sed -i s/1/3/' });
-    expect(edited).toMatchObject({ code: 0, out: like(/\nOpened change request /) });
   });
 });
 

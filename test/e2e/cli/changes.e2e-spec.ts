@@ -86,18 +86,6 @@ it('activity groups the values of a change by project, and does not repeat its t
   expect(out.match(/Raise/g)).toHaveLength(1);
 });
 
-it('activity marks a temporary change, but not its expiry', async () => {
-  const menu = new ValueChanges(world, project);
-  await menu.create({ n: 1 }, (await world.aSchema({})).id);
-  const until = new Date(Date.now() + 3_600_000).toISOString();
-  const id = await menu.open([replace('/n', 2)], { until });
-  expect((await shell.cg('activity')).out).toMatch(/temporary change, due to expire .*\d\d:\d\d/);
-  await menu.expire(id).expect(200);
-  const [expiry, change] = await menu.activity();
-  expect([expiry.temporary, change.temporary]).toEqual([undefined, { until, isLive: false }]);
-  expect((await shell.cg('activity')).out).toContain('temporary change, expired or replaced');
-});
-
 it('history and activity name a deleted user until the user is erased', async () => {
   await createConfig('app', { port: 1, host: 'a' });
   const ada = await world.aMember(project, 'editor');

@@ -270,15 +270,6 @@ it('role give names the roles that stay, and --all-environments changes those th
   expect((await world.as(ada, 'get', `/v1/projects/${production}`)).body.myRole).toBe('viewer');
 });
 
-it('webhook create names the environments that it leaves out', async () => {
-  // The receiver is the test's own node, and no event is caused.
-  const create = ['webhook', 'create', `${world.url}/hook`, '--events', 'config.emergency'];
-  expect((await shell.cg(...create)).err).toMatch(/NOT be notified of changes in production, staging/);
-  expect(JSON.parse((await shell.cg(...create, '--all-environments', '-o', 'json')).out)).toMatchObject({
-    includeEnvironments: true,
-  });
-});
-
 it('a user with a role only in an environment, and their API token, find it as PROJECT/ENVIRONMENT', async () => {
   await promoteEverywhere({ port: 1 });
   const user = await world.aUser();

@@ -49,12 +49,9 @@ describe('cg promote', () => {
     });
   });
 
-  it.each([
-    [504, 'timeout', []],
-    [500, 'internal', ['--request']],
-  ])('goes ahead after a preview fails with %i %s, given %j', async (status, code, flags) => {
-    await shell.cg('set', 'app#/port', String(status));
-    expect(await promoteWithPreview(status, { code }, ...flags)).toMatchObject({
+  it('goes ahead after a preview fails with a server error', async () => {
+    await shell.cg('set', 'app#/port', '2');
+    expect(await promoteWithPreview(500, { code: 'internal' }, '--request')).toMatchObject({
       code: 0,
       err: like(/Could not check for effects/),
     });

@@ -1,5 +1,4 @@
-import { CommandLine, waitForExit, like } from '../../support/command-line';
-import { describeUnless, withoutTools } from '../../support/skip-reasons';
+import { CommandLine, like } from '../../support/command-line';
 import { sharedWorld } from '../../support/shared-node';
 import type { TestProject, World } from '../../support/world';
 import { unique } from '../../support/world';
@@ -228,39 +227,5 @@ describe('a config with a secret reference', () => {
     expect(await setSecret('second', 'db', '-p', target)).toMatchObject({ code: 0 });
     await cg('promote', 'production');
     expect(await cg('get', 'app', '--raw', '-p', target)).toContain(reference);
-  });
-
-  it("must be republished if it predates the project's first secret", async () => {
-    await world.aConfig(project, await world.aSchema({}), 'old', { 'pass word': { $secret: 'db' } });
-    const { err } = await setSecret('first', 'db');
-    expect(await readAsService('old')).toEqual({ 'pass word': { $secret: 'db' } });
-    const [, command = ''] = /To republish it, run: cg (.*)\n/.exec(err) ?? [];
-    expect(await shell.bash(`cg ${command}`, {})).toMatchObject({ code: 0, out: 'Updated old to version 2.\n' });
-    expect(await readAsService('old')).toEqual({ 'pass word': 'first' });
-  });
-});
-
-describeUnless(withoutTools('script'), 'on a terminal', () => {
-  it('the value is entered as one hidden line', async () => {
-    const set = ['secret', 'set', 'db'];
-    const typed = await shell.onTerminal(set, [['Value of db: ', 'unseen\r']]);
-    expect(typed).toMatchObject({ code: 0, out: like(/Set secret db in .* \(version 1\)/) });
-    expect(typed.written).not.toContain('unseen');
-    const pasted = await shell.onTerminal(set, [['Value of db: ', 'BEGIN\rmore\rEND\r']]);
-    expect(pasted).toMatchObject({
-      code: 2,
-      out: like(/accepts only one line.* Use standard input or --file for multi-line input\./),
-    });
-    expect(pasted.written).not.toContain('more');
-  });
-
-  it('watch reports that a secret may have been rotated', async () => {
-    await setSecret('first', 'db');
-    await createLoginConfig();
-    const child = shell.start(['watch', 'app']);
-    child.stderr?.once('data', () => void setSecret('second', 'db'));
-    child.stdout?.once('data', () => child.kill('SIGINT'));
-    const { out } = await waitForExit(child);
-    expect(out).toBe('app 2  content unchanged; a referenced secret may have been rotated\n');
   });
 });

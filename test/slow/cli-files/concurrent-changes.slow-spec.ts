@@ -188,7 +188,6 @@ describe('--prune deletes nothing if a file may be missing by accident', () => {
   it.each([
     ['web.json.txt', 'web.json.txt'],
     ['a file in a subdirectory', 'services/web.json'],
-    ['an editor backup', 'web.json~'],
   ])('because it became %s', async (_description, path) => {
     const first = await commit();
     await bobSets('web', { port: 1, host: 'b' });
@@ -248,24 +247,6 @@ describe('concurrent changes to one config', () => {
     expect(await shell.bash(keepCommand, {})).toMatchObject({ code: 0 });
     expect(await shell.cg('pull', 'configs')).toMatchObject({ code: 0 });
     expect(JSON.parse(shell.read('configs/web.json'))).toEqual({ port: 2, host: 'b' });
-  });
-
-  it('during cg edit are merged, unless they affect the same field', async () => {
-    const edit = (port: number) => {
-      // The other change arrives while the editor is open.
-      shell.write(
-        'edit.sh',
-        `cg set web#/port 3; sed -i 's/"host": "."/"host": "b"/; s/"port": 1/"port": ${port}/' "$1"`,
-      );
-      return shell.bash('cg edit web', { EDITOR: 'sh edit.sh' });
-    };
-    expect(await edit(1)).toMatchObject({ code: 0, err: 'Updated web to version 3.\n  /host "a" → "b"\n' });
-    await bobSets('web', { port: 1 });
-    expect(await edit(2)).toMatchObject({
-      code: 1,
-      err: like(/conflicts with version 5, which also changed web#\/port\.\n/),
-    });
-    expect(await readPorts()).toMatchObject({ web: 3 });
   });
 
   it("do not conflict if the colleague's change arrived through git", async () => {

@@ -1,31 +1,36 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { itUnless } from '../../../../test/support/skip-reasons';
+import { formatTime, parseFutureTime, parsePastTime } from './time-arguments';
 
-/** Runs the calls in a process with this `TZ`, on Friday 2026-03-27. Any warnings precede the result of their call. */
-function inZone(TZ: string, calls: readonly (readonly unknown[])[]): readonly string[] {
-  const script = `
-    const timeArguments = require(${JSON.stringify(__filename.replace(/\.spec\.ts$/, '.ts'))});
-    const now = new Date('2026-03-27T14:30:20Z');
-    const future = (text, start) =>
-      timeArguments.parseFutureTime(text, { option: '--at', now, start: start ? new Date(start) : now }).toISOString();
-    const past = (text) => timeArguments.parsePastTime(text, { option: '--as-of', now }).toISOString();
-    let warnings;
-    process.stderr.write = (text) => (warnings += text);
-    const runCall = ([name, ...args]) => {
-      warnings = '';
-      try {
-        const result = { future, past, format: timeArguments.formatTime }[name](...args);
-        return warnings + result;
-      } catch (error) { return error.message; }
-    };
-    console.log(JSON.stringify(${JSON.stringify(calls)}.map(runCall)));`;
-  const options = ['--no-warnings', '-r', './test/sim/register.cjs', '-e', script];
-  const env = { ...process.env, TZ };
-  return JSON.parse(execFileSync(process.execPath, options, { env, encoding: 'utf8' })) as readonly string[];
+/** The name of a function, followed by its arguments. */
+type Call = readonly (string | undefined)[];
+
+const now = new Date('2026-03-27T14:30:20Z');
+
+function runCall([name, text = '', extra]: Call): string {
+  if (name === 'format') return formatTime(text, extra);
+  if (name === 'past') return parsePastTime(text, { option: '--as-of', now }).toISOString();
+  return parseFutureTime(text, { option: '--at', now, start: extra ? new Date(extra) : now }).toISOString();
 }
 
-const inBerlin = (calls: readonly (readonly unknown[])[]): readonly string[] => inZone('Europe/Berlin', calls);
+/** Runs the calls with this `TZ`, on Friday 2026-03-27. Any warnings precede the result of their call. */
+function inZone(TZ: string, calls: readonly Call[]): readonly string[] {
+  jest.replaceProperty(process, 'env', { ...process.env, TZ });
+  const write = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
+  return calls.map((call) => {
+    write.mockClear();
+    try {
+      const result = runCall(call);
+      return write.mock.calls.map(([text]) => String(text)).join('') + result;
+    } catch (error) {
+      return (error as Error).message;
+    }
+  });
+}
+
+const inBerlin = (calls: readonly Call[]): readonly string[] => inZone('Europe/Berlin', calls);
+
+afterEach(() => jest.restoreAllMocks());
 
 it('parses absolute and relative times in the local time zone', () => {
   const cases = {

@@ -26,11 +26,13 @@ function argumentsOf(example: string): string[] {
   return afterName.slice(0, end < 0 ? undefined : end).map((word) => word.replace(/^(['"])(.*)\1$/, '$2'));
 }
 
+const root = createProgram();
+const commands = flatten(root);
+
 /** Parses an example without running it, and returns the path of the command that it selects. */
 async function parse(example: string): Promise<string> {
-  const root = createProgram();
   let selected = '';
-  for (const command of flatten(root).slice(1))
+  for (const command of commands.slice(1))
     command.configureOutput({ writeErr: () => undefined }).action(() => void (selected = pathOf(command)));
   await root.parseAsync(argumentsOf(example), { from: 'user' });
   return selected;
@@ -43,8 +45,6 @@ function helpOf(command: Command): string {
 }
 
 describe('command examples', () => {
-  const commands = flatten(createProgram());
-
   it("end every command's help, exactly once", () => {
     const withoutExamples = commands.filter((command) => {
       const sections = helpOf(command).split('\nExamples:\n');

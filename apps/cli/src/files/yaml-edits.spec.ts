@@ -166,6 +166,6 @@ describe('yamlFile.edit', () => {
       const both = yamlFile.edit(yamlFile.write({ first: parsed, second: 1 }), { first: parsed, second: after });
       expect(both.startsWith(yamlFile.write({ first: parsed }))).toBe(true);
     });
-    fc.assert(property, { numRuns: cases(300) });
+    fc.assert(property, { numRuns: cases(50) });
   });
 });

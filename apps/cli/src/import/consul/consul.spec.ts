@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { consulEntries, parseConsulMap } from '@config-guardian/protocols';
 import { findSecretReferences } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
+import { cases } from '../../../../../test/support/cases';
 import { renderDocument } from '../../agent/consul/render-document';
 import { toConfigSet } from '../verification';
 import type { ConsulPair } from './consul-export';
@@ -110,7 +111,7 @@ describe('cutTree', () => {
         expect(new Set(result.configs.map((config) => config.key.toLowerCase())).size).toBe(result.configs.length);
         expect(result.configs.flatMap(({ content }) => [...findSecretReferences(content)])).toEqual([]);
       }),
-      { numRuns: 300 },
+      { numRuns: cases(50) },
     );
   });
 

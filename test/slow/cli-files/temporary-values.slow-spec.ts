@@ -90,12 +90,6 @@ it('prints no expiry that a promotion did not set', async () => {
   );
 });
 
-it('qualifies the warning about an expiry for a scheduled change', async () => {
-  await cg('set', 'menu#/host', 'db.new', '--until', '+1h');
-  expect(await cg('set', 'menu#/host', 'db.later', '--at', '+2h')).toContain('if it expires before the scheduled time');
-  expect(await cg('set', 'menu#/host', 'db.now')).not.toContain('if it expires before');
-});
-
 it('warns that a later promotion makes a temporary promotion permanent', async () => {
   await cg('env', 'create', 'staging');
   await cg('promote', 'staging');

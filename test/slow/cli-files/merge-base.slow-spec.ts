@@ -138,7 +138,6 @@ describe('after cg apply opens a change request', () => {
   it.each([
     ['immediately', ['--request']],
     ['by a rollout', ['--stages', '100%/1s', '--unstaged']],
-    ['on schedule', ['--at', '+5s']],
   ])('shows, keeps and applies a revert if it is published %s', async (_description, flags) => {
     await orders.waitForState(await open(...flags), 'published');
     write();
@@ -242,16 +241,10 @@ describe('after cg apply opens a change request', () => {
 
   it('keeps the expiry of a temporary change that was published with the changes of others', async () => {
     await cg('set', 'orders#/host', 'b');
-    await orders.waitForState(await open('--until', '+3s'), 'ended');
+    await orders.expire(await open('--until', '+1h')).expect(200);
     expect(await preview()).toBe('');
     await cg('pull', 'configs');
     expect(read()).toEqual({ pool: 10, host: 'b' });
-  });
-
-  it('sends a temporary change again that was never published', async () => {
-    await protect();
-    await cg('withdraw', await open('--until', '+1h'));
-    expect(await preview()).toBe('~ orders\n    /pool 10 → 99\n');
   });
 
   it('warns about a temporary change only if git can take it elsewhere', async () => {

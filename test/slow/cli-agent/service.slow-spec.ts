@@ -1,9 +1,9 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually } from '../../../../test/support/eventually';
-import { AgentLog } from './agent-log';
-import { Service } from './service.later';
+import { eventually } from '../../support/eventually';
+import { AgentLog } from '../../../apps/cli/src/agent/agent-log';
+import { Service } from '../../../apps/cli/src/agent/service.later';
 
 const folder = mkdtempSync(join(tmpdir(), 'agent-service-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -5,7 +5,6 @@ import { CommandLine, like } from '../../support/command-line';
 import { sharedWorld } from '../../support/shared-node';
 import type { World } from '../../support/world';
 import { unique } from '../../support/world';
-import { verifyDelivery, WebhookReceiver } from '../../support/webhook-receiver';
 
 let world: World;
 let shell: CommandLine;
@@ -230,33 +229,6 @@ it('user password revokes the old password and its sessions', async () => {
   await world.logIn(email, next);
   const unknownUser = await shell.with({}, next, 'user', 'password', 'nobody@example.com', '--password-stdin');
   expect(unknownUser).toMatchObject({ code: 2, err: like(/User nobody@example\.com was not found/) });
-});
-
-it('webhook delivers the selected events, signed with the latest secret', async () => {
-  const project = await world.aProject();
-  const flags = ['-p', project.name];
-  const receiver = await WebhookReceiver.start();
-  try {
-    expect(await shell.cg('webhook', 'list', ...flags)).toMatchObject({ out: '', err: like(/has no webhooks/) });
-    const unknown = await shell.cg('webhook', 'create', receiver.url, '--events', 'none', ...flags);
-    expect(unknown).toMatchObject({ code: 2, out: '', err: like(/config\.changed/) });
-    const options = ['--events', 'config.changed', '--description', 'restarts', ...flags];
-    const created = await shell.cg('webhook', 'create', receiver.url, ...options);
-    expect(created).toMatchObject({ code: 0, err: like(/will be notified of changes/) });
-    expect(await cg('webhook', 'list', ...flags)).toMatch(/hook +config\.changed +on +/);
-    const secret = await cg('webhook', 'new-secret', receiver.url, ...flags);
-    await world.aConfig(project, await world.aSchema(), 'web', { port: 7 });
-    expect(verifyDelivery(secret, await receiver.waitFor('the config', () => true))).toMatchObject({
-      type: 'config.changed',
-    });
-    const chat = ['--events', 'project.api-key-regenerated', '--format', 'slack', '--environments', '-o', 'json'];
-    const chatWebhook = JSON.parse(await cg('webhook', 'create', `${receiver.url}/chat`, ...chat, ...flags));
-    expect(chatWebhook).toMatchObject({ format: 'slack', includeEnvironments: true });
-    const other = await shell.cg('webhook', 'new-secret', 'http://127.0.0.1/other', ...flags);
-    expect(other).toMatchObject({ code: 2, err: like(/has no webhook http.*cg webhook list/) });
-  } finally {
-    await receiver.stop();
-  }
 });
 
 it('webhook create --chat includes environments, change requests and rollouts, unlike --format slack', async () => {

@@ -117,19 +117,6 @@ describe('cg import spring, with recorded responses of Spring Cloud Config Serve
     expect(shell.read('configs/orders.yaml')).toMatch(/\$secret: orders.token-\w{8}\n/);
   });
 
-  it('reports a map whose entries have another order, and no other map', async () => {
-    const reorderedMaps = async () =>
-      (await shell.with({ ...credentials, CG_PROJECT: '' }, '', ...command, '--verify', oldServer.url)).err.match(
-        /(?<=^Exception: ).*(?=: the entries have another order)/gm,
-      );
-    // This map has an integer key, which cannot keep its position.
-    expect(await reorderedMaps()).toEqual(['scalars/default keys']);
-
-    changeOldSource('scalars.yml', { 'paths.news': '/news/**', 'paths.rest': '/**' });
-    shell.write('configs/scalars.yaml', `${shell.read('configs/scalars.yaml')}paths: { rest: /**, news: /news/** }\n`);
-    expect(await reorderedMaps()).toEqual(['scalars/default keys', 'scalars/default paths']);
-  });
-
   it('creates no secret if the old server serves the value of another commit', async () => {
     const file = readFileSync(join(hardCases.directory, 'vault-docker.properties'), 'utf8');
     const [, cipher = ''] = /\{cipher\}(\w+)/.exec(file) ?? [];

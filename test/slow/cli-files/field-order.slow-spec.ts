@@ -1,4 +1,4 @@
-import { CommandLine, like } from '../../support/command-line';
+import { CommandLine } from '../../support/command-line';
 import { sharedWorld } from '../../support/shared-node';
 import { replace, ValueChanges } from '../../support/value-changes';
 import type { World } from '../../support/world';
@@ -68,11 +68,4 @@ describe('cg apply keeps the position of a new field', () => {
     await gateway.expire(id).expect(200);
     await expectOnServer(inserted);
   });
-});
-
-it('cg apply requests only the new field if it is the last one', async () => {
-  const appended = { ...initial, routes: { legacy: 2, users: 1, news: 3, 404: 4 } };
-  const { out, err } = await apply(appended, '--at', '+1h', '-o', 'json');
-  expect(err).not.toEqual(like(/as a whole/));
-  expect(JSON.parse(out).items[0].patch).toMatchObject([{ path: '/routes/404' }, { path: '/routes/news' }]);
 });

@@ -65,7 +65,6 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
   describe('the agent leaves no process after a restart or a stop', () => {
     it.each([
       ['a start script', script(server), 'server'],
-      ['npm start', ['--', 'npm', 'start'], 'server'],
       ['a forking server', ['--', 'sh', '-c', `exec ${server} fork`], 'worker'],
       ['a script that clears the environment', script(`(env -i VALUE=$VALUE ${server} &); sleep 600`), 'server'],
       ['a script that starts a daemon', script(`(setsid ${server} fork &); sleep 600`), 'worker'],

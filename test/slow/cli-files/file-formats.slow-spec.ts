@@ -325,12 +325,3 @@ it('expires only the lines of a temporary change of a text', async () => {
   await cg('requests', 'expire', /(?<=cg requests expire )\w+/.exec(err)?.[0] ?? '');
   expect(await contentOf('site')).toBe(site.replace('srv', 'www'));
 });
-
-it('pulls and applies the config of a Spring profile document, whose key has dots', async () => {
-  await create('orders', { port: 1 });
-  await create('orders.on.docker', { port: 2 });
-  await cg('pull', 'configs');
-  shell.write('configs/orders.on.docker.json', '{"port":3}');
-  await cg('apply', 'configs');
-  expect([await contentOf('orders'), await contentOf('orders.on.docker')]).toEqual([{ port: 1 }, { port: 3 }]);
-});

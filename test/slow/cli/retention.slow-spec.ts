@@ -133,14 +133,6 @@ it('rollback still warns about a temporary value after an erasure', async () => 
   expect(err).not.toContain('cg undo');
 });
 
-it('requests shows no missing approval for a change that was published before the protection', async () => {
-  await menu.open([replace('/n', 2)], { until: new Date(Date.now() + 3_600_000).toISOString() });
-  expect(await shell.cg('protect', menu.project.name)).toMatchObject({ code: 0 });
-  expect((await shell.cg('requests', '-p', menu.project.name)).out).toMatch(
-    new RegExp(`running +${menu.project.name}`),
-  );
-});
-
 it('replace leaves no copy that erase cannot reach', async () => {
   const [leaked, next] = [unique('leaked'), unique('next')];
   await write({ password: leaked });

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { suiteFiles, withoutSuite } from '../../../../test/support/json-schema-suite';
-import { describeUnless, requiredInCi } from '../../../../test/support/skip-reasons';
-import { toExpression, typeErrors } from '../../../../test/support/type-check';
-import type { StoredSchema } from './write-types';
-import { writeTypes } from './write-types';
+import { suiteFiles, withoutSuite } from '../../support/json-schema-suite';
+import { describeUnless, requiredInCi } from '../../support/skip-reasons';
+import { toExpression, typeErrors } from '../../support/type-check';
+import type { StoredSchema } from '../../../apps/cli/src/type-generator/write-types';
+import { writeTypes } from '../../../apps/cli/src/type-generator/write-types';
 
 interface TestValue {
   readonly label: string;
