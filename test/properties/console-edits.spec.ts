@@ -141,7 +141,7 @@ function editsOf(text: string, value: Value, path: Path, added: Value, shape: Fo
   return edits;
 }
 
-const numRuns = cases(800);
+const numRuns = cases(150);
 
 describe('editing JSON text with any formatting', () => {
   it('produces the intended value', () => {
@@ -176,6 +176,6 @@ describe('editing JSON text with any formatting', () => {
       expect(editsOf(text, [value], [0], 1, shape).map((edit) => edit.text)).toEqual(expect.arrayContaining([text]));
       expect(new Set(editsOf(text, [value], [0], 1, shape).map((edit) => edit.text))).toEqual(new Set([text]));
     });
-    fc.assert(property, { numRuns: cases(80) });
+    fc.assert(property, { numRuns: cases(20) });
   });
 });

@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { cases } from '../support/cases';
 import type { CommandDefinition } from '../../apps/server/src/consensus/command';
 import { StateMachine } from '../../apps/server/src/consensus/state-machine';
 import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
@@ -127,7 +128,7 @@ describe('a retried request', () => {
           second.duplicate ? 'first outcome' : String(second.outcome?.status === 'rejected' && second.outcome.code),
         );
       }),
-      { numRuns: 300 },
+      { numRuns: cases(60) },
     );
     expect([...outcomes].sort()).toEqual(['first outcome', 'outcome-unknown']);
   });

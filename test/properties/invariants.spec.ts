@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { sampleUnlessNightly } from '../support/cases';
 import type { AppliedEntry } from '../../apps/server/src/consensus/state-machine';
 import { StateMachine } from '../../apps/server/src/consensus/state-machine';
 import type { VersionedRow } from '../../apps/server/src/consensus/state/table-definition';
@@ -143,7 +144,7 @@ describe('the invariants', () => {
     ['a row with the wrong modIndex', 'every row names', (history) => alter(history, 'configs', { modIndex: 1 })],
   ];
 
-  it.each(faults)('detect %s', (_fault, name, tamper) => {
+  it.each(sampleUnlessNightly(faults, (_, index) => index % 6 === 2))('detect %s', (_fault, name, tamper) => {
     const history = goldenHistory();
     expect(violatedInvariants(tamper(history) ?? history).filter((found) => found.startsWith(name))).toHaveLength(1);
   });

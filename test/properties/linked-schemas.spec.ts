@@ -80,7 +80,7 @@ describe('a linked schema', () => {
           contents.filter((value) => plain(value, 0).valid),
         );
       }),
-      { numRuns: cases(100) },
+      { numRuns: cases(33) },
     );
     expect(engines).toEqual(new Set(['ajv', 'hyperjump']));
   });

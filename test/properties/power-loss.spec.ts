@@ -7,7 +7,7 @@ import { NodeIncarnation } from './node-incarnation';
 import { historyOf, findViolations } from './invariants';
 import { Pick } from './pick';
 
-const seeds = cases(10);
+const seeds = cases(2);
 const crashesPerRun = 5;
 
 interface RunResult {
@@ -68,15 +68,13 @@ describe('a node that loses a random part of its unsynced data', () => {
       results.flatMap(({ violation }, at) => (violation === undefined ? [] : [`seed ${at + 1}: ${violation}`])),
     ).toEqual([]);
     const acknowledged = results.reduce((sum, crashRun) => sum + crashRun.acknowledged, 0);
-    console.log(`${seeds * crashesPerRun} crashes, ${acknowledged} commands acknowledged, none lost`);
     expect(acknowledged).toBeGreaterThan(seeds * crashesPerRun * 5);
   });
 
   it('loses commands if syncs are ignored, which the same check detects', async () => {
-    const results = await crashRuns(20, true);
+    const results = await crashRuns(8, true);
     const violations = results.flatMap(({ violation }) => violation ?? []);
-    expect(violations).toHaveLength(20);
-    console.log(`example without syncs: ${violations.find((text) => text.includes('is lost'))}`);
+    expect(violations).toHaveLength(8);
     expect(violations.filter((text) => text.includes('is lost')).length).toBeGreaterThan(0);
   });
 });

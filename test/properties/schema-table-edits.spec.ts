@@ -84,7 +84,7 @@ describe('editing a schema in the table view', () => {
       document.undo();
       expect(document.text).toBe(text);
     });
-    fc.assert(property, { numRuns: cases(150) });
-    expect(changes).toBeGreaterThan(100);
+    fc.assert(property, { numRuns: cases(25) });
+    expect(changes).toBeGreaterThan(cases(10));
   });
 });

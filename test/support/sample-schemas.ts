@@ -29,7 +29,7 @@ export const sampleSchemas = (): readonly SampleSchema[] => [...schemaStoreSchem
 
 /** Validates config contents the same way as the node. */
 export class ContentValidator {
-  readonly #validator = new SchemaValidator();
+  readonly #validator = new SchemaValidator({ wallLimitMs: 120_000 });
   readonly #bundles = new Map<string, Parameters<SchemaValidator['validateMany']>[0]>();
 
   async errorsIn(schema: string, contents: readonly string[]): Promise<readonly (readonly ValidationError[])[]> {

@@ -19,11 +19,11 @@ import type { MachineWithLog } from './state-machine';
  * The validator that all services built here share. `closeValidator` stops its threads after a test file, and creates
  * a new one for the next file.
  */
-export let validator = new SchemaValidator();
+export let validator = new SchemaValidator({ wallLimitMs: 120_000 });
 
 export async function closeValidator(): Promise<void> {
   const closed = validator;
-  validator = new SchemaValidator();
+  validator = new SchemaValidator({ wallLimitMs: 120_000 });
   await closed.close();
 }
 const settings = parseSettings({ MAX_CONTENT_BYTES: '1KiB' });

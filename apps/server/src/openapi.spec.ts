@@ -25,6 +25,9 @@ const operationsOf = (document: OpenAPIObject) =>
     }),
   );
 
+let parsed: OpenAPIObject | undefined;
+const committedOperations = () => operationsOf((parsed ??= parse(committed) as OpenAPIObject));
+
 describe('the OpenAPI document', () => {
   it('matches the committed file (regenerate it with npm run generate -- openapi)', async () => {
     expect(openApiYaml(await generateDocument())).toBe(committed);
@@ -39,7 +42,7 @@ describe('the OpenAPI document', () => {
   });
 
   it('documents success, errors and authentication for every operation under /v1', () => {
-    for (const { name, path, operation } of operationsOf(parse(committed) as OpenAPIObject)) {
+    for (const { name, path, operation } of committedOperations()) {
       if (!path.startsWith('/v1/')) continue;
       const statuses = Object.keys(operation.responses);
       expect([name, statuses.some((status) => status.startsWith('2'))]).toEqual([name, true]);
@@ -56,7 +59,7 @@ describe('the OpenAPI document', () => {
   });
 
   it('documents consistency parameters on reads only', () => {
-    for (const { name, operation } of operationsOf(parse(committed) as OpenAPIObject)) {
+    for (const { name, operation } of committedOperations()) {
       const parameters = (operation.parameters ?? []).flatMap((parameter) =>
         'name' in parameter ? parameter.name : [],
       );

@@ -215,7 +215,7 @@ describe('polling fallback', () => {
     await waitForStream(node);
     node.mode = 'stopping';
     node.endStreams();
-    await advance(600 * second);
+    await advance(180 * second);
     node.mode = 'healthy';
     await advance(25 * second, () => node.sendHeartbeat());
     expect(node.streams.size).toBe(1);

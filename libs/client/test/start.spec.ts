@@ -14,6 +14,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { freePort } from '../../../test/support/free-port';
 import { eventually } from '../../../test/support/eventually';
 import { ClientFixture } from './client-fixture';
 
@@ -42,6 +43,8 @@ async function withFastClock<Result>(promise: Promise<Result>): Promise<Result> 
   const ticker = setInterval(() => fixture.clock.advance(100), 1);
   return promise.finally(() => clearInterval(ticker));
 }
+
+const aClosedUrl = async (): Promise<string> => `http://127.0.0.1:${await freePort()}`;
 
 describe('startup', () => {
   it('reads the values, then watches from their index', async () => {
@@ -89,14 +92,14 @@ describe('startup', () => {
 
   it('falls back after waitMs to the cache file, then the defaults, and otherwise fails with all reasons', async () => {
     const cacheFile = await writeCacheFile(2, 20);
-    const urls = ['http://127.0.0.1:9'];
+    const urls = [await aClosedUrl()];
     const startedAt = fixture.clock.now();
     const cached = await withFastClock(
-      fixture.connect({ urls, cacheFile, waitMs: 40_000, defaults: { app: { port: 1 } } }),
+      fixture.connect({ urls, cacheFile, waitMs: 4_000, defaults: { app: { port: 1 } } }),
     );
-    expect(fixture.clock.now() - startedAt).toBe(40_000);
+    expect(fixture.clock.now() - startedAt).toBe(4_000);
     expect([cached.get('app'), cached.status.source]).toEqual([{ port: 2 }, 'cache']);
-    const configs = await withFastClock(fixture.connect({ urls, defaults: { app: { port: 1 } } }));
+    const configs = await withFastClock(fixture.connect({ urls, waitMs: 2_000, defaults: { app: { port: 1 } } }));
     expect([configs.get('app'), configs.status]).toEqual([
       { port: 1 },
       { source: 'defaults', index: 0, ageMs: Infinity },
@@ -104,7 +107,7 @@ describe('startup', () => {
     expect(configs.version('app')).toBeUndefined();
     expect(() => configs.get('app', { maxAgeMs: 15_000 })).toThrow('The values (defaults) were never confirmed');
     await expect(withFastClock(fixture.connect({ urls, keys: ['app', 'mail'], defaults: { app: 1 } }))).rejects.toThrow(
-      /no cached values and no defaults for mail: http:\/\/127\.0\.0\.1:9: connect ECONNREFUSED/,
+      /no cached values and no defaults for mail: http:\/\/127\.0\.0\.1:\d+: connect ECONNREFUSED/,
     );
     expect(fixture.warnings.map((warning) => warning.replace(/:.*/, ''))).toEqual(
       expect.arrayContaining(['Started with cached values, which may be stale', 'Started with the defaults']),
@@ -124,7 +127,7 @@ describe('startup', () => {
 
   it('times out if the apiKey function never resolves', async () => {
     const apiKey = (): Promise<string> => new Promise(() => undefined);
-    await expect(withFastClock(fixture.connect({ urls: 'http://127.0.0.1:9', apiKey }))).rejects.toThrow(
+    await expect(withFastClock(fixture.connect({ urls: await aClosedUrl(), apiKey }))).rejects.toThrow(
       'no node responded within 60000 ms',
     );
   });
@@ -208,10 +211,10 @@ describe('cache file', () => {
     const node = await fixture.startNode({ app: 1 });
     await (await fixture.connect({ cacheFile, keys: ['app'] })).close();
     node.mode = 'stopping';
-    const defaults = { app: 0 };
-    expect((await withFastClock(fixture.connect({ cacheFile: foreign, defaults }))).status.source).toBe('defaults');
-    expect((await withFastClock(fixture.connect({ cacheFile, defaults }))).status.source).toBe('defaults');
-    expect((await withFastClock(fixture.connect({ cacheFile, defaults, keys: ['app'] }))).status.source).toBe('cache');
+    const options = { cacheFile, waitMs: 1_000, defaults: { app: 0 } };
+    expect((await withFastClock(fixture.connect({ ...options, cacheFile: foreign }))).status.source).toBe('defaults');
+    expect((await withFastClock(fixture.connect(options))).status.source).toBe('defaults');
+    expect((await withFastClock(fixture.connect({ ...options, keys: ['app'] }))).status.source).toBe('cache');
     expect(
       fixture.warnings
         .filter((warning) => warning.startsWith('Ignoring the cache file'))
@@ -233,7 +236,7 @@ describe('cache file', () => {
     await earlierClient.close();
     node.mode = 'stopping';
     const startWith = async (apiKey: string): Promise<string> =>
-      (await withFastClock(fixture.connect({ cacheFile, apiKey, defaults: { app: 0 } }))).status.source;
+      (await withFastClock(fixture.connect({ cacheFile, apiKey, waitMs: 1_000, defaults: { app: 0 } }))).status.source;
     expect(await startWith('cfg_old')).toBe('cache');
     expect(await startWith('cfg_aaaaaaaaaaaa_new')).toBe('cache');
     expect(await startWith('cfg_bbbbbbbbbbbb_new')).toBe('defaults');
@@ -246,7 +249,7 @@ describe('cache file', () => {
     const { project, ...older } = JSON.parse(head) as { project: string };
     expect(project).toEqual(expect.any(String));
     writeFileSync(cacheFile, `${JSON.stringify(older)}\n${body}`);
-    const config = await withFastClock(fixture.connect({ urls: 'http://127.0.0.1:9', cacheFile }));
+    const config = await withFastClock(fixture.connect({ urls: await aClosedUrl(), cacheFile }));
     expect([config.get('app'), config.status.source]).toEqual([{ port: 2 }, 'cache']);
   });
 

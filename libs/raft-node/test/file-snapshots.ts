@@ -57,7 +57,7 @@ export class FileSnapshots implements StateSnapshots {
     const names = (await readdir(directory)).sort();
     if (names.join() !== 'ballast,history,state') throw new Error(`the snapshot consists of ${names.join()}`);
     const ballast = await readFile(join(directory, 'ballast'));
-    if (ballast.length !== this.ballast || ballast.some((byte) => byte !== 98)) throw new Error('the ballast differs');
+    if (!ballast.equals(Buffer.alloc(this.ballast, 'b'))) throw new Error('the ballast differs');
     const state = JSON.parse(await readFile(join(directory, 'state'), 'utf8')) as SnapshotPosition;
     if (state.index !== snapshot.index || state.term !== snapshot.term) throw new Error('another snapshot');
     const history = (await readFile(join(directory, 'history'), 'utf8')).split('\n').filter((line) => line !== '');

@@ -51,10 +51,11 @@ export class VirtualClock {
 
   /** Advances time until the condition holds. */
   async until(description: string, condition: () => boolean, limitMs = 30_000): Promise<void> {
-    const end = this.now + limitMs;
+    const [start, end] = [this.now, this.now + limitMs];
     while (!condition()) {
       if (this.now >= end) throw new Error(`timed out after ${limitMs} ms waiting until ${description}`);
-      await this.advance(5);
+      // Each step costs several event loop turns, so long waits take larger steps.
+      await this.advance(this.now - start < 3_000 ? 5 : 100);
     }
   }
 

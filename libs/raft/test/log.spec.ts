@@ -3,6 +3,7 @@ import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { configuration, entrySize, MemoryStorage } from '@config-guardian/raft';
 import type { Entry } from '@config-guardian/raft';
+import { cases } from '../../../test/support/cases';
 import { Inflights } from '../src/inflights';
 import { RaftLog } from '../src/log';
 import { UnstableLog } from '../src/log-unstable';
@@ -46,7 +47,7 @@ describe('RaftLog', () => {
         if (slice.length > 0 && next !== undefined && next.index < hi)
           expect(size + entrySize(next)).toBeGreaterThan(maxSize);
       }),
-      { numRuns: 500 },
+      { numRuns: cases(100) },
     );
   });
 
@@ -67,7 +68,7 @@ describe('RaftLog', () => {
         expect(index).toBeGreaterThanOrEqual(common.length);
         expect(probes).toBeLessThanOrEqual(new Set([...leaderTerms, ...divergent]).size + 1);
       }),
-      { numRuns: 500 },
+      { numRuns: cases(100) },
     );
   });
 

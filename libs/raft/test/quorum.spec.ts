@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { cases } from '../../../test/support/cases';
 import { jointIndex, jointVote, majorityIndex, majorityOf, majorityVote } from '../src/quorum';
 
 const names = ['a', 'b', 'c', 'd', 'e', 'f', 'g'];
@@ -34,7 +35,7 @@ describe('quorum arithmetic against brute force, up to seven voters', () => {
         expect(isAcked(index)).toBe(true);
         expect(isAcked(index + 1)).toBe(false);
       }),
-      { numRuns: 1000 },
+      { numRuns: cases(200) },
     );
   });
 
@@ -47,7 +48,7 @@ describe('quorum arithmetic against brute force, up to seven voters', () => {
         expect(isAcked(index)).toBe(true);
         expect(isAcked(index + 1)).toBe(false);
       }),
-      { numRuns: 1000 },
+      { numRuns: cases(200) },
     );
   });
 
@@ -61,7 +62,7 @@ describe('quorum arithmetic against brute force, up to seven voters', () => {
         expect(jointVote({ voters: incoming, outgoing }, castVotes)).toBe(expected);
         if (outgoing.length === 0) expect(majorityVote(incoming, castVotes)).toBe(expected);
       }),
-      { numRuns: 1000 },
+      { numRuns: cases(200) },
     );
   });
 

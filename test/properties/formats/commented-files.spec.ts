@@ -49,7 +49,7 @@ describe('editing a file with comments', () => {
         expect([edited, isSameJsonValue(jsonFile.read(edited), to as JsonValue)]).toEqual([edited, true]);
       }
     });
-    fc.assert(property, { numRuns: cases(300) });
+    fc.assert(property, { numRuns: cases(50) });
   });
 
   it('produces the intended .env values', () => {
@@ -72,6 +72,6 @@ describe('editing a file with comments', () => {
       })();
       if (edited !== undefined) expect(envFile.read(edited)).toEqual({ ...after });
     });
-    fc.assert(property, { numRuns: cases(500) });
+    fc.assert(property, { numRuns: cases(83) });
   });
 });

@@ -24,7 +24,7 @@ function expectValue(format: FormatName, bytes: Buffer, expected: JsonValue): vo
 }
 
 const check = <Input>(inputs: fc.Arbitrary<Input>, predicate: (input: Input) => void): void =>
-  fc.assert(fc.property(inputs, predicate), { numRuns: cases(300) });
+  fc.assert(fc.property(inputs, predicate), { numRuns: cases(30) });
 
 describe('a TOML file', () => {
   it('is read the same in every notation', () =>

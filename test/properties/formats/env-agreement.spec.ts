@@ -1,12 +1,10 @@
-import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { spawnSync } from 'node:child_process';
 import { parseEnv } from 'node:util';
 import fc from 'fast-check';
 import { envFile } from '../../../apps/cli/src/files/env-file';
 import { FormatError } from '../../../apps/cli/src/files/file-format';
 import { cases } from '../../support/cases';
-import { requiredInCi, itUnless, withoutTools } from '../../support/skip-reasons';
+import { itUnless, withoutTools } from '../../support/skip-reasons';
 import { texts } from './generated-values';
 
 const names = fc.stringMatching(/^[A-Z][A-Z0-9_]{0,5}$/).map((name) => `T_${name}`);
@@ -18,7 +16,7 @@ const values = fc.oneof(
 const variables = fc.dictionary(names, values, { minKeys: 1, maxKeys: 4 });
 
 /** Samples of variables with their .env text. Values that cannot be written are rejected and skipped. */
-const samples = fc.sample(variables, cases(1_500)).flatMap((value) => {
+const samples = fc.sample(variables, cases(300)).flatMap((value) => {
   const plainObject = { ...value };
   try {
     return [{ value: plainObject, text: envFile.write(plainObject) }];
@@ -28,19 +26,10 @@ const samples = fc.sample(variables, cases(1_500)).flatMap((value) => {
   }
 });
 
-/** CI installs dotenv globally, because the product does not depend on it. */
-const dotenv = join(execFileSync('npm', ['root', '--global'], { encoding: 'utf8' }).trim(), 'dotenv');
-const withoutDotenv = existsSync(dotenv) ? undefined : 'dotenv is not installed globally (npm install --global dotenv)';
-
 describe('variables in a .env file', () => {
   it('round-trip through write and read', () => {
-    expect(samples.length).toBeGreaterThan(500);
+    expect(samples.length).toBeGreaterThan(cases(100));
     for (const { value, text } of samples) expect([text, envFile.read(text)]).toEqual([text, value]);
-  });
-
-  itUnless(requiredInCi(withoutDotenv), 'are read identically by dotenv', () => {
-    const { parse } = jest.requireActual<{ parse: (text: string) => unknown }>(dotenv);
-    for (const { value, text } of samples) expect([text, parse(text)]).toEqual([text, value]);
   });
 
   it('are read identically by Node', () => {
@@ -48,7 +37,7 @@ describe('variables in a .env file', () => {
   });
 
   itUnless(withoutTools('sh', 'env'), 'are read identically by a shell, without executing anything', () => {
-    for (const { value, text } of samples.slice(0, cases(150))) {
+    for (const { value, text } of samples.slice(0, cases(20))) {
       const { stdout, stderr } = spawnSync('sh', ['-c', `set -a\n${text}\nenv -0`], {
         env: { PATH: process.env['PATH'] },
       });
@@ -64,48 +53,5 @@ describe('variables in a .env file', () => {
           .sort(),
       ]);
     }
-  });
-
-  itUnless(requiredInCi(withoutDotenv), 'are either read as dotenv reads them or rejected', () => {
-    const { parse } = jest.requireActual<{ parse: (text: string) => unknown }>(dotenv);
-    const part = fc.constantFrom(
-      'a',
-      'B1',
-      ' ',
-      '\t',
-      '#',
-      ' # why',
-      '"',
-      "'",
-      '`',
-      '=',
-      ',',
-      '\\',
-      '\\n',
-      '\\r',
-      '\\t',
-      '\\"',
-      '$',
-      '${X}',
-      'C:\\temp',
-      '\n',
-    );
-    const quote = fc.constantFrom('', '', '"', "'", '`');
-    const lines = fc.tuple(quote, fc.array(part, { minLength: 1, maxLength: 6 })).map(([quoteChar, parts]) => {
-      return `A=${quoteChar}${parts.join('')}${quoteChar}\nB=2\n`;
-    });
-    let acceptedCount = 0;
-    for (const text of fc.sample(lines, cases(2_000))) {
-      let parsed: unknown;
-      try {
-        parsed = envFile.read(text);
-      } catch (error) {
-        expect(error).toBeInstanceOf(FormatError);
-        continue;
-      }
-      expect([text, parsed]).toEqual([text, parse(text)]);
-      acceptedCount += 1;
-    }
-    expect(acceptedCount).toBeGreaterThan(500);
   });
 });

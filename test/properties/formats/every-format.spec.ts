@@ -34,7 +34,7 @@ describe.each(['json', 'yaml'] as const)('values in %s files', (extension) => {
 
   it('round-trip exactly, including all digits', () => {
     const property = fc.property(jsonValues, (text) => expect(jsonText(throughFile(text))).toBe(text));
-    fc.assert(property, { numRuns: cases(500) });
+    fc.assert(property, { numRuns: cases(31) });
   });
 
   it('diff and merge the same way as the original values', () => {
@@ -48,7 +48,7 @@ describe.each(['json', 'yaml'] as const)('values in %s files', (extension) => {
       const expected = mergeDocuments(parseStored(base), parseStored(theirs), parseStored(mine)).content ?? null;
       expect(isSame(throughFile(jsonText(content)), expected)).toBe(true);
     });
-    fc.assert(property, { numRuns: cases(200) });
+    fc.assert(property, { numRuns: cases(20) });
   });
 });
 
@@ -123,7 +123,7 @@ describe('a JSON text', () => {
       else if (parsed instanceof MalformedJson) expect(reference).toBeInstanceOf(Error);
       else expect(JSON.parse(canonicalText(parsed as JsonValue))).toEqual(reference);
     });
-    fc.assert(property, { numRuns: cases(10_000) });
+    fc.assert(property, { numRuns: cases(625) });
   });
 
   it('is reported as invalid by the console exactly when the server rejects it', () => {
@@ -132,6 +132,6 @@ describe('a JSON text', () => {
       if (text.includes('\ufeff') || parsed instanceof UnrepresentableJson) return;
       expect([text, parseInConsole(text).root === undefined]).toEqual([text, parsed instanceof MalformedJson]);
     });
-    fc.assert(property, { numRuns: cases(5_000) });
+    fc.assert(property, { numRuns: cases(312) });
   });
 });

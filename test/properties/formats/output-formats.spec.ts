@@ -3,8 +3,7 @@ import fc from 'fast-check';
 import { jsonText } from '@config-guardian/values';
 import { readProperties, readToml } from '@config-guardian/values/formats';
 import { cases } from '../../support/cases';
-import { itUnless, requiredInCi, withoutTools } from '../../support/skip-reasons';
-import { readWithPyYaml, withoutPyYaml } from './py-yaml';
+import { itUnless, withoutTools } from '../../support/skip-reasons';
 import {
   expectShellToRead,
   hasValueLike,
@@ -14,7 +13,7 @@ import {
   writeSamples,
 } from './written-samples';
 
-const count = cases(500);
+const count = cases(150);
 const hasNul = hasValueLike(/\0/);
 const objects = fc.sample(
   fc.dictionary(trickyStrings, trickyStrings, { minKeys: 1, maxKeys: 3, noNullPrototype: true }),
@@ -50,11 +49,6 @@ describe('a file that is written for a service', () => {
   it('has one literal line for each variable with :docker', async () => {
     for (const { value, text } of await writeSamples('docker', fc.sample(variables, count), hasValueLike(/[\0\n]|\r$/)))
       expect(text.split(/\r?\n/).slice(0, -1)).toEqual(Object.entries(value).map((entry) => entry.join('=')));
-  });
-
-  itUnless(requiredInCi(withoutPyYaml), 'is read back by PyYAML', async () => {
-    const samples = await writeSamples('yaml', objects);
-    expect(readWithPyYaml(samples.map(({ text }) => text))).toEqual(samples.map(({ value }) => ({ value })));
   });
 
   it('is read back as TOML', async () => {

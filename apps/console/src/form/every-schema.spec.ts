@@ -37,6 +37,9 @@ const { ContentValidator, sampleSchemas } = jest.requireActual<{
   ContentValidator: new () => ContentValidator;
   sampleSchemas: () => SampleSchema[];
 }>('../../../../test/support/sample-schemas');
+const { sampleUnlessNightly } = jest.requireActual<{
+  sampleUnlessNightly: <Row>(rows: readonly Row[], isInSample: (row: Row) => boolean) => readonly Row[];
+}>('../../../../test/support/cases');
 
 const compile = (schema: unknown): Subschema => compileBundle({ root: schema as object, referencedSchemas: [] });
 
@@ -168,44 +171,45 @@ describe('the form for the schema', () => {
   const validator = new ContentValidator();
   afterAll(() => validator.close());
 
-  it.each(sampleSchemas().map((schema) => [schema.name, schema] as const))(
-    '%s',
-    async (_name, { text: schema, documents }) => {
-      const subschema = compile(JSON.parse(schema));
-      const changes = new Map<string, Change>();
-      for (const { name, text } of documents) {
-        const root = rootOf(text);
-        const { fields, html } = renderForm(root, subschema);
-        expect([name, ...displayedValues(html)].sort()).toEqual([name, ...scalarsOf(root)].sort());
-        for (const change of changesOf(text, fields)) {
-          // Try each edit only once: list items are alike, and so is the same field in different documents.
-          const normalizedPointer = pointerOf(change.path).replace(/\/\d+(?=\/|$)/g, '/0');
-          changes.set(`${normalizedPointer} ${change.value}`, change);
-        }
+  // Each rejected edit renders the whole form again, which takes seconds for these schemas.
+  const large = ['all-contributors', 'appsettings', 'dependabot-2.0', 'evidence-bundle'];
+  const schemas = sampleUnlessNightly(sampleSchemas(), ({ name }) => !large.includes(name));
+
+  it.each(schemas.map((schema) => [schema.name, schema] as const))('%s', async (_name, { text: schema, documents }) => {
+    const subschema = compile(JSON.parse(schema));
+    const changes = new Map<string, Change>();
+    for (const { name, text } of documents) {
+      const root = rootOf(text);
+      const { fields, html } = renderForm(root, subschema);
+      expect([name, ...displayedValues(html)].sort()).toEqual([name, ...scalarsOf(root)].sort());
+      for (const change of changesOf(text, fields)) {
+        // Try each edit only once: list items are alike, and so is the same field in different documents.
+        const normalizedPointer = pointerOf(change.path).replace(/\/\d+(?=\/|$)/g, '/0');
+        changes.set(`${normalizedPointer} ${change.value}`, change);
       }
-      const candidates = [...changes.values()];
-      const results = await validator.errorsIn(
-        schema,
-        candidates.map(({ text }) => text),
-      );
-      const rejected = candidates.flatMap(({ path, text }, n) =>
-        results[n]?.length ? [{ path, text, errors: results[n] }] : [],
-      );
-      const unexpected = rejected.filter(
-        ({ text, errors }) =>
-          !errors.some((error) => needsUserInput.test(error.keyword) || isEmptyNumberError(text, error)) &&
-          !errors.every(({ keyword }) => exclusionKeyword.test(keyword)),
-      );
-      expect(unexpected.map(({ path, errors }) => [pointerOf(path), ...errors])).toEqual([]);
-      for (const { text, errors } of rejected) {
-        const html = unescapeHtml(renderForm(rootOf(text), subschema, errors).html);
-        // An empty number field shows one message for the errors of all alternatives.
-        const emptyNumbers = errors.filter((error) => isEmptyNumberError(text, error)).map(({ pointer }) => pointer);
-        const isDisplayed = (error: ContentError): boolean =>
-          html.includes(emptyNumbers.includes(error.pointer) ? 'Enter a number' : formatContentError(error)) ||
-          (error.keyword === 'required' && html.includes(requiredHint));
-        expect(errors.filter((error) => !isDisplayed(error))).toEqual([]);
-      }
-    },
-  );
+    }
+    const candidates = [...changes.values()];
+    const results = await validator.errorsIn(
+      schema,
+      candidates.map(({ text }) => text),
+    );
+    const rejected = candidates.flatMap(({ path, text }, n) =>
+      results[n]?.length ? [{ path, text, errors: results[n] }] : [],
+    );
+    const unexpected = rejected.filter(
+      ({ text, errors }) =>
+        !errors.some((error) => needsUserInput.test(error.keyword) || isEmptyNumberError(text, error)) &&
+        !errors.every(({ keyword }) => exclusionKeyword.test(keyword)),
+    );
+    expect(unexpected.map(({ path, errors }) => [pointerOf(path), ...errors])).toEqual([]);
+    for (const { text, errors } of rejected) {
+      const html = unescapeHtml(renderForm(rootOf(text), subschema, errors).html);
+      // An empty number field shows one message for the errors of all alternatives.
+      const emptyNumbers = errors.filter((error) => isEmptyNumberError(text, error)).map(({ pointer }) => pointer);
+      const isDisplayed = (error: ContentError): boolean =>
+        html.includes(emptyNumbers.includes(error.pointer) ? 'Enter a number' : formatContentError(error)) ||
+        (error.keyword === 'required' && html.includes(requiredHint));
+      expect(errors.filter((error) => !isDisplayed(error))).toEqual([]);
+    }
+  });
 });

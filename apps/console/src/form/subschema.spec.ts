@@ -165,7 +165,7 @@ describe('subschemas of a form', () => {
     {},
     { $ref: 'https://example.com/not-there' },
     { $ref: '#' },
-    { anyOf: [{ $ref: '#' }, { type: 'null' }] },
+    { anyOf: [{ type: 'array', items: { $ref: '#' } }, { type: 'null' }] },
     { type: 'object', additionalProperties: { $ref: '#' }, patternProperties: { '[': {} } },
     { $schema: 'http://json-schema.org/draft-04/schema#', type: 'array', items: [{ type: 'string' }] },
   ])('does not throw for the schema %j', (schema) => {

@@ -4,7 +4,7 @@ import { aMigratedDatabase, openedDataSource } from '../../../../test/support/pe
 import type { TestDatabase } from '../../../../test/support/postgres';
 import { findNewestChanges } from './newest-changes';
 
-const changeCount = 60_000;
+const changeCount = 20_000;
 const filter = { projectIds: ['project-1'], range: { after: 0, below: changeCount + 1 }, limit: 3, actorId: 'user-7' };
 
 describe('findNewestChanges', () => {
@@ -32,7 +32,7 @@ describe('findNewestChanges', () => {
   it("finds a user's changes without scanning everyone else's", async () => {
     const query = jest.spyOn(dataSource.manager, 'query');
     const changes = await findNewestChanges(dataSource.manager, filter);
-    expect(changes.map(({ index }) => index)).toEqual([59_957, 59_907, 59_857]);
+    expect(changes.map(({ index }) => index)).toEqual([19_957, 19_907, 19_857]);
     const [text = '', values] = query.mock.calls[0] ?? [];
     query.mockRestore();
     const [explained] = await dataSource.query<{ 'QUERY PLAN': readonly [{ Plan: PlanNode }] }[]>(

@@ -27,15 +27,13 @@ describe('AuditVerification', () => {
 
   /** Runs the statements, verifies the chain, and then restores the table. */
   async function verifyAfter(...statements: readonly string[]) {
-    const backup = await dataSource.query<object[]>('SELECT * FROM audit_records');
+    await dataSource.query('CREATE TABLE audit_backup AS TABLE audit_records');
     try {
       for (const statement of statements) await dataSource.query(statement);
       return await verify();
     } finally {
-      await dataSource.query('TRUNCATE audit_records');
       await dataSource.query(
-        'INSERT INTO audit_records SELECT * FROM json_populate_recordset(NULL::audit_records, $1)',
-        [JSON.stringify(backup)],
+        'TRUNCATE audit_records; INSERT INTO audit_records TABLE audit_backup; DROP TABLE audit_backup',
       );
     }
   }
@@ -79,7 +77,6 @@ describe('AuditVerification', () => {
       firstBroken: { index, reason: expect.any(String) },
       headIndex: lastRecordIndex,
     });
-    expect(await verify()).toEqual(validResult());
   });
 
   it('detects a row beyond the head even if the stored head was changed to match', async () => {

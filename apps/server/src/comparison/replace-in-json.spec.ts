@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { canonicalText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
+import { cases } from '../../../../test/support/cases';
 import { replaceInJson } from './replace-in-json';
 
 const replaceIn = (content: unknown, find: string, replace: string, maxLength = 10_000) =>
@@ -128,7 +129,7 @@ describe('replaceInJson', () => {
         const actual = (await replaceInJson(stored, { find, replace }, Infinity)) ?? stored;
         expect(JSON.parse(actual)).toEqual(replaceRecursively(JSON.parse(stored), find, replace));
       }),
-      { numRuns: 2_000 },
+      { numRuns: cases(200) },
     );
   });
 });

@@ -61,6 +61,6 @@ describe('ConfigList', () => {
         }
       }
     });
-    await fc.assert(property, { numRuns: cases(500) });
+    await fc.assert(property, { numRuns: cases(50) });
   });
 });

@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { cases } from '../../../../test/support/cases';
 import type { VisitedRow } from '../consensus/state/row-store';
 import { matchesSearch } from '../../../../test/support/plain-search';
 import type { ConfigEntity } from './config.entity';
@@ -70,7 +71,7 @@ describe('TextMatcher', () => {
         const row = config(key, body);
         expect(isMatch(query, row)).toBe(matchesSearch(row, query));
       }),
-      { numRuns: 2_000 },
+      { numRuns: cases(200) },
     );
   });
 

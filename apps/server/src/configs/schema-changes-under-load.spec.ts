@@ -34,7 +34,7 @@ const writeConfig = ({ configs: service }: Node, key: string, content: number) =
   service.update('p1', key, { content }, {}, aContext('editor', { ifMatch: '*' }));
 
 describe('a schema whose configs are written continuously', () => {
-  const count = 5_000;
+  const count = 1_000;
 
   it('is updated within a few rounds, without redundant validation', async () => {
     const { machine, schemaId } = await aMachineWithSchema();

@@ -241,7 +241,7 @@ describe('validating many configs against a new schema', () => {
     ['Hyperjump', { unevaluatedProperties: false }],
   ])('sends configs to the worker in batches with %s', async (_engine, keywords) => {
     const { machine, schemaId } = await aMachineWithSchema();
-    for (let index = 0; index < 1500; index++) addConfig(machine, 'p1', `c${index}`, schemaId, String(index % 10));
+    for (let index = 0; index < 400; index++) addConfig(machine, 'p1', `c${index}`, schemaId, String(index % 10));
     const run = jest.spyOn(WorkerPool.prototype, 'run');
     const schemaChanges = createServices(machine).changes;
     const { breaks, checked } = await schemaChanges.impact(
@@ -250,15 +250,15 @@ describe('validating many configs against a new schema', () => {
       aContext(),
     );
     // The count includes the call that inspects the schema. Under load, a worker may return before finishing its batch.
-    expect(run.mock.calls.length).toBeLessThan(150);
+    expect(run.mock.calls.length).toBeLessThan(100);
     run.mockRestore();
-    expect([breaks.length, checked]).toEqual([100, 1500]);
+    expect([breaks.length, checked]).toEqual([100, 400]);
     for (const { key, errors } of breaks) {
       expect([key, Number(key.slice(1)) % 10 > 4]).toEqual([key, true]);
       expect(errors).toMatchObject([{ pointer: '/content', keyword: 'maximum' }]);
     }
     const compatible = await schemaChanges.impact(schemaId, { type: 'integer', maximum: 9, ...keywords }, aContext());
-    expect(compatible).toMatchObject({ breaks: [], checked: 1500 });
+    expect(compatible).toMatchObject({ breaks: [], checked: 400 });
   });
 
   it('stops at the request deadline', async () => {

@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { cases } from '../../../../test/support/cases';
 import { addSchema, aConfigMachine, noPrecondition, root } from '../../../../test/support/config-machine';
 import { closureOf, versionOf } from '../schemas/schema.rules';
 import { createConfig } from './commands/create-config.command';
@@ -78,7 +79,7 @@ describe('config versions', () => {
         }
         expect(machine.state.of(configs).size + machine.state.of(configTombstones).size).toBe(newest.size);
       }),
-      { numRuns: 150 },
+      { numRuns: cases(50) },
     );
   });
 });

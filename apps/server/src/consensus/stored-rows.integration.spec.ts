@@ -64,7 +64,7 @@ describe('forEachChunk', () => {
   });
 
   it('reads large rows in small chunks', async () => {
-    const chunks = await chunksOf(Array.from({ length: 30 }, (_, n) => JSON.stringify(`${n} ${'x'.repeat(900_000)}`)));
+    const chunks = await chunksOf(Array.from({ length: 16 }, (_, n) => JSON.stringify(`${n} ${'x'.repeat(900_000)}`)));
     expect(Math.max(...chunks.map(characters))).toBeLessThan(8 * 1024 ** 2);
     // Skip the first chunk, because its row sizes were not known in advance.
     expect(Math.max(...chunks.slice(1).map(characters))).toBeLessThan(5 * 1024 ** 2);

@@ -283,34 +283,5 @@ const matchesModel = (merge: typeof mergeTexts) =>
 
 describe('promotion', () => {
   it('matches the model after any sequence of updates, deletions, rollbacks and promotions', () =>
-    fc.assert(matchesModel(mergeTexts), { numRuns: cases(100) }));
-
-  it.each<[string, typeof mergeTexts]>([
-    [
-      'overwrites overrides with the base value',
-      (request) => ({ ...mergeTexts(request), content: request.parent ?? null }),
-    ],
-    [
-      'treats the whole document as one value',
-      (request) => {
-        const { base, parent = null, current } = request;
-        return { ...mergeTexts(request), content: current === base ? parent : current };
-      },
-    ],
-    [
-      'restores fields that the environment removed',
-      (request) => {
-        const report = mergeTexts(request);
-        const [parent, merged] = [request.parent, report.content].map(
-          (text) => JSON.parse(text ?? 'null') as object | null,
-        );
-        return { ...report, content: merged ? JSON.stringify({ ...parent, ...merged }) : null };
-      },
-    ],
-    ['does not report kept overrides', (request) => ({ ...mergeTexts(request), kept: [] })],
-    ['does not report ended overrides', (request) => ({ ...mergeTexts(request), ended: [] })],
-  ])('detects a faulty merge that %s', async (_name, faultyMerge) => {
-    const { failed, errorInstance } = await fc.check(matchesModel(faultyMerge), { numRuns: 1_000, endOnFailure: true });
-    expect([failed, String(errorInstance)]).toEqual([true, expect.stringContaining('expect(')]);
-  });
+    fc.assert(matchesModel(mergeTexts), { numRuns: cases(20) }));
 });

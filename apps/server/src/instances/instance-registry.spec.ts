@@ -84,7 +84,8 @@ describe('InstanceRegistry', () => {
 
   it('holds at most 10,000 instances per project, and frees room as they expire', () => {
     const { registry, time } = aRegistry();
-    for (let n = 0; n < 10_000; n += 1) expect(registry.report('p', { ...shop, client: `${n}` }, '', 1)).toBe(true);
+    const accepted = Array.from({ length: 10_000 }, (_, n) => registry.report('p', { ...shop, client: `${n}` }, '', 1));
+    expect(accepted).not.toContain(false);
     expect(registry.report('p', { ...shop, client: 'more' }, '', 1)).toBe(false);
     expect(registry.report('other', shop, '', 1)).toBe(true);
     time.now += 90 * second;

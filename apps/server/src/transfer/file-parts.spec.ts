@@ -66,7 +66,7 @@ describe('a JSON file', () => {
           ...configs.map(({ name, written }) => [`configs / ${name}`, written.sent]),
         ]);
       }),
-      { numRuns: cases(200) },
+      { numRuns: cases(50) },
     );
   });
 

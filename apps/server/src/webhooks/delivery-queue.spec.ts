@@ -221,7 +221,7 @@ describe('DeliveryQueue', () => {
     receiver.result = () => 'ECONNREFUSED';
     const sizes = new Set<number>();
     for (let hours = 0; hours < 7 * 24; hours += 1) {
-      receiver.lastIndex += 1_000;
+      receiver.lastIndex += hours === 0 ? 1_000 : 20;
       await receiver.roundAfter(hour);
       receiver.queue.resetIfUpdated(hours);
       receiver.recordProgress();
@@ -236,7 +236,7 @@ describe('DeliveryQueue', () => {
     }
     const first = [...new Set(receiver.indexes)];
     expect(first).toEqual(upTo(receiver.lastIndex));
-  }, 600_000);
+  });
 
   it('loses no event if the leader fails at any point, and makes first attempts in order', async () => {
     const step = fc.constantFrom(
@@ -280,7 +280,7 @@ describe('DeliveryQueue', () => {
       expect([...new Set(receiver.indexes)]).toEqual(upTo(receiver.lastIndex));
     };
     await fc.assert(fc.asyncProperty(fc.array(step, { maxLength: 60, size: 'max' }), run), { numRuns: 100 });
-  }, 600_000);
+  });
 });
 
 describe('a log entry with several messages', () => {

@@ -164,8 +164,14 @@ describe('lockDirectory', () => {
 
   it('waits longer for an owner on another host whose clock is behind', async () => {
     await writeLockFile({ world: 'another-host pid:[1]', token: 'alive' }, 60);
-    setTimeout(() => utimesSync(path(), new Date(Date.now() - 60_000), new Date(Date.now() - 55_000)), 7_000);
+    // Each reading of the clock advances it, and the heartbeat arrives after more than the usual five seconds.
+    let nowMs = 0;
+    const now = jest.spyOn(performance, 'now').mockImplementation(() => {
+      if (nowMs >= 8_000) utimesSync(path(), new Date(Date.now() - 60_000), new Date(Date.now() - 55_000));
+      return (nowMs += 1_000);
+    });
     await expect(lockDirectory(temp.directory)).rejects.toThrow(DirectoryInUse);
+    now.mockRestore();
   });
 
   it('takes over a lock file that a machine crash left empty', async () => {

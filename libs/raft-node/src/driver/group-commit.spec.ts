@@ -85,8 +85,8 @@ describe('group commit on the leader', () => {
       if (to === silentNodeId && kind === 'append') sent += 1;
       return from === silentNodeId && kind === 'append-response';
     };
-    for (let n = 0; n < 20; n += 1) await cluster.clock.settled(leader.log.propose(Buffer.alloc(1 << 20)));
-    // The limit allows eight appends with entries, plus as many with only the commit index. Without it, 40 are sent.
+    for (let n = 0; n < 12; n += 1) await cluster.clock.settled(leader.log.propose(Buffer.alloc(1 << 20)));
+    // The limit allows eight appends with entries, plus as many with only the commit index. Without it, 24 are sent.
     expect(sent).toBeGreaterThanOrEqual(8);
     expect(sent).toBeLessThan(20);
   });

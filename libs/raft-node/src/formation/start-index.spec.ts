@@ -20,12 +20,13 @@ describe('startIndexOf', () => {
   );
 
   it('leaves room for thousands of successive restores', () => {
-    let index = 0;
+    let [index, minGap] = [0, Infinity];
     for (let restores = 0; restores < 5_000; restores++) {
       const start = startIndexOf(randomUUID(), index);
-      expect(start - index).toBeGreaterThan(100_000_000_000);
+      minGap = Math.min(minGap, start - index);
       index = start + entriesPerCluster;
     }
+    expect(minGap).toBeGreaterThan(100_000_000_000);
     expect(Number.isSafeInteger(index)).toBe(true);
   });
 });

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import type { Entry, Message } from '@config-guardian/raft';
 import { configuration } from '@config-guardian/raft';
+import { cases } from '../../../../test/support/cases';
 import { decodeMessage, messageFrame } from './message-codec';
 import { ConnectionRejection } from './connection-rejection';
 
@@ -91,7 +92,7 @@ describe('message codec', () => {
       fc.property(anyMessage, (message) => {
         expect(decodeMessage(encode(message), 'a#1', 'b#2')).toEqual(message);
       }),
-      { numRuns: 1000 },
+      { numRuns: cases(200) },
     );
   });
 
@@ -132,7 +133,7 @@ describe('message codec', () => {
           expect(error).toBeInstanceOf(ConnectionRejection);
         }
       }),
-      { numRuns: 5000 },
+      { numRuns: cases(1_000) },
     );
   });
 

@@ -8,7 +8,7 @@ import type { LogEntry } from './record';
 import { segmentPath, segmentSequences } from './segment';
 import { WriteAheadLog } from './write-ahead-log';
 
-const SEEDS = cases(50);
+const SEEDS = cases(15);
 
 describe('WriteAheadLog under random crashes', () => {
   it('recovers everything that was synced, plus a prefix of the unsynced writes', () => {

@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { cases, isNightly } from '../../../../test/support/cases';
 import { alignItems } from './item-alignment';
 
 const sequences = fc.array(fc.nat(12), { maxLength: 30 });
@@ -15,7 +16,7 @@ describe('alignItems', () => {
         }
         expect([oldIndex, newIndex]).toEqual([before.length, after.length]);
       }),
-      { numRuns: 1000 },
+      { numRuns: cases(100) },
     );
   });
 
@@ -33,7 +34,7 @@ describe('alignItems', () => {
   });
 
   it('reports few changes for a long list with repeated items', () => {
-    for (const length of [499, 20_000, 100_000]) {
+    for (const length of isNightly ? [499, 20_000, 100_000] : [499, 5_000]) {
       const before = Array.from({ length }, (_, index) => (index * index) % 7);
       const { steps } = alignItems(before, [8, ...before, 9], 250_000);
       expect(steps.filter((step) => step !== 'keep')).toEqual(['add', 'add']);

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { applyPatch } from 'rfc6902';
+import { cases } from '../../../../test/support/cases';
 import { canonicalText } from '../json/canonical-text';
 import { diffJson as diffWithin } from './json-diff';
 import { tokensOf, valueAt } from '../json/json-pointer';
@@ -38,7 +39,7 @@ describe('diffJson', () => {
         const patched = applyOwnPatch(from, diffJson(from, to).patch);
         expect(areEqual(patched, to)).toBe(true);
       }),
-      { numRuns: 2000 },
+      { numRuns: cases(200) },
     );
   });
 
@@ -51,7 +52,7 @@ describe('diffJson', () => {
         expect(applyPatch(holder, patch).filter((error) => error !== null)).toEqual([]);
         expect(holder.root).toEqual(to);
       }),
-      { numRuns: 1000 },
+      { numRuns: cases(100) },
     );
   });
 
@@ -66,7 +67,7 @@ describe('diffJson', () => {
           if (kind === 'changed') expect(areEqual(before ?? null, after ?? null)).toBe(false);
         }
       }),
-      { numRuns: 1000 },
+      { numRuns: cases(100) },
     );
   });
 
@@ -166,7 +167,7 @@ describe('diffJson', () => {
           expect(diff.changes).toHaveLength(diff.patch.length);
           if (diff.patch.length > 1) expect(Buffer.byteLength(JSON.stringify(diff))).toBeLessThanOrEqual(maxBytes + 30);
         }),
-        { numRuns: 2000 },
+        { numRuns: cases(200) },
       );
     });
   });

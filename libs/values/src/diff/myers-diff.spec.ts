@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { cases } from '../../../../test/support/cases';
 import { myersDiff } from './myers-diff';
 
 /** The textbook dynamic programming solution. */
@@ -28,13 +29,13 @@ describe('myersDiff', () => {
         last = pair;
       }
     });
-    fc.assert(property, { numRuns: 2000 });
+    fc.assert(property, { numRuns: cases(200) });
   });
 
   it('gives up before exceeding its work limit', () => {
     const property = fc.property(sequences, sequences, fc.nat(60), (before, after, maxWork) => {
       expect(myersDiff(before, after, maxWork).work).toBeLessThanOrEqual(maxWork);
     });
-    fc.assert(property, { numRuns: 1000 });
+    fc.assert(property, { numRuns: cases(100) });
   });
 });

@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { cases } from '../../../../test/support/cases';
 import { applyEdits, invertEdits, textEdits } from './text-edits';
 
 const text = fc
@@ -7,8 +8,8 @@ const text = fc
 const numbered = Array.from({ length: 20_000 }, (_, n) => `line ${n}\n`);
 
 it.each([
-  ['short texts', '', 2_000],
-  ['texts that are too long to align', numbered.slice(0, 6_000).join(''), 200],
+  ['short texts', '', cases(200)],
+  ['texts that are too long to align', numbered.slice(0, 6_000).join(''), cases(20)],
 ])('finds edits of whole lines that lead there and back, for %s', (_, middle, numRuns) => {
   fc.assert(
     fc.property(text, text, text, text, (head, tail, newHead, newTail) => {

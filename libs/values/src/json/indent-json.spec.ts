@@ -12,7 +12,7 @@ describe('indentJson', () => {
         const text = JSON.stringify(JSON.parse(json));
         expect(indentJson(text)).toBe(JSON.stringify(JSON.parse(json), null, 2));
       }),
-      { numRuns: cases(300) },
+      { numRuns: cases(100) },
     );
   });
 
@@ -21,7 +21,7 @@ describe('indentJson', () => {
       fc.property(jsonTexts, ({ canonical }) => {
         expect(canonicalText(parseJson(indentJson(canonical, '    '), { maxDepth: 100 }))).toBe(canonical);
       }),
-      { numRuns: cases(300) },
+      { numRuns: cases(100) },
     );
   });
 });

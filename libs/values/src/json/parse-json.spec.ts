@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { cases } from '../../../../test/support/cases';
 import { canonicalText } from './canonical-text';
 import { RawNumber } from './json-text';
 import { MalformedJson } from './json-scanner';
@@ -218,7 +219,7 @@ describe('parseJson', () => {
         expect(code).toBe('malformed');
         expect(detail).toMatch(/offset \d+|is empty/);
       }),
-      { numRuns: 2000 },
+      { numRuns: cases(200) },
     );
   });
 
@@ -242,7 +243,7 @@ describe('parseJson', () => {
         const bare = `{"all":[${numbers.map(([token]) => token).join(',')}]}`;
         expect(canonicalText(parseJson(text, limits))).toBe(bare);
       }),
-      { numRuns: 1000 },
+      { numRuns: cases(100) },
     );
   });
 });

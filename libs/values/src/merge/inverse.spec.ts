@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { cases } from '../../../../test/support/cases';
 import { jsonText } from '../json/json-text';
 import type { JsonValue } from '../json/json-value';
 import { parseStored } from '../json/parse-json';
@@ -97,6 +98,6 @@ it('never changes a document without restoring something, and reports what it ca
       if (remaining) expect(applyInverse(remaining, current)).not.toEqual(current);
       if (!remaining && inverse) expect(applyInverse(overwritten, changed)).toEqual(original);
     }),
-    { numRuns: 2_000 },
+    { numRuns: cases(400) },
   );
 });

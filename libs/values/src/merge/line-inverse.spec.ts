@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { cases } from '../../../../test/support/cases';
 import { jsonText } from '../json/json-text';
 import type { JsonValue } from '../json/json-value';
 import { applyInverse, applyInverses, followBase, inverseOf, rebaseInverse, textWriteOf } from './inverse';
@@ -148,6 +149,6 @@ it('splits an inverse without losing a line, and keeps its edits in order', () =
       expect(offsets).toEqual(offsets.toSorted((a, b) => a - b));
       for (const offset of offsets) expect(`\n${current}\n`[offset]).toBe('\n');
     }),
-    { seed: 1, numRuns: 1_000 },
+    { seed: 1, numRuns: cases(250) },
   );
 });

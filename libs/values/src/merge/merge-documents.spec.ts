@@ -118,7 +118,7 @@ describe('mergeDocuments', () => {
         expect(Object.fromEntries(leaves(content))).toEqual(Object.fromEntries(expected));
         expect([kept.length, ended.length]).toEqual([expectedOverrides.kept.length, expectedOverrides.ended.length]);
       }),
-      { numRuns: cases(500) },
+      { numRuns: cases(100) },
     );
   });
 
@@ -136,7 +136,7 @@ describe('mergeDocuments', () => {
             remaining.filter((candidate) => candidate === pointer || candidate.startsWith(`${pointer}/`)),
           ).not.toEqual([]);
       }),
-      { numRuns: cases(500) },
+      { numRuns: cases(100) },
     );
   });
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { gzipSync } from 'node:zlib';
+import { cases } from '../../../../test/support/cases';
 import { describeNotUtf8 } from './not-utf8';
 
 const utf16 = (text: string, mark: string): Buffer => Buffer.from(mark + text, 'utf16le');
@@ -53,5 +54,5 @@ it('reports the offset at which a decoder fails', () => {
     const next = [1, 2, 3, 4].map((length) => whole.subarray(offset, offset + length));
     expect(next.some((each) => isValidUtf8(each) && offset + each.length <= whole.length)).toBe(false);
   });
-  fc.assert(property, { numRuns: 2000 });
+  fc.assert(property, { numRuns: cases(200) });
 });

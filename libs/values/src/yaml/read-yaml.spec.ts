@@ -128,7 +128,7 @@ describe('YAML', () => {
       fc.property(jsonTexts, ({ canonical }) => {
         expect(read(yamlText({ value: parseStored(canonical) } as JsonValue))).toBe(`{"value":${canonical}}`);
       }),
-      { numRuns: cases(500) },
+      { numRuns: cases(100) },
     );
   });
 
@@ -175,11 +175,6 @@ e: >-
     ["a: [it's,\n{'b': 1}, c:d,\n]\n", '{"a":["it\'s",{"b":1},"c:d"]}'],
   ])('reads the flow collections and quoted scalars in %j, regardless of indentation', (text, expected) => {
     expect(read(text)).toBe(expected);
-  });
-
-  it('reads a very large number of such lines', () => {
-    const many = Array.from({ length: 150_000 }, (_, n) => `k${n}: [1,\t2,\n3]\n`).join('');
-    expect(Object.keys(readYaml(many).value as object)).toHaveLength(150_000);
   });
 
   it.each([

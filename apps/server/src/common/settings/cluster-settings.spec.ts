@@ -1,8 +1,7 @@
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { itUnless, withoutTools } from '../../../../../test/support/skip-reasons';
+import { aCertificateAuthority } from '../../../../../libs/raft-node/test/test-certificates';
 import { ownRaftAddress } from './cluster-settings';
 import { parseSettings } from './settings';
 
@@ -101,22 +100,13 @@ describe('cluster settings', () => {
     expect(address({ ...inCluster, RAFT_ADVERTISE: 'elsewhere:1' })).toBe('elsewhere:1');
   });
 
-  itUnless(withoutTools('openssl'), 'accept a certificate inline or as a file path', () => {
+  it('accept a certificate inline or as a file path', () => {
     const directory = mkdtempSync(join(tmpdir(), 'config-guardian-pem-'));
     const [cert, key] = [join(directory, 'cert.pem'), join(directory, 'key.pem')];
     try {
-      const request = [
-        'req',
-        '-x509',
-        '-newkey',
-        'ec',
-        '-pkeyopt',
-        'ec_paramgen_curve:P-256',
-        '-nodes',
-        '-subj',
-        '/CN=a',
-      ];
-      execFileSync('openssl', [...request, '-keyout', key, '-out', cert], { stdio: 'pipe' });
+      const issued = aCertificateAuthority('cluster').issue('node-1');
+      writeFileSync(cert, issued.cert);
+      writeFileSync(key, issued.key);
       const { raftTlsCert } = parseSettings({ RAFT_TLS_CERT: cert, RAFT_TLS_KEY_FILE: key, RAFT_TLS_CA_FILE: cert });
       expect(raftTlsCert?.text).toMatch(/^-----BEGIN CERTIFICATE-----/);
     } finally {

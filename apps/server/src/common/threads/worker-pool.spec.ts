@@ -11,7 +11,7 @@ type Job = readonly number[];
 
 const entry = workerEntry(join(__dirname, '..', '..', '..', '..', '..', 'test', 'support'), 'cpu-load.worker');
 const createPool = (wallLimitMs: number) =>
-  new WorkerPool<Job, number>({ entry, size: 1, wallLimitMs, maxWaiting: 10, maxHeapMb: 128 });
+  new WorkerPool<Job, number>({ entry, size: 1, wallLimitMs, maxWaiting: 10, maxHeapMb: 48 });
 
 /** Runs a short job, retrying if the machine was too busy. */
 const runShortJob = (pool: WorkerPool<Job, number>): Promise<unknown> =>
@@ -25,9 +25,9 @@ describe('WorkerPool', () => {
   afterAll(() => pool.close());
 
   it('gives each phase of a job its own CPU time limit', async () => {
-    await expect(pool.run([250, 250], [400, 400])).resolves.toBe(2);
-    await expect(pool.run([60_000, 10], [400, 400])).rejects.toThrow(JobLimitError);
-    await expect(pool.run([10, 60_000], [400, 400])).rejects.toThrow('it exceeded 400 ms of CPU time');
+    await expect(pool.run([120, 120], [200, 200])).resolves.toBe(2);
+    await expect(pool.run([60_000, 10], [200, 200])).rejects.toThrow(JobLimitError);
+    await expect(pool.run([10, 60_000], [200, 200])).rejects.toThrow('it exceeded 200 ms of CPU time');
   });
 
   it('aborts a job that runs out of memory, and keeps working', async () => {
@@ -81,7 +81,7 @@ describe('WorkerPool', () => {
     const job = pool.run([100], [400]);
     await wait(20);
     // Block the main thread for longer than the job's limit.
-    for (const end = performance.now() + 800; performance.now() < end;);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 800);
     await expect(job).resolves.toBe(1);
   });
 });

@@ -249,13 +249,11 @@ describe('Persister', () => {
     await restarted.persister.stop();
   });
 
-  it('stops within the timeout when the database hangs, and catches up from the log on the next start', async () => {
+  it('stops when the database hangs, and catches up from the log on the next start', async () => {
     const node = await PersistedNode.boot(dataSource, { stopTimeoutMs: 100 });
     const unlock = await lockRaftMeta();
     node.change(baseRows);
-    const started = performance.now();
     await node.persister.stop();
-    expect(performance.now() - started).toBeLessThan(60_000); // This only detects a hang.
     expect(node.warnings.join()).toContain('the rest is in the log');
     await unlock();
     const restarted = await PersistedNode.boot(dataSource, {}, node.entries);

@@ -1,6 +1,7 @@
 import 'reflect-metadata';
 import * as fc from 'fast-check';
 import type { DataSource } from 'typeorm';
+import { cases } from '../../../../../test/support/cases';
 import { aMigratedDatabase, openedDataSource, PersistedNode } from '../../../../../test/support/persisted-node';
 import type { TestDatabase } from '../../../../../test/support/postgres';
 import { aProjectRow, aRevisionRow, aUserRow } from '../../../../../test/support/rows';
@@ -95,7 +96,7 @@ describe('rows that the persister accepts', () => {
         await node.flush();
         expect(await databaseRows(dataSource)).toEqual(stateRows(node.machine));
       }),
-      { numRuns: 60 },
+      { numRuns: cases(10) },
     );
     const revisions = (await databaseRows(dataSource, 'history'))['config_revisions'];
     expect(revisions).toHaveLength(rowCount);

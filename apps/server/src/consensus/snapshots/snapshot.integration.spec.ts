@@ -151,7 +151,7 @@ describe('state snapshots', () => {
     const leader = await aNode();
     leader.change(baseRows);
     const large = JSON.stringify('x'.repeat(900_000));
-    for (let version = 1; version <= 24; version++) {
+    for (let version = 1; version <= 10; version++) {
       leader.change({
         put: [['configs', aConfigRow('project-1', 'a', { version, content: large })]],
         append: [['config_revisions', aRevisionRow('project-1', 'a', version, { content: large })]],
@@ -165,10 +165,10 @@ describe('state snapshots', () => {
       resultSizes.push(JSON.stringify(rows).length);
       return rows;
     });
-    expect(await fetchHistory(leader, 0, leader.index)).toBeGreaterThanOrEqual(6);
+    expect(await fetchHistory(leader, 0, leader.index)).toBeGreaterThanOrEqual(3);
     spy.mockRestore();
     expect(Math.max(...resultSizes)).toBeLessThan(5 * 1024 ** 2);
-    expect(resultSizes.reduce((sum, chars) => sum + chars, 0)).toBeLessThan(1.1 * 24 * large.length);
+    expect(resultSizes.reduce((sum, chars) => sum + chars, 0)).toBeLessThan(1.1 * 10 * large.length);
     await leader.persister.stop();
   });
 

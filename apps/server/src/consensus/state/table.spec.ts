@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { cases } from '../../../../../test/support/cases';
 import { Table } from './table';
 import type { TableDefinition, VersionedRow } from './table-definition';
 import { defineTable, encodeKey, endOfPrefix } from './table-definition';
@@ -68,7 +69,7 @@ describe('Table', () => {
       }
       expect([...table.rows()]).toEqual([...rows].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row));
     });
-    fc.assert(property, { numRuns: 1_000 });
+    fc.assert(property, { numRuns: cases(100) });
   });
 
   it("keeps a row's memo until the row is replaced or removed", () => {

@@ -6,7 +6,7 @@ const draft04 = '"$schema":"http://json-schema.org/draft-04/schema#"';
 const forceHyperjump = '"unevaluatedProperties":false';
 
 describe('numbers that a double cannot represent', () => {
-  const validator = new SchemaValidator();
+  const validator = new SchemaValidator({ wallLimitMs: 120_000 });
   afterAll(() => validator.close());
 
   const validate = async (schema: string, content: string): Promise<string> => {

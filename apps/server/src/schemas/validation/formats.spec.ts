@@ -1,5 +1,6 @@
 import { isIdn, isIdnEmail } from '@hyperjump/json-schema-formats';
 import fc from 'fast-check';
+import { cases } from '../../../../../test/support/cases';
 import { formatCheck } from './formats';
 
 /** Valid and invalid fragments from which host names and email addresses are generated. */
@@ -54,9 +55,9 @@ describe('the idn-hostname and idn-email formats', () => {
         expect([email, isEmail(email)]).toEqual([email, isIdnEmail(email)]);
         if (isIdn(name) || isIdnEmail(email)) accepted += 1;
       }),
-      { numRuns: 3_000 },
+      { numRuns: cases(400) },
     );
-    expect(accepted).toBeGreaterThan(100);
+    expect(accepted).toBeGreaterThan(cases(4));
     for (const address of ['a@[127.0.0.1]', 'a@[tag:a@b]', 'dörte@bücher.example']) expect(isEmail(address)).toBe(true);
   });
 

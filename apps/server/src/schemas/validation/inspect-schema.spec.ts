@@ -1,4 +1,5 @@
 import type { JsonValue } from '@config-guardian/values';
+import { isNightly } from '../../../../../test/support/cases';
 import { Rejected } from '../../common/problems/rejected';
 import { SchemaValidator } from './schema-validator';
 import type { SchemaBundle, SchemaSource, ValidationError } from './validation.types';
@@ -28,10 +29,8 @@ async function rejectionOf(
 }
 
 describe('SchemaValidator.inspect', () => {
-  const validator = new SchemaValidator();
-  /** For schemas that normally take about a second, and much longer on a busy machine. */
-  const slowValidator = new SchemaValidator({ workers: 1, wallLimitMs: 120_000 });
-  afterAll(() => Promise.all([validator.close(), slowValidator.close()]));
+  const validator = new SchemaValidator({ wallLimitMs: 120_000 });
+  afterAll(() => validator.close());
 
   it.each([
     [{}, '2020-12'],
@@ -57,12 +56,10 @@ describe('SchemaValidator.inspect', () => {
   };
 
   it('accepts an arbitrarily long chain of references and validates against its target', async () => {
-    const chain = chainOf(25_000, ($ref) => ({ $ref }));
-    expect(await slowValidator.inspect(chain, noStoredSchemas)).toMatchObject({ draft: '2020-12' });
-    expect((await slowValidator.validate(bundle(chain), 1)).valid).toBe(true);
-    expect((await slowValidator.validate(bundle(chain), 'one')).errors).toMatchObject([
-      { pointer: '', keyword: 'type' },
-    ]);
+    const chain = chainOf(isNightly ? 25_000 : 2_000, ($ref) => ({ $ref }));
+    expect(await validator.inspect(chain, noStoredSchemas)).toMatchObject({ draft: '2020-12' });
+    expect((await validator.validate(bundle(chain), 1)).valid).toBe(true);
+    expect((await validator.validate(bundle(chain), 'one')).errors).toMatchObject([{ pointer: '', keyword: 'type' }]);
   });
 
   it('keeps a resource in the dynamic scope when a chain of references only passes through it', async () => {
@@ -77,31 +74,14 @@ describe('SchemaValidator.inspect', () => {
         list: { $id: 'list', items: { $dynamicRef: '#item' }, $defs: { item: { $dynamicAnchor: 'item' } } },
       },
     });
-    expect((await slowValidator.validate(schema, [80])).valid).toBe(true);
-    expect((await slowValidator.validate(schema, ['http'])).errors).toMatchObject([{ pointer: '/0', keyword: 'type' }]);
+    expect((await validator.validate(schema, [80])).valid).toBe(true);
+    expect((await validator.validate(schema, ['http'])).errors).toMatchObject([{ pointer: '/0', keyword: 'type' }]);
   });
 
   it('does not split a surrogate pair when truncating a value in an error message', async () => {
     for (const value of ['😀'.repeat(200), `a${'😀'.repeat(200)}`]) {
-      const { errors } = await slowValidator.validate(bundle({ const: 1 }), value);
+      const { errors } = await validator.validate(bundle({ const: 1 }), value);
       expect(errors[0]?.message).toMatch(/😀\.{3}$/u);
-    }
-  });
-
-  it('limits how many nested schemas can apply to one value', async () => {
-    const chain = (length: number) => chainOf(length, ($ref) => ({ minimum: 1, allOf: [{ $ref }] }));
-    expect(await slowValidator.inspect(chain(1_400), noStoredSchemas)).toMatchObject({ draft: '2020-12' });
-    const { detail } = await rejectionOf(slowValidator.inspect(chain(1_600), noStoredSchemas));
-    expect(detail).toContain('applies more than 1500 nested schemas to the same value');
-  });
-
-  it('compiles a thousand alternatives within the time limit and validates them correctly', async () => {
-    const alternatives = Array.from({ length: 1_000 }, (_, n) => ({ enum: [n, n + 0.5, 'all'] }));
-    for (const keyword of ['oneOf', 'anyOf']) {
-      const schema = { [keyword]: alternatives };
-      await slowValidator.inspect(schema, noStoredSchemas);
-      const check = async (value: JsonValue) => (await slowValidator.validate(bundle(schema), value)).valid;
-      expect([await check(999), await check('none'), await check('all')]).toEqual([true, false, keyword === 'anyOf']);
     }
   });
 

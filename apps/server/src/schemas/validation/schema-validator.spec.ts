@@ -22,7 +22,7 @@ async function rejectionOf(
 }
 
 describe('SchemaValidator.validate', () => {
-  const validator = new SchemaValidator();
+  const validator = new SchemaValidator({ wallLimitMs: 120_000 });
   afterAll(() => validator.close());
 
   it.each([
@@ -199,7 +199,7 @@ describe('SchemaValidator.validate', () => {
   });
 
   it('returns at most the configured number of errors', async () => {
-    const limitedValidator = new SchemaValidator({ maxErrors: 3 });
+    const limitedValidator = new SchemaValidator({ maxErrors: 3, wallLimitMs: 120_000 });
     const content = Array.from({ length: 50 }, () => 'x');
     for (const schema of [
       { items: { type: 'integer' } },
@@ -226,7 +226,7 @@ describe('SchemaValidator.validate', () => {
 });
 
 describe('the errors of an invalid schema', () => {
-  const validator = new SchemaValidator();
+  const validator = new SchemaValidator({ wallLimitMs: 120_000 });
   afterAll(() => validator.close());
 
   it.each<[string, JsonValue]>([

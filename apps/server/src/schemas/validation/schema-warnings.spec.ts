@@ -3,7 +3,7 @@ import { Rejected } from '../../common/problems/rejected';
 import { SchemaValidator } from './schema-validator';
 
 describe('schema warnings', () => {
-  const validator = new SchemaValidator();
+  const validator = new SchemaValidator({ wallLimitMs: 120_000 });
   afterAll(() => validator.close());
 
   const draft07 = 'http://json-schema.org/draft-07/schema#';

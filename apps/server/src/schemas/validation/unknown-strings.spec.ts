@@ -4,7 +4,7 @@ import { hideTemplates } from '../../secrets/core/templates';
 import { formatNames } from './formats';
 import { SchemaValidator } from './schema-validator';
 
-const validator = new SchemaValidator();
+const validator = new SchemaValidator({ wallLimitMs: 120_000 });
 afterAll(() => validator.close());
 
 const [one, other] = [{ $template: '{{secret a}}' }, { $template: '{{secret b}}' }];

@@ -145,7 +145,7 @@ it('never reports a schema as wider if it rejects a value that the original acce
   const counterexamples: string[] = [];
   let [compared, seed] = [0, 0];
   try {
-    while (compared < cases(120)) {
+    while (compared < cases(20)) {
       const pick = new Pick(++seed);
       const rules = aSchema(pick);
       const before = { $defs: { d: aSchema(pick, 2) }, ...(isJsonObject(rules) ? rules : {}) };

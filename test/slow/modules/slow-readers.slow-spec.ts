@@ -5,7 +5,7 @@ import type { Server } from 'node:http';
 import { connect } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
-import { slowReaderTimeout } from './slow-readers.middleware';
+import { slowReaderTimeout } from '../../../apps/server/src/common/http/middleware/slow-readers.middleware';
 
 const idleMs = 700;
 const large = Buffer.alloc(32 * 1024 ** 2, 'x');

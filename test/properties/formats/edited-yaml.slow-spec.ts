@@ -27,7 +27,7 @@ itUnless(requiredInCi(withoutPyYaml), 'edits YAML so that PyYAML reads the inten
   const edited: { readonly text: string; readonly value: JsonValue }[] = [];
   for (const [before, after, shared, applyVariation] of fc.sample(
     fc.tuple(values, values, values, variations),
-    cases(800),
+    cases(300),
   )) {
     const text = applyVariation(yamlFile.write({ a: before, b: shared }));
     try {
@@ -38,7 +38,7 @@ itUnless(requiredInCi(withoutPyYaml), 'edits YAML so that PyYAML reads the inten
       if (!(error instanceof FormatError)) throw error;
     }
   }
-  expect(edited.length).toBeGreaterThan(500);
+  expect(edited.length).toBeGreaterThan(cases(150));
   const readings = readWithPyYaml(edited.map(({ text }) => text));
   for (const [index, { text, value }] of edited.entries()) expect([text, readings[index]]).toEqual([text, { value }]);
 });

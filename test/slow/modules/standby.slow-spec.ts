@@ -1,10 +1,10 @@
 import 'reflect-metadata';
-import { eventually } from '../../../../test/support/eventually';
-import { PostgresPair } from '../../../../test/support/postgres-pair';
-import { queryOnce } from '../../../../test/support/postgres-directory';
-import { createDataSource } from './data-source';
-import { openDatabase } from './open-database';
-import { commitsWaitForStandby } from './standby-wait';
+import { eventually } from '../../support/eventually';
+import { PostgresPair } from '../../support/postgres-pair';
+import { queryOnce } from '../../support/postgres-directory';
+import { createDataSource } from '../../../apps/server/src/database/data-source';
+import { openDatabase } from '../../../apps/server/src/database/open-database';
+import { commitsWaitForStandby } from '../../../apps/server/src/database/standby-wait';
 
 describe('a database with a standby', () => {
   let pair: PostgresPair;

@@ -1,14 +1,14 @@
 import 'reflect-metadata';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { aCertificateAuthority } from '../../../../libs/raft-node/test/test-certificates';
-import { describeUnless } from '../../../../test/support/skip-reasons';
-import { PgBouncer, withoutPgBouncer } from '../../../../test/support/pgbouncer';
-import { createTestDatabase } from '../../../../test/support/postgres';
-import type { TestDatabase } from '../../../../test/support/postgres';
-import { temporaryDirectory } from '../../../../test/support/postgres-directory';
-import { createDataSource } from './data-source';
-import { openDatabase } from './open-database';
+import { aCertificateAuthority } from '../../../libs/raft-node/test/test-certificates';
+import { describeUnless } from '../../support/skip-reasons';
+import { PgBouncer, withoutPgBouncer } from '../../support/pgbouncer';
+import { createTestDatabase } from '../../support/postgres';
+import type { TestDatabase } from '../../support/postgres';
+import { temporaryDirectory } from '../../support/postgres-directory';
+import { createDataSource } from '../../../apps/server/src/database/data-source';
+import { openDatabase } from '../../../apps/server/src/database/open-database';
 
 describeUnless(withoutPgBouncer, 'a database with a certificate from a private CA', () => {
   const directory = temporaryDirectory();

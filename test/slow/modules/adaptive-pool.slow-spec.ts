@@ -1,10 +1,10 @@
 import type { PinoLogger } from 'nestjs-pino';
-import { createTestDatabase } from '../../../../test/support/postgres';
-import type { TestDatabase } from '../../../../test/support/postgres';
-import { queryOnce } from '../../../../test/support/postgres-directory';
-import { parseSettings } from '../common/settings/settings';
-import { describeDatabaseFailure } from './database-fault';
-import { NodeDatabase } from './node-database';
+import { createTestDatabase } from '../../support/postgres';
+import type { TestDatabase } from '../../support/postgres';
+import { queryOnce } from '../../support/postgres-directory';
+import { parseSettings } from '../../../apps/server/src/common/settings/settings';
+import { describeDatabaseFailure } from '../../../apps/server/src/database/database-fault';
+import { NodeDatabase } from '../../../apps/server/src/database/node-database';
 
 /** The role's total connection limit. */
 const limit = 4;

@@ -1,12 +1,12 @@
-import { aContext } from '../../../../test/support/consensus';
-import type { TestProject, TestSchema, World } from '../../../../test/support/world';
-import { aWorld, portSchema } from '../../../../test/support/world';
-import type { RequestContext } from '../common/http/request-context';
-import type { Rejected } from '../common/problems/rejected';
-import type { ChangesetResponse } from './changeset-history';
-import type { SeriesInput } from './changeset-series';
-import { ChangesetSeries } from './changeset-series';
-import type { ChangeInput } from './change-input';
+import { aContext } from '../../support/consensus';
+import type { TestProject, TestSchema, World } from '../../support/world';
+import { aWorld, portSchema } from '../../support/world';
+import type { RequestContext } from '../../../apps/server/src/common/http/request-context';
+import type { Rejected } from '../../../apps/server/src/common/problems/rejected';
+import type { ChangesetResponse } from '../../../apps/server/src/changesets/changeset-history';
+import type { SeriesInput } from '../../../apps/server/src/changesets/changeset-series';
+import { ChangesetSeries } from '../../../apps/server/src/changesets/changeset-series';
+import type { ChangeInput } from '../../../apps/server/src/changesets/change-input';
 
 let world: World;
 let series: ChangesetSeries;
