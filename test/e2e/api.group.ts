@@ -1,4 +1,4 @@
 import { runOnSharedNode } from '../support/shared-node';
 
-// Requests blocked in the bulkhead suite must wait until the test releases them, not time out.
-runOnSharedNode(__filename, { REQUEST_TIMEOUT: '5m' });
+// The tests run their own webhook receivers on loopback.
+runOnSharedNode(__filename, { WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' });

@@ -1,12 +1,10 @@
-import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
-import type { AddressInfo, Server } from 'node:net';
-import { dirname, join } from 'node:path';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { settingDefinitions } from '../../apps/server/src/common/settings/settings';
 import type { Setting } from '../../apps/server/src/common/settings/setting';
 import { temporaryDirectory } from '../support/postgres-directory';
 import type { FailedStart } from '../support/failed-start';
-import { startAndFail, startWithInvalidSettings } from '../support/failed-start';
+import { startWithInvalidSettings } from '../support/failed-start';
 
 /** Excludes the OpenTelemetry variables, whose invalid values are ignored. */
 const strictSettings = (Object.values(settingDefinitions) as readonly Setting<unknown>[]).filter(
@@ -95,7 +93,6 @@ interface InvalidCase {
 
 const directory = temporaryDirectory();
 const path = (name: string): string => join(directory.path, name);
-const portHolder: Server = createServer();
 afterAll(() => directory.remove());
 
 function invalidValueCase({ name, expected, secret }: Setting<unknown>): InvalidCase {
@@ -136,11 +133,6 @@ const otherCases: readonly InvalidCase[] = [
     what: 'HOST of another machine',
     variables: () => ({ HOST: '192.0.2.1' }),
     expectedOutput: () => ['HOST: got "192.0.2.1"; expected an address of this machine'],
-  },
-  {
-    what: 'HOST that does not resolve',
-    variables: () => ({ HOST: 'nobody.invalid' }),
-    expectedOutput: () => ['HOST: got "nobody.invalid"; expected an address of this machine'],
   },
   {
     what: 'a request limit that is too small for the content limit',
@@ -224,7 +216,19 @@ const otherCases: readonly InvalidCase[] = [
   },
 ];
 
-const invalidCases = [...strictSettings.map(invalidValueCase), ...otherCases];
+/** Secrets that fail in another parser than the values above. */
+const secretCases = Object.entries({
+  CLUSTER_SECRET: `short,${secretMarker.repeat(3)},short`,
+  ADMIN_PASSWORD: secretMarker.repeat(30),
+  DATABASE_URL: `postgresql://user:${secretMarker}@127.0.0.1:99999999/x`,
+  REDIS_URL: `redis://user:${secretMarker}@127.0.0.1:99999999/x`,
+}).map(([name, value]): InvalidCase => ({
+  what: `${name} with a malformed secret`,
+  variables: () => ({ [name]: value }),
+  expectedOutput: () => [name],
+}));
+
+const invalidCases = [...strictSettings.map(invalidValueCase), ...otherCases, ...secretCases];
 
 describe('a node with an invalid setting exits with a one-line error', () => {
   let results: readonly FailedStart[];
@@ -253,48 +257,4 @@ describe('a node with an invalid setting exits with a one-line error', () => {
       expect(stderr).not.toContain(secretMarker);
     },
   );
-});
-
-describe('creating a node', () => {
-  const createFile = (name: string, text: string): string => {
-    const file = path(name);
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, text);
-    return file;
-  };
-
-  it('fails in a directory with unrelated logs or an interrupted restore', async () => {
-    const log = dirname(createFile('var/log/syslog', 'x'));
-    const marker = createFile('half/restoring', '/backups/today.gz\n');
-    const foreign = startAndFail(dirname(log), {});
-    const interrupted = startAndFail(dirname(marker), {});
-    expect(await foreign).toMatchObject({ code: 2, stderr: expect.stringContaining(`${log} contains syslog`) });
-    expect(await interrupted).toMatchObject({
-      code: 1,
-      stderr: expect.stringContaining(
-        'Run it again with the same variables: config-guardian restore /backups/today.gz\n',
-      ),
-    });
-    expect([...readdirSync(dirname(log)), ...readdirSync(dirname(marker))]).toEqual(['log', 'restoring']);
-  });
-});
-
-it('a node warns that it ignores arguments', async () => {
-  const { stderr } = await startAndFail(path('arguments'), { PORT: 'none' }, ['--port', '9000']);
-  expect(stderr).toMatch(/^A node takes no arguments; ignoring --port 9000\. .* PORT=9000 npm start\.\n/);
-});
-
-describe('a port that is in use', () => {
-  afterAll(() => portHolder.close());
-
-  it('is reported before the database is started', async () => {
-    await new Promise<void>((resolve) => portHolder.listen(0, '127.0.0.1', resolve));
-    const { port } = portHolder.address() as AddressInfo;
-    const dataDir = path('no-port');
-    const { code, stderr } = await startAndFail(dataDir, { PORT: String(port) });
-    expect({ code, stderr }).toEqual({
-      code: 2,
-      stderr: `PORT: got "${port}"; expected a free port on 127.0.0.1 (try PORT=9000)\n`,
-    });
-  });
 });

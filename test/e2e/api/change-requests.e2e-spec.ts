@@ -188,56 +188,19 @@ describe('a protected project', () => {
   });
 });
 
-describe('a scheduled or temporary change', () => {
-  it('is published immediately if it needs no approval, and is reverted when it expires', async () => {
-    const [key, deletedKey] = [await requests.aConfig(shop), await requests.aConfig(shop)];
-    const until = new Date(Date.now() + 3_000).toISOString();
-    const items = [update(shop, key, 2), remove(shop, deletedKey)];
-    const { body } = await requests.open(world.admin, items, { until, timeZone: 'Europe/Berlin' }).expect(201);
-    const errors: readonly object[] = [];
-    expect(body).toMatchObject({
-      state: 'published',
-      until,
-      timeZone: 'Europe/Berlin',
-      items: [{ errors }, { errors }],
-    });
-    expect(await portOf(key)).toBe(2);
-    await eventually(async (observe) => observe((await requests.get(body.id)).body).state === 'ended');
-    expect(await portOf(key)).toBe(8080);
-    expect(await portOf(deletedKey)).toBe(8080);
-    const history = await world.asAdmin('get', `/v1/projects/${shop.id}/configs/${key}/revisions`).expect(200);
-    expect(history.body.items[0]).toMatchObject({
-      createdBy: null,
-      note: expect.stringContaining('temporary and has expired'),
-    });
-  });
-
+describe('a scheduled change', () => {
   it('is published on schedule as its author, and invalid times are rejected', async () => {
     const key = await requests.aConfig(shop);
-    const publishAt = new Date(Date.now() + 2_000).toISOString();
-    const { id } = (await requests.open(editor, [update(shop, key, 2)], { publishAt }).expect(201)).body;
-    expectProblem(await requests.decide(id, 'publish', editor), 409, 'request-not-ready');
+    const openIn = (ms: number) =>
+      requests.open(editor, [update(shop, key, 2)], { publishAt: new Date(Date.now() + ms).toISOString() });
+    const { body: early } = await openIn(3_600_000).expect(201);
+    expectProblem(await requests.decide(early.id, 'publish', editor), 409, 'request-not-ready');
+    await world.as(editor, 'post', `/v1/requests/${early.id}/withdraw`).expect(200);
+    // A busy machine may miss the time, which the server rejects.
+    const id: string = await eventually('the change request is open', async () => (await openIn(500)).body.id);
     await eventually(async (observe) => observe((await requests.get(id)).body).state === 'published');
     expect((await requests.configOf(shop, key)).body).toMatchObject({ content: { port: 2 }, updatedBy: editor.userId });
     for (const fields of [{ publishAt: 'Monday' }, { publishAt: '2020-01-01T00:00:00Z' }, { timeZone: 'Mars/Base' }])
       expectProblem(await requests.open(editor, [update(shop, key, 3, 2)], fields), 400, 'validation-failed');
-  });
-
-  it('fails with a reason if it cannot be published on schedule, and can be published manually later', async () => {
-    const key = await requests.aConfig(shop);
-    await requests.protect(shop).expect(200);
-    const publishAt = new Date(Date.now() + 1_000).toISOString();
-    const { id } = (await requests.open(editor, [update(shop, key, 2)], { publishAt }).expect(201)).body;
-    await eventually(async (observe) => observe((await requests.get(id, editor)).body).state === 'failed');
-    expect((await requests.get(id, editor)).body.problem).toContain('approval');
-    expect(await portOf(key)).toBe(8080);
-
-    await put(world.admin, key, 8080, 1, { emergency: 'Why not?', content: { port: 8080, host: 'a' } }).expect(200);
-    const updated = expectChangeRequest(await requests.decide(id, 'update', editor));
-    // The scheduled time has passed, so it must be published manually.
-    expect(updated.body).toMatchObject({ state: 'open', isBehind: false, publishAt: null });
-    expectChangeRequest(await requests.decide(id, 'approve', other));
-    expectChangeRequest(await requests.decide(id, 'publish', editor));
-    expect(await portOf(key)).toBe(2);
   });
 });

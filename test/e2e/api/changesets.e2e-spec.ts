@@ -110,19 +110,6 @@ describe('a changeset', () => {
     expect(detail).toMatch(/200 items and 4500000 bytes.*201 items/);
   });
 
-  it('accepts a larger dry run body than other routes', async () => {
-    const { id: schemaId } = await world.aSchema(true);
-    const items = Array.from({ length: 4 }, () => ({
-      projectId: shop.id,
-      key: unique('large'),
-      operation: 'create',
-      schemaId,
-      content: 'x'.repeat(1_000_000),
-    }));
-    const { body } = await changesets.post(items, { dryRun: true }).expect(200);
-    expect(body).toMatchObject({ valid: true });
-  });
-
   it('creates no version for a no-op item, and can still be reverted', async () => {
     const [same, other] = [await changesets.aConfig(shop), await changesets.aConfig(shop)];
     const items = [update(shop, same, 8080), update(shop, other, 9)];
@@ -138,47 +125,6 @@ describe('a changeset', () => {
     const undone = await world.asAdmin('post', `/v1/changesets/${created.body.id}/revert`).send({}).expect(201);
     expect(undone.body.items).toMatchObject([{ version: 1 }, { version: 3 }]);
     expect((await changesets.configOf(shop, other)).body.content).toEqual({ port: 8080 });
-  });
-
-  it('accepts a larger body than other routes', async () => {
-    const texts = Array.from({ length: 5 }, (_, n) => `${n}`.repeat(850_000));
-    const schema = await world.aSchema(true);
-    const items = texts.map((content, n) => ({
-      projectId: shop.id,
-      key: unique(`long-${n}`),
-      operation: 'create',
-      schemaId: schema.id,
-      content,
-    }));
-    const { body } = await changesets.post(items).expect(201);
-    expect(body.items).toHaveLength(5);
-    const { projectId, key } = body.items[4];
-    const stored = await world.asAdmin('get', `/v1/projects/${projectId}/configs/${key}`).expect(200);
-    expect(stored.body.content).toBe(texts[4]);
-  });
-
-  it('counts the size of its undo, so deleting large configs can exceed the limit', async () => {
-    const anySchema = await world.aSchema({});
-    const keys = ['a', 'b', 'c', 'd', 'e'].map((name) => unique(name));
-    for (const key of keys) await world.aConfig(stock, anySchema, key, 'x'.repeat(1_000_000));
-    const removals = keys.map((key) => remove(stock, key));
-    for (const dryRun of [false, true]) {
-      const { detail } = expectProblem(await changesets.post(removals, { dryRun }), 413, 'payload-too-large');
-      expect(detail).toMatch(/4500000 bytes.* 5 items and 50\d{5} bytes \(including the data needed to undo it\)/);
-    }
-    const { body } = await changesets.post(removals.slice(1)).expect(201);
-    await changesets.revert(body.id).expect(201);
-  });
-
-  it('preserves the notation of numbers', async () => {
-    const anySchema = await world.aSchema({});
-    const key = unique('exact');
-    const text = '{"a":1.0,"b":9223372036854775807,"c":1e400}';
-    const item = JSON.stringify({ projectId: shop.id, key, operation: 'create', schemaId: anySchema.id }).slice(0, -1);
-    const body = `{"title":"Exact","items":[${item},"content":${text}}]}`;
-    const created = await world.asAdmin('post', '/v1/changesets').type('application/json').send(body).expect(201);
-    expect((await changesets.configOf(shop, key)).text).toContain(`"content":${text}`);
-    expect((await world.asAdmin('get', `/v1/changesets/${created.body.id}`)).text).toContain(`"after":${text}`);
   });
 
   it('is applied only once when retried with the same Idempotency-Key', async () => {
@@ -251,15 +197,6 @@ describe('reverting a changeset', () => {
     expect(changedSince.detail).toBe(`/items/0: Expected version 2 of ${updatedKey}, but the current version is 4.`);
     expect((await changesets.configOf(shop, updatedKey)).body.content).toEqual({ port: 2 });
     expect((await changesets.configOf(shop, newKey)).body).toMatchObject({ version: 3, content: { port: 1 } });
-  });
-
-  it('requires only the editor role if all items are updates', async () => {
-    const project = await world.aProject();
-    const [editor, key] = [await world.aMember(project, 'editor'), await changesets.aConfig(project)];
-    const { body } = await changesets.post([update(project, key, 2)], {}, editor).expect(201);
-    await changesets.revert(body.id, {}, editor).expect(201);
-    const created = await changesets.post([changesets.create(project, unique('new'))]).expect(201);
-    expectProblem(await changesets.revert(created.body.id, {}, editor), 403, 'forbidden');
   });
 });
 

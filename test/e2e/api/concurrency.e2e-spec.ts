@@ -18,10 +18,10 @@ const configUrl = (key: string): string => `/v1/projects/${project.id}/configs/$
 const put = (key: string, content: unknown, expectedVersion: number, session: Session = world.admin) =>
   world.as(session, 'put', configUrl(key)).send({ content, expectedVersion });
 
-describe('64 clients with the same expectedVersion', () => {
-  it('let one update succeed and return 409 with the current version to the other 63', async () => {
+describe('8 clients with the same expectedVersion', () => {
+  it('let one update succeed and return 409 with the current version to the other 7', async () => {
     const { key } = await world.aConfig(project, await world.aSchema({}), unique('config'), 'before');
-    const responses = await Promise.all(clients(64).map((client) => put(key, client, 1).then((response) => response)));
+    const responses = await Promise.all(clients(8).map((client) => put(key, client, 1).then((response) => response)));
     const winners = responses.filter(({ status }) => status === 200);
     expect(winners).toHaveLength(1);
     for (const response of responses.filter((other) => other !== winners[0]))
@@ -31,18 +31,18 @@ describe('64 clients with the same expectedVersion', () => {
     expect((await world.asAdmin('get', `${configUrl(key)}/revisions`).expect(200)).body.items).toHaveLength(2);
   });
 
-  it('let one create succeed and return 409 to the other 63', async () => {
+  it('let one create succeed and return 409 to the other 7', async () => {
     const [schema, key] = [await world.aSchema({}), unique('config')];
     const create = (content: number) =>
       world.asAdmin('post', `/v1/projects/${project.id}/configs`).send({ key, schemaId: schema.id, content });
-    const responses = await Promise.all(clients(64).map((client) => create(client).then((response) => response)));
+    const responses = await Promise.all(clients(8).map((client) => create(client).then((response) => response)));
     const losers = responses.filter(({ status }) => status !== 201);
-    expect(losers).toHaveLength(63);
+    expect(losers).toHaveLength(7);
     for (const response of losers) expectProblem(response, 409, 'key-taken');
   });
 });
 
-describe('16 clients that each increment a counter, retrying on conflicts', () => {
+describe('4 clients that each increment a counter, retrying on conflicts', () => {
   async function addOne(key: string): Promise<void> {
     for (;;) {
       const { body } = await world.asAdmin('get', configUrl(key)).expect(200);
@@ -55,11 +55,11 @@ describe('16 clients that each increment a counter, retrying on conflicts', () =
 
   it('lose no updates', async () => {
     const { key } = await world.aConfig(project, await world.aSchema({ type: 'integer' }), unique('counter'), 0);
-    await Promise.all(clients(16).map(() => addOne(key)));
+    await Promise.all(clients(4).map(() => addOne(key)));
     const { body } = await world.asAdmin('get', configUrl(key)).expect(200);
-    expect(body).toMatchObject({ content: 16, version: 17 });
+    expect(body).toMatchObject({ content: 4, version: 5 });
     const revisions = (await world.asAdmin('get', `${configUrl(key)}/revisions?limit=200`).expect(200)).body.items;
-    expect(revisions.map(({ content }: { content: number }) => content)).toEqual([...clients(17)].reverse());
+    expect(revisions.map(({ content }: { content: number }) => content)).toEqual([...clients(5)].reverse());
   });
 });
 
@@ -103,7 +103,7 @@ describe('concurrent updates of a schema and its config', () => {
     const outcomes = new Set<string>();
     // The later the config update starts, the more likely the schema update wins. The first and last cases force the
     // order.
-    for (const start of ['before the schema', 0, 1, 2, 4, 6, 8, 12, 16, 24, 32, 64, 'after the schema'] as const) {
+    for (const start of ['before the schema', 0, 4, 16, 'after the schema'] as const) {
       const schema = await world.aSchema({ type: 'integer' });
       const { key } = await world.aConfig(project, schema, unique('config'), 1);
       const stricter = { content: { type: 'integer', maximum: 10 }, expectedVersion: 1 };

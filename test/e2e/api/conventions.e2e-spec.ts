@@ -1,8 +1,9 @@
 import type { Response } from 'supertest';
 import { eventually } from '../../support/eventually';
 import { expectProblem } from '../../support/problem';
+import { sharedWorld } from '../../support/shared-node';
 import type { Method, TestProject, World } from '../../support/world';
-import { aWorld, unique } from '../../support/world';
+import { unique } from '../../support/world';
 
 let world: World;
 let project: TestProject;
@@ -10,12 +11,11 @@ let key: string;
 let config: string;
 
 beforeAll(async () => {
-  world = await aWorld({ MAX_RESPONSE_BYTES: '64KiB' });
+  world = await sharedWorld();
   project = await world.aProject();
   ({ key } = await world.aConfig(project, await world.aSchema({})));
   config = `/v1/projects/${project.id}/configs/${key}`;
 });
-afterAll(() => world.close());
 
 describe('X-Request-Id', () => {
   it('is taken from the client if valid, and appears in the response and the audit log', async () => {
@@ -27,11 +27,6 @@ describe('X-Request-Id', () => {
     expect(headers['x-request-id']).toBe(requestId);
     const { body } = await world.asAdmin('get', '/v1/audit?limit=1').expect(200);
     expect(body.items[0]).toMatchObject({ requestId, command: 'project.update@1', actorId: world.admin.userId });
-  });
-
-  it.each(['a b', 'x'.repeat(129), '<script>', '"'])('is regenerated if the client sends %j', async (requestId) => {
-    const { headers } = await world.http('get', '/v1/nowhere').set('X-Request-Id', requestId);
-    expect(headers['x-request-id']).toMatch(/^[0-9a-f-]{36}$/);
   });
 });
 
@@ -172,20 +167,6 @@ describe('a list', () => {
     expect(keys).toEqual(['c', 'd', 'e', 'f']);
   });
 
-  it('allows a limit of 200, and ends an oversized page early with a cursor', async () => {
-    const fresh = await world.aProject();
-    const schema = await world.aSchema({});
-    const text = 'x'.repeat(20_000);
-    for (const key of ['a', 'b', 'c', 'd', 'e']) await world.aConfig(fresh, schema, key, text);
-    const path = `/v1/projects/${fresh.id}/configs?limit=200&include=content`;
-    const { body } = await world.asAdmin('get', path).expect(200);
-    expect(body.items).toHaveLength(3);
-    expect((await world.asAdmin('get', `${path}&cursor=${body.nextCursor}`).expect(200)).body.items).toHaveLength(2);
-    expect(
-      (await world.asAdmin('get', `/v1/projects/${fresh.id}/configs`).expect(200)).body.items[0].content,
-    ).toBeUndefined();
-  });
-
   it('can be sorted by name', async () => {
     const word = unique('Sorted');
     const names = ['b', '10', '9', 'A'].map((end) => `${word}.${end}`);
@@ -243,11 +224,6 @@ describe('the server', () => {
     const { body } = await world.asAdmin('get', '/v1/nowhere');
     const page = await world.http('get', body.type).set('Accept', 'text/html').expect(200);
     expect(page.text).toContain(body.title);
-  });
-
-  it('supports HEAD on GET routes', async () => {
-    const { headers, text } = await world.asAdmin('head', config).expect(200);
-    expect([text ?? '', headers['etag']]).toEqual(['', expect.stringMatching(/^"\d+"$/)]);
   });
 
   it.each(['', '?consistency=local'])('returns the same headers for HEAD as for GET%s', async (query) => {

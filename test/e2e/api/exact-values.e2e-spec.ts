@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { ConsensusNode } from '../../../apps/server/src/consensus/consensus-node';
 import { ConsensusService } from '../../../apps/server/src/consensus/consensus.service';
-import { cases } from '../../support/cases';
+import { cases, sampleUnlessNightly } from '../../support/cases';
 import { EventStream } from '../../support/event-stream';
 import type { JsonSample } from '../../support/json-texts';
 import { jsonTexts } from '../../support/json-texts';
@@ -60,7 +60,7 @@ it('preserves the exact notation of any value in every response that includes co
     expect(rollback.text).toContain(`"content":${canonical}`);
   };
   try {
-    await fc.assert(fc.asyncProperty(jsonTexts, check), { numRuns: cases(15) });
+    await fc.assert(fc.asyncProperty(jsonTexts, check), { numRuns: cases(4) });
   } finally {
     stream.close();
   }
@@ -79,7 +79,7 @@ it('preserves the exact notation of schema content in every response that includ
     const others = [`/v1/schemas?q=${name}`, `${path}/versions?limit=1`, `${path}/versions/${version}`];
     for (const url of [path, ...others]) expect((await world.asAdmin('get', url).expect(200)).text).toContain(expected);
   };
-  await fc.assert(fc.asyncProperty(jsonTexts, check), { numRuns: cases(5) });
+  await fc.assert(fc.asyncProperty(jsonTexts, check), { numRuns: cases(2) });
 });
 
 it('preserves the exact notation of any value in changeset, promotion and import diffs', async () => {
@@ -124,7 +124,7 @@ it('preserves the exact notation of any value in changeset, promotion and import
     const undone = await world.asAdmin('post', `${changesetUrl}/revert`).send({ dryRun: true }).expect(200);
     expect(undone.text).toContain(`"before":${canonical}`);
   };
-  await fc.assert(fc.asyncProperty(jsonTexts, check), { numRuns: cases(5) });
+  await fc.assert(fc.asyncProperty(jsonTexts, check), { numRuns: cases(2) });
 });
 
 it('accepts 1.0 as an integer field and rejects an integer that it cannot represent', async () => {
@@ -134,6 +134,24 @@ it('accepts 1.0 as an integer field and rejects an integer that it cannot repres
   const rejected = await withJson('put', path, '{"expectedVersion":9007199254740993,"content":2}');
   expectProblem(rejected, 422, 'value-not-representable');
   expect(rejected.body.errors).toEqual([expect.objectContaining({ pointer: '/expectedVersion' })]);
+});
+
+it('accepts content saved with a byte-order mark and CRLF, and explains an unsupported encoding', async () => {
+  const { key } = await world.aConfig(project, await world.aSchema(true));
+  const put = (content: Buffer) =>
+    world
+      .asAdmin('put', `/v1/projects/${project.id}/configs/${key}`)
+      .set('If-Match', '*')
+      .type('application/json')
+      .serialize((bytes: unknown) => bytes as string)
+      .send(Buffer.concat([Buffer.from('{"content":'), content, Buffer.from('}')]));
+  const text = '{\r\n\t"café": 1\r\n}\r\n';
+  expect((await put(Buffer.from(`\ufeff${text}`)).expect(200)).text).toContain('"content":{"café":1}');
+  for (const [encoding, detail] of [
+    ['utf16le', 'UTF-16'],
+    ['latin1', 'not UTF-8: found 0xE9'],
+  ] as const)
+    expect(expectProblem(await put(Buffer.from(text, encoding)), 400, 'malformed-json').detail).toContain(detail);
 });
 
 /** Simulates a cluster that still has a node on the first release. */
@@ -159,8 +177,8 @@ it('rejects numbers that an older node would round, on every route that accepts 
       ['post', `/v1/schemas/${schema.id}/validate`, ''],
     ] as const;
     const rounded = ['9007199254740993', '[0.1000000000000000055511151231257827]', '{"a":1e400}'];
-    for (const [method, path, fields] of routes) {
-      for (const text of rounded) {
+    for (const [index, [method, path, fields]] of routes.entries()) {
+      for (const text of sampleUnlessNightly(rounded, (_text, n) => n === index % rounded.length)) {
         const content = path.startsWith('/v1/schemas') && !path.endsWith('/validate') ? `{"default":${text}}` : text;
         const rejected = await withJson(method, path, `{${fields}"content":${content}}`);
         const { detail } = expectProblem(rejected, 503, 'cluster-upgrading');

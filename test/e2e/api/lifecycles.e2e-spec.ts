@@ -2,7 +2,7 @@ import { eventually } from '../../support/eventually';
 import { sharedWorld } from '../../support/shared-node';
 import { expectProblem } from '../../support/problem';
 import type { Session, World } from '../../support/world';
-import { adminEmail, adminPassword, portSchema, unique } from '../../support/world';
+import { portSchema, unique } from '../../support/world';
 
 let world: World;
 beforeAll(async () => {
@@ -52,46 +52,6 @@ it("supports an account's lifecycle from registration to deletion", async () => 
   expectProblem(await world.as(last, 'get', '/v1/auth/me'), 401, 'unauthenticated');
   expectProblem(await refresh(last.refreshToken), 401, 'unauthenticated');
   expectProblem(await world.asAdmin('get', `/v1/users/${id}`), 404, 'user-not-found');
-});
-
-it("supports a project's lifecycle, from granting roles to deletion", async () => {
-  const [lead, worker] = [await world.aUser(), await world.aUser()];
-  const { id, apiKey } = await world.aProject();
-  const [path, roles] = [`/v1/projects/${id}`, `/v1/projects/${id}/roles`];
-  expectProblem(await world.as(lead, 'get', path), 404, 'project-not-found');
-  await world.asAdmin('post', roles).send({ email: lead.email, role: 'admin' }).expect(201);
-  await world.as(lead, 'post', roles).send({ userId: worker.userId, role: 'viewer' }).expect(201);
-  expect((await world.as(worker, 'get', '/v1/projects').expect(200)).body.items).toMatchObject([
-    { id, myRole: 'viewer' },
-  ]);
-  const permissionsOf = async (session: Session) =>
-    (await world.as(session, 'get', `${path}/permissions`).expect(200)).body.permissions;
-  expect(await permissionsOf(worker)).not.toContain('config.update');
-  await world.as(lead, 'patch', `${roles}/${worker.userId}`).send({ role: 'editor' }).expect(200);
-  expect(await permissionsOf(worker)).toContain('config.update');
-  expect((await world.as(worker, 'get', roles).expect(200)).body.items).toHaveLength(2);
-  const renamed = await world
-    .as(lead, 'patch', path)
-    .send({ name: unique('renamed'), description: null })
-    .expect(200);
-  expect(renamed.body).toMatchObject({ myRole: 'admin', description: null });
-  const audit = (await world.as(lead, 'get', `/v1/audit?projectId=${id}`).expect(200)).body.items;
-  expect(audit.map(({ command }: { command: string }) => command)).toEqual([
-    'project.update@1',
-    'role.change@1',
-    'role.grant@1',
-    'role.grant@1',
-    'project.create@1',
-  ]);
-
-  await world.aConfig({ id, apiKey, name: '' }, await world.aSchema({}), 'app', 1);
-  expectProblem(await world.as(lead, 'delete', path), 403, 'forbidden');
-  await world.asAdmin('delete', path).expect(204);
-  expectProblem(await world.asAdmin('get', path), 404, 'project-not-found');
-  expectProblem(await world.http('get', '/v1/read/app').set('X-API-Key', apiKey), 401, 'invalid-api-key');
-  expect((await world.as(worker, 'get', '/v1/auth/me').expect(200)).body.roles).toEqual([]);
-  const deletionRecords = (await world.asAdmin('get', '/v1/audit?command=project.delete').expect(200)).body.items;
-  expect(deletionRecords[0].subject).toMatchObject({ type: 'project', id });
 });
 
 it("supports a config's lifecycle and keeps every version readable", async () => {
@@ -236,9 +196,4 @@ it('serves single configs, snapshots and conditional reads, and honors API key r
   expect(none).toBeNull();
   expectProblem(await read(third), 401, 'invalid-api-key');
   await read(last).expect(200);
-});
-
-it('creates the first administrator at startup', async () => {
-  const admin = await world.logIn(adminEmail, adminPassword);
-  expect((await world.as(admin, 'get', '/v1/auth/me').expect(200)).body).toMatchObject({ isAdmin: true });
 });

@@ -1,10 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { problemCodes } from '../../../apps/server/src/common/problems/problems';
-import type { Response } from 'supertest';
-import { checkResponse } from '../../support/openapi-responses';
 import { expectProblem } from '../../support/problem';
 import { sendRaw } from '../../support/raw-http';
+import { root, testFiles } from '../../support/test-files.cjs';
 import type { World } from '../../support/world';
 import { aWorld, unique } from '../../support/world';
 import { accessProblems } from '../problem-cases/access';
@@ -17,7 +16,12 @@ let world: World;
 let shop: ProblemFixture;
 
 beforeAll(async () => {
-  world = await aWorld({ MAX_CONTENT_BYTES: '2KiB', MAX_SCHEMA_BYTES: '3KiB', MAX_REQUEST_BYTES: '8KiB' });
+  world = await aWorld({
+    MAX_CONTENT_BYTES: '2KiB',
+    MAX_SCHEMA_BYTES: '3KiB',
+    MAX_REQUEST_BYTES: '8KiB',
+    MAX_RESPONSE_BYTES: '64KiB',
+  });
   shop = await ProblemFixture.open(world);
 });
 afterAll(() => world.close());
@@ -36,103 +40,21 @@ describe('a problem document', () => {
   );
 
   it('is covered by a test for every problem code in the catalog', () => {
-    const coveredElsewhere: Readonly<Record<string, readonly string[]>> = {
-      'e2e/access/sessions-and-projects.e2e-spec.ts': ['token-expired', 'token-reused'],
-      'e2e/access/rate-limits.e2e-spec.ts': ['rate-limited'],
-      'slow/operation/faults.slow-spec.ts': [
-        'request-timeout',
-        'internal-error',
-        'no-leader',
-        'not-ready',
-        'overloaded',
-        'too-stale',
-        'index-not-reached',
-        'timeout',
-        'outcome-unknown',
-      ],
-      'e2e/api/notes.e2e-spec.ts': ['cluster-upgrading'],
-      'e2e/operation/backup.e2e-spec.ts': ['backup-invalid'],
-      'e2e/operation/cluster.e2e-spec.ts': ['membership-change-pending', 'node-id-used'],
-      'cluster/membership.cluster-spec.ts': ['quorum-at-risk'],
-      'slow/shared-database.slow-spec.ts': ['replicas-come-and-go'],
-      'e2e/operation/webhooks.e2e-spec.ts': [
-        'webhook-not-found',
-        'delivery-not-found',
-        'too-many-webhooks',
-        'webhook-disabled',
-      ],
-      'e2e/access/tokens.e2e-spec.ts': ['token-not-found'],
-      'e2e/reading/secrets.e2e-spec.ts': ['secret-not-found', 'secret-in-use'],
-      '../apps/server/src/secrets/core/secret-values.spec.ts': ['secrets-key-missing', 'too-many-secrets'],
-      'e2e/api/change-requests.e2e-spec.ts': [
-        'approval-required',
-        'request-changed',
-        'request-closed',
-        'request-not-ready',
-      ],
-      'e2e/api/reviews.e2e-spec.ts': ['comment-not-found', 'too-many-comments'],
-      'e2e/rollouts/stages.e2e-spec.ts': ['rollout-not-found', 'rollout-not-ready', 'no-participants'],
-      'e2e/rollouts/other-writes.e2e-spec.ts': ['rollout-running', 'stages-required', 'suspicious-change'],
-      'e2e/operation/change-request-access.e2e-spec.ts': ['too-many-edits', 'too-many-emergencies'],
-      'e2e/access/permission-matrix.e2e-spec.ts': ['request-not-found'],
-      '../apps/server/src/change-requests/change-request.rules.spec.ts': ['too-many-requests'],
-      'e2e/sso-restrictions.e2e-spec.ts': ['provider-away'],
-      '../apps/server/src/sso/identity-provider.spec.ts': ['sign-in-refused'],
-      '../apps/server/src/sso/sso.spec.ts': ['account-not-linked', 'account-linked'],
-      '../apps/server/src/tokens/tokens.spec.ts': ['too-many-tokens'],
-      '../apps/server/src/webhooks/webhook-targets.spec.ts': ['webhook-address-refused'],
-      '../apps/server/src/webhooks/webhook-commands.spec.ts': ['webhook-busy'],
-      '../apps/server/src/cluster/cluster-version.spec.ts': ['cluster-upgrading'],
-      'e2e/require-https.e2e-spec.ts': ['https-required'],
-      'e2e/client-certificates.e2e-spec.ts': ['client-certificate-required'],
-    };
-    for (const [file, codes] of Object.entries(coveredElsewhere)) {
-      const text = readFileSync(join(__dirname, '..', '..', file), 'utf8');
-      const isCovered = (code: string): boolean =>
-        new RegExp(`(expectProblem|code|formatOutcome).*\\s*['\`]${code}\\b`).test(text);
-      expect([file, codes.filter((code) => !isCovered(code))]).toEqual([file, []]);
-    }
-    const coveredBelow = ['malformed-request', 'headers-too-large'];
-    const covered = new Set([
-      ...problemCases.map(({ code }) => code),
-      ...Object.values(coveredElsewhere).flat(),
-      ...coveredBelow,
-    ]);
-    expect([...covered].sort()).toEqual([...problemCodes].sort());
+    const assertions = testFiles(['apps/server', 'test'])
+      .flatMap(
+        (file) => readFileSync(join(root, file), 'utf8').match(/(expectProblem|code|formatOutcome).*\s*.*/g) ?? [],
+      )
+      .join('\n');
+    const isCovered = (code: string): boolean =>
+      problemCases.some((row) => row.code === code) || new RegExp(`['\`]${code}(?![\\w-])`).test(assertions);
+    expect([...problemCodes].filter((code) => !isCovered(code))).toEqual([]);
   });
-});
-
-it('checks problem responses against the codes listed in the OpenAPI document', async () => {
-  const path = '/v1/projects/none';
-  const { status, type, text } = await shop.asAdmin('get', path).expect(404);
-  checkResponse('get', path, { status, type, text });
-  const another = { status, type, text: text.replaceAll('project-not-found', 'schema-not-found') };
-  expect(() => checkResponse('get', path, another)).toThrow(/404 schema-not-found.*does not list/);
 });
 
 describe('problem details', () => {
-  it('describe the first error in a sentence', async () => {
-    const detailOf = async (response: Promise<Response>) =>
-      expectProblem(await response, 400, 'validation-failed').detail;
-    const create = (body: string) => shop.sendText('post', '/v1/projects', body).then((response) => response);
-    expect(await detailOf(create('[]'))).toBe('The body must be a JSON object.');
-    expect(await detailOf(create('{"name":7}'))).toBe('/name: must be a string');
-    const granted = shop.asAdmin('post', shop.projectPath('/roles'), { role: 'viewer' }).then((response) => response);
-    expect(await detailOf(granted)).toBe('The body must have either userId or email.');
-    const listed = shop.asAdmin('get', '/v1/projects?cursor=nonsense').then((response) => response);
-    expect(await detailOf(listed)).toBe('cursor: must be a nextCursor returned by this list');
-  });
-
   it('list the allowed methods of a path', async () => {
     const { headers } = await shop.asAdmin('patch', shop.configPath());
     expect(headers['allow']).toBe('DELETE, GET, HEAD, PUT');
-  });
-
-  it('include the current version', async () => {
-    const stale = shop.asAdmin('put', shop.configPath(), { content: { port: 1 }, expectedVersion: 7 });
-    expect(expectProblem(await stale, 409, 'version-conflict').currentVersion).toBe(1);
-    const mismatch = shop.asAdmin('delete', shop.configPath()).set('If-Match', '"1"');
-    expect(expectProblem(await mismatch, 412, 'version-conflict').currentVersion).toBe(1);
   });
 
   it('name an unresolvable reference', async () => {
@@ -158,6 +80,15 @@ describe('problem details', () => {
     expectProblem(response, 404, 'config-not-found');
     expect(response.text).not.toContain(apiKey);
   });
+});
+
+it('ends an oversized page early, with a cursor', async () => {
+  const [project, schema] = [await world.aProject(), await world.aSchema({})];
+  for (let n = 0; n < 34; n++) await world.aConfig(project, schema, `key-${n}`, 'x'.repeat(2_000));
+  const path = `/v1/projects/${project.id}/configs?limit=200&include=content`;
+  const { body: first } = await world.asAdmin('get', path).expect(200);
+  const { body: rest } = await world.asAdmin('get', `${path}&cursor=${first.nextCursor}`).expect(200);
+  expect([first.items.length + rest.items.length, rest.nextCursor]).toEqual([34, null]);
 });
 
 it('accepts values that only look dangerous', async () => {

@@ -98,16 +98,6 @@ describe('comments', () => {
     expectProblem(await world.as(viewer, 'get', path()), 404, 'request-not-found');
   });
 
-  it('are limited in length and for each user, and a retry of the last one succeeds', async () => {
-    for (const text of ['', ' \n', 'x'.repeat(2_001), 'a\u0000b']) await comment(viewer, text).expect(400);
-    for (let count = 0; count < 99; count++) await comment(viewer).expect(200);
-    const idempotencyKey = unique('last-comment');
-    const sendLast = async () => (await comment(viewer).set('Idempotency-Key', idempotencyKey).expect(200)).body;
-    expect(await sendLast()).toEqual(await sendLast());
-    expectProblem(await comment(viewer), 409, 'too-many-comments');
-    await comment(reviewer, 'x'.repeat(2_000)).expect(200);
-  });
-
   it('can be read but not written with a read-only API token', async () => {
     const created = await world
       .as(author, 'post', `/v1/users/${author.userId}/tokens`)

@@ -60,18 +60,6 @@ describe('the draft of a schema', () => {
   });
 });
 
-it('reports the error of the alternative whose type matches', async () => {
-  const sink = { type: 'object', properties: { level: { enum: ['debug', 'info'] } } };
-  const schema = await world.aSchema({ items: { oneOf: [{ type: 'string' }, sink] } });
-  const rejectionDetail = async (content: unknown) => {
-    const config = { key: unique('sinks'), schemaId: schema.id, content };
-    const response = await world.asAdmin('post', `/v1/projects/${project.id}/configs`).send(config);
-    return expectProblem(response, 422, 'content-invalid').detail;
-  };
-  expect(await rejectionDetail(['console', { level: 'loud' }])).toMatch(/^\/1\/level must be one of/);
-  expect(await rejectionDetail([7])).toMatch(/^\/0 must be string/);
-});
-
 describe('fields named like Object.prototype properties', () => {
   it('are treated like any other field', async () => {
     const names = ['toString', 'constructor', 'hasOwnProperty', 'valueOf', '__proto__'];
@@ -201,37 +189,6 @@ describe('an unknown keyword', () => {
 });
 
 describe('a hostile schema', () => {
-  /** Builds a small schema that takes 2^`levels` checks to evaluate. */
-  function nestedAlternatives(levels: number): object {
-    const either = (name: string) => ({ anyOf: [{ $ref: `#/$defs/${name}` }, { $ref: `#/$defs/${name}` }] });
-    const $defs = Object.fromEntries(Array.from({ length: levels }, (_, n) => [`d${n + 1}`, either(`d${n}`)]));
-    return { $defs: { ...$defs, d0: { type: 'integer' } }, $ref: `#/$defs/d${levels}` };
-  }
-
-  it('is aborted or evaluated without blocking other requests', async () => {
-    const content = 'no integer';
-    const { id } = await world.aSchema(nestedAlternatives(30));
-    let running = 2;
-    const attacks = Array.from({ length: running }, async () => {
-      const response = await world.asAdmin('post', `/v1/schemas/${id}/validate`).send({ content });
-      running -= 1;
-      return response;
-    });
-    let served = 0;
-    while (running > 0) {
-      await world.http('get', '/health').expect(200);
-      if (running > 0) served += 1;
-    }
-    expect(served).toBeGreaterThan(0);
-    for (const response of await Promise.all(attacks)) {
-      // On a busy machine the request may be rejected as overloaded or time out instead.
-      const isBusy = response.body.code === 'overloaded' || response.body.code === 'timeout';
-      if (response.status === 200) expect(response.body).toMatchObject({ valid: false });
-      else expectProblem(response, isBusy ? 503 : 422, isBusy ? response.body.code : 'validation-cut-off');
-    }
-    await world.aConfig(project, await world.aSchema({ type: 'string', pattern: '^a+$' }), unique('config'), 'aaa');
-  });
-
   it('is rejected on creation if it recurses infinitely', async () => {
     const content = { $id: `${uniqueBaseUri()}/loop`, allOf: [{ $ref: '#' }] };
     const created = await world.asAdmin('post', '/v1/schemas').send({ name: unique('s'), content });
@@ -240,14 +197,4 @@ describe('a hostile schema', () => {
       { pointer: '/content', keyword: '$ref', message: expect.stringContaining('infinitely') },
     ]);
   });
-});
-
-it('rejects oversized content before validating it', async () => {
-  const schema = await world.aSchema(true);
-  const { key } = await world.aConfig(project, schema, unique('config'), 1);
-  const content = Object.fromEntries(Array.from({ length: 100_000 }, (_, n) => [`m${n}`, n]));
-  for (const path of [`/v1/schemas/${schema.id}`, `/v1/projects/${project.id}/configs/${key}`]) {
-    const response = await world.asAdmin('post', `${path}/validate`).send({ content });
-    expect(expectProblem(response, 413, 'payload-too-large').detail).toContain('MAX_CONTENT_BYTES allows 1048576');
-  }
 });

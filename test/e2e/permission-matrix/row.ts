@@ -1,7 +1,7 @@
 import type { Actor, MatrixFixture } from './actors';
 import type { Rule } from './rules';
 
-/** A request that succeeds for any authorized caller. It is prepared again for each caller. */
+/** A request that succeeds for any authorized caller. It is prepared again for each caller who may write. */
 export interface Call {
   readonly parameters?: Readonly<Record<string, string | number>>;
   readonly query?: string;

@@ -17,7 +17,7 @@ const listInstances = async (): Promise<InstancesDto> =>
   (await world.asAdmin('get', fixture.path('instances')).expect(200)).body as InstancesDto;
 
 describe('GET /v1/projects/{id}/instances', () => {
-  it('reports what each instance has applied within two seconds of a change, and removes instances that shut down cleanly', async () => {
+  it('reports what each instance has applied, and removes instances that shut down cleanly', async () => {
     await fixture.create('app', 1);
     const { modIndex: unwatched } = await fixture.create('other', 1);
     const options = { urls: world.url, apiKey: fixture.project.apiKey, app: 'shop', keys: ['app'], waitMs: 60_000 };

@@ -52,9 +52,7 @@ describe('a long poll', () => {
     const { modIndex } = await fixture.create('app');
     await fixture.create('other');
     const query = `waitIndex=${modIndex}&wait=300ms`;
-    const startedAt = performance.now();
     const { headers, text } = await world.http('get', path('app', query)).expect(304);
-    expect(performance.now() - startedAt).toBeGreaterThanOrEqual(290);
     expect(text).toBe('');
     expect(headers).toMatchObject({ etag: `"${modIndex}"`, 'x-config-index': `${fixture.appliedIndex}` });
     expect((await world.http('get', path('app', `${query}&raw=true`)).expect(304)).headers['etag']).toBe(

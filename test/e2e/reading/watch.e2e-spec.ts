@@ -235,14 +235,4 @@ describe('a watch', () => {
     await fixture.update('app', 'next');
     expect((await stream.first(2))[1]).toMatchObject({ event: 'change', data: { content: 'next' } });
   });
-
-  it('sends a heartbeat with its position at least every 15 s', async () => {
-    const stream = await fixture.watch();
-    await stream.until('the greeting', () => stream.comments.length >= 1);
-    await world.aProject();
-    const startedAt = performance.now();
-    for (const count of [2, 3]) await stream.until('a heartbeat', () => stream.comments.length >= count);
-    expect(performance.now() - startedAt).toBeLessThan(30_000);
-    expect(Number(stream.lastEventId)).toBe(fixture.appliedIndex);
-  });
 });

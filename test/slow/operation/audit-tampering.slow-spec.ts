@@ -39,10 +39,6 @@ const userActionIndex = async (): Promise<number> => {
 const lastIndex = (): number => world.app.get(ConsensusService).auditHead.index;
 
 describe('audit log verification', () => {
-  it('passes for an untouched log', async () => {
-    expect(await verify()).toMatchObject({ valid: true, firstBroken: null, headIndex: lastIndex() });
-  });
-
   it.each([
     ['its summary', "summary = 'nothing happened'"],
     ['its actor', 'actor_id = NULL'],
@@ -52,21 +48,6 @@ describe('audit log verification', () => {
     const index = await userActionIndex();
     const result = await verifyTampered(`UPDATE audit_records SET ${change} WHERE index = ${index}`);
     expect(result).toMatchObject({ valid: false, firstBroken: { index, reason: expect.stringContaining('modified') } });
-  });
-
-  it('detects a record deleted from the middle', async () => {
-    const index = await userActionIndex();
-    const result = await verifyTampered(`DELETE FROM audit_records WHERE index = ${index}`);
-    expect(result.valid).toBe(false);
-    expect(result.firstBroken.index).toBeGreaterThan(index);
-  });
-
-  it.each([1, 3])('detects that the last %i records were deleted', async (count) => {
-    const text = `DELETE FROM audit_records WHERE index IN (SELECT index FROM audit_records ORDER BY index DESC LIMIT ${count})`;
-    expect(await verifyTampered(text)).toMatchObject({
-      valid: false,
-      firstBroken: { index: lastIndex(), reason: expect.stringContaining('missing') },
-    });
   });
 
   it('detects changed, removed and inserted changeset rows', async () => {

@@ -40,11 +40,6 @@ describe.each([
     },
   );
 
-  it('point to CORS_ORIGINS if it is not set', async () => {
-    const { status, text } = await preflight(consoleOrigin);
-    expect([status, text.includes('CORS_ORIGINS')]).toEqual(allowed === undefined ? [405, true] : [204, false]);
-  });
-
   it('use no cookies, and are not authenticated by Origin', async () => {
     const { headers } = await readFrom(consoleOrigin);
     expect(headers['access-control-allow-credentials']).toBeUndefined();

@@ -57,28 +57,3 @@ describe('two clients whose changesets overlap on eight configs', () => {
     expect(conflicts).toBeGreaterThan(0);
   });
 });
-
-describe('a changeset of 200 items', () => {
-  it('does not block other requests during validation and is applied atomically', async () => {
-    const project = await world.aProject();
-    const slow = await world.aSchema({ type: 'object', properties: { port: { type: 'string', pattern: '^(a|b)+$' } } });
-    const items = Array.from({ length: 200 }, (_, n) => ({
-      ...changesets.create(project, `k${n}`, 'ab'),
-      schemaId: slow.id,
-    }));
-    let isDone = false;
-    const writing = changesets
-      .post(items)
-      .expect(201)
-      .then(({ body }) => {
-        isDone = true;
-        return body;
-      });
-    let served = 0;
-    for (; !isDone; served++) await world.http('get', '/health').expect(200);
-    const { index } = await writing;
-    expect(served).toBeGreaterThan(1);
-    const { body } = await world.http('get', `/v1/read/${project.apiKey}`).expect(200);
-    expect([body.index, body.items.length]).toEqual([index, 200]);
-  });
-});

@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import request from 'supertest';
-import { NodeProcess } from '../support/node-process';
-import { expectProblem } from '../support/problem';
-import { adminEmail, adminPassword } from '../support/remote-world';
+import { NodeProcess } from '../../support/node-process';
+import { expectProblem } from '../../support/problem';
+import { adminEmail, adminPassword } from '../../support/remote-world';
 
 describe('a node that requires HTTPS, behind a proxy', () => {
   const directory = mkdtempSync(join(tmpdir(), 'config-guardian-require-https-'));

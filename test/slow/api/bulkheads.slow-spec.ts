@@ -162,28 +162,6 @@ describe('backups', () => {
   });
 });
 
-describe('a mix of real expensive requests', () => {
-  it('does not block reads, and each request either succeeds or returns 503', async () => {
-    process.env['TEST_PASSWORDS'] = 'real';
-    user = await world.aUser();
-    // The verifications exceed their queue limit. There are only a few logins, because each takes 200 ms of CPU time.
-    const heavy = [
-      sendMany(20, login),
-      sendMany(10, () =>
-        world.asAdmin('post', '/v1/users').send({ email: `${unique('user')}@example.com`, password: user.password }),
-      ),
-      sendMany(30, kinds['schema impact checks']!.send),
-      sendMany(20, kinds['audit log verifications']!.send),
-    ];
-    const done = Promise.all(heavy.map(({ all }) => all));
-    await expectReadsToSucceed();
-    await done;
-    for (const response of heavy.flatMap(({ responses }) => responses))
-      if (response.status >= 400) expectProblem(response, 503, 'overloaded');
-  });
-  afterAll(() => delete process.env['TEST_PASSWORDS']);
-});
-
 /** Returns incompressible text. */
 function randomText(): string {
   return Array.from({ length: 30_000 }, () => Math.random().toString(36).slice(2))

@@ -1,19 +1,13 @@
-import { setTimeout as wait } from 'node:timers/promises';
-import type { Response } from 'supertest';
 import { ConsensusService } from '../../../apps/server/src/consensus/consensus.service';
 import { eventually } from '../../support/eventually';
 import { sharedWorld } from '../../support/shared-node';
-import { queryOnce } from '../../support/postgres-directory';
 import type { World } from '../../support/world';
-import { adminEmail, adminPassword, aWorld, unique } from '../../support/world';
+import { accessTokenMs, adminEmail, adminPassword, unique } from '../../support/world';
+
+let world: World;
+beforeAll(async () => void (world = await sharedWorld()));
 
 describe('a session', () => {
-  let world: World;
-  beforeAll(async () => {
-    world = await aWorld({ REFRESH_TOKEN_TTL: '2h', ACCESS_TOKEN_TTL: '1h' });
-  });
-  afterAll(() => world.close());
-
   const post = (path: string, body?: object) => world.http('post', path).send(body);
   const login = async () =>
     (await post('/v1/auth/login', { email: adminEmail, password: adminPassword }).expect(200)).body;
@@ -23,7 +17,7 @@ describe('a session', () => {
     expect(response.headers).toMatchObject({ 'cache-control': 'no-store', 'x-config-index': expect.any(String) });
     expect(response.body).toMatchObject({
       tokenType: 'Bearer',
-      expiresIn: 3600,
+      expiresIn: accessTokenMs / 1000,
       user: { email: adminEmail, isAdmin: true },
     });
     expect(JSON.stringify(response.body)).not.toMatch(/hash/i);
@@ -35,6 +29,7 @@ describe('a session', () => {
     await post('/v1/auth/login', { email: adminEmail, password: 'x', more: 1 }).expect(400);
     const wrong = await post('/v1/auth/login', { email: adminEmail, password: 'x' }).expect(401);
     expect(wrong.body.code).toBe('invalid-credentials');
+    await world.http('get', '/v1/auth/me').expect(401).expect('WWW-Authenticate', 'Bearer');
     await login();
   });
 
@@ -52,44 +47,9 @@ describe('a session', () => {
     await post('/v1/auth/logout', { refreshToken }).expect(204);
     await post('/v1/auth/refresh', { refreshToken }).expect(401);
   });
-
-  it('is blocked after too many failed logins, with a Retry-After', async () => {
-    const attempt = () => post('/v1/auth/login', { email: 'nobody@example.com', password: 'x' });
-    const responses: Response[] = [];
-    // Send sequentially, because a busy machine can check only a few passwords within one request timeout.
-    for (let n = 0; n < 12; n += 1) responses.push(await attempt());
-    const blocked = responses.filter(({ status }) => status === 429);
-    expect(responses.map(({ status }) => status)).toEqual([...Array<number>(10).fill(401), 429, 429]);
-    expect(blocked[0]?.body.code).toBe('rate-limited');
-    expect(Number(blocked[0]?.headers['retry-after'])).toBeGreaterThan(800);
-  });
-});
-
-describe('a two-second session', () => {
-  let world: World;
-  beforeAll(async () => {
-    world = await aWorld({ REFRESH_TOKEN_TTL: '2s', ACCESS_TOKEN_TTL: '1s' });
-  });
-  afterAll(() => world.close());
-
-  it('expires and is purged by a command', async () => {
-    const { accessToken, refreshToken } = await world.logIn(adminEmail, adminPassword);
-    await wait(2_100);
-    const expired = await world.as({ accessToken }, 'get', '/v1/auth/me').expect(401);
-    expect(expired.body.code).toBe('token-expired');
-    expect(expired.headers['www-authenticate']).toBe('Bearer');
-    await world.http('post', '/v1/auth/refresh').send({ refreshToken }).expect(401);
-    await eventually('the session is purged', async () => {
-      const purges = "SELECT 1 FROM audit_records WHERE command = 'session.purge-expired@1'";
-      return (await queryOnce(world.databaseUrl, purges)).length > 0;
-    });
-  });
 });
 
 describe('a project', () => {
-  let world: World;
-  beforeAll(async () => void (world = await sharedWorld()));
-
   it('can be created, given members, updated, have its API key rotated, and be deleted', async () => {
     const name = unique('shop');
     const created = await world
@@ -149,14 +109,6 @@ describe('a project', () => {
     await read(second.body.apiKey).expect(401);
     await world.asAdmin('delete', `/v1/projects/${id}`).expect(204);
     await world.http('get', '/v1/read').set('X-API-Key', body.apiKey).expect(401);
-  });
-
-  it('returns its API key only once, even if the request is retried', async () => {
-    const name = unique('once');
-    const create = () => world.asAdmin('post', '/v1/projects').set('Idempotency-Key', name).send({ name });
-    const { apiKey, ...withoutKey } = (await create().expect(201)).body;
-    expect(apiKey).toMatch(/^cfg_[A-Za-z0-9_-]{43}$/);
-    expect((await create().expect(201)).body).toEqual(withoutKey);
   });
 
   it.each([

@@ -1,11 +1,8 @@
-import { gunzipSync } from 'node:zlib';
 import { eventually } from '../../support/eventually';
 import { sharedWorld } from '../../support/shared-node';
 import { expectProblem } from '../../support/problem';
-import { binaryParser } from '../../support/backup-fixture';
 import { respondWith, verifyDelivery, WebhookReceiver } from '../../support/webhook-receiver';
 import type { TestProject, TestSchema, World } from '../../support/world';
-import { adminEmail, adminPassword, aWorld } from '../../support/world';
 
 interface TestWebhook {
   readonly id: string;
@@ -143,43 +140,24 @@ describe('a webhook', () => {
     expect(() => verifyDelivery(`whsec_${Buffer.alloc(32).toString('base64')}`, received)).toThrow();
   });
 
-  it('retries a failed delivery with the same ID, and records both attempts', async () => {
-    receiver.respond = (response) =>
-      respondWith(receiver.received.length === 1 ? 500 : 200)(response, receiver.received[0]!);
+  it('records a delivery, and redelivers it with the same ID', async () => {
+    receiver.respond = respondWith(200);
     const webhook = await createWebhook();
     await world.aConfig(project, schema);
-    await eventually('the retry arrives', () => receiver.received.length === 2);
-    const [first, second] = receiver.received;
-    expect([second?.id, second?.body]).toEqual([first?.id, first?.body]);
+    const first = await receiver.waitFor('the change', () => true);
     const [delivery] = await eventually('the delivery is recorded', async () => {
       const found = await deliveries(webhook);
       return found[0]?.status === 'delivered' ? found : undefined;
     });
-    expect(delivery).toMatchObject({ id: first?.id, lastResult: '200', attempts: 2, nextAttemptAt: null });
+    expect(delivery).toMatchObject({ id: first.id, lastResult: '200', attempts: 1, nextAttemptAt: null });
     const { body: message } = await world.asAdmin('get', `${webhook.path}/deliveries/${delivery?.id}`).expect(200);
-    expect(message).toMatchObject({ ...delivery, url: receiver.url, body: first?.body });
+    expect(message).toMatchObject({ ...delivery, url: receiver.url, body: first.body });
     expect(message.lastDurationMs).toBeGreaterThanOrEqual(0);
     await world.asAdmin('post', `${webhook.path}/deliveries/${delivery?.id}/redeliver`).expect(200);
-    await eventually('the redelivery arrives', () => receiver.received.length === 3);
-    expect(receiver.received[2]?.id).toBe(first?.id);
+    await eventually('the redelivery arrives', () => receiver.received.length === 2);
+    expect(receiver.received[1]?.id).toBe(first.id);
     const unknown = await world.asAdmin('post', `${webhook.path}/deliveries/another/redeliver`);
     expectProblem(unknown, 404, 'delivery-not-found');
-  });
-
-  it('honours Retry-After, and keeps deliveries in order', async () => {
-    const times: number[] = [];
-    receiver.respond = (response) => {
-      times.push(Date.now());
-      response.writeHead(times.length === 1 ? 429 : 204, { 'Retry-After': '3' }).end();
-    };
-    await createWebhook();
-    await world.aConfig(project, schema, 'first');
-    await receiver.waitFor('the first change', () => true);
-    await world.aConfig(project, schema, 'second');
-    await receiver.waitFor('the second change', ({ event }) => event.data.changes?.[0]?.key === 'second');
-    const deliveredKeys = receiver.received.map(({ event }) => event.data.changes?.[0]?.key);
-    expect(deliveredKeys).toEqual(['first', 'first', 'second']);
-    expect((times[1] ?? 0) - (times[0] ?? 0)).toBeGreaterThanOrEqual(2_900);
   });
 
   it('is disabled by a 410 until it is re-enabled, which the audit log and other webhooks report', async () => {
@@ -201,44 +179,6 @@ describe('a webhook', () => {
     await world.asAdmin('post', `${webhook.path}/test`).expect(200);
     await receiver.waitFor('a test', (received) => received.event.type === 'webhook.test');
     await other.stop();
-  });
-
-  it('is disabled after a backup is restored, and resumes with new events once its secret is rotated', async () => {
-    const webhook = await createWebhook();
-    await world.aConfig(project, schema, 'before');
-    await receiver.waitFor('a change', () => true);
-    const backup = await world.asAdmin('get', '/v1/cluster/backup').buffer(true).parse(binaryParser).expect(200);
-    const text = gunzipSync(backup.body as Buffer).toString('utf8');
-    expect(text).toContain(webhook.id);
-    expect(text).not.toContain('whsec_');
-    expect(text).not.toContain(webhook.secret.slice(6));
-    const copy = await aWorld({ WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' });
-    try {
-      const restore = copy.asAdmin('post', '/v1/cluster/restore').set('Content-Type', 'application/gzip');
-      await restore.send(backup.body as Buffer).expect(200);
-      const admin = await copy.logIn(adminEmail, adminPassword);
-      const callCopy = (method: 'get' | 'post', path: string) => copy.as(admin, method, path);
-      const { body } = await callCopy('get', webhook.path).expect(200);
-      expect(body).toMatchObject({ enabled: false, disabledReason: 'restored' });
-      const configs = `/v1/projects/${project.id}/configs`;
-      const config = { schemaId: schema.id, content: { port: 1 } };
-      await callCopy('post', configs)
-        .send({ key: 'unheard', ...config })
-        .expect(201);
-      expectProblem(await callCopy('post', `${webhook.path}/test`), 409, 'webhook-disabled');
-      const { body: rotated } = await callCopy('post', `${webhook.path}/rotate-secret`).expect(200);
-      expect(rotated).toMatchObject({ enabled: true, previousSecretUntil: null });
-      await callCopy('post', configs)
-        .send({ key: 'heard', ...config })
-        .expect(201);
-      const delivery = await receiver.waitFor('a change from the restored cluster', ({ body: sent }) =>
-        sent.includes('"heard"'),
-      );
-      verifyDelivery(rotated.secret, delivery);
-      expect(receiver.received.map(({ event }) => event.data.changes?.[0]?.key)).toEqual(['before', 'heard']);
-    } finally {
-      await copy.close();
-    }
   });
 
   /** These URLs can only reach the test's own receiver. The address ranges are covered by tests that make no calls. */

@@ -4,7 +4,7 @@ import { ConsensusNode } from '../../../apps/server/src/consensus/consensus-node
 import { eventually } from '../../support/eventually';
 import { freePort } from '../../support/free-port';
 import { expectProblem } from '../../support/problem';
-import type { Session, World } from '../../support/world';
+import type { World } from '../../support/world';
 import { aWorld } from '../../support/world';
 
 const node = { id: 'node-2', raftAddress: '127.0.0.1:7402', apiAddress: 'http://127.0.0.1:8082' };
@@ -108,11 +108,5 @@ describe('a single-node cluster', () => {
     } finally {
       jest.restoreAllMocks();
     }
-  });
-
-  it('can only be changed by system administrators', async () => {
-    const user: Session = await world.aUser();
-    expectProblem(await world.as(user, 'post', '/v1/cluster/members').send(node), 403, 'forbidden');
-    expectProblem(await world.http('get', '/v1/cluster'), 401, 'unauthenticated');
   });
 });

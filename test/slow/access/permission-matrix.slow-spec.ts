@@ -1,16 +1,16 @@
 import type { Response } from 'supertest';
 import { ConsensusService } from '../../../apps/server/src/consensus/consensus.service';
 import { eventually } from '../../support/eventually';
-import { sharedWorld } from '../../support/shared-node';
 import { allOperations, fillPath } from '../../support/operations';
 import type { Operation } from '../../support/operations';
 import { expectProblem } from '../../support/problem';
 import type { World } from '../../support/world';
-import type { Actor, MatrixFixture } from '../permission-matrix/actors';
-import { createMatrixFixture, actorNames } from '../permission-matrix/actors';
-import type { Row } from '../permission-matrix/row';
-import { rows } from '../permission-matrix/rows';
-import type { Verdict } from '../permission-matrix/rules';
+import { aWorld } from '../../support/world';
+import type { Actor, MatrixFixture } from '../../e2e/permission-matrix/actors';
+import { actorNames, createMatrixFixture, signingSecret } from '../../e2e/permission-matrix/actors';
+import type { Row } from '../../e2e/permission-matrix/row';
+import { rows } from '../../e2e/permission-matrix/rows';
+import type { Verdict } from '../../e2e/permission-matrix/rules';
 
 const operations = allOperations();
 
@@ -18,12 +18,18 @@ let world: World;
 let fixture: MatrixFixture;
 let key: string;
 beforeAll(async () => {
-  world = await sharedWorld();
+  world = await aWorld({
+    JWT_SECRETS: `${signingSecret.kid}:${signingSecret.secret}`,
+    WEBHOOK_ALLOWED_HOSTS: '127.0.0.1',
+  });
   fixture = await createMatrixFixture(world);
   ({ key } = await world.aConfig(fixture.project, fixture.schema));
 });
+afterAll(() => world.close());
 
-async function prepareRequest(actor: Actor, { method, path }: Operation, row: Row): Promise<() => Promise<Response>> {
+type Send = (caller: Actor) => Promise<Response>;
+
+async function prepareRequest(actor: Actor, { method, path }: Operation, row: Row): Promise<Send> {
   const { project, schema, viewer, tokens } = fixture;
   const { apiKey } = project;
   const defaults = {
@@ -37,8 +43,8 @@ async function prepareRequest(actor: Actor, { method, path }: Operation, row: Ro
   };
   const { parameters, query = '', body } = await row.call(fixture, actor);
   const url = fillPath(path, { ...defaults, apiKey, apiKeyOrKey: apiKey, ...parameters }) + query;
-  const accessToken = tokens[actor];
-  return async () => {
+  return async (caller) => {
+    const accessToken = tokens[caller];
     const request = accessToken === null ? world.http(method, url) : world.as({ accessToken }, method, url);
     return request.send(body);
   };
@@ -75,19 +81,19 @@ function expectVerdict(response: Response, verdict: Verdict, success: number): v
   }
 }
 
-it('has a row for every operation', () => {
-  const operationIds = new Set(Object.keys(rows).map((name) => name.split(' ')[0]));
-  expect([...operationIds].sort()).toEqual(operations.map(({ operationId }) => operationId).sort());
-});
-
 describe.each(Object.keys(rows))('%s', (name) => {
+  /** Reads and rejected requests change nothing, so their callers share one prepared request. */
+  let shared: Send | undefined;
+
   it.each(actorNames)('as %s', async (actor) => {
     const row = rows[name];
     const operation = operations.find(({ operationId }) => operationId === name.split(' ')[0]);
     if (!row || !operation) throw new Error(`openapi.yaml has no operation ${name}`);
-    const send = await prepareRequest(actor, operation, row);
+    const isWrite = operation.method !== 'get' && row.rule[actor] === 'allowed';
+    const prepare = () => prepareRequest(actor, operation, row);
+    const send = isWrite ? await prepare() : (shared ??= await prepare());
     const { auditHead } = world.app.get(ConsensusService);
-    const response = await (name === 'getReadiness' ? whenReady(send) : send());
+    const response = await (name === 'getReadiness' ? whenReady(() => send(actor)) : send(actor));
     expectVerdict(response, row.rule[actor], row.success ?? operation.success);
     // Authenticated responses must not be cached.
     if (response.status < 300 && row.rule.nobody !== 'allowed')

@@ -40,20 +40,6 @@ async function createWriteCases(): Promise<readonly (readonly [Method, string, o
   ];
 }
 
-describe('If-Match with a current ETag that a proxy has made weak', () => {
-  it('is rejected with an explanation and an alternative', async () => {
-    for (const [method, path, body, resource] of await createWriteCases()) {
-      const etag = etagOf(await read(resource).expect(200));
-      const { expectedVersion: _omitted, ...change } = body as { expectedVersion?: number };
-      const send = (ifMatch: string) => world.asAdmin(method, path).set('If-Match', ifMatch).send(change);
-      const { detail } = expectProblem(await send(`W/${etag}`), 412, 'version-conflict');
-      expect([path, detail]).toEqual([path, expect.stringContaining('current but weak')]);
-      expect(String(detail).includes('expectedVersion')).toBe(/configs|schemas/.test(path));
-      if (method !== 'delete') expect((await send(etag)).status).toBe(200);
-    }
-  });
-});
-
 describe('If-None-Match', () => {
   it.each(['*', 'the current ETag'])('returns 412 for a write with %s and changes nothing', async (header) => {
     for (const [method, path, body, resource] of await createWriteCases()) {

@@ -5,8 +5,10 @@ import { sharedWorld } from '../../support/shared-node';
 import { expectProblem } from '../../support/problem';
 import { ChangeRequests } from '../../support/change-requests';
 import { eventually } from '../../support/eventually';
-import { WebhookReceiver } from '../../support/webhook-receiver';
+import { binaryParser } from '../../support/backup-fixture';
+import { verifyDelivery, WebhookReceiver } from '../../support/webhook-receiver';
 import type { TestProject, World } from '../../support/world';
+import { adminEmail, adminPassword, aWorld } from '../../support/world';
 
 let world: World;
 let shop: TestProject;
@@ -144,4 +146,44 @@ describe("a chat webhook's URL", () => {
     expect(await backup()).not.toContain(credential);
     await expectDelivery(id, url);
   });
+});
+
+it('disables a webhook after a backup is restored, and resumes with new events once its secret is rotated', async () => {
+  const schema = await world.aSchema();
+  const { body: webhook } = await world.asAdmin('post', hooks).send({ url: receiver.url }).expect(201);
+  const hook = `${hooks}/${webhook.id}`;
+  await world.aConfig(shop, schema, 'before');
+  await receiver.waitFor('a change', () => true);
+  const backup = await world.asAdmin('get', '/v1/cluster/backup').buffer(true).parse(binaryParser).expect(200);
+  const text = gunzipSync(backup.body as Buffer).toString('utf8');
+  expect(text).toContain(webhook.id);
+  expect(text).not.toContain('whsec_');
+  expect(text).not.toContain(webhook.secret.slice(6));
+  const copy = await aWorld({ WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' });
+  try {
+    const restore = copy.asAdmin('post', '/v1/cluster/restore').set('Content-Type', 'application/gzip');
+    await restore.send(backup.body as Buffer).expect(200);
+    const admin = await copy.logIn(adminEmail, adminPassword);
+    const callCopy = (method: 'get' | 'post', path: string) => copy.as(admin, method, path);
+    const { body } = await callCopy('get', hook).expect(200);
+    expect(body).toMatchObject({ enabled: false, disabledReason: 'restored' });
+    const configs = `/v1/projects/${shop.id}/configs`;
+    const config = { schemaId: schema.id, content: { port: 1 } };
+    await callCopy('post', configs)
+      .send({ key: 'unheard', ...config })
+      .expect(201);
+    expectProblem(await callCopy('post', `${hook}/test`), 409, 'webhook-disabled');
+    const { body: rotated } = await callCopy('post', `${hook}/rotate-secret`).expect(200);
+    expect(rotated).toMatchObject({ enabled: true, previousSecretUntil: null });
+    await callCopy('post', configs)
+      .send({ key: 'heard', ...config })
+      .expect(201);
+    const delivery = await receiver.waitFor('a change from the restored cluster', ({ body: sent }) =>
+      sent.includes('"heard"'),
+    );
+    verifyDelivery(rotated.secret, delivery);
+    expect(receiver.received.map(({ event }) => event.data.changes?.[0]?.key)).toEqual(['before', 'heard']);
+  } finally {
+    await copy.close();
+  }
 });

@@ -4,12 +4,12 @@ import type { RequestOptions } from 'node:https';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
 import type { TLSSocket } from 'node:tls';
-import { aCertificateAuthority } from '../../libs/raft-node/test/test-certificates';
-import { eventually } from '../support/eventually';
-import { NodeProcess } from '../support/node-process';
-import { temporaryDirectory } from '../support/postgres-directory';
-import { readResponse } from '../support/raw-http';
-import { adminEmail, adminPassword } from '../support/remote-world';
+import { aCertificateAuthority } from '../../../libs/raft-node/test/test-certificates';
+import { eventually } from '../../support/eventually';
+import { NodeProcess } from '../../support/node-process';
+import { temporaryDirectory } from '../../support/postgres-directory';
+import { readResponse } from '../../support/raw-http';
+import { adminEmail, adminPassword } from '../../support/remote-world';
 
 const [serverCa, userCa, untrustedCa] = [
   aCertificateAuthority('servers'),
