@@ -63,21 +63,6 @@ describe('an unavailable identity provider', () => {
   });
 });
 
-it('stores the sign-in attempt in a Secure, HttpOnly, host-only cookie over HTTPS', async () => {
-  // No request is ever sent to this host.
-  const other = await aWorld({ ...sso.variables, PUBLIC_URL: 'https://config.example.com' });
-  try {
-    const redirected = await fetch(`${other.url}/console/session/provider?moved=1`, { redirect: 'manual' });
-    expect(redirected.headers.get('location')).toContain(sso.provider.issuer);
-    const [cookie] = redirected.headers.getSetCookie();
-    expect(cookie).toMatch(
-      /^__Secure-config-guardian-attempt-\w{8}=[^;]+; Path=\/console\/session; Max-Age=900; Secure; HttpOnly; SameSite=Lax$/,
-    );
-  } finally {
-    await other.close();
-  }
-});
-
 describe('sign-in restrictions', () => {
   it('admit only accounts with the required claim, and apply their groups', async () => {
     const browser = new PlainBrowser();

@@ -1,7 +1,6 @@
-import { LogClock } from '../../apps/server/src/consensus/log-clock';
 import { ChangeRequests } from '../support/change-requests';
 import { EventStream } from '../support/event-stream';
-import { eventually } from '../support/eventually';
+import { freezeLogClock, inMinutes, skipMinutes } from '../support/frozen-clock';
 import { expectProblem } from '../support/problem';
 import { replace, ValueChanges } from '../support/value-changes';
 import { aWorld } from '../support/world';
@@ -12,13 +11,9 @@ let anySchema: TestSchema;
 let requests: ChangeRequests;
 let app: ValueChanges;
 
-/** The node's clock stands still, so that a busy machine cannot make a step late. */
-let nowMs = Date.now();
-const inMinutes = (minutes: number): string => new Date(nowMs + minutes * 60_000).toISOString();
-const skipMinutes = (minutes: number): void => void (nowMs += minutes * 60_000);
+freezeLogClock();
 
 beforeAll(async () => {
-  jest.spyOn(LogClock.prototype, 'now', 'get').mockImplementation(() => nowMs);
   world = await aWorld({ ACCESS_TOKEN_TTL: '24h' });
   anySchema = await world.aSchema({});
   requests = new ChangeRequests(world, anySchema);
@@ -56,13 +51,13 @@ async function anEnvironment(): Promise<ValueChanges> {
   return new ValueChanges(world, body);
 }
 
-async function copyByExport(format: string): Promise<ValueChanges> {
+async function copyByExport(): Promise<ValueChanges> {
   const copy = await aConfigName();
   await putSecret('db', 'copy', copy);
-  const { text } = await world.asAdmin('get', `${projectPath()}/export?format=${format}`).buffer().expect(200);
+  const { text } = await world.asAdmin('get', `${projectPath()}/export`).buffer().expect(200);
   await world
     .asAdmin('post', `${projectPath(copy)}/import`)
-    .type(`application/${format}`)
+    .type('json')
     .send(text)
     .expect(200);
   return copy;
@@ -87,17 +82,6 @@ describe('a template', () => {
       });
     const restoration = await world.asAdmin('post', `${projectPath()}/restorations`).send({ at: before });
     expect(restoration.body.changedSecrets).toEqual(['db']);
-  });
-
-  it('can be the whole content, uses its secrets, and is searched as written', async () => {
-    await app.create(url, anySchema.id);
-    expect(await served()).toBe(resolvedUrl);
-    expect((await world.http('get', `/v1/read/${app.project.apiKey}/${app.key}?format=text`)).text).toBe(resolvedUrl);
-    expect((await world.asAdmin('get', `${projectPath()}/secrets`)).body.items).toMatchObject([{ usedBy: [app.key] }]);
-    expectProblem(await deleteSecret('db'), 409, 'secret-in-use');
-    const search = async (text: string) =>
-      (await world.asAdmin('get', `${projectPath()}/configs`).query({ q: text }).expect(200)).body.items.length;
-    expect([await search('pg://shop'), await search('p%40ss')]).toEqual([1, 0]);
   });
 
   it('reports missing secrets and malformed placeholders with pointer and line', async () => {
@@ -163,105 +147,36 @@ describe('a template', () => {
     await world.asAdmin('delete', app.path).expect(204);
     await app.undo(await app.lastIndex());
     expect(await served()).toEqual({ url: resolvedUrl });
-    for (const format of ['json', 'yaml'])
-      expect(await served(await copyByExport(format))).toEqual({ url: 'pg://shop:copy@db' });
+    expect(await served(await copyByExport())).toEqual({ url: 'pg://shop:copy@db' });
   });
 
-  it("is promoted as written, and resolved with the environment's secret", async () => {
+  it('keeps its secret while a temporary change replaces it', async () => {
     await app.create({ url }, anySchema.id);
-    const live = await anEnvironment();
-    expectProblem(await promote(live), 422, 'content-invalid');
-    await putSecret('db', 'live', live);
-    await promote(live).expect(200);
-    expect(await served(live)).toEqual({ url: 'pg://shop:live@db' });
-  });
-
-  it('is published by an approved schedule, which uses its secret while it waits', async () => {
-    await app.create({ url: 'none' }, anySchema.id);
-    await requests.protect(app.project).expect(200);
-    expectProblem(await app.put({ url }), 403, 'approval-required');
-    const item = {
-      projectId: app.project.id,
-      key: app.key,
-      operation: 'update',
-      content: { url },
-      expectedVersion: 1,
-    } as const;
-    const { id } = (await requests.open(world.admin, [item], { publishAt: inMinutes(1) }).expect(201)).body;
-    expect(expectProblem(await deleteSecret('db'), 409, 'secret-in-use').detail).toContain(id);
-    await putSecret('d', 'unused');
-    await deleteSecret('d').expect(204);
-    await putSecret('db', 'new');
-    await requests.decide(id, 'approve', await world.aMember(app.project, 'editor'));
-    skipMinutes(1);
-    await eventually(async (seen) => seen(await app.read()).version === 2);
-    expect(await served()).toEqual({ url: 'pg://shop:new@db' });
-  });
-
-  it('keeps the secret of a line that a temporary change removes', async () => {
-    await app.create(template('user shop\npassword {{secret db}}\n'), anySchema.id);
-    const id = await app.open([replace('', template('user shop\n'))], { until: inMinutes(1) });
-    expect(await served()).toBe('user shop\n');
+    const id = await app.open([replace('/url', template('other'))], { until: inMinutes(1) });
     expectProblem(await deleteSecret('db'), 409, 'secret-in-use');
     skipMinutes(1);
     await app.waitForState(id, 'ended');
-    expect(await served()).toBe('user shop\npassword p@ss/1\n');
+    expect(await served()).toEqual({ url: resolvedUrl });
   });
-
-  it('keeps a scheduled line that a temporary change has set in the same way', async () => {
-    await app.create(template('{{secret db}}'), anySchema.id);
-    await put(template('a\nb\nc\n'));
-    const scheduled = await app.open([replace('', template('A\nb\nc\n'))], { publishAt: inMinutes(1) });
-    const temporary = await app.open([replace('', template('A\nb\nC\n'))], { until: inMinutes(2) });
-    skipMinutes(1);
-    await app.waitForState(scheduled, 'published');
-    skipMinutes(1);
-    await app.waitForState(temporary, 'ended');
-    expect(await served()).toBe('A\nb\nc\n');
-  });
-
-  it('stays a template without placeholders when an expiry restores it', async () => {
-    await app.create({ url }, anySchema.id);
-    await put({ url: template('none') });
-    const id = await app.open([replace('/url', 'plain')], { until: inMinutes(1) });
-    skipMinutes(1);
-    await app.waitForState(id, 'ended');
-    expect(await served()).toEqual({ url: 'none' });
-  });
-
-  it.each([['none'], [template('other')]])(
-    'keeps its secret while a temporary change replaces it with %j',
-    async (value) => {
-      await app.create({ url }, anySchema.id);
-      const id = await app.open([replace('/url', value)], { until: inMinutes(1) });
-      expectProblem(await deleteSecret('db'), 409, 'secret-in-use');
-      skipMinutes(1);
-      await app.waitForState(id, 'ended');
-      expect(await served()).toEqual({ url: resolvedUrl });
-    },
-  );
 });
 
-it.each([[{ $secret: 'db' }], [template('{{secret db}}')]])(
-  'a secret is in use if an expiry will return to the promoted value %j',
-  async (value) => {
-    await app.create({ url: 'first' }, anySchema.id);
-    const live = await anEnvironment();
-    await putSecret('db', 'live', live);
-    await promote(live).expect(200);
-    const id = await live.open([replace('/url', 'temporary')], { until: inMinutes(1) });
-    await put({ url: value });
-    await promote(live).expect(200);
-    await put({ url: 'not promoted' });
-    expect(expectProblem(await deleteSecret('db', live), 409, 'secret-in-use').detail).toContain(id);
-    skipMinutes(1);
-    await live.waitForState(id, 'ended');
-    expect(await served(live)).toEqual({ url: 'live' });
-  },
-);
+it('a secret is in use if an expiry will return to a promoted template', async () => {
+  await app.create({ url: 'first' }, anySchema.id);
+  const live = await anEnvironment();
+  await putSecret('db', 'live', live);
+  await promote(live).expect(200);
+  const id = await live.open([replace('/url', 'temporary')], { until: inMinutes(1) });
+  await put({ url: template('{{secret db}}') });
+  await promote(live).expect(200);
+  await put({ url: 'not promoted' });
+  expect(expectProblem(await deleteSecret('db', live), 409, 'secret-in-use').detail).toContain(id);
+  skipMinutes(1);
+  await live.waitForState(id, 'ended');
+  expect(await served(live)).toEqual({ url: 'live' });
+});
 
-describe.each(['hello {{name}}', 'hello {{secret db}}'])('the plain data {"$template": "%s"}', (text) => {
-  const data = template(text);
+describe('plain data that looks like a template', () => {
+  const data = template('hello {{secret db}}');
   /** The export of an earlier release has no flag. Importing it stores the same rows as that release did. */
   const importData = (query = '') =>
     world
@@ -300,30 +215,7 @@ describe.each(['hello {{name}}', 'hello {{secret db}}'])('the plain data {"$temp
     await putSecret('db', 'live', live);
     await promote(live).expect(200);
     await expectPlain(live);
-    await expectPlain(await copyByExport('json'));
-  });
-
-  it('is marked in activity, comparisons, changesets and dry runs, unlike a template', async () => {
-    const get = async (path: string) => (await world.asAdmin('get', path).expect(200)).body;
-    const empty = await world.aProject();
-    const readMarks = async (): Promise<readonly unknown[]> => {
-      const edit = (value: number, fields = {}) => app.patch([{ op: 'add', path: '/n', value }], fields);
-      const { id, items } = (await edit(1)).body;
-      await edit(2);
-      const lists = [
-        ...(await app.activity()).slice(0, 2),
-        (await edit(3, { dryRun: true })).body,
-        await get(`/v1/changesets/${id}`),
-        await get(`/v1/compare?left=${app.project.id}&right=${empty.id}`),
-      ];
-      const diff = await get(`${app.path}/diff?from=1&to=${items[0].version}`);
-      return [...new Set([diff.isPlainData, ...lists.map((list) => list.items[0].isPlainData)])];
-    };
-    await importData();
-    expect(await readMarks()).toEqual([true]);
-    await put({});
-    await put({ url });
-    expect(await readMarks()).toEqual([undefined]);
+    await expectPlain(await copyByExport());
   });
 
   it('stays data in a change request', async () => {

@@ -2,6 +2,7 @@ import { SsoSetup } from '../support/sso-setup';
 import type { NodeProcess } from '../support/node-process';
 import { PlainBrowser } from '../support/plain-browser';
 import { SharedReplicas } from '../support/shared-replicas';
+import { aWorld } from '../support/world';
 
 let sso: SsoSetup;
 beforeAll(async () => (sso = await SsoSetup.start()));
@@ -32,4 +33,19 @@ describe('SSO sign-in', () => {
       await replicas.close();
     }
   });
+});
+
+it('stores the sign-in attempt in a Secure, HttpOnly, host-only cookie over HTTPS', async () => {
+  // No request is ever sent to this host.
+  const other = await aWorld({ ...sso.variables, PUBLIC_URL: 'https://config.example.com' });
+  try {
+    const redirected = await fetch(`${other.url}/console/session/provider?moved=1`, { redirect: 'manual' });
+    expect(redirected.headers.get('location')).toContain(sso.provider.issuer);
+    const [cookie] = redirected.headers.getSetCookie();
+    expect(cookie).toMatch(
+      /^__Secure-config-guardian-attempt-\w{8}=[^;]+; Path=\/console\/session; Max-Age=900; Secure; HttpOnly; SameSite=Lax$/,
+    );
+  } finally {
+    await other.close();
+  }
 });

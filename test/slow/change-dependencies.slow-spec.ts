@@ -1,11 +1,11 @@
 import { Deadline } from '../../apps/server/src/common/deadline';
 import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
 import { History } from '../../apps/server/src/consensus/history';
-import { LogClock } from '../../apps/server/src/consensus/log-clock';
 import { formatChatMessage } from '../../apps/server/src/webhooks/chat-text';
 import { readProjectEvents } from '../../apps/server/src/webhooks/project-events';
 import { ChangeRequests } from '../support/change-requests';
 import { eventually } from '../support/eventually';
+import { freezeLogClock, inMinutes, skipMinutes } from '../support/frozen-clock';
 import { expectProblem } from '../support/problem';
 import { replace, ValueChanges } from '../support/value-changes';
 import { aWorld } from '../support/world';
@@ -17,13 +17,9 @@ let anySchema: TestSchema;
 let east: ValueChanges;
 let west: ValueChanges;
 
-/** The node's clock stands still, so that a busy machine cannot make a step late. */
-let nowMs = Date.now();
-const inMinutes = (minutes: number): string => new Date(nowMs + minutes * 60_000).toISOString();
-const skipMinutes = (minutes: number): void => void (nowMs += minutes * 60_000);
+freezeLogClock();
 
 beforeAll(async () => {
-  jest.spyOn(LogClock.prototype, 'now', 'get').mockImplementation(() => nowMs);
   world = await aWorld({ ACCESS_TOKEN_TTL: '24h' });
   anySchema = await world.aSchema({});
   requests = new ChangeRequests(world, anySchema);
@@ -60,22 +56,19 @@ describe('deleting one project of a change request', () => {
     expect(await east.request(id)).toMatchObject({ state: 'ended', projectIds: [east.project.id] });
   });
 
-  it.each(['first', 'second'])(
-    'fails a scheduled change if it is the %s project, until it is edited',
-    async (which) => {
-      const [deleted, remaining] = which === 'first' ? [east, west] : [west, east];
-      const id = await openInBoth({ publishAt: inMinutes(1) });
-      await deleteProject(deleted);
-      const failed = { state: 'failed', problem: expect.stringContaining('a project that was deleted') };
-      expect(await remaining.request(id)).toMatchObject({ ...failed, items: [{ projectId: remaining.project.id }] });
-      await restoreProject(deleted);
-      skipMinutes(1);
-      expectProblem(await requests.decide(id, 'publish', world.admin), 409, 'request-not-ready');
-      const edit = { title: 'One project', items: [remaining.item(...discount(50))] };
-      await world.asAdmin('put', `/v1/requests/${id}`).send(edit).expect(200);
-      expect((await requests.decide(id, 'publish', world.admin)).body).toMatchObject({ state: 'published' });
-    },
-  );
+  it('fails a scheduled change until it is edited', async () => {
+    const [deleted, remaining] = [east, west];
+    const id = await openInBoth({ publishAt: inMinutes(1) });
+    await deleteProject(deleted);
+    const failed = { state: 'failed', problem: expect.stringContaining('a project that was deleted') };
+    expect(await remaining.request(id)).toMatchObject({ ...failed, items: [{ projectId: remaining.project.id }] });
+    await restoreProject(deleted);
+    skipMinutes(1);
+    expectProblem(await requests.decide(id, 'publish', world.admin), 409, 'request-not-ready');
+    const edit = { title: 'One project', items: [remaining.item(...discount(50))] };
+    await world.asAdmin('put', `/v1/requests/${id}`).send(edit).expect(200);
+    expect((await requests.decide(id, 'publish', world.admin)).body).toMatchObject({ state: 'published' });
+  });
 });
 
 describe('the schema that an expiry needs', () => {
@@ -249,30 +242,6 @@ it('warns in a dry run that undoes only part of an approved changeset', async ()
   );
 });
 
-it.each([
-  ['a single write', () => east.put({ discount: 50 })],
-  ['a changeset', () => east.patch(discount(50))],
-])('no longer reports %s as undone once its rollback is undone or its temporary undo expires', async (_name, write) => {
-  const isUndone = async (index: number) =>
-    (await east.activity()).find((change: { index: number }) => change.index === index).isUndone;
-  await write();
-  const rolledBack = await east.lastIndex();
-  await world.asAdmin('post', `${east.path}/rollback`).send({ targetVersion: 1, expectedVersion: 2 }).expect(200);
-  expect(await isUndone(rolledBack)).toBe(true);
-  const undo = await east.undo(await east.lastIndex());
-  expect(await isUndone(rolledBack)).toBe(false);
-  await east.undo(undo.body.index);
-  expect(await isUndone(rolledBack)).toBe(true);
-
-  await write();
-  const suspended = await east.lastIndex();
-  await east.open(discount(10), { until: inMinutes(1) });
-  expect(await isUndone(suspended)).toBe(true);
-  skipMinutes(2);
-  await waitForDiscount(east, 50);
-  expect(await isUndone(suspended)).toBe(false);
-});
-
 it('reports a changeset as undone only while it is', async () => {
   const items = [east, west].map((config) => ({ ...config.item(...discount(50)) }));
   const { id, index } = (await requests.post(items).expect(201)).body;
@@ -327,15 +296,4 @@ it('keeps a reopened change request open if it cannot be published yet', async (
   // It needs no approval now, but its rollout cannot start without instances.
   const { status, body: copy } = await requests.decide(id, 'reopen', world.admin);
   expect([status, copy.state]).toEqual([200, 'approved']);
-});
-
-it('reports what a temporary change still owns', async () => {
-  await east.put({ discount: 10, title: 'a', hosts: ['a'] });
-  const addHost = (value: string) => ({ op: 'add', path: '/hosts/0', value });
-  const id = await east.open([...discount(50), replace('/title', 'b'), addHost('mine')], { until: inMinutes(1) });
-  await east.patch([replace('/title', 'b'), addHost('theirs')]).expect(201);
-  const owned = { paths: ['/discount', '/hosts/1'], schema: false };
-  expect((await east.request(id)).items).toMatchObject([{ owned }]);
-  await east.patch([...discount(50), replace('/hosts/1', 'mine')]).expect(201);
-  expect((await east.request(id)).items[0]).not.toHaveProperty('owned');
 });

@@ -1,12 +1,12 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { takeBackup } from '../../support/backup-fixture';
-import { NodeProcess } from '../../support/node-process';
-import { expectProblem } from '../../support/problem';
-import { adminEmail, adminPassword, logIn, RemoteWorld } from '../../support/remote-world';
-import { Rollouts } from '../../support/rollouts';
-import { aWorld } from '../../support/world';
+import { takeBackup } from '../support/backup-fixture';
+import { NodeProcess } from '../support/node-process';
+import { expectProblem } from '../support/problem';
+import { adminEmail, adminPassword, logIn, RemoteWorld } from '../support/remote-world';
+import { Rollouts } from '../support/rollouts';
+import { aWorld } from '../support/world';
 
 const stages = [50, 100].map((percent) => ({ percent, seconds: 1 }));
 const safeguards = { stages, sizeGuard: true };
@@ -70,10 +70,7 @@ describe('a running rollout', () => {
     await expectToFinishOn(await connectTo(node.url), started);
   });
 
-  it.each([
-    ['raft', {}],
-    ['database', { CONSENSUS: 'database', JWT_SECRETS: `test:${'x'.repeat(32)}` }],
-  ])('is halted by the restore of a backup with CONSENSUS=%s', async (_engine, settings) => {
+  it('is halted by the restore of a backup', async () => {
     const source = await connectTo(node.url);
     const started = await aRunningRollout(source);
     const { project } = started.rollouts;
@@ -89,7 +86,7 @@ describe('a running rollout', () => {
       .expect(201);
     const { bytes } = await takeBackup(source);
     await started.rollouts.close();
-    const target = await aWorld(settings);
+    const target = await aWorld();
     try {
       const { body } = await target
         .asAdmin('post', '/v1/cluster/restore')

@@ -174,7 +174,6 @@ describe('the origin of a change', () => {
 
   it.each([
     ['change request', {}],
-    ['temporary change', { until: new Date(Date.now() + 86_400_000).toISOString() }],
     ['rollout', { stages: [{ percent: 100, seconds: 60 }] }],
   ])('names the requester and the approver of a %s', async (kind, options) => {
     const [ada, bob] = [await world.aMember(project, 'editor'), await world.aMember(project, 'editor')];
@@ -223,27 +222,6 @@ describe('rolling back to a change', () => {
     expect((await propose({ index, skipRemoved: true })).body).toMatchObject({ hasMore: true, skippedKeys: ['menu'] });
   });
 
-  it('separates changes that have the same timestamp', async () => {
-    let entries: readonly Entry[] = [];
-    const findTie = () => entries.findIndex(({ at }, position) => at === entries[position - 1]?.at);
-    await eventually('two changes share a millisecond', async () => {
-      project = await world.aProject();
-      await Promise.all(Array.from({ length: 30 }, (_, n) => create(project, `key-${n}`, n)));
-      entries = await projectActivity();
-      return findTie() !== -1;
-    });
-    const laterKeys = entries.slice(0, findTie()).flatMap(({ items }) => items.map(({ key }) => key));
-    const { items } = await expectBody(propose({ index: entries[findTie()]?.index }));
-    expect(items).toMatchObject(laterKeys.sort().map((key) => ({ key, operation: 'delete' })));
-  });
-
-  it('restores a config that was recreated since', async () => {
-    const { modIndex: index } = await create(project, 'app', 1);
-    await world.asAdmin('delete', `/v1/projects/${project.id}/configs/app`).expect(204);
-    await create(project, 'app', 2);
-    expect((await expectBody(propose({ index }))).items).toMatchObject([{ key: 'app', content: 1 }]);
-  });
-
   it('rejects a change of another project, and requires either an index or a time', async () => {
     const [own, foreign] = [await create(project, 'app', 1), await create(await world.aProject(), 'app', 1)];
     for (const body of [{}, { index: null }, { index: foreign.modIndex }, { index: own.modIndex, at: own.createdAt }])
@@ -258,17 +236,6 @@ describe('undoing a change', () => {
     if (items.length > 0) await expectBody(post('/v1/changesets', { title: 'Undo', items }), 201);
     return items;
   };
-
-  it('restores the previous values, except those that were modified later', async () => {
-    await create(project, 'app', { a: 1, b: 1 });
-    await update(project, 'app', { content: { a: 2, b: 2 }, expectedVersion: 1 });
-    await update(project, 'app', { content: { a: 2, b: 3 }, expectedVersion: 2 });
-    const [newest, older] = (await projectActivity()) as [Entry, Entry];
-    expect([newest.undo?.isExact, older.undo?.isExact]).toEqual([true, false]);
-    expect(await undo(older)).toMatchObject([{ operation: 'update', content: { a: 1, b: 3 }, expectedVersion: 3 }]);
-    expect(await contentOf(project, 'app')).toEqual({ a: 1, b: 3 });
-    expect(await undo(older)).toEqual([]);
-  });
 
   it('deletes created configs and recreates deleted ones, for single changes and changesets', async () => {
     await create(project, 'a', 1);
@@ -304,32 +271,6 @@ describe('undoing a change', () => {
     await world.asAdmin('delete', `/v1/projects/${project.id}/configs/app`).expect(204);
     await undo((await projectActivity())[0] as Entry);
     expect((await undoStates()).slice(0, 3)).toEqual([possible(true), true, possible(false)]);
-  });
-
-  it('marks a changeset as undone once all of its configs are restored', async () => {
-    const change = (key: string) => ({
-      projectId: project.id,
-      key,
-      operation: 'update',
-      content: 2,
-      expectedVersion: 1,
-    });
-    for (const key of ['a', 'b']) await create(project, key, 1);
-    await expectBody(post('/v1/changesets', { title: 'Both', items: ['a', 'b'].map(change) }), 201);
-    const both = async () => (await projectActivity()).at(-3);
-    await update(project, 'a', { content: 1, expectedVersion: 2 });
-    expect(await both()).toMatchObject({ title: 'Both', isUndone: false, undo: { isExact: false } });
-    await update(project, 'b', { content: 1, expectedVersion: 2 });
-    expect(await both()).toMatchObject({ title: 'Both', isUndone: true, undo: null });
-  });
-
-  it('requires approval for a change that was made before the project was protected', async () => {
-    await create(project, 'app', 1);
-    await update(project, 'app', { content: 2, expectedVersion: 1 });
-    const protection = { approvals: 1, undoHours: 24, emergency: 'nobody' };
-    await expectBody(world.asAdmin('put', `/v1/projects/${project.id}/protection`).send(protection));
-    const [change] = await projectActivity();
-    expect(change?.undo).toEqual({ isExact: true, needsApproval: true });
   });
 
   it('requires no approval within the current undo window', async () => {

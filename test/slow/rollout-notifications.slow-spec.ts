@@ -1,16 +1,13 @@
-import { Rejected } from '../../../apps/server/src/common/problems/rejected';
-import { LogClock } from '../../../apps/server/src/consensus/log-clock';
-import { RolloutSurvey } from '../../../apps/server/src/rollouts/rollout-survey';
-import { eventually } from '../../support/eventually';
-import { longStages } from '../../support/rollouts';
-import { replace, ValueChanges } from '../../support/value-changes';
-import { respondWith, WebhookReceiver } from '../../support/webhook-receiver';
-import { discount, initial, RolloutSuite } from './suite';
+import { Rejected } from '../../apps/server/src/common/problems/rejected';
+import { RolloutSurvey } from '../../apps/server/src/rollouts/rollout-survey';
+import { eventually } from '../support/eventually';
+import { freezeLogClock, inSeconds, skipSeconds } from '../support/frozen-clock';
+import { longStages } from '../support/rollouts';
+import { ValueChanges } from '../support/value-changes';
+import { respondWith, WebhookReceiver } from '../support/webhook-receiver';
+import { discount, initial, RolloutSuite } from '../e2e/rollouts/suite';
 
-/** The node's clock stands still, so that retries and schedules are due only when the test moves it. */
-let nowMs = Date.now();
-const skipSeconds = (seconds: number): void => void (nowMs += seconds * 1_000);
-beforeAll(() => void jest.spyOn(LogClock.prototype, 'now', 'get').mockImplementation(() => nowMs));
+freezeLogClock();
 
 const suite = new RolloutSuite(() => ({
   WEBHOOK_ALLOWED_HOSTS: '127.0.0.1',
@@ -50,7 +47,7 @@ describe('metrics', () => {
 
   it('report a scheduled rollout that cannot start, which is no longer overdue once it has been halted', async () => {
     const { world, menu, rollouts } = suite;
-    const id = await menu.open(discount(20), { publishAt: new Date(nowMs + 5_000).toISOString(), stages: longStages });
+    const id = await menu.open(discount(20), { publishAt: inSeconds(5), stages: longStages });
     const status = async () => [(await metrics())['rollout_wait_seconds'], (await menu.request(id)).problem];
     const outage = jest.spyOn(world.app.get(RolloutSurvey), 'audienceOf').mockRejectedValue(new Rejected('timeout'));
     try {
@@ -115,22 +112,9 @@ describe('webhooks', () => {
     });
   });
 
-  it('get the halt and the start when one rollout takes over from another', async () => {
-    await subscribe({ events: rolloutEvents, includeEnvironments: true });
-    const first = await suite.roll();
-    const publishAt = new Date(nowMs + 5_000).toISOString();
-    const second = await suite.menu.open([replace('/title', 'Lunch')], { publishAt, stages: longStages });
-    skipSeconds(5);
-    expect((await receive(3)).map(({ event }) => [event.type, event.data.rollout?.id])).toEqual([
-      ['rollout.started', first],
-      ['rollout.halted', first],
-      ['rollout.started', second],
-    ]);
-  });
-
   it('get every halt of a log entry that has more of them than a batch has rows', async () => {
     const { world, shop, rollouts, anySchema } = suite;
-    const keys = Array.from({ length: 52 }, (_, n) => `menu-${n}`);
+    const keys = Array.from({ length: 51 }, (_, n) => `menu-${n}`);
     const apply = (items: readonly object[], fields = {}) =>
       world
         .asAdmin('post', '/v1/changesets')

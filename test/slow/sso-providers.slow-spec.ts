@@ -1,4 +1,5 @@
 import type { TestProvider } from '../support/sso-setup';
+import { sampleUnlessNightly } from '../support/cases';
 import { IdentityProvider } from '../support/identity-provider';
 import { MockProvider } from '../support/mock-provider';
 import { providerProfiles } from '../support/provider-profiles';
@@ -19,7 +20,10 @@ const cases: readonly Case[] = [
   })),
 ];
 
-describe.each(cases)('SSO with $name', ({ start, hasGroups }) => {
+// Google has its own way to issue refresh tokens, and Dex reports a removed user with status 500.
+const sample = sampleUnlessNightly(cases, ({ name }) => /oidc-provider|google|dex/.test(name));
+
+describe.each(sample)('SSO with $name', ({ start, hasGroups }) => {
   let sso: SsoWorld<TestProvider>;
   beforeAll(async () => (sso = await SsoWorld.start(start)));
   afterAll(() => sso?.close());

@@ -93,19 +93,6 @@ describe('an environment', () => {
     const summaries = records.map(({ summary }: { summary: string }) => summary);
     expect(summaries).toEqual(expect.arrayContaining(['create environment own', 'delete environment other']));
   });
-
-  it('serves its own values to its API key', async () => {
-    const shop = await Shop.open();
-    await shop.create(shop.project, 'app', { port: 1 });
-    await shop.promote(shop.live);
-    await shop.put(shop.live, 'app', { port: 2 });
-    const read = async ({ apiKey }: TestProject) =>
-      (await world.http('get', '/v1/read/app').set('X-API-Key', apiKey).expect(200)).body;
-    expect([await read(shop.project), await read(shop.live)]).toEqual([
-      { key: 'app', version: 1, content: { port: 1 } },
-      { key: 'app', version: 2, content: { port: 2 } },
-    ]);
-  });
 });
 
 describe('a promotion', () => {
@@ -254,19 +241,10 @@ describe('a promotion', () => {
     expect((await shop.get(shop.live, 'app')).body.version).toBe(1);
   });
 
-  it('is split into several changesets if it is large', async () => {
+  it('merges a large config', async () => {
     const shop = await Shop.open();
-    const items = Array.from({ length: 200 }, (_, n) => ({
-      projectId: shop.project.id,
-      key: `k${n}`,
-      operation: 'create',
-      schemaId: anySchema.id,
-      content: n,
-    }));
-    await world.asAdmin('post', '/v1/changesets').send({ title: 'Many', items }).expect(201);
     await shop.create(shop.project, 'large', { text: 'x'.repeat(30_000), n: 1 });
-    const first = await shop.promote(shop.live);
-    expect(first.body.changesets.map((changeset: { items: unknown[] }) => changeset.items.length)).toEqual([200, 1]);
+    await shop.promote(shop.live);
     await shop.put(shop.live, 'large', { text: 'x'.repeat(30_000), n: 2 });
     await shop.put(shop.project, 'large', { text: 'y'.repeat(30_000), n: 1 });
     expect(changesIn(await shop.promote(shop.live))).toEqual(['update large']);

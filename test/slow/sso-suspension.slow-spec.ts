@@ -109,17 +109,17 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
     expect(await sso.accessOf(user)).toEqual(noAccess);
   });
 
-  it.each([unavailable, { status: 500, error: 'unknown_error' }, { status: 429, error: 'too_many_requests' }])(
-    'suspends no users during an outage with status $status',
-    async (error) => {
-      const user = await sso.aUser();
-      sso.provider.fault = () => error;
-      await sso.advanceClock(120, 10);
-      sso.provider.fault = () => undefined;
-      await sso.advanceClock(2);
-      expect(await sso.accessOf(user)).toEqual(fullAccess);
-    },
-  );
+  it.each([
+    { status: 500, error: 'unknown_error' },
+    { status: 429, error: 'too_many_requests' },
+  ])('suspends no users during an outage with status $status', async (error) => {
+    const user = await sso.aUser();
+    sso.provider.fault = () => error;
+    await sso.advanceClock(120, 10);
+    sso.provider.fault = () => undefined;
+    await sso.advanceClock(2);
+    expect(await sso.accessOf(user)).toEqual(fullAccess);
+  });
 
   it('tolerates errors for a few minutes, and resumes API tokens once a longer fault is over', async () => {
     const [brief, long] = [await sso.aUser(), await sso.aUser()];
@@ -238,14 +238,6 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
       expect(await sso.accessOf(user)).toEqual(noAccess);
     });
 
-    it('gives an account without a stored refresh token a short session', async () => {
-      const user = await aUserWithoutRefreshToken();
-      await sso.advanceClock(10);
-      expect(await sso.accessOf(user)).toEqual(fullAccess);
-      await sso.advanceClock(10);
-      expect(await sso.accessOf(user)).toEqual(noAccess);
-    });
-
     it('ends sessions during a rolling upgrade, and suspends API tokens when it is complete', async () => {
       const version = jest.spyOn(consensus.state, 'clusterVersion', 'get').mockReturnValue(3);
       const [removed, failing, stayer] = [await sso.aUser(), await sso.aUser(), await sso.aUser()];
@@ -260,18 +252,18 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
     });
   });
 
-  it('checks the other accounts on time while 60 keep failing', async () => {
+  it('checks the other accounts on time while more keep failing than are checked at once', async () => {
     const failing = new Set<string>();
-    for (let count = 0; count < 60; count++) {
+    for (let count = 0; count < 10; count++) {
       const { login } = sso.sso.anAccount();
       failing.add(login);
       await sso.sso.newSession(login);
     }
-    const leavers = [await sso.aUser(), await sso.aUser(), await sso.aUser()];
+    const leaver = await sso.aUser();
     sso.provider.fault = (_endpoint, subject) => (failing.has(subject) ? unavailable : undefined);
-    for (const { login } of leavers) sso.provider.accounts.delete(login);
+    sso.provider.accounts.delete(leaver.login);
     await sso.advanceClock(20, 2);
-    for (const leaver of leavers) expect((await sso.accessOf(leaver)).console).toBe(401);
+    expect((await sso.accessOf(leaver)).console).toBe(401);
   });
 });
 

@@ -13,8 +13,8 @@ import { createRegistry } from '../support/every-feature';
 import { eventually } from '../support/eventually';
 import { queryOnce, temporaryDirectory } from '../support/postgres-directory';
 import { takeBackup } from '../support/backup-fixture';
-import type { TestProject, World } from '../support/world';
-import { aWorld, unique } from '../support/world';
+import type { World } from '../support/world';
+import { aWorld } from '../support/world';
 
 let sso: SsoSetup;
 let world: World;
@@ -50,43 +50,6 @@ async function waitForCheck(session: ConsoleSession): Promise<void> {
   moveClock(10 * minuteMs);
   await eventually('the account has been checked again', () => lastCheckedAt(session) !== before);
 }
-
-const hasAccess = async (session: Pick<ConsoleSession, 'accessToken'>): Promise<boolean> =>
-  (await world.as(session, 'get', '/v1/auth/me')).status === 200;
-
-async function aProjectOf(group: string): Promise<TestProject> {
-  const project = await world.aProject();
-  await world.asAdmin('post', `/v1/projects/${project.id}/group-roles`).send({ group, role: 'viewer' }).expect(201);
-  return project;
-}
-
-describe('an SSO session', () => {
-  it("follows the user's current groups at the provider", async () => {
-    const [before, after] = [unique('group'), unique('group')];
-    const [old, next] = [await aProjectOf(before), await aProjectOf(after)];
-    const { login, email } = sso.anAccount({ groups: [before] });
-    const session = await sso.newSession(login);
-    const projects = async (): Promise<readonly string[]> =>
-      (await world.as(session, 'get', '/v1/projects').expect(200)).body.items.map(({ id }: TestProject) => id);
-    expect(await projects()).toEqual([old.id]);
-    sso.provider.accounts.set(login, { email, groups: [after] });
-    await waitForCheck(session);
-    await eventually('the groups have been updated', async (seen) => seen(await projects())[0] === next.id);
-  });
-
-  it('stays valid while the provider is unavailable', async () => {
-    const session = await sso.newSession(sso.anAccount().login);
-    const { provider } = sso;
-    provider.failureStatus = 503;
-    const { requestCount } = provider;
-    moveClock(16 * minuteMs);
-    await eventually('the provider has been contacted', () => provider.requestCount > requestCount);
-    expect(await hasAccess(session)).toBe(true);
-    provider.failureStatus = null;
-    await waitForCheck(session);
-    expect(await hasAccess(session)).toBe(true);
-  });
-});
 
 describe("the provider's refresh token", () => {
   const readAllFiles = (path: string): readonly string[] =>

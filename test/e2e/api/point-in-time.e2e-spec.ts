@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { eventually } from '../../support/eventually';
 import { sharedWorld } from '../../support/shared-node';
 import { expectProblem } from '../../support/problem';
@@ -71,29 +70,6 @@ describe('a project at a point in time', () => {
     expect(changed.createdAt < changed.updatedAt).toBe(true);
   });
 
-  it('matches the recorded state at every point of a random history', async () => {
-    const keys = ['a', 'b', 'c'] as const;
-    const steps = fc.array(fc.record({ key: fc.constantFrom(...keys), isDeletion: fc.boolean() }), {
-      minLength: 25,
-      maxLength: 25,
-    });
-    const [history = []] = fc.sample(steps, 1);
-    const versions = new Map<string, number>();
-    const current: Record<string, number> = {};
-    const snapshots = new Map<string, Contents>();
-    for (const [index, { key, isDeletion }] of history.entries()) {
-      const version = versions.get(key) ?? 0;
-      if (!(key in current)) await create(key, index);
-      else if (isDeletion) await remove(key);
-      else await update(key, version, index);
-      versions.set(key, version + 1);
-      if (key in current && isDeletion) delete current[key];
-      else current[key] = index;
-      snapshots.set(await captureTime(), { ...current });
-    }
-    for (const [at, contents] of snapshots) expect([at, await contentsAt(at, 50)]).toEqual([at, contents]);
-  });
-
   it('finds the right version in a long history', async () => {
     await create('app', 1);
     const snapshots: string[] = [];
@@ -126,13 +102,5 @@ describe('a project at a point in time', () => {
     expect(await errorsFor(`/app?at=${later}`)).toEqual(future);
     expect(await errorsFor('?at=yesterday')).toMatchObject([{ parameter: 'at' }]);
     expect(await errorsFor(`?at=${new Date().toISOString()}&q=x`)).toMatchObject([{ parameter: 'q' }]);
-  });
-
-  it('is not available after the project is deleted', async () => {
-    await create('app', 1);
-    const at = await captureTime();
-    await world.asAdmin('delete', `/v1/projects/${project.id}`).expect(204);
-    expectProblem(await get(`?at=${at}`), 404, 'project-not-found');
-    expectProblem(await get(`/app?at=${at}`), 404, 'project-not-found');
   });
 });

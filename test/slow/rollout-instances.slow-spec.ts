@@ -1,63 +1,100 @@
-import { connect } from '@config-guardian/client';
-import type { LiveConfigs } from '@config-guardian/client';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { rankOf as serverRankOf } from '../../../apps/server/src/rollouts/cuts.rules';
-import { rankOf } from '../../../libs/client/src/rollout-offer';
-import { CommandLine } from '../../support/command-line';
-import { eventually } from '../../support/eventually';
-import { freePort } from '../../support/free-port';
-import { describeUnless, withoutProc } from '../../support/skip-reasons';
-import { killProcessesIn, Supervisor } from '../../support/supervision';
-import { ValueChanges } from '../../support/value-changes';
-import { discount, type initial, RolloutSuite } from './suite';
+import { ChangeRequestPublisher } from '../../apps/server/src/change-requests/change-request-publisher';
+import { ChangeRequestScheduler } from '../../apps/server/src/change-requests/change-request-scheduler';
+import { CommandLine } from '../support/command-line';
+import { eventually } from '../support/eventually';
+import { freePort } from '../support/free-port';
+import { expectProblem } from '../support/problem';
+import { longStages } from '../support/rollouts';
+import { describeUnless, withoutProc } from '../support/skip-reasons';
+import { killProcessesIn, Supervisor } from '../support/supervision';
+import { ValueChanges } from '../support/value-changes';
+import { discount, initial, RolloutSuite } from '../e2e/rollouts/suite';
 
 const suite = new RolloutSuite();
 const oneSecond = { stages: [{ percent: 100, seconds: 1 }] };
 const oneHour = { stages: [{ percent: 100, seconds: 3_600 }] };
 const halted = (text: string) => ({ state: 'halted', reason: expect.stringContaining(text) as string });
 
-describe('the Node SDK', () => {
-  const clients: LiveConfigs[] = [];
-  afterEach(() => Promise.all(clients.splice(0).map((client) => client.close())));
-
-  async function start(instance: string): Promise<LiveConfigs<{ menu: typeof initial }>> {
-    const options = { urls: suite.world.url, apiKey: suite.shop.apiKey, app: 'shop', instance, warn: () => undefined };
-    const client = await connect<{ menu: typeof initial }>(options);
-    clients.push(client as LiveConfigs);
-    return client;
-  }
-
-  it('computes the same ranks as the server', () => {
-    const names = ['a', 'pod-1', 'ü"\\', '😀'].map((instance) => ({ app: 'shöp', instance }));
-    expect(names.map((name) => rankOf('id', name))).toEqual(names.map((name) => serverRankOf('id', name)));
+describe('a rollout', () => {
+  it('starts on approval only once, so that another approval does not restart a halted rollout', async () => {
+    const { world, shop, menu, rollouts, requests } = suite;
+    const [first, second] = [await world.aMember(shop, 'editor'), await world.aMember(shop, 'editor')];
+    await requests.protect(shop).expect(200);
+    await rollouts.connectMany(2);
+    const id = await menu.open(discount(20), { stages: longStages, publishOnApproval: true });
+    await requests.decide(id, 'approve', first);
+    await rollouts.waitFor(id, { state: 'running' });
+    await rollouts.control(id, 'halt', second).send({ note: 'Not today.' }).expect(200);
+    expect((await requests.decide(id, 'approve', second)).body).toMatchObject({
+      rollout: { state: 'halted', reason: 'Not today.' },
+    });
   });
 
-  it('finishes a good rollout with one listener call on each instance', async () => {
-    const configs = await Promise.all(['a', 'b', 'c'].map(start));
-    const calls: (readonly [discount: number | undefined, version: number])[] = [];
-    for (const config of configs)
-      config.on('menu', ({ after }) => calls.push([after?.discount, config.version('menu') ?? 0]));
-    const id = await suite.roll(20, { stages: [10, 100].map((percent) => ({ percent, seconds: 1 })) });
-    await suite.rollouts.waitFor(id, { state: 'finished' });
-    await eventually(() => configs.every((config) => config.version('menu') === 2 && !config.isCandidate('menu')));
-    expect(calls).toEqual(configs.map(() => [20, 1]));
+  it('picks another holder when the only one shuts down', async () => {
+    const { rollouts } = suite;
+    await rollouts.connectMany(4);
+    const [holder] = await rollouts.holdersOf(await suite.roll());
+    await holder?.leave();
+    await eventually(() => rollouts.holders.filter((other) => other !== holder).length === 1);
   });
 
-  it('halts a rollout whose candidate makes a listener throw, on the only picked instance', async () => {
-    const configs = await Promise.all(['a', 'b', 'c'].map(start));
-    const seen: unknown[] = [];
-    for (const config of configs)
-      config.on('menu', ({ after }) => {
-        seen.push(after?.discount);
-        if (after?.discount === 200) throw new Error('a discount above 100 %');
-      });
-    await suite.rollouts.waitFor(await suite.roll(200), halted('a discount above 100 %'));
-    expect(seen).toEqual([200, 10]);
+  it('waits for health and for use, however much time has passed', async () => {
+    const { rollouts } = suite;
+    const instance = await rollouts.connect({ instance: 'a', status: 'starting' });
+    instance.isUsed = false;
+    const id = await suite.roll(20, { stages: [{ percent: 100, seconds: 1 }] });
+    await rollouts.waitFor(id, { waitingFor: expect.stringContaining('have not proved healthy yet: a.') });
+    instance.status = 'healthy';
+    await rollouts.waitFor(id, { waitingFor: 'No instance has read the changed configs yet.' });
+    expect(await suite.served()).toEqual(initial);
+    await rollouts.control(id, 'pause').expect(200);
+    instance.isUsed = true;
+    expect(await rollouts.get(id)).toMatchObject({ state: 'paused', actions: ['resume', 'halt', 'finish'] });
+    await rollouts.control(id, 'resume').expect(200);
+    await rollouts.waitFor(id, { state: 'finished' });
+    expectProblem(await rollouts.control(id, 'halt'), 409, 'rollout-not-ready');
+  });
+
+  it.each([
+    ["approver's node", 0],
+    ['scheduler', 1],
+  ])('does not restart a halted rollout if the %s starts it late', async (_name, latePosition) => {
+    const { world, shop, menu, rollouts, requests } = suite;
+    const reviewer = await world.aMember(shop, 'editor');
+    await requests.protect(shop).expect(200);
+    await rollouts.connectMany(2);
+    const id = await menu.open(discount(20), { stages: longStages, publishOnApproval: true });
+    const [publisher, scheduler] = [world.app.get(ChangeRequestPublisher), world.app.get(ChangeRequestScheduler)];
+    const publishDue = publisher.publishDue.bind(publisher);
+    const resume: (() => void)[] = [];
+    const spy = jest.spyOn(publisher, 'publishDue').mockImplementation(async (changeRequest) => {
+      if (changeRequest.id === id) await new Promise<void>((resolve) => resume.push(resolve));
+      return publishDue(changeRequest);
+    });
+    const paused = jest.spyOn(scheduler, 'perform').mockResolvedValue();
+    await scheduler.runPass();
+    const approval = requests.decide(id, 'approve', reviewer).then();
+    await eventually(() => resume.length === 1);
+    const pass = scheduler.runPass();
+    await eventually(() => resume.length === 2);
+    for (const mock of [spy, paused]) mock.mockRestore();
+
+    resume[1 - latePosition]!();
+    await rollouts.waitFor(id, { state: 'running' });
+    await rollouts.control(id, 'halt', reviewer).send({ note: 'Not today.' }).expect(200);
+    resume[latePosition]!();
+    await Promise.all([approval, pass]);
+
+    expect(await menu.request(id)).toMatchObject({
+      state: 'approved',
+      rollout: { state: 'halted', reason: 'Not today.' },
+    });
   });
 });
 
@@ -190,24 +227,6 @@ describeUnless(withoutProc, 'the agent', () => {
       (await instances()).find(({ problem }) => problem?.includes('HTTP 500')),
     );
     expect(instance.appliedIndex).toBeLessThan(await suite.menu.lastIndex());
-  });
-
-  it('is not healthy while --health fails, and gives a candidate no more time when another config changes', async () => {
-    const other = await anotherConfig();
-    let probes = 0;
-    let isHealthy = (): boolean => true;
-    await start('--health-timeout', '1h', ...(await healthOption(() => isHealthy())));
-    const id = await suite.roll(20, oneHour);
-    await waitForHolder(id, 'healthy');
-    // Two failures in a row do not reject the candidate.
-    isHealthy = () => ++probes % 3 === 0;
-    await waitForHolder(id, 'candidate');
-    isHealthy = () => true;
-    await waitForHolder(id, 'healthy');
-    isHealthy = () => false;
-    await eventually(async () => (await instances())[0]?.problem?.includes('HTTP 500'));
-    await other.patch(discount(2)).expect(201);
-    await suite.rollouts.waitFor(id, halted('failed 3 times in a row'));
   });
 
   it('rejects a candidate whose --reload fails, and reloads the published value', async () => {

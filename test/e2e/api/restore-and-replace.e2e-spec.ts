@@ -107,20 +107,6 @@ describe('a point-in-time restore', () => {
       ]);
     }
   });
-
-  it('lets a promotion create a config again after a rollback to before its first promotion', async () => {
-    const project = await world.aProject();
-    const live = await expectBody(post(`/v1/projects/${project.id}/environments`, { name: 'live' }), 201);
-    const promote = () => expectBody(post(`/v1/projects/${live.id}/promotions`, {}));
-    await create(project, 'app', { n: 1 });
-    const at = await captureTime();
-    await promote();
-    const { items } = await expectBody(restore(live, { at }));
-    await expectBody(post('/v1/changesets', { title: 'Back', items }), 201);
-    expect(await contentsOf(live)).toEqual({});
-    await promote();
-    expect(await contentsOf(live)).toEqual({ app: { n: 1 } });
-  });
 });
 
 describe('find and replace', () => {

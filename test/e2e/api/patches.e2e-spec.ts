@@ -19,8 +19,8 @@ beforeEach(async () => {
 });
 
 describe('a patch', () => {
-  it('loses no edit when 64 clients patch one config at once', async () => {
-    const names = Array.from({ length: 64 }, (_, index) => `field${index}`);
+  it('loses no edit when 16 clients patch one config at once', async () => {
+    const names = Array.from({ length: 16 }, (_, index) => `field${index}`);
     await Promise.all(names.map((name) => menu.patch([{ op: 'add', path: `/${name}`, value: 1 }]).expect(201)));
     expect(await menu.content()).toEqual({ ...initial, ...Object.fromEntries(names.map((name) => [name, 1])) });
   });

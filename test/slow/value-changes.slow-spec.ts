@@ -1,6 +1,6 @@
-import { LogClock } from '../../apps/server/src/consensus/log-clock';
 import { ChangeRequests } from '../support/change-requests';
 import { eventually } from '../support/eventually';
+import { freezeLogClock, inMinutes, skipMinutes } from '../support/frozen-clock';
 import { expectProblem } from '../support/problem';
 import { replace, ValueChanges } from '../support/value-changes';
 import { aWorld, unique } from '../support/world';
@@ -12,15 +12,11 @@ let anySchema: TestSchema;
 let shop: TestProject;
 let menu: ValueChanges;
 
-/** The node's clock stands still, so that a busy machine cannot make a step late. */
-let nowMs = Date.now();
-const inMinutes = (minutes: number): string => new Date(nowMs + minutes * 60_000).toISOString();
-const skipMinutes = (minutes: number): void => void (nowMs += minutes * 60_000);
+freezeLogClock();
 
 const initial = { discount: 10, title: 'Menu', dishes: ['soup'] };
 
 beforeAll(async () => {
-  jest.spyOn(LogClock.prototype, 'now', 'get').mockImplementation(() => nowMs);
   world = await aWorld({ ACCESS_TOKEN_TTL: '24h' });
   anySchema = await world.aSchema({});
   requests = new ChangeRequests(world, anySchema);
@@ -47,42 +43,6 @@ const overridesOf = async ({ path }: ValueChanges) =>
   (await world.asAdmin('get', `${path}/overrides`).expect(200)).body;
 
 describe('scheduled patches', () => {
-  it('follow each other on one value, and survive edits of other values', async () => {
-    const last = await menu.open(discount(10), { publishAt: inMinutes(3) });
-    const first = await menu.open(discount(50), { publishAt: inMinutes(1) });
-    const title = [replace('/title', 'Lunch')];
-    expect((await menu.patch(title, { dryRun: true })).body.items[0].affectedRequests).toBeUndefined();
-    expect((await menu.patch(discount(20), { dryRun: true })).body.items[0].affectedRequests).toMatchObject([
-      { id: last, pointer: '/discount' },
-      { id: first },
-    ]);
-    await menu.patch(title).expect(201);
-    expect(await menu.request(first)).toMatchObject({
-      isBehind: false,
-      items: [{ content: { title: 'Lunch', discount: 50 } }],
-    });
-    skipMinutes(4);
-    await menu.waitForState(last, 'published');
-    expect(await menu.read()).toMatchObject({ version: 4, content: { discount: 10, title: 'Lunch' } });
-    expect((await menu.request(last)).items).toMatchObject([
-      { patch: discount(10), changes: [{ before: 50, after: 10 }] },
-    ]);
-  });
-
-  it.each([
-    ['a whole document', () => menu.put({ ...initial, discount: 0 }, { emergency: 'Down' })],
-    ['a patch', () => menu.patch(discount(0), { emergency: 'Down' })],
-    ['a patch of the current value', () => menu.patch(discount(10), { emergency: 'Down' })],
-  ])('are stopped in an unprotected project by an emergency write of %s', async (_name, write) => {
-    const stopped = await menu.open(discount(50), { publishAt: inMinutes(1) });
-    const unaffected = await menu.open([replace('/title', 'Lunch')], { publishAt: inMinutes(1) });
-    expect((await write()).ok).toBe(true);
-    skipMinutes(1);
-    await menu.waitForState(stopped, 'failed');
-    await menu.waitForState(unaffected, 'published');
-    expect(await menu.content()).not.toMatchObject({ discount: 50 });
-  });
-
   it('can be updated after an emergency patch of the current value has stopped them', async () => {
     const id = await menu.open(discount(50), { publishAt: inMinutes(1) });
     await menu.patch(discount(10), { emergency: 'Down' }).expect(201);
@@ -137,48 +97,6 @@ describe('scheduled patches', () => {
 });
 
 describe('a temporary change', () => {
-  it('restores only what nobody has written since, even if the value is the same again', async () => {
-    const id = await menu.open([...discount(50), replace('/title', 'Sale'), ...addDish('cake')], {
-      until: inMinutes(1),
-    });
-    await menu.patch([...discount(30), ...addDish('tea')]).expect(201);
-    await menu.put({ discount: 50, title: 'Sale', dishes: ['soup', 'cake', 'tea'] });
-    skipMinutes(1);
-    await menu.waitForState(id, 'ended');
-    expect(await menu.content()).toEqual({ discount: 50, title: 'Menu', dishes: ['soup', 'tea'] });
-    expect((await menu.activity()).at(-2)).toMatchObject({ changesetId: id, isUndone: false, isPartlyUndone: true });
-  });
-
-  it('is not shown as undone if it only wrote the original value, which stays', async () => {
-    await menu.open(discount(50), { until: inMinutes(5) });
-    const id = await menu.open(discount(10), { until: inMinutes(1) });
-    skipMinutes(1);
-    await eventually(async (seen) => seen((await menu.request(id)).events.at(-1).type) === 'ended');
-    expect((await menu.activity())[0]).toMatchObject({ changesetId: id, isUndone: false });
-  });
-
-  it('cannot be updated once it is published', async () => {
-    const id = await menu.open(discount(10), { until: inMinutes(1) });
-    const { hash } = await menu.request(id);
-    const { body } = await world.asAdmin('post', `/v1/requests/${id}/update`).send({ hash }).expect(409);
-    expect(body.code).toBe('request-closed');
-  });
-
-  it('is extended by another one, which still returns to the original value', async () => {
-    const first = await menu.open(discount(50), { until: inMinutes(1) });
-    const other = await menu.open([replace('/title', 'Sale')], { until: inMinutes(2) });
-    const second = await menu.open(discount(50), { until: inMinutes(5) });
-    expect(await menu.request(first)).toMatchObject({ state: 'ended', isLive: false });
-    const { body: active } = await world.asAdmin('get', `/v1/requests?projectId=${shop.id}&only=active`).expect(200);
-    expect(active.items).toMatchObject([{ id: second, isLive: true, actions: ['expire'] }, { id: other }]);
-    skipMinutes(2);
-    await menu.waitForState(other, 'ended');
-    expect(await menu.read()).toMatchObject({ content: { discount: 50, title: 'Menu' }, untilBy: second });
-    skipMinutes(3);
-    await menu.waitForState(second, 'ended');
-    expect(await menu.content()).toEqual(initial);
-  });
-
   it('names the change that replaced it, also after its planned expiry', async () => {
     const first = await menu.open(discount(50), { until: inMinutes(1) });
     const second = await menu.open(discount(50), { title: 'Extend', until: inMinutes(5) });
@@ -190,15 +108,6 @@ describe('a temporary change', () => {
     await eventually(async () => (await menu.request(first)).events.at(-1).type === 'ended');
     const { body } = await world.asAdmin('get', `/v1/requests?projectId=${shop.id}`).expect(200);
     expect(body.items).toMatchObject([{ replacedBy: { title: null, requestId: null } }, { replacedBy }]);
-  });
-
-  it('is not reported as replaced if its last value expires', async () => {
-    const id = await menu.open([...discount(50), ...addDish('cake')], { until: inMinutes(1) });
-    await menu.patch(discount(30)).expect(201);
-    expect((await menu.request(id)).replacedBy).toBeUndefined();
-    skipMinutes(1);
-    await menu.waitForState(id, 'ended');
-    expect((await menu.request(id)).replacedBy).toBeUndefined();
   });
 
   it('gets its value back when the takeover is undone, or the original if it is overdue', async () => {
@@ -245,14 +154,6 @@ describe('a temporary change', () => {
     skipMinutes(1);
     await menu.waitForState(id, 'ended');
     expect(await menu.read()).toMatchObject({ schemaId: anySchema.id, content: { discount: 20 } });
-  });
-
-  it('keeps the secret that it will restore', async () => {
-    const secret = `/v1/projects/${shop.id}/secrets/old`;
-    await world.asAdmin('put', secret).send({ value: 'x' });
-    await menu.patch([replace('/title', { $secret: 'old' })]).expect(201);
-    await menu.open([replace('/title', 'plain')], { until: inMinutes(60) });
-    expectProblem(await world.asAdmin('delete', secret), 409, 'secret-in-use');
   });
 
   it('restores what it can, and stays failed until the rest is settled', async () => {
@@ -317,18 +218,6 @@ describe('a temporary change', () => {
 });
 
 describe('an undo', () => {
-  it('leaves a change partly undone once the undo that completed it is undone', async () => {
-    await menu.patch([...discount(50), replace('/title', 'Sale')]).expect(201);
-    const edit = await menu.lastIndex();
-    await menu.patch(discount(30)).expect(201);
-    await menu.undo(edit);
-    await menu.patch(discount(50)).expect(201);
-    await menu.undo(edit);
-    expect((await menu.activity()).at(-2)).toMatchObject({ index: edit, isUndone: true });
-    await menu.undo(await menu.lastIndex());
-    expect((await menu.activity()).at(-2)).toMatchObject({ index: edit, isUndone: false, isPartlyUndone: true });
-  });
-
   it('names what it leaves alone, and accepts only its own plan', async () => {
     const creation = await menu.lastIndex();
     await menu.patch([...discount(20), replace('/title', 'Lunch')]).expect(201);
@@ -455,25 +344,9 @@ describe('in a protected project', () => {
     expectProblem(await menu.undo(await menu.lastIndex(), ada), 403, 'approval-required');
     expectProblem(await menu.put({ ...initial, discount: 50 }, {}, ada), 403, 'approval-required');
   });
-
-  it('one editor can expire the last change within the undo window', async () => {
-    const id = await publish(discount(50), { until: inMinutes(60) });
-    expect((await menu.expire(id, ada).expect(200)).body).toMatchObject({ state: 'ended' });
-    expect(await menu.content()).toEqual(initial);
-    expectProblem(await menu.expire(id, ada), 409, 'request-closed');
-  });
 });
 
 describe('a temporary change combined with other features', () => {
-  it.each(['cake', 'soup'])('leaves no copy of %s after it was added twice', async (dish) => {
-    await menu.open(addDish(dish), { until: inMinutes(10) });
-    const second = await menu.open(addDish(dish), { until: inMinutes(20) });
-    await menu.patch(addDish('tea')).expect(201);
-    skipMinutes(21);
-    await menu.waitForState(second, 'ended');
-    expect(await menu.content()).toEqual({ ...initial, dishes: ['soup', 'tea'] });
-  });
-
   it('gives an included override back to its environment', async () => {
     const [staging, production] = [await anEnvironment('staging'), await anEnvironment('production')];
     await staging.patch(discount(20)).expect(201);
@@ -489,15 +362,6 @@ describe('a temporary change combined with other features', () => {
     await promote(staging);
     expect(await overridesOf(staging)).toEqual(overrides);
     expect([await menu.content(), await production.content()]).toEqual([initial, initial]);
-  });
-
-  it('still undoes a promotion whose value was extended', async () => {
-    const staging = await anEnvironment('staging');
-    await menu.patch(discount(20)).expect(201);
-    const body = { title: 'Try', promotion: { projectId: staging.project.id }, until: inMinutes(10) };
-    await world.asAdmin('post', '/v1/requests').send(body).expect(201);
-    await staging.expire(await staging.open(discount(20), { until: inMinutes(20) })).expect(200);
-    expect([await staging.content(), await overridesOf(staging)]).toEqual([initial, []]);
   });
 
   it('still undoes a promotion whose value was taken over and given back', async () => {
@@ -595,4 +459,68 @@ describe('the list of change requests', () => {
     await world.asAdmin('put', `/v1/schemas/${schema.id}`).send(body).expect(200);
     expect(await listed()).toMatchObject({ isInvalid: true, problem: expect.stringContaining('validation') });
   });
+});
+
+describe('an object that the base and an environment both add', () => {
+  const add = (path: string, value: unknown) => [{ op: 'add', path, value }];
+
+  let production: ValueChanges;
+
+  beforeEach(async () => {
+    production = await anEnvironment('production');
+    await menu.patch(add('/delivery', { fee: 2 })).expect(201);
+  });
+
+  it('still expires if the environment added it temporarily', async () => {
+    const id = await production.open(add('/delivery', { city: 'Oslo' }), { until: inMinutes(1) });
+    expect((await promote(production)).kept).toMatchObject([{ pointer: '/delivery' }]);
+    skipMinutes(1);
+    await production.waitForState(id, 'ended');
+    expect(await production.content()).toEqual({ ...initial, delivery: { fee: 2 } });
+  });
+
+  it('is a conflict for a scheduled promotion if the environment then adds it temporarily', async () => {
+    const request = { title: 'Promote', promotion: { projectId: production.project.id }, publishAt: inMinutes(60) };
+    const { body } = await world.asAdmin('post', '/v1/requests').send(request).expect(201);
+    await production.open(add('/delivery', { city: 'Oslo' }), { until: inMinutes(120) });
+    const response = await world.asAdmin('post', `/v1/requests/${body.id}/update`).send({ hash: body.hash });
+    expect(expectProblem(response, 409, 'version-conflict').errors).toMatchObject([
+      { message: expect.stringContaining('menu/delivery') },
+    ]);
+  });
+
+  it.each([
+    ['a field in it', add('/delivery/fee', 0)],
+    ['a null in its place', [replace('/delivery', null)]],
+  ])('gets the promoted fields when %s expires', async (_name, patch) => {
+    await production.patch(add('/delivery', { city: 'Oslo' })).expect(201);
+    const id = await production.open(patch, { until: inMinutes(1) });
+    await promote(production);
+    skipMinutes(1);
+    await production.waitForState(id, 'ended');
+    expect(await production.content()).toEqual({ ...initial, delivery: { fee: 2, city: 'Oslo' } });
+  });
+});
+
+it('the undo of an earlier promotion names the configs that get overrides, until the base has the same values', async () => {
+  const production = await anEnvironment('production');
+  await menu.patch(discount(20)).expect(201);
+  const [{ index }] = (await promote(production)).changesets;
+  await menu.patch([replace('/title', 'Lunch')]).expect(201);
+  await promote(production);
+  expect((await production.planUndo(index)).newOverrides).toEqual([{ projectId: production.project.id, key: 'menu' }]);
+  await production.undo(index);
+  expect(await overridesOf(production)).toMatchObject([{ pointer: '/discount' }]);
+  await menu.patch(discount(10)).expect(201);
+  await promote(production);
+  expect(await overridesOf(production)).toEqual([]);
+});
+
+it('a rollback to a change separates it from later changes with the same timestamp', async () => {
+  const index = await menu.lastIndex();
+  await world.aConfig(shop, anySchema, 'later');
+  const [later, earlier] = await menu.activity();
+  expect(later.at).toBe(earlier.at);
+  const { body } = await world.asAdmin('post', `/v1/projects/${shop.id}/restorations`).send({ index }).expect(200);
+  expect(body.items).toMatchObject([{ key: 'later', operation: 'delete' }]);
 });

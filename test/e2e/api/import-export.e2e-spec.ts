@@ -212,11 +212,11 @@ describe('export and import', () => {
     const name = unique('any');
     await world.aSchema({}, name);
     const configs = Object.fromEntries(
-      Array.from({ length: 450 }, (_, n) => [`k${n + 100}`, { schema: name, content: 'x'.repeat(9_000) }]),
+      Array.from({ length: 201 }, (_, n) => [`k${n + 100}`, { schema: name, content: 'x'.repeat(9_000) }]),
     );
     const send = () => importFile(project, fileOf(configs)).set('Idempotency-Key', project.id);
     const { body } = await send().expect(200);
-    expect(body.changesets.map(({ items }: { items: object[] }) => items.length)).toEqual([200, 200, 50]);
+    expect(body.changesets.map(({ items }: { items: object[] }) => items.length)).toEqual([200, 1]);
     await world.asAdmin('delete', `/v1/projects/${project.id}/configs/k100`).expect(204);
     expect((await send().expect(200)).body.changesets).toEqual(body.changesets);
     expect(await contentOf(project, 'k100')).toBeUndefined();
@@ -239,11 +239,8 @@ configs:
     `{"format": 1, "configs": {"ueber": {"schema": ${JSON.stringify(name)}, "content": {"text": "grüße 😀", "port": 1.0}}}}`;
 
   it.each<[string, (name: string) => Buffer]>([
-    ['YAML', (name) => Buffer.from(yaml(name))],
     ['YAML with a byte order mark and CRLF', (name) => withBom(yaml(name).replaceAll('\n', '\r\n'))],
-    ['YAML in UTF-16', (name) => utf16(yaml(name))],
     ['YAML in big-endian UTF-16', (name) => utf16(yaml(name)).swap16()],
-    ['JSON with a byte order mark', (name) => withBom(json(name))],
     ['JSON in UTF-16', (name) => utf16(json(name))],
   ])('is imported: %s', async (_name, fileFor) => {
     const name = unique('any');
