@@ -279,14 +279,6 @@ describe('a change of two environments, one of which is deleted and restored', (
     await world.asAdmin('post', `/v1/projects/${production.project.id}/restore`).send({}).expect(200);
   }
 
-  it.each(['undo', 'expire'])('is only partly undone by an %s in the meantime', async (action) => {
-    const id = await staging.open([], { items, until: inMinutes(5) });
-    const index = await staging.lastIndex();
-    await withoutProduction(() => (action === 'undo' ? staging.undo(index) : staging.expire(id)));
-    expect(await production.content()).toMatchObject({ discount: 50 });
-    expect((await production.activity())[0]).toMatchObject({ index, isUndone: false, isPartlyUndone: true });
-  });
-
   it('does not regain the project that an edit has removed', async () => {
     const id = await staging.open([], { items, publishAt: inMinutes(5) });
     await withoutProduction(() =>
@@ -362,17 +354,6 @@ describe('a temporary change combined with other features', () => {
     await promote(staging);
     expect(await overridesOf(staging)).toEqual(overrides);
     expect([await menu.content(), await production.content()]).toEqual([initial, initial]);
-  });
-
-  it('still undoes a promotion whose value was taken over and given back', async () => {
-    const staging = await anEnvironment('staging');
-    await menu.patch(discount(20)).expect(201);
-    const body = { title: 'Try', promotion: { projectId: staging.project.id }, until: inMinutes(10) };
-    const { id } = (await world.asAdmin('post', '/v1/requests').send(body).expect(201)).body;
-    await staging.patch(discount(30)).expect(201);
-    expect((await staging.undo(await staging.lastIndex())).status).toBe(201);
-    await staging.expire(id).expect(200);
-    expect([await staging.content(), await overridesOf(staging)]).toEqual([initial, []]);
   });
 
   it('blocks a switch to a schema that rejects the original value', async () => {

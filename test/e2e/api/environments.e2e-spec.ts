@@ -66,6 +66,19 @@ const changesIn = ({ status, body }: Response): readonly string[] => {
 };
 
 describe('an environment', () => {
+  it('serves its own values to its API key', async () => {
+    const shop = await Shop.open();
+    await shop.create(shop.project, 'app', { port: 1 });
+    await shop.promote(shop.live);
+    await shop.put(shop.live, 'app', { port: 2 });
+    const read = async ({ apiKey }: TestProject) =>
+      (await world.http('get', '/v1/read/app').set('X-API-Key', apiKey).expect(200)).body;
+    expect([await read(shop.project), await read(shop.live)]).toEqual([
+      { key: 'app', version: 1, content: { port: 1 } },
+      { key: 'app', version: 2, content: { port: 2 } },
+    ]);
+  });
+
   it('is a project with a parentId, and is listed only on request', async () => {
     const { project, live } = await Shop.open();
     expect(live).toMatchObject({ name: 'live', environment: 'live', parentId: project.id, apiKey: expect.any(String) });

@@ -80,6 +80,20 @@ describe('a point-in-time restore', () => {
     expect(future.errors).toMatchObject([{ pointer: '/at' }]);
   });
 
+  it('lets a promotion create a config again after a rollback to before its first promotion', async () => {
+    const project = await world.aProject();
+    const live = await expectBody(post(`/v1/projects/${project.id}/environments`, { name: 'live' }), 201);
+    const promote = () => expectBody(post(`/v1/projects/${live.id}/promotions`, {}));
+    await create(project, 'app', { n: 1 });
+    const at = await captureTime();
+    await promote();
+    const { items } = await expectBody(restore(live, { at }));
+    await expectBody(post('/v1/changesets', { title: 'Back', items }), 201);
+    expect(await contentsOf(live)).toEqual({});
+    await promote();
+    expect(await contentsOf(live)).toEqual({ app: { n: 1 } });
+  });
+
   it('restores the base version, so that promotions keep working', async () => {
     const live = await expectBody(post(`/v1/projects/${project.id}/environments`, { name: 'live' }), 201);
     const promote = () => expectBody(post(`/v1/projects/${live.id}/promotions`, {}));

@@ -1,6 +1,6 @@
-import type { ValueTableDto } from '../../../apps/server/src/value-table/value-table.dto';
-import { sharedWorld } from '../../support/shared-node';
-import type { Session, TestProject, TestSchema, World } from '../../support/world';
+import type { ValueTableDto } from '../../apps/server/src/value-table/value-table.dto';
+import { aWorld } from '../support/world';
+import type { Session, TestProject, TestSchema, World } from '../support/world';
 
 describe('values by environment', () => {
   let world: World;
@@ -11,9 +11,10 @@ describe('values by environment', () => {
 
   const post = async (path: string, body: object) => (await world.asAdmin('post', path).send(body).expect(201)).body;
   beforeAll(async () => {
-    world = await sharedWorld();
+    world = await aWorld();
     schema = await world.aSchema({});
   });
+  afterAll(() => world.close());
   beforeEach(async () => {
     base = await world.aProject();
     staging = await post(`/v1/projects/${base.id}/environments`, { name: 'staging' });

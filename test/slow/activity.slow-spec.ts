@@ -1,16 +1,17 @@
 import type { Response } from 'supertest';
-import { eventually } from '../../support/eventually';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import type { Session, TestProject, TestSchema, World } from '../../support/world';
+import { eventually } from '../support/eventually';
+import { expectProblem } from '../support/problem';
+import { aWorld } from '../support/world';
+import type { Session, TestProject, TestSchema, World } from '../support/world';
 
 let world: World;
 let anySchema: TestSchema;
 let project: TestProject;
 beforeAll(async () => {
-  world = await sharedWorld();
+  world = await aWorld();
   anySchema = await world.aSchema({});
 });
+afterAll(() => world.close());
 beforeEach(async () => void (project = await world.aProject()));
 
 type Caller = Pick<Session, 'accessToken'>;
@@ -220,6 +221,13 @@ describe('rolling back to a change', () => {
     await expectBody(post(`/v1/projects/${project.id}/configs/menu/erasures`, { versions: [1] }));
     expectProblem(await propose({ index }), 410, 'version-gone');
     expect((await propose({ index, skipRemoved: true })).body).toMatchObject({ hasMore: true, skippedKeys: ['menu'] });
+  });
+
+  it('restores a config that was recreated since', async () => {
+    const { modIndex: index } = await create(project, 'app', 1);
+    await world.asAdmin('delete', `/v1/projects/${project.id}/configs/app`).expect(204);
+    await create(project, 'app', 2);
+    expect((await expectBody(propose({ index }))).items).toMatchObject([{ key: 'app', content: 1 }]);
   });
 
   it('rejects a change of another project, and requires either an index or a time', async () => {
