@@ -1,13 +1,7 @@
-import { execFileSync } from 'node:child_process';
-import { join } from 'node:path';
+import { createProgram as cg } from '../../apps/cli/src/program.later';
+import { program as operator } from '../../apps/server/src/operator/program';
 import type { CommandSignatures } from './compare-commands';
+import { commandsOf } from './compare-commands';
 
-const register = join(__dirname, '..', 'sim', 'register.cjs');
-
-/**
- * Returns the commands of this build's programs. Uses a child process, because Jest cannot load all of `cg`'s modules.
- */
-export function currentCommands(): CommandSignatures {
-  const args = ['--no-warnings', '--require', register, join(__dirname, 'print-commands.ts')];
-  return JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' })) as CommandSignatures;
-}
+/** Returns the commands of this build's programs. */
+export const currentCommands = (): CommandSignatures => ({ ...commandsOf(cg()), ...commandsOf(operator()) });

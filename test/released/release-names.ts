@@ -4,3 +4,7 @@ import { readdirSync } from 'node:fs';
 export const releaseNames: readonly string[] = readdirSync(__dirname, { withFileTypes: true })
   .filter((entry) => entry.isDirectory() && /^\d/.test(entry.name))
   .map(({ name }) => name);
+
+/** `npm test` checks the newest release, and the slow tests check the older ones. */
+export const newestRelease = releaseNames.at(-1) ?? '';
+export const olderReleases = releaseNames.slice(0, -1);

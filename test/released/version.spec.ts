@@ -49,6 +49,8 @@ describe('the release tool', () => {
 });
 
 it.each(Object.entries(releasedBuilds))('a node of release %s is reported with that version', (name, build) => {
-  const reported = fieldsOf<{ info: { version: string } }>(`test/released/${name}/openapi.yaml`).info.version;
+  // Parsing the whole document would take seconds.
+  const [, reported = ''] =
+    /^info:\n(?: .*\n|\n)*? {2}version: (.*)/m.exec(textOf(`test/released/${name}/openapi.yaml`)) ?? [];
   expect(releaseOf({ version: reported, clusterVersion: build.clusterVersion })).toBe(name);
 });
