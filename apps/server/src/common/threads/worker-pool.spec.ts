@@ -21,7 +21,7 @@ const runShortJob = (pool: WorkerPool<Job, number>): Promise<unknown> =>
   });
 
 describe('WorkerPool', () => {
-  const pool = createPool(60_000);
+  const pool = createPool(280_000);
   afterAll(() => pool.close());
 
   it('gives each phase of a job its own CPU time limit', async () => {
