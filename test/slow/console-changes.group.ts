@@ -1,6 +1,6 @@
 import { closeSharedBrowser } from '../support/console-page';
 import { runOnSharedNode } from '../support/shared-node';
 
-// Separate from `console.group.ts`, because each file takes minutes.
-runOnSharedNode(__filename, { WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' });
+// Separate from `console.group.ts`, so that the two halves of the browser tests run in parallel.
+runOnSharedNode(__filename);
 afterAll(closeSharedBrowser);

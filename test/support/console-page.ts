@@ -15,6 +15,16 @@ const phone = { width: 390, height: 844 };
 /** With the navigation open, a tablet has less room for content than a phone in landscape. */
 const tablet = { width: 820, height: 1180 };
 
+/**
+ * Animations cost CPU time for every frame, delay clicks, and make axe read fading text as low contrast. The page's
+ * content security policy does not apply to a constructed style sheet.
+ */
+const disableAnimations = `{
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync('*, ::before, ::after { animation: none !important; transition: none !important }');
+  document.adoptedStyleSheets.push(sheet);
+}`;
+
 let browserPromise: Promise<Browser> | undefined;
 
 /** The browser shared by suites that run together. Each user in it has separate cookies and storage. */
@@ -51,6 +61,7 @@ export class ConsoleUser {
   ): Promise<ConsoleUser> {
     const context = await browser.newContext({ viewport: { width, height: 900 }, ...options });
     context.setDefaultTimeout(waitTimeoutMs);
+    await context.addInitScript(disableAnimations);
     return new ConsoleUser(url, context, await context.newPage());
   }
 
@@ -94,11 +105,8 @@ export class ConsoleUser {
 
   /** The accessibility violations that axe finds, of any impact. */
   async a11yViolations(page = this.page): Promise<readonly string[]> {
-    // Wait for transitions, because axe reads semi-transparent text as low contrast. Poll from outside, because the
-    // page's CSP forbids evaluating code. An editor's blinking cursor never stops, so it is ignored.
-    const isAnimatingScript = `document.getAnimations().some(
-      ({ playState, animationName = '' }) => playState === 'running' && !animationName.startsWith('cm-blink'))`;
-    await eventually('all animations have finished', async () => !(await page.evaluate<boolean>(isAnimatingScript)));
+    // Dialogs and menus are transparent for their first two frames.
+    await page.evaluate('new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))');
     if (!(await page.evaluate<boolean>(`'axe' in window`))) await page.evaluate(axe);
     const violations = (await page.evaluate(
       `axe.run(document, { resultTypes: ['violations'] }).then(({ violations }) => violations)`,

@@ -9,20 +9,30 @@ import type { World } from './world';
 export const describeConsole = (name: string, suite: () => void): void =>
   describeUnless(requiredInCi(withoutChromium), name, suite);
 
-interface ConsoleFixture {
-  /** The node and browser shared by all suites that run together. */
+/** The node and browser shared by all suites that run together. */
+interface BrowserFixture {
   readonly world: World;
   readonly browser: Browser;
+}
+
+interface ConsoleFixture extends BrowserFixture {
   /** A user who stays signed in for the whole suite. */
   readonly user: ConsoleUser;
   readonly page: Page;
 }
 
-/** Sets up the suite's fixtures before its first test. */
-export function setUpConsole(onReady: (fixture: ConsoleFixture) => void): void {
-  let user: ConsoleUser | undefined;
+/** Sets up a suite whose tests sign in their own users. */
+export function setUpBrowser(onReady: (fixture: BrowserFixture) => unknown): void {
   beforeAll(async () => {
     const [world, browser] = await Promise.all([sharedWorld(), sharedBrowser()]);
+    await onReady({ world, browser });
+  });
+}
+
+/** Sets up a suite whose tests share one signed-in administrator. */
+export function setUpConsole(onReady: (fixture: ConsoleFixture) => void): void {
+  let user: ConsoleUser | undefined;
+  setUpBrowser(async ({ world, browser }) => {
     user = await ConsoleUser.signedIn(browser, world);
     onReady({ world, browser, user, page: user.page });
   });

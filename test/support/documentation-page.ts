@@ -16,9 +16,12 @@ export const withoutChromium: SkipReason =
     ? 'Chromium is not installed: install it (apt-get install --no-install-recommends chromium-headless-shell) or set CHROMIUM'
     : undefined;
 
-/** The sandbox is off because containers often cannot run it, and the browser opens only our own pages. */
+/**
+ * The sandbox is off because containers often cannot run it, and the browser opens only our own pages. The GPU is off
+ * because test machines have none, and Chromium would emulate one on the CPU.
+ */
 export const launchChromium = (args: readonly string[] = []): Promise<Browser> =>
-  chromium.launch({ executablePath: chromiumPath, chromiumSandbox: false, args: [...args] });
+  chromium.launch({ executablePath: chromiumPath, chromiumSandbox: false, args: ['--disable-gpu', ...args] });
 
 /** Drives Swagger UI in a real browser by clicking and typing. */
 export class DocumentationPage {

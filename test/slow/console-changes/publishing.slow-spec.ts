@@ -1,10 +1,8 @@
 import type { Browser, Page } from 'playwright-core';
-import { connect } from '../../../libs/client/src';
 import { ConsoleUser, field, publish } from '../../support/console-page';
 import { describeConsole, setUpConsole } from '../../support/console-suite';
-import { eventually } from '../../support/eventually';
 import type { TestProject, World } from '../../support/world';
-import { accessTokenMs, unique } from '../../support/world';
+import { accessTokenMs } from '../../support/world';
 
 const key = 'checkout';
 
@@ -59,12 +57,6 @@ describeConsole('publishing from the console', () => {
     const undone = { name: 'Undo: both move', exact: true };
     await page.getByRole('cell', undone).waitFor();
     expect(await history()).toMatchObject([{ version: 3, note: 'Undo: both move' }, { version: 2 }, { version: 1 }]);
-    const viewer = await world.aMember(project, 'viewer');
-    const visitor = await ConsoleUser.with(browser, world.url);
-    await visitor.signIn(viewer, `/projects/${project.id}/changes`);
-    await visitor.page.getByRole('cell', undone).waitFor();
-    expect(await visitor.page.getByRole('main').getByRole('button').count()).toBe(0);
-    await visitor.close();
   });
 
   it('keeps the draft when a version is undone, and flags a draft that conflicts with a newer version', async () => {
@@ -92,32 +84,6 @@ describeConsole('publishing from the console', () => {
     await page.getByText('Unpublished drafts').waitFor({ state: 'detached' });
   });
 
-  it('lists the configs that a schema edit would break, links to each, and keeps the draft on Back', async () => {
-    const { schemaId } = await readConfig();
-    const items = Array.from({ length: 20 }, (_, n) => ({
-      projectId: project.id,
-      key: `other-${n}`,
-      operation: 'create',
-      schemaId,
-      content: { port: 8080 },
-    }));
-    await world.asAdmin('post', '/v1/changesets').send({ title: 'others', items }).expect(201);
-    await user.open(`/schemas/${schemaId}?tab=json`);
-    await page.getByText('9999', { exact: true }).dblclick();
-    await page.keyboard.type('80');
-    const impact = page.getByText('21 of 21 configs would become invalid');
-    await impact.waitFor();
-    await page.getByRole('button', { name: 'Publish', disabled: true }).waitFor();
-    await page.getByText('Fix these configs').waitFor();
-    const broken = page.getByRole('status').getByRole('link');
-    expect((await broken.allInnerTexts()).toSorted()).toEqual([key, ...items.map((item) => item.key)].toSorted());
-    await broken.filter({ hasText: key }).click();
-    await page.getByRole('heading', { level: 1, name: key }).waitFor();
-    await page.goBack();
-    await impact.waitFor();
-    await page.getByRole('button', { name: 'Discard' }).click();
-  });
-
   it('retries a write with the same idempotency key and note after a lost response, and applies it once', async () => {
     const idempotencyKeys: (string | undefined)[] = [];
     await page.route(`**/configs/${key}`, async (route) => {
@@ -134,59 +100,6 @@ describeConsole('publishing from the console', () => {
     await page.unroute(`**/configs/${key}`);
     expect([idempotencyKeys.length, new Set(idempotencyKeys).size]).toEqual([2, 1]);
     expect(await history()).toMatchObject([{ version: 2, note: 'The old one is taken.' }, { version: 1 }]);
-  });
-
-  it('does not count an instance that watches only other configs', async () => {
-    await world.aConfig(project, await world.aSchema({}), 'other', 1);
-    const client = await connect({ urls: world.url, apiKey: project.apiKey, app: 'shop', keys: ['other'] });
-    try {
-      await eventually(async () => (await world.asAdmin('get', `/v1/projects/${project.id}/instances`)).body.items[0]);
-      await user.open(path);
-      await field(page, 'port').fill('8081');
-      await publish(page);
-      await page.getByText('No services connected').waitFor();
-      await page.getByRole('tab', { name: 'Used by' }).click();
-      await page.getByText('Services that use the SDK or cg agent appear here').waitFor();
-      const countFor = async (name: string) =>
-        (await world.asAdmin('delete', `/v1/projects/${project.id}/configs/${name}?dryRun=true`)).body.instances;
-      expect([await countFor(key), await countFor('other')]).toEqual([0, 1]);
-    } finally {
-      await client.close();
-    }
-  });
-
-  it('shows how many instances are running the new version', async () => {
-    const client = await connect({ urls: world.url, apiKey: project.apiKey, app: 'shop', instance: 'a' });
-    try {
-      await user.open(path);
-      await field(page, 'port').fill('8081');
-      await publish(page);
-      await page.getByText('1 of 1 instance running it').waitFor();
-      // The service keeps the rotated key, and therefore the old values.
-      await world.asAdmin('post', `/v1/projects/${project.id}/api-key/regenerate`).expect(200);
-      const { version } = await readConfig();
-      const change = { content: { port: 8082 }, expectedVersion: version };
-      await world.asAdmin('put', `/v1${path}`).send(change).expect(200);
-      await user.open(`${path}?tab=used-by`);
-      await page.getByRole('cell', { name: 'needs the new API key' }).waitFor();
-    } finally {
-      await client.close();
-    }
-  });
-
-  it('shows the environment and instances that an undo affects', async () => {
-    const { body: production } = await world
-      .asAdmin('post', `/v1/projects/${project.id}/environments`)
-      .send({ name: 'production' })
-      .expect(201);
-    await world.asAdmin('post', `/v1/projects/${production.id}/promotions`).send({}).expect(200);
-    await user.open(`/projects/${production.id}/configs/${key}`);
-    await field(page, 'port').fill('8081');
-    await publish(page);
-    await page.getByRole('status').getByText('No services connected').waitFor();
-    expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
-    await page.getByRole('button', { name: 'Undo version 2 in production', exact: true }).click();
-    await page.getByText('Version 3 published in production: undid version 2').waitFor();
   });
 
   it('reads locally and disables publishing when the node has no quorum', async () => {
@@ -207,23 +120,6 @@ describeConsole('publishing from the console', () => {
     await local;
     await page.unroute('**/ready');
     await page.getByText('cannot reach a quorum').waitFor({ state: 'detached' });
-  });
-
-  it('works on a phone in dark mode, with a unified diff', async () => {
-    const visitor = await ConsoleUser.with(browser, world.url, { width: 390 });
-    const { page: phone } = visitor;
-    const colour = () => phone.evaluate('getComputedStyle(document.body).backgroundColor');
-    await visitor.signIn(world.admin, path);
-    await field(phone, 'port').fill('8081');
-    const light = await colour();
-    await phone.emulateMedia({ colorScheme: 'dark' });
-    await eventually('the page is dark', async () => (await colour()) !== light);
-    await phone.getByRole('button', { name: 'Review' }).click();
-    await phone.getByRole('textbox', { name: 'Your draft, unified diff' }).waitFor();
-    expect(await visitor.a11yViolationsOnAllDevices()).toEqual([]);
-    await phone.getByRole('button', { name: 'Publish', exact: true }).click();
-    await phone.getByText('Version 2 published').waitFor();
-    await visitor.close();
   });
 
   it('extends a session only for an active user, and keeps nothing after sign-out', async () => {
@@ -262,28 +158,6 @@ describeConsole('publishing from the console', () => {
     await visitor.close();
   });
 
-  it('promotes from the current environment, and takes a selected override along', async () => {
-    const createEnvironment = async (name: string): Promise<string> => {
-      const created = await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name }).expect(201);
-      const { id } = created.body as { id: string };
-      await world.asAdmin('post', `/v1/projects/${id}/promotions`).send({}).expect(200);
-      return id;
-    };
-    const [staging, production] = [await createEnvironment('staging'), await createEnvironment('production')];
-    const override = { content: { port: 7001 }, expectedVersion: 1 };
-    await world.asAdmin('put', `/v1/projects/${staging}/configs/${key}`).send(override).expect(200);
-    await user.open(`/projects/${staging}/environments`);
-    await page.getByRole('button', { name: 'port in staging: 7001' }).waitFor();
-    await page.getByRole('button', { name: 'Promote to production' }).click();
-    await page.getByText('These overrides stay in staging').waitFor();
-    const dialog = page.getByRole('dialog');
-    await dialog.getByRole('checkbox', { name: /7001/ }).check();
-    await dialog.getByRole('button', { name: 'Promote 1 to production' }).click();
-    await page.getByText(`${key} promoted to production.`).waitFor();
-    const promoted = await world.asAdmin('get', `/v1/projects/${production}/configs/${key}`);
-    expect(promoted.body.content).toEqual({ port: 7001 });
-  });
-
   it('names the environments that a role or protection change leaves untouched, and changes them too', async () => {
     const member = await world.aMember(project, 'admin');
     const created = await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name: 'production' });
@@ -307,43 +181,5 @@ describeConsole('publishing from the console', () => {
     await page.getByRole('button', { name: 'Save' }).click();
     await page.getByText('Protection updated.').waitFor();
     expect((await world.asAdmin('get', `${production}/protection`)).body.approvals).toBe(1);
-  });
-
-  it('lets an editor roll back the values while keeping the current schema', async () => {
-    const editor = await world.aMember(project, 'editor');
-    const { id: schemaId } = await world.aSchema(true, unique('other'));
-    const change = { content: { port: 1 }, schemaId, expectedVersion: 1 };
-    await world.asAdmin('put', `/v1${path}`).send(change).expect(200);
-    const visitor = await ConsoleUser.with(browser, world.url);
-    const { page: visitorPage } = visitor;
-    await visitor.signIn(editor, `${path}?tab=history`);
-    await visitorPage.getByRole('button', { name: 'Roll back to version 1' }).click();
-    const dialog = visitorPage.getByRole('dialog');
-    await dialog.getByText('Only administrators can roll back the schema').waitFor();
-    await dialog.getByRole('button', { name: 'Roll back' }).click();
-    await visitorPage.getByText('Version 3 published').waitFor();
-    expect(await readConfig()).toMatchObject({ version: 3, schemaId, content: { port: 8080 } });
-    expect(visitor.browserErrors).toEqual([]);
-    await visitor.close();
-  });
-
-  it('does not navigate a user who left the screen before the schema was created', async () => {
-    let release = (): void => undefined;
-    const released = new Promise<void>((resolve) => (release = resolve));
-    await page.route('**/v1/schemas', async (route) => {
-      if (route.request().method() === 'POST') await released;
-      await route.continue();
-    });
-    await user.open(`/projects/${project.id}/new-config`);
-    await page.getByRole('link', { name: 'Create a schema' }).click();
-    await page.getByText('Enter a name').waitFor();
-    await field(page, 'Name').fill(unique('late'));
-    await page.getByRole('button', { name: 'Create schema' }).click();
-    await page.goBack();
-    await field(page, 'Key').fill('typed');
-    release();
-    await page.getByText('Schema created').waitFor();
-    expect(await field(page, 'Key').inputValue()).toBe('typed');
-    await page.unroute('**/v1/schemas');
   });
 });

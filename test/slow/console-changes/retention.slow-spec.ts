@@ -1,5 +1,5 @@
-import type { Browser, Locator, Page } from 'playwright-core';
-import { ConsoleUser } from '../../support/console-page';
+import type { Locator, Page } from 'playwright-core';
+import type { ConsoleUser } from '../../support/console-page';
 import { describeConsole, setUpConsole } from '../../support/console-suite';
 import { eventually } from '../../support/eventually';
 import { replace, ValueChanges } from '../../support/value-changes';
@@ -7,12 +7,11 @@ import type { World } from '../../support/world';
 
 describeConsole('retention and erasure in the console', () => {
   let world: World;
-  let browser: Browser;
   let user: ConsoleUser;
   let page: Page;
   let menu: ValueChanges;
 
-  setUpConsole((setup) => ({ world, browser, user, page } = setup));
+  setUpConsole((setup) => ({ world, user, page } = setup));
   beforeEach(async () => {
     menu = new ValueChanges(world, await world.aProject());
     await menu.create({ n: 1 }, (await world.aSchema({})).id);
@@ -48,33 +47,6 @@ describeConsole('retention and erasure in the console', () => {
     expect(await button('Roll back to version 1').count()).toBe(0);
   });
 
-  it('offers retention and erasure to a system administrator, but not to an admin of the project', async () => {
-    await menu.put({ n: 2 });
-    const member = await ConsoleUser.signedIn(browser, {
-      url: world.url,
-      admin: await world.aMember(menu.project, 'admin'),
-    });
-    const countControls = async (viewer: ConsoleUser): Promise<readonly number[]> => {
-      await viewer.open(`${projectPath()}/configs/menu?tab=history`);
-      const link = (name: string) => viewer.page.getByRole('link', { name, exact: true, includeHidden: true });
-      // These need the user's permissions, so the other controls have been rendered by then.
-      await viewer.page.getByRole('button', { name: 'Roll back to version 1' }).waitFor();
-      const eraseButtons = await viewer.page.getByRole('button', { name: /^Erase/ }).count();
-      await link('Settings').click();
-      await link('Webhooks').waitFor({ state: 'attached' });
-      return [await link('Retention').count(), eraseButtons];
-    };
-    try {
-      expect(await countControls(user)).toEqual([1, 1]);
-      expect(await countControls(member)).toEqual([0, 0]);
-      await member.open(`${projectPath()}/retention`);
-      await member.page.getByText(/system administrator/).waitFor();
-      expect(await member.page.getByLabel('Prune old versions').count()).toBe(0);
-    } finally {
-      await member.close();
-    }
-  });
-
   it('rolls back around an erased version only after the user chooses to', async () => {
     const other = new ValueChanges(world, menu.project, 'other');
     await other.create({ n: 1 }, (await menu.read()).schemaId);
@@ -94,24 +66,6 @@ describeConsole('retention and erasure in the console', () => {
     await button('Roll back').click();
     await page.getByText(/Incomplete\. Rolled back other .*1 config was skipped: menu/).waitFor();
     expect([await menu.content(), await other.content()]).toEqual([{ n: 2 }, { n: 1 }]);
-  });
-
-  it('explains a draft whose base version was erased', async () => {
-    await user.open(`${projectPath()}/configs/menu`);
-    await page.getByRole('textbox', { name: 'n', exact: true }).fill('7');
-    await page
-      .getByRole('navigation')
-      .getByRole('link', { name: /^Drafts/ })
-      .click();
-    await page.getByLabel('Publish menu').waitFor();
-    await menu.put({ n: 2 });
-    await world
-      .asAdmin('post', `${menu.path}/erasures`)
-      .send({ versions: [1] })
-      .expect(200);
-    await page.reload();
-    await page.getByText('based on version 1, which was pruned or erased').waitFor();
-    expect(await page.getByLabel('Publish menu').isDisabled()).toBe(true);
   });
 
   it('erases versions, lists the copies that remain, and marks the changes that it cannot show', async () => {

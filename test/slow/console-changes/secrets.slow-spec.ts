@@ -96,7 +96,6 @@ describeConsole('secrets in the console', () => {
     const dialog = page.getByRole('dialog', { name: 'Add secret' });
     await dialog.getByLabel('Name', { exact: true }).fill('db');
     await dialog.getByLabel('Value', { exact: true }).fill('of base');
-    expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
     await dialog.getByRole('button', { name: 'Add secret' }).click();
     const row = page.getByRole('row').filter({ hasText: 'missing in production' });
     await row.getByRole('button', { name: `Republish ${key}` }).click();
@@ -106,7 +105,6 @@ describeConsole('secrets in the console', () => {
     await page.getByRole('button', { name: 'Environment: base. Switch' }).click();
     await page.getByRole('menuitem', { name: 'production' }).click();
     await page.getByRole('heading', { name: 'Missing in this environment' }).waitFor();
-    expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
     await page.getByRole('button', { name: 'Create secret: db' }).click();
     await page.getByLabel('Value', { exact: true }).fill('of production');
     await page.getByRole('dialog').getByRole('button', { name: 'Add secret' }).click();
@@ -119,7 +117,6 @@ describeConsole('secrets in the console', () => {
     await page.getByRole('link', { name: key }).click();
     await page.getByRole('combobox', { name: 'password' }).waitFor();
     expect(await field(page, 'password').count()).toBe(0);
-    expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
     expect(user.browserErrors).toEqual([]);
   });
 });

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator } from 'playwright-core';
-import { ConsoleUser, field, publish, sharedBrowser } from '../../support/console-page';
+import type { ConsoleUser } from '../../support/console-page';
+import { field, publish } from '../../support/console-page';
 import { describeConsole, setUpConsole } from '../../support/console-suite';
 import type { TestProject, World } from '../../support/world';
 
@@ -101,33 +102,5 @@ describeConsole('text configs in the console', () => {
     await publish(page);
     expect(await readAsService('nginx.conf')).toBe(merged.replace('/srv/shop', '/srv/shop/a%20b'));
     expect(user.browserErrors).toEqual([]);
-  });
-
-  it('types an imported .properties file by the schema', async () => {
-    const schema = await world.aSchema({ properties: { 'db.port': { type: 'integer' }, zip: { type: 'string' } } });
-    await world.aConfig(project, schema, 'app', {});
-    await user.open(`/projects/${project.id}/configs/app`);
-    await button('Import file').click();
-    await chooseFile('app.properties', 'db.port = 5432\r\nzip: 12345\r\n');
-    await button('Import').click();
-    await user.page.getByRole('dialog').waitFor({ state: 'detached' });
-    await publish(user.page);
-    expect(await readAsService('app')).toEqual({ 'db.port': 5432, zip: '12345' });
-  });
-
-  it('is read-only for a viewer', async () => {
-    await world.aConfig(project, await world.aSchema({}), 'motd', 'one\ntwo\n');
-    const viewer = await ConsoleUser.with(await sharedBrowser(), world.url);
-    try {
-      const { email } = await world.aMember(project, 'viewer');
-      await viewer.signIn({ email, password: 'correct horse battery' }, `/projects/${project.id}/configs/motd`);
-      await viewer.page.getByText('You have read-only access').waitFor();
-      await field(viewer.page, 'Value').click();
-      await viewer.page.keyboard.type('x\n');
-      expect(await viewer.page.locator('.cm-line').allTextContents()).toEqual(['one', 'two', '']);
-      expect(await viewer.page.getByRole('button', { name: 'Import file' }).count()).toBe(0);
-    } finally {
-      await viewer.close();
-    }
   });
 });

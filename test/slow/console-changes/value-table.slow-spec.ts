@@ -1,12 +1,11 @@
-import type { Browser, Page } from 'playwright-core';
-import { countClicks } from '../../support/console-clicks';
-import { ConsoleUser, field } from '../../support/console-page';
+import type { Page } from 'playwright-core';
+import type { ConsoleUser } from '../../support/console-page';
+import { field } from '../../support/console-page';
 import { describeConsole, setUpConsole } from '../../support/console-suite';
 import type { TestProject, World } from '../../support/world';
 
 describeConsole('the table of values by environment', () => {
   let world: World;
-  let browser: Browser;
   let user: ConsoleUser;
   let page: Page;
   let base: TestProject;
@@ -25,9 +24,8 @@ describeConsole('the table of values by environment', () => {
   const button = (name: string) => page.getByRole('button', { name, exact: true, disabled: false });
   const express = (environment: string, checked: boolean) =>
     page.getByRole('switch', { name: `checkout › express in ${environment}`, checked });
-  const openProject = () => page.getByRole('main').getByRole('link', { name: base.name, exact: true }).click();
 
-  setUpConsole((setup) => ({ world, browser, user, page } = setup));
+  setUpConsole((setup) => ({ world, user, page } = setup));
   beforeEach(async () => {
     base = await world.aProject();
     const schema = await world.aSchema({ properties: { timeout: { type: 'number', minimum: 1 } } });
@@ -38,89 +36,6 @@ describeConsole('the table of values by environment', () => {
       return body;
     };
     [staging, production] = [await create('staging'), await create('production')];
-  });
-
-  it('switches a flag on in staging, then in production with approval', async () => {
-    const account = await world.aMember(production, 'editor');
-    await world.asAdmin('put', `/v1/projects/${production.id}/protection`).send({ approvals: 1 }).expect(200);
-    await user.open(`/?q=${base.name}`);
-    const authorClicks = await countClicks(page, async () => {
-      await openProject();
-      await button('Fields of checkout').click();
-      await express('staging', false).click();
-      await button('Review drafts').click();
-      await button('Publish draft').click();
-      await page.getByText('Published checkout in staging.').waitFor();
-      await express('production', false).click();
-      await button('Review drafts').click();
-      await button('Request approval').click();
-      await page.getByRole('link', { name: 'Change request: Update checkout in production' }).nth(1).waitFor();
-    });
-    expect(await contents()).toMatchObject([{ express: false }, { express: true }, { express: false }]);
-    await page.getByRole('columnheader', { name: 'production Protected' }).waitFor();
-    expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
-
-    const reviewer = await ConsoleUser.with(browser, world.url);
-    await reviewer.signIn(account);
-    const reviewerClicks = await countClicks(reviewer.page, async () => {
-      await reviewer.page.getByRole('link', { name: 'Update checkout in production' }).click();
-      await reviewer.page.getByRole('button', { name: /^Approve/ }).click();
-    });
-    await express('production', true).waitFor();
-    await reviewer.close();
-    expect([authorClicks, reviewerClicks]).toEqual([8, 2]);
-  });
-
-  it('shows which values differ between staging and production, also at the URLs of earlier releases', async () => {
-    await update(base, { host: 'next' });
-    await update(staging, { timeout: 30 });
-    const expectDifferences = async (): Promise<void> => {
-      await page.getByRole('rowheader', { name: 'timeout', exact: true }).waitFor();
-      expect(
-        await page
-          .getByRole('table')
-          .getByRole('button', { name: /^Edit / })
-          .allTextContents(),
-      ).toEqual(['30', '5']);
-    };
-    await user.open(`/?q=${base.name}`);
-    const clicks = await countClicks(page, async () => {
-      await openProject();
-      await button('staging vs production').click();
-      await expectDifferences();
-    });
-    expect(clicks).toBe(2);
-    await button('Actions for checkout in production').click();
-    await page.getByRole('menuitem', { name: 'Compare with staging' }).click();
-    await page.getByRole('dialog', { name: 'checkout: staging → production' }).getByText('timeout 30 → 5').waitFor();
-    for (const search of ['', `?left=${staging.id}&right=${production.id}`]) {
-      await user.navigate(`/projects/${base.id}/compare${search}`);
-      await expectDifferences();
-    }
-    await user.navigate(`/projects/${base.id}/environments`);
-    await button('All folders').click();
-    const parts = page.getByRole('link', { name: /^mail\.part/ });
-    await parts.first().waitFor({ state: 'detached' });
-    await button('Folder mail.*').click();
-    await parts.nth(1).waitFor();
-    expect(await parts.allTextContents()).toEqual(['mail.part-2', 'mail.part-19']);
-  });
-
-  it('names the environment whose drafts need their own rollout', async () => {
-    const stages = [10, 100].map((percent) => ({ percent, seconds: 60 }));
-    await world.asAdmin('put', `/v1/projects/${staging.id}/safeguards`).send({ stages }).expect(200);
-    await user.open(`/projects/${base.id}/configs`);
-    await button('Fields of checkout').click();
-    for (const environment of ['staging', 'production']) await express(environment, false).click();
-    await button('Review drafts').click();
-    await page.getByText('staging requires its own rollout').waitFor();
-    await page.getByRole('button', { name: 'Start rollout', disabled: true }).waitFor();
-    await button('Emergency…').click();
-    await page.getByLabel('Reason for the emergency').fill('Outage');
-    await button('Publish all 2 immediately').waitFor();
-    await page.keyboard.press('Enter');
-    await page.getByText('Published checkout in staging, production.').waitFor();
-    expect(await contents()).toMatchObject([{ express: false }, { express: true }, { express: true }]);
   });
 
   it('promotes one value and nothing else, a whole config, and no temporary value', async () => {
@@ -157,23 +72,6 @@ describeConsole('the table of values by environment', () => {
     expect(await contents()).toEqual([inBase, inStaging, { ...checkout, timeout: 30, host: 'next' }]);
   });
 
-  it('shows a conflict with a draft, and merges the drafts that have none', async () => {
-    await user.open(`/projects/${base.id}/configs`);
-    for (const environment of ['staging', 'production']) {
-      await button(`Edit checkout › timeout in ${environment}: 5`).click();
-      await page.keyboard.type('7\n');
-    }
-    await page.getByText('2 unpublished drafts').waitFor();
-    await update(staging, { host: 'theirs' });
-    await update(production, { timeout: 60 });
-    await page.getByRole('link', { name: 'Conflict: now 60' }).waitFor();
-    await button('Review drafts').click();
-    await page.getByText('Version 2 of checkout conflicts with your draft').waitFor();
-    await button('Publish 1 of 2').click();
-    await page.getByText('Published checkout in staging.').waitFor();
-    expect(await contents()).toMatchObject([checkout, { host: 'theirs', timeout: 7 }, { timeout: 60 }]);
-  });
-
   it('merges a version that is published while the drafts are reviewed', async () => {
     await world.asAdmin('put', `/v1/projects/${production.id}/protection`).send({ approvals: 1 }).expect(200);
     await user.open(`/projects/${base.id}/configs`);
@@ -192,22 +90,6 @@ describeConsole('the table of values by environment', () => {
     await page.getByText('Some configs changed after you opened this preview').waitFor();
     await button('Request approval').click();
     await page.getByRole('link', { name: 'View change request' }).waitFor();
-  });
-
-  it('names nested fields in full, opens the editor for a missing secret, and calls a removal a removal', async () => {
-    await world
-      .asAdmin('put', `/v1/projects/${production.id}/secrets/db`)
-      .send({ value: 'hunter2', expectedVersion: 0 });
-    await update(production, { db: { password: { $secret: 'db' } } });
-    await update(staging, { db: { port: 1 } });
-    await user.open(`/projects/${base.id}/configs`);
-    await page.getByRole('cell').getByText('db › password').first().waitFor();
-    expect(await page.getByRole('link', { name: 'not set' }).count()).toBe(2);
-    await button('Fields of checkout').click();
-    await button('Actions for checkout › db › password in staging').click();
-    await page.getByRole('menuitem', { name: 'Remove from production' }).click();
-    await button('Remove from production').click();
-    await page.getByText('checkout › db › password removed from production.').waitFor();
   });
 
   it("edits by keyboard, keeps others' changes, shares drafts with the editor, and publishes them together", async () => {

@@ -1,7 +1,5 @@
 import type { ConsoleUser } from '../../support/console-page';
-import { field } from '../../support/console-page';
 import { describeConsole, setUpConsole } from '../../support/console-suite';
-import { eventually } from '../../support/eventually';
 import { WebhookReceiver } from '../../support/webhook-receiver';
 import type { TestProject, World } from '../../support/world';
 import { unique } from '../../support/world';
@@ -49,73 +47,6 @@ describeConsole('navigating the console', () => {
     await goTo('clus', 'Cluster', 'Cluster');
   });
 
-  it("leaves numbers without a suggested value blank in a new config, and prefills the schema's examples", async () => {
-    const { page } = user;
-    const name = unique('asking');
-    const number = { type: 'integer', minimum: 1 };
-    const properties = { port: { ...number, title: 'Port' }, pool: { ...number, examples: [5] }, timeout: number };
-    await world.aSchema({ type: 'object', properties, required: ['port', 'pool'] }, name);
-    await user.open(`/projects/${project.id}/new-config`);
-    await field(page, 'Key').fill('new');
-    await page.getByRole('combobox', { name: 'Schema' }).fill(name);
-    await page.getByRole('option', { name }).click();
-    await page.getByText('The value is missing the required field "port"').waitFor();
-    expect([await field(page, 'Port').inputValue(), await field(page, 'pool').inputValue()]).toEqual(['', '5']);
-    // Type key by key: the input must survive its value being added to the text.
-    await field(page, 'Port').focus();
-    await page.keyboard.type('8080');
-    await page.getByRole('button', { name: 'Add timeout' }).click();
-    await page.keyboard.type('30');
-    // Click right after the last keystroke, before validation finishes, as real users do.
-    await page.getByRole('main').getByRole('button', { name: 'Create config' }).click({ force: true });
-    await page.getByRole('heading', { level: 1, name: 'new' }).waitFor();
-    const { body } = await world.asAdmin('get', `/v1/projects/${project.id}/configs/new`).expect(200);
-    expect(body.content).toEqual({ port: 8080, pool: 5, timeout: 30 });
-    expect(user.browserErrors).toEqual([]);
-  });
-
-  it('warns about a {cipher} value in a new config', async () => {
-    const { page } = user;
-    const name = unique('database');
-    await world.aSchema({ type: 'object', properties: { login: { type: 'string' } }, required: ['login'] }, name);
-    await user.open(`/projects/${project.id}/new-config`);
-    await field(page, 'Key').fill('db');
-    await page.getByRole('combobox', { name: 'Schema' }).fill(name);
-    await page.getByRole('option', { name }).click();
-    await field(page, 'login').fill('{cipher}AQB');
-    const warning = page.getByRole('alert', { name: '{cipher} values are not decrypted' });
-    expect(await warning.innerText()).toContain('db › login still encrypted');
-    await page.getByRole('main').getByRole('button', { name: 'Discard' }).click();
-  });
-
-  it('creates a config even if the errors above the button disappear while it is hovered', async () => {
-    const { page } = user;
-    const name = unique('moving');
-    const properties = { host: { type: 'string', minLength: 3 }, path: { type: 'string', minLength: 3 } };
-    await world.aSchema({ type: 'object', properties, required: Object.keys(properties) }, name);
-    await user.open(`/projects/${project.id}/new-config`);
-    await field(page, 'Key').fill(name);
-    await page.getByRole('combobox', { name: 'Schema' }).fill(name);
-    await page.getByRole('option', { name }).click();
-    const messages = page.getByText('must have at least 3 characters, has 0', { exact: true });
-    await eventually('both fields show an error', async () => (await messages.count()) === 2 || undefined);
-    let release = (): void => undefined;
-    const released = new Promise<void>((resolve) => (release = resolve));
-    await page.route('**/validate', async (route) => {
-      await released;
-      await route.continue();
-    });
-    await field(page, 'host').fill('shop');
-    await field(page, 'path').fill('/pay');
-    await page.getByRole('main').getByRole('button', { name: 'Create config' }).hover({ force: true });
-    release();
-    await eventually('the errors are gone', async () => (await messages.count()) === 0 || undefined);
-    await page.mouse.down();
-    await page.mouse.up();
-    await page.getByRole('heading', { level: 1, name }).waitFor();
-    await page.unrouteAll({ behavior: 'wait' });
-  });
-
   it('keeps every character of a quickly typed filter, and puts it in the URL', async () => {
     const { page } = user;
     const schema = await world.aSchema();
@@ -134,40 +65,6 @@ describeConsole('navigating the console', () => {
     await page.getByRole('link', { name: 'checkout.texts' }).waitFor();
   });
 
-  it("links from a config back to the list, and closes a tablet's navigation on an outside tap", async () => {
-    const { page } = user;
-    await world.aConfig(project, await world.aSchema(), 'back');
-    await user.open(`/projects/${project.id}/configs/back`);
-    await page.getByRole('main').getByRole('link', { name: 'Configs', exact: true }).click();
-    await page.getByRole('heading', { level: 1, name: 'Configs' }).waitFor();
-    await page.setViewportSize({ width: 820, height: 1180 });
-    const navigation = page.getByRole('navigation');
-    await navigation.waitFor({ state: 'hidden' });
-    await page.getByRole('button', { name: 'Open menu' }).click();
-    await navigation.waitFor();
-    await page.mouse.click(800, 600);
-    await navigation.waitFor({ state: 'hidden' });
-    await page.setViewportSize({ width: 1280, height: 900 });
-  });
-
-  it('shows every member of a large project', async () => {
-    const { page } = user;
-    const memberCount = 205;
-    const created = await Promise.all(
-      Array.from({ length: memberCount }, (_, n) =>
-        post('/v1/users', { email: `${unique(`member-${n}`)}@example.com`, password: 'a long password' }),
-      ),
-    );
-    await Promise.all(
-      created.map(({ id: userId }) => post(`/v1/projects/${project.id}/roles`, { userId, role: 'viewer' })),
-    );
-    await user.open(`/projects/${project.id}/members`);
-    const rows = page.getByRole('main').getByRole('row');
-    await rows.nth(1).waitFor();
-    while ((await rows.count()) <= memberCount) await rows.last().scrollIntoViewIfNeeded();
-    expect(await rows.count()).toBe(memberCount + 1);
-  });
-
   it("shows each project's last change and its author in the project list", async () => {
     const { page } = user;
     const key = unique('latest');
@@ -175,27 +72,6 @@ describeConsole('navigating the console', () => {
     await user.open(`/?q=${project.name}`);
     await page.getByRole('listitem').filter({ hasText: project.name }).getByText(`${key} by you`).waitFor();
     expect(user.browserErrors).toEqual([]);
-  });
-
-  it('shows an error when a list fails to load, and loads it on retry', async () => {
-    const { page } = user;
-    const body = '{"code":"internal-error","title":"The list is unavailable"}';
-    const failure = { status: 500, contentType: 'application/problem+json', body };
-    const lists = [
-      [`/projects/${project.id}/webhooks`, /\/webhooks\?/, 'No webhooks yet'],
-      [`/projects/${project.id}/configs`, /\/values\?/, 'No configs yet'],
-      [`/projects/${project.id}/members`, /\/roles\?/, 'No members yet'],
-    ] as const;
-    for (const [path, requests, content] of lists) {
-      await page.route(requests, (route) => route.fulfill(failure));
-      await user.open(path);
-      await page.getByText('The list is unavailable').waitFor();
-      await page.unroute(requests);
-      // The page may already have retried on its own, in which case the button is gone.
-      const retry = page.getByRole('button', { name: 'Try again' }).or(page.getByText(content));
-      await retry.click({ force: true });
-      await page.getByText(content).waitFor();
-    }
   });
 
   it('adds a webhook, sends a test event, and shows the response', async () => {

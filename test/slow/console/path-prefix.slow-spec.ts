@@ -4,7 +4,7 @@ import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser } from 'playwright-core';
 import { ConsoleUser, field, publish } from '../../support/console-page';
-import { describeConsole, setUpConsole } from '../../support/console-suite';
+import { describeConsole, setUpBrowser } from '../../support/console-suite';
 import { DocumentationPage } from '../../support/documentation-page';
 import type { World } from '../../support/world';
 
@@ -17,7 +17,7 @@ describeConsole('the console behind a proxy with a path prefix', () => {
   let proxy: Server;
   let url: string;
 
-  setUpConsole((setup) => ({ world, browser } = setup));
+  setUpBrowser((setup) => ({ world, browser } = setup));
   beforeAll(async () => {
     proxy = createServer((incoming, outgoing) => {
       const { method, headers, url: path = '' } = incoming;

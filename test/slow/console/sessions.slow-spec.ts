@@ -1,6 +1,6 @@
 import type { Browser, Page } from 'playwright-core';
 import { ConsoleUser, field } from '../../support/console-page';
-import { describeConsole, setUpConsole } from '../../support/console-suite';
+import { describeConsole, setUpBrowser } from '../../support/console-suite';
 import type { Session, TestProject, World } from '../../support/world';
 
 describeConsole('a browser session with several tabs', () => {
@@ -14,7 +14,7 @@ describeConsole('a browser session with several tabs', () => {
   /** The access token of the other tab. */
   let accessToken: string;
 
-  setUpConsole((setup) => ({ world, browser } = setup));
+  setUpBrowser((setup) => ({ world, browser } = setup));
   beforeEach(async () => {
     project = await world.aProject();
     const { key } = await world.aConfig(project, await world.aSchema(), undefined, { port: 8080 });
@@ -68,22 +68,5 @@ describeConsole('a browser session with several tabs', () => {
     expect(await other.evaluate(`Object.keys(sessionStorage).filter((name) => name.startsWith('draft ')).length`)).toBe(
       0,
     );
-  });
-
-  it('revokes the session whose cookie it replaces', async () => {
-    const { email, password } = world.admin;
-    const createSession = (cookie: string) =>
-      fetch(`${world.url}/console/session`, {
-        method: 'POST',
-        headers: { 'Sec-Fetch-Site': 'same-origin', 'Content-Type': 'application/json', cookie },
-        body: JSON.stringify({ email, password }),
-      });
-    const first = await createSession('');
-    const { accessToken: previous } = (await first.json()) as { readonly accessToken: string };
-    const statusOf = async (token: string) => (await world.as({ accessToken: token }, 'get', '/v1/auth/me')).status;
-    expect(await statusOf(previous)).toBe(200);
-    const second = await createSession((first.headers.get('set-cookie') ?? '').split(';')[0] ?? '');
-    const { accessToken: current } = (await second.json()) as { readonly accessToken: string };
-    expect([await statusOf(previous), await statusOf(current)]).toEqual([401, 200]);
   });
 });

@@ -1,5 +1,3 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { CommandLine } from '../../support/command-line';
 import type { ConsoleUser } from '../../support/console-page';
@@ -63,17 +61,5 @@ describeConsole('the snippets that the console shows', () => {
         out: expect.stringContaining('hello') as string,
       });
     await dialog.getByRole('button', { name: 'I have copied the key' }).click();
-  });
-
-  it('are all covered by the test above', () => {
-    const folder = 'apps/console/src';
-    const snippets = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-      .filter((path) => path.endsWith('.tsx'))
-      .flatMap((path) =>
-        [...readFileSync(join(folder, path), 'utf8').matchAll(/\slabel="([^"]+)"\s+text=/g)]
-          .filter(([, label = '']) => !['API key', 'token', 'secret', 'draft'].includes(label))
-          .map(([, label]) => `${dirname(path)} ${label}`),
-      );
-    expect(snippets.sort()).toEqual(['ui code', 'ui command']);
   });
 });

@@ -1,12 +1,12 @@
 import type { Browser } from 'playwright-core';
-import { adminEmail, adminPassword } from '../cluster/clients/administrator';
-import { createProject } from '../cluster/clients/workload';
-import type { ClusterOfProcesses } from '../cluster/processes/cluster-of-processes';
-import { withCluster } from '../cluster/processes/cluster-of-processes';
-import { ConsoleUser, field, publish } from '../support/console-page';
-import { describeConsole } from '../support/console-suite';
-import { launchChromium } from '../support/documentation-page';
-import { eventually } from '../support/eventually';
+import { adminEmail, adminPassword } from '../../cluster/clients/administrator';
+import { createProject } from '../../cluster/clients/workload';
+import type { ClusterOfProcesses } from '../../cluster/processes/cluster-of-processes';
+import { withCluster } from '../../cluster/processes/cluster-of-processes';
+import { ConsoleUser, field, publish } from '../../support/console-page';
+import { describeConsole } from '../../support/console-suite';
+import { launchChromium } from '../../support/documentation-page';
+import { eventually } from '../../support/eventually';
 
 const key = 'typed';
 const admin = { email: adminEmail, password: adminPassword };

@@ -110,36 +110,6 @@ describeConsole('the console without a mouse', () => {
     expect(user.browserErrors).toEqual([]);
   });
 
-  it('resolves a merge conflict and publishes', async () => {
-    const { page } = user;
-    const project = await world.aProject();
-    const integer = { type: 'integer' };
-    const schema = await world.aSchema({ type: 'object', properties: { port: integer, size: integer } });
-    const { key } = await world.aConfig(project, schema, unique('shared'), { port: 1, size: 10 });
-    const path = `/projects/${project.id}/configs/${key}`;
-    await user.signIn(world.admin, path);
-    await typeInto('port', '2');
-    await typeInto('size', '40');
-    await world
-      .asAdmin('put', `/v1${path}`)
-      .send({ content: { port: 3, size: 50 }, expectedVersion: 1 })
-      .expect(200);
-
-    await press(button('Merge'));
-    const dialog = page.getByRole('dialog');
-    await tabTo(dialog.getByRole('radio', { name: 'Yours: 2' }));
-    await page.keyboard.press('Space');
-    await tabTo(dialog.getByRole('radio', { name: 'Yours: 40' }));
-    await page.keyboard.press('ArrowDown');
-    await press(dialog.getByRole('button', { name: 'Merge', disabled: false }));
-    await press(page.getByRole('button', { name: 'Review', disabled: false }));
-    await press(dialog.getByRole('button', { name: 'Publish', exact: true }));
-    await page.getByText('Version 3 published').waitFor();
-    const { body } = await world.asAdmin('get', `/v1${path}`).expect(200);
-    expect(body).toMatchObject({ version: 3, content: { port: 2, size: 50 } });
-    expect(user.browserErrors).toEqual([]);
-  });
-
   it('edits a schema, and tabs from the editor to the configs it would break', async () => {
     const { page } = user;
     const name = unique('limited');

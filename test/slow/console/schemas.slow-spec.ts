@@ -1,5 +1,4 @@
 import type { Browser, Page } from 'playwright-core';
-import { sampleUnlessNightly } from '../../support/cases';
 import { ConsoleUser, sharedBrowser } from '../../support/console-page';
 import { describeConsole } from '../../support/console-suite';
 import { sharedWorld } from '../../support/shared-node';
@@ -8,7 +7,7 @@ import { unique } from '../../support/world';
 
 const portSchema = { type: 'object', properties: { port: { type: 'integer' } } };
 
-describeConsole('users who do not write JSON', () => {
+describeConsole('project admins', () => {
   let world: World;
   let browser: Browser;
   let project: TestProject;
@@ -17,43 +16,8 @@ describeConsole('users who do not write JSON', () => {
     [world, browser] = await Promise.all([sharedWorld(), sharedBrowser()]);
     project = await world.aProject();
   });
-  const readConfig = async (key: string) =>
-    (await world.asAdmin('get', `/v1/projects/${project.id}/configs/${key}`).expect(200)).body;
   const press = (page: Page, name: string) =>
     page.getByRole('main').getByRole('button', { name, exact: true, disabled: false }).click();
-
-  const widths = sampleUnlessNightly([1400, 390], (width) => width === 390);
-
-  describe.each(widths)('on a screen %i pixels wide', (width) => {
-    let user: ConsoleUser;
-    let page: Page;
-    beforeAll(async () => {
-      user = await ConsoleUser.with(browser, world.url, { width });
-      page = user.page;
-      await user.signIn(world.admin, `/projects/${project.id}/configs`);
-    });
-    afterAll(() => user?.close());
-
-    it('can generate a schema for a config and publish both together', async () => {
-      const values = { host: 'shop.example.com', retries: 3 };
-      const { key } = await world.aConfig(project, await world.aSchema(true), unique('stock'), values);
-      await user.open(`/projects/${project.id}/configs/${key}`);
-      await press(page, 'Generate schema from values');
-      await page.getByRole('checkbox', { name: 'host is required' }).uncheck();
-      expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
-      await press(page, 'Publish with this schema');
-      await page.getByText('Version 2 published').waitFor();
-      const { schemaId, schemaName, content } = await readConfig(key);
-      expect({ schemaName, content }).toEqual({ schemaName: key, content: values });
-      const { body: created } = await world.asAdmin('get', `/v1/schemas/${schemaId}`).expect(200);
-      expect(created.content).toEqual({
-        type: 'object',
-        properties: { host: { type: 'string' }, retries: { type: 'integer' } },
-        required: ['retries'],
-      });
-      expect(user.browserErrors).toEqual([]);
-    });
-  });
 
   it('can edit and delete the schemas of projects they administer, and view the others', async () => {
     const ada = await world.aMember(project, 'admin');

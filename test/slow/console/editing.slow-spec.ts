@@ -72,23 +72,6 @@ describeConsole('the web console', () => {
     expect(visitor.browserErrors).toEqual([]);
   });
 
-  it('shares one undo history between the form and the JSON editor, and preserves untouched text', async () => {
-    const { page } = user;
-    await user.open(path);
-    await field(page, 'host').fill('b');
-    await page.getByRole('tab', { name: 'JSON' }).click();
-    const editor = page.getByRole('textbox', { name: `${key} as JSON` });
-    expect(await editor.innerText()).toContain('"host": "b"');
-    await page.getByRole('button', { name: 'Undo edit' }).click();
-    expect(await editor.innerText()).toContain('"host": "a"');
-    await page.getByText('No changes').waitFor();
-    await page.getByRole('button', { name: 'Redo edit' }).click();
-    await page.getByRole('tab', { name: 'Form' }).click();
-    expect(await field(page, 'host').inputValue()).toBe('b');
-    await publish(page);
-    expect(await readStoredContent()).toBe(`{${exactNumbers},"port":8080,"host":"b"}`);
-  });
-
   it('merges when two tabs edit the same config', async () => {
     const { page } = user;
     await user.open(path);

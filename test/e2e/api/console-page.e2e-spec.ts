@@ -55,4 +55,21 @@ describe('serving /console', () => {
     }
     expect((await fetch(`${world.url}/v1/auth/me`, { headers: { cookie } })).status).toBe(401);
   });
+
+  it('revokes the session whose cookie it replaces', async () => {
+    const { email, password } = world.admin;
+    const createSession = (cookie: string) =>
+      fetch(`${world.url}/console/session`, {
+        method: 'POST',
+        headers: { 'Sec-Fetch-Site': 'same-origin', 'Content-Type': 'application/json', cookie },
+        body: JSON.stringify({ email, password }),
+      });
+    const first = await createSession('');
+    const { accessToken: previous } = (await first.json()) as { readonly accessToken: string };
+    const statusOf = async (token: string) => (await world.as({ accessToken: token }, 'get', '/v1/auth/me')).status;
+    expect(await statusOf(previous)).toBe(200);
+    const second = await createSession((first.headers.get('set-cookie') ?? '').split(';')[0] ?? '');
+    const { accessToken: current } = (await second.json()) as { readonly accessToken: string };
+    expect([await statusOf(previous), await statusOf(current)]).toEqual([401, 200]);
+  });
 });

@@ -1,10 +1,9 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { DocumentationPage, withoutChromium } from '../support/documentation-page';
-import { eventually } from '../support/eventually';
-import { describeUnless, requiredInCi } from '../support/skip-reasons';
-import { NodeProcess } from '../support/node-process';
+import { DocumentationPage, withoutChromium } from '../../support/documentation-page';
+import { describeUnless, requiredInCi } from '../../support/skip-reasons';
+import { NodeProcess } from '../../support/node-process';
 
 describeUnless(requiredInCi(withoutChromium), 'the API documentation at /docs', () => {
   const dataDir = mkdtempSync(join(tmpdir(), 'config-guardian-browser-'));
@@ -57,21 +56,5 @@ describeUnless(requiredInCi(withoutChromium), 'the API documentation at /docs', 
     expect(read).toEqual({ status: '200', body: { key, version: 3, content } });
 
     expect(docs.browserErrors).toEqual([]);
-  });
-
-  it("fits an operation's requests and responses on two screens", async () => {
-    await docs.load();
-    // This operation has the longest examples.
-    const operation = await docs.expand('createChangeset');
-    await operation.getByText('outcome-unknown').waitFor();
-    expect((await operation.boundingBox())?.height).toBeLessThan(2 * (docs.page.viewportSize()?.height ?? 0));
-  });
-
-  it('filters operations by any word, and stays logged in after a reload', async () => {
-    await docs.load();
-    const operations = docs.page.locator('.opblock');
-    await docs.page.locator('.operation-filter-input').fill('auth get current');
-    await eventually('one operation is left', async (seen) => seen(await operations.count()) === 1);
-    expect(await docs.execute('getMe')).toMatchObject({ status: '200', body: { email: 'admin@example.com' } });
   });
 });

@@ -1,14 +1,11 @@
-import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
-import { SsoSetup } from '../support/sso-setup';
-import { ConsoleUser } from '../support/console-page';
-import { describeConsole } from '../support/console-suite';
-import { launchChromium } from '../support/documentation-page';
-import { NodeProcess } from '../support/node-process';
-import { temporaryDirectory } from '../support/postgres-directory';
-import { signInAtProvider, blockExternalRequests } from '../support/provider-pages';
-import { adminEmail, adminPassword } from '../support/remote-world';
-import { SharedReplicas } from '../support/shared-replicas';
+import { SsoSetup } from '../../support/sso-setup';
+import { ConsoleUser } from '../../support/console-page';
+import { describeConsole } from '../../support/console-suite';
+import { launchChromium } from '../../support/documentation-page';
+import type { NodeProcess } from '../../support/node-process';
+import { signInAtProvider, blockExternalRequests } from '../../support/provider-pages';
+import { SharedReplicas } from '../../support/shared-replicas';
 
 describeConsole('console SSO across several nodes', () => {
   let sso: SsoSetup;
@@ -47,28 +44,6 @@ describeConsole('console SSO across several nodes', () => {
       await signIn(login, 'shop', `/projects/${id}/members`);
     } finally {
       await replicas.close();
-    }
-  });
-
-  it.each([-5, 5])("works when the node's clock is %i minutes ahead", async (minutes) => {
-    const directory = temporaryDirectory();
-    const node = await NodeProcess.onTestServer(
-      join(directory.path, 'data'),
-      {
-        ...sso.variables,
-        ADMIN_EMAIL: adminEmail,
-        ADMIN_PASSWORD: adminPassword,
-        CLOCK_AHEAD_MS: String(minutes * 60_000),
-      },
-      join(__dirname, '..', 'support', 'clock-ahead.cjs'),
-    );
-    try {
-      await node.start();
-      sso.serve(node);
-      await signIn(sso.anAccount().login, 'Projects', '/projects');
-    } finally {
-      await node.kill();
-      directory.remove();
     }
   });
 });

@@ -1,9 +1,12 @@
 import type { Browser } from 'playwright-core';
+import { sampleUnlessNightly } from '../../support/cases';
 import { ConsoleUser } from '../../support/console-page';
 import { describeConsole, setUpConsole } from '../../support/console-suite';
 import type { World } from '../../support/world';
 import type { MarkupFixture } from './markup-fixture';
 import { markup, injectedElement, createMarkupFixture } from './markup-fixture';
+
+type Screen = readonly [name: string, path: (ids: MarkupFixture) => string, expectedText: string];
 
 describeConsole('every screen of the console', () => {
   let world: World;
@@ -17,7 +20,7 @@ describeConsole('every screen of the console', () => {
   });
 
   /** Each screen with a text that appears once it has loaded: user-provided text, if it shows any. */
-  const screens: readonly (readonly [name: string, path: (ids: MarkupFixture) => string, expectedText: string])[] = [
+  const screens: readonly Screen[] = [
     ['projects', () => '/', markup],
     ['configs', ({ projectId }) => `/projects/${projectId}/configs`, markup],
     ['a config as a form', ({ projectId, key }) => `/projects/${projectId}/configs/${key}`, markup],
@@ -82,12 +85,26 @@ describeConsole('every screen of the console', () => {
     await stranger.close();
   });
 
-  it.each(screens)('%s: is accessible, fits a phone, and escapes user-provided text', async (_, path, expectedText) => {
-    const { page } = user;
-    await user.open(path(fixture));
-    await page.getByRole('main').getByText(expectedText).first().waitFor();
-    expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
-    expect(await page.locator(injectedElement).count()).toBe(0);
+  async function show([, path, expectedText]: Screen): Promise<void> {
+    await user.navigate(path(fixture));
+    await user.page.getByRole('main').getByText(expectedText).first().waitFor();
+  }
+
+  it.each(screens)('%s: escapes user-provided text', async (...screen) => {
+    await show(screen);
+
+    expect(await user.page.locator(injectedElement).count()).toBe(0);
     expect(user.browserErrors).toEqual([]);
   });
+
+  const sample = ['projects', 'configs', 'a config as a form', 'a change request'];
+
+  it.each(sampleUnlessNightly(screens, ([name]) => sample.includes(name)))(
+    '%s: is accessible and fits a phone',
+    async (...screen) => {
+      await show(screen);
+
+      expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
+    },
+  );
 });

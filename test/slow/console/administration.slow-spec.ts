@@ -1,27 +1,29 @@
-import type { Locator, Page } from 'playwright-core';
-import type { ConsoleUser } from '../../support/console-page';
+import type { Browser, Locator, Page } from 'playwright-core';
+import { ConsoleUser } from '../../support/console-page';
 import { describeConsole, setUpConsole } from '../../support/console-suite';
-import { respondWith, WebhookReceiver } from '../../support/webhook-receiver';
-import type { TestProject, World } from '../../support/world';
+import type { Session, TestProject, World } from '../../support/world';
 import { unique } from '../../support/world';
 
 describeConsole('administration in the console', () => {
   let world: World;
+  let browser: Browser;
   let user: ConsoleUser;
   let page: Page;
   let project: TestProject;
 
-  setUpConsole((setup) => ({ world, user, page } = setup));
+  setUpConsole((setup) => ({ world, browser, user, page } = setup));
   beforeEach(async () => {
     project = await world.aProject();
   });
   afterEach(() => expect(user.browserErrors).toEqual([]));
 
-  const button = (name: string): Locator => page.getByRole('button', { name, exact: true });
+  const button = (name: string, on = page): Locator => on.getByRole('button', { name, exact: true });
+  const inDialog = (name: string, on = page): Locator =>
+    on.getByRole('dialog').getByRole('button', { name, exact: true });
   /** Clicks a button and confirms its dialog. */
   const confirm = async (name: string, confirmLabel = name): Promise<void> => {
     await button(name).click();
-    await page.getByRole('dialog').getByRole('button', { name: confirmLabel, exact: true }).click();
+    await inDialog(confirmLabel).click();
   };
   const copyRevealed = async (label: string): Promise<string> => {
     const text = await page.getByRole('dialog').getByLabel(label, { exact: true }).innerText();
@@ -72,7 +74,6 @@ describeConsole('administration in the console', () => {
     await page.getByText(`${email} can sign in now`).waitFor();
     expect((await logIn()).status).toBe(200);
     await button(`Edit ${email}`).click();
-    expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
     await dialog.getByLabel('New password', { exact: true }).fill('another long password');
     await dialog.getByLabel('System administrator').check();
     await dialog.getByRole('button', { name: 'Save', exact: true }).click();
@@ -84,58 +85,61 @@ describeConsole('administration in the console', () => {
     expect((await logIn('another long password')).status).toBe(401);
   });
 
-  it("shows a webhook's failed deliveries, then edits it, rotates its secret and deletes it", async () => {
-    const receiver = await WebhookReceiver.start(respondWith(500));
-    const hooks = `/v1/projects/${project.id}/webhooks`;
-    const { body } = await world.asAdmin('post', hooks).send({ url: receiver.url }).expect(201);
-    await user.open(`/projects/${project.id}/webhooks/${body.id}`);
-    await button('Send test event').click();
-    await page.getByText(/^failed .+, next attempt in /).waitFor();
-    await page.getByRole('cell', { name: '500', exact: true }).waitFor();
-    await button('Show request').click();
-    await page.getByText(`POST ${receiver.url}`).waitFor();
-    await page.getByText('"type": "webhook.test"').waitFor();
-    await page.getByText(/^\d+ ms$/).waitFor();
-    expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
-    receiver.respond = respondWith(204);
-    await button('Redeliver').click();
-    await page.getByText('delivered', { exact: true }).waitFor();
+  it('revokes one session, and all sessions on a password change or on signing out everywhere', async () => {
+    const member = await world.aUser();
+    const visitor = await ConsoleUser.with(browser, world.url);
+    const { page: visitorPage } = visitor;
+    await visitor.signIn(member, '/account');
+    /** Access tokens work until they expire, so check the refresh token. */
+    const isRenewed = async ({ refreshToken }: Session): Promise<boolean> =>
+      (await world.http('post', '/v1/auth/refresh').send({ refreshToken })).status === 200;
+    // The first row is this browser, which has no Revoke button.
+    await visitorPage.getByRole('table').first().getByRole('button', { name: 'Revoke', exact: true }).click();
+    await visitorPage.getByLabel('Your password', { exact: true }).fill(member.password);
+    await inDialog('Revoke', visitorPage).click();
+    await visitorPage.getByText('Session revoked').waitFor();
+    expect(await isRenewed(member)).toBe(false);
 
-    await button('Edit').click();
-    const dialog = page.getByRole('dialog');
-    expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
-    const changed = {
-      url: `${receiver.url}/moved`,
-      description: 'Tells the team',
-      format: 'slack',
-      includeEnvironments: true,
-      events: ['config.changed', 'request.opened'],
-    };
-    await dialog.getByLabel('Payload URL').fill(changed.url);
-    await dialog.getByLabel('Description').fill(changed.description);
-    await dialog.getByLabel('The API key is rotated').uncheck();
-    await dialog.getByLabel('A failing webhook is disabled').uncheck();
-    await dialog.getByLabel('A change request is opened').check();
-    await dialog.getByLabel('Chat message').check();
-    await dialog.getByLabel('Include events from').check();
-    await dialog.getByRole('button', { name: 'Save', exact: true }).click();
-    const masked = `${new URL(changed.url).origin}/…`;
-    await page.getByRole('heading', { level: 1, name: masked }).waitFor();
-    await page.getByText(changed.description).waitFor();
-    expect((await world.asAdmin('get', `${hooks}/${body.id}`)).body).toMatchObject(changed);
+    const { email } = member;
+    const password = 'another long password';
+    await visitorPage.getByLabel('Current password', { exact: true }).fill(member.password);
+    await visitorPage.getByLabel('New password', { exact: true }).fill(password);
+    await button('Change password', visitorPage).click();
+    await visitorPage.getByText('Password changed').waitFor();
+    await visitorPage.reload();
+    await visitorPage.getByLabel('Email').waitFor();
+    const old = await world.http('post', '/v1/auth/login').send({ email, password: member.password });
+    expect(old.status).toBe(401);
 
-    await confirm('Rotate secret');
-    const secret = await copyRevealed('secret');
-    expect([secret.startsWith('whsec_'), secret === body.secret]).toEqual([true, false]);
-    await confirm('Delete');
-    await page.getByText('Webhook deleted').waitFor();
-    await world.asAdmin('get', `${hooks}/${body.id}`).expect(404);
-    await button(`Restore ${masked}`).waitFor();
-    expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
-    await button('Undo delete').click();
-    await page.getByText(`Restored ${masked}`).waitFor();
-    await page.getByRole('main').getByRole('link', { name: masked }).waitFor();
-    expect((await world.asAdmin('get', `${hooks}/${body.id}`)).body).toMatchObject(changed);
-    await receiver.stop();
+    await visitor.signIn({ email, password }, '/account');
+    const elsewhere = await world.logIn(email, password);
+    await button('Sign out everywhere', visitorPage).click();
+    await visitorPage.getByLabel('Your password', { exact: true }).fill(password);
+    await inDialog('Sign out everywhere', visitorPage).click();
+    await visitorPage.getByLabel('Email').waitFor();
+    expect(await isRenewed(elsewhere)).toBe(false);
+    await visitor.close();
+  });
+
+  it('transfers leadership to another node', async () => {
+    // One node is enough to check the page's request. Real clusters have their own suites.
+    const other = { id: 'node-2', role: 'voter', isLeader: false, matchIndex: null, lastContactMs: 1 };
+    let sentBody: unknown;
+    await page.route('**/v1/cluster', async (route) => {
+      const response = await route.fetch();
+      const cluster = (await response.json()) as { readonly members: readonly object[] };
+      const members = [...cluster.members, { ...cluster.members[0], ...other }];
+      await route.fulfill({ response, json: { ...cluster, members } });
+    });
+    await page.route('**/v1/cluster/leader/transfer', async (route) => {
+      sentBody = route.request().postDataJSON();
+      await route.fulfill({ json: { leaderId: 'node-2', term: 2 } });
+    });
+    await user.open('/cluster');
+    await button('Make leader node-2').click();
+    await inDialog('Make leader').click();
+    await page.getByText('node-2 is now the leader').waitFor();
+    expect(sentBody).toEqual({ to: 'node-2' });
+    await page.unrouteAll({ behavior: 'wait' });
   });
 });

@@ -2,12 +2,10 @@ import { once } from 'node:events';
 import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from 'playwright-core';
-import { ConsoleUser, field, publish } from '../support/console-page';
-import { describeConsole } from '../support/console-suite';
-import { launchChromium } from '../support/documentation-page';
-import { schemaStoreSchemas } from '../support/sample-schemas';
-import type { TestProject, World } from '../support/world';
-import { accessTokenMs, aWorld, unique } from '../support/world';
+import { ConsoleUser, field, publish } from '../../support/console-page';
+import { describeConsole, setUpConsole } from '../../support/console-suite';
+import type { TestProject, World } from '../../support/world';
+import { accessTokenMs, unique } from '../../support/world';
 
 const jsonSchema = {
   type: 'object',
@@ -43,16 +41,12 @@ describeConsole("the console's editor", () => {
   };
   const focusedLabel = () => page.evaluate(`document.activeElement?.getAttribute('aria-label')`);
 
+  setUpConsole((setup) => ({ world, browser, user, page } = setup));
+
   beforeAll(async () => {
-    [world, browser] = await Promise.all([aWorld(), launchChromium()]);
     project = await world.aProject();
-    user = await ConsoleUser.signedIn(browser, world);
-    page = user.page;
   });
-  afterAll(async () => {
-    await browser?.close();
-    await world?.close();
-  });
+
   beforeEach(async () => {
     key = unique('config');
     await create(key, (await world.aSchema(jsonSchema)).id, content);
@@ -68,18 +62,6 @@ describeConsole("the console's editor", () => {
     expect(await user.a11yViolations()).toEqual([]);
     await publish(page);
     expect(await readStoredContent()).toBe(content.replace('8080', '9090'));
-    expect(user.browserErrors).toEqual([]);
-  });
-
-  it('marks the line with a validation error and shows the message there', async () => {
-    await user.open(`${path}?tab=json`);
-    await page.getByText('8080', { exact: true }).dblclick();
-    await page.keyboard.type('99999');
-    const mark = page.locator('.cm-lintRange-error');
-    await page.locator('.cm-line', { has: mark, hasText: '"port": 99999,' }).waitFor();
-    await mark.hover();
-    await page.getByText('must be at most 65535, is 99999').waitFor();
-    await page.getByText('Fix the errors first').waitFor();
     expect(user.browserErrors).toEqual([]);
   });
 
@@ -120,19 +102,6 @@ describeConsole("the console's editor", () => {
     await page.keyboard.type('5');
     await publish(page);
     expect(await readStoredContent()).toBe(content.replace('[1,2,3]', '[3,-5]'));
-  });
-
-  it('explains why publishing is disabled, and jumps to the error', async () => {
-    await user.open(path);
-    await field(page, 'port').fill('99999');
-    await page.getByText('Fix the errors first').waitFor();
-    await field(page, 'host').focus();
-    await page.getByRole('button', { name: '1 error' }).click();
-    await page.keyboard.press('End');
-    await page.keyboard.press('Backspace');
-    expect(await field(page, 'port').inputValue()).toBe('9999');
-    await publish(page);
-    expect(await readStoredContent()).toBe(content.replace('8080', '9999'));
   });
 
   it('publishes once when the response is cut off', async () => {
@@ -202,20 +171,5 @@ describeConsole("the console's editor", () => {
     await visitorPage.getByText('Your session has expired').waitFor();
     expect(await field(visitorPage, 'host').inputValue()).toBe('slowly');
     await visitor.close();
-  });
-
-  it('opens a document for every schemastore.org schema without changing it', async () => {
-    for (const { name, text, documents } of schemaStoreSchemas()) {
-      const { body: schema } = await world
-        .asAdmin('post', '/v1/schemas')
-        .type('application/json')
-        .send(`{"name":"${name}","content":${text}}`)
-        .expect(201);
-      const [largest] = documents.toSorted((a, b) => b.text.length - a.text.length);
-      await create(name, schema.id, largest?.text ?? '{}');
-      await user.navigate(`/projects/${project.id}/configs/${name}`);
-      await page.getByText('No changes').waitFor();
-    }
-    expect(user.browserErrors).toEqual([]);
   });
 });

@@ -49,7 +49,6 @@ describeConsole('settings in the console', () => {
     expect(await readEach('myRole', colleague)).toEqual(['editor', 'editor', 'editor']);
 
     await button(`Role of ${email} in production: editor`).press('Enter');
-    expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
     await page.keyboard.press('ArrowUp');
     await page.keyboard.press('Enter');
     await button(`Role of ${email} in production: no role`).and(page.locator(':focus')).waitFor();
@@ -74,28 +73,5 @@ describeConsole('settings in the console', () => {
     expect(await tabs.locator('[aria-current]').innerText()).toBe('staging');
     await tabs.getByRole('link', { name: 'live' }).click();
     await page.waitForURL(`**/projects/${ids[2]}/protection`);
-  });
-
-  it('has few navigation entries, and reaches the other screens with Ctrl+K', async () => {
-    const entries = async () =>
-      (await page.getByRole('navigation', { name: 'Main' }).locator('.entry').allInnerTexts()).map((text) =>
-        text.replace(/\s*\d*$/, ''),
-      );
-    await user.open(`/projects/${project.id}/secrets`);
-    await link('Schemas').click();
-    await page.getByRole('heading', { level: 1, name: 'Schemas' }).waitFor();
-    expect(await entries()).toEqual([
-      'Home',
-      'Configs',
-      'Change requests',
-      'Activity',
-      'Secrets',
-      'Schemas',
-      'Settings',
-    ]);
-    await page.keyboard.press('Control+k');
-    await page.keyboard.type('system audit\n');
-    await page.getByRole('heading', { level: 1, name: 'System audit log' }).waitFor();
-    expect(await entries()).toEqual(['Home', 'Change requests', 'Activity', 'Schemas', 'Settings']);
   });
 });

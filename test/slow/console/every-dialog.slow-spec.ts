@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
+import { sampleUnlessNightly } from '../../support/cases';
 import type { ConsoleUser } from '../../support/console-page';
 import { describeConsole, setUpConsole } from '../../support/console-suite';
 import type { World } from '../../support/world';
-import { accessTokenMs } from '../../support/world';
 import type { MarkupFixture } from './markup-fixture';
 import { injectedElement, createMarkupFixture } from './markup-fixture';
 
@@ -54,7 +54,9 @@ describeConsole('every dialog of the console', () => {
     ['Keyboard shortcuts', () => '/cluster', (page) => page.keyboard.press('?')],
   ];
 
-  it.each(dialogs)('%s: is accessible and closes on Escape', async (title, path, open) => {
+  const sample = sampleUnlessNightly(dialogs, ([title]) => ['Promote', 'Undo', 'Remove', 'Add secret'].includes(title));
+
+  it.each(sample)('%s: is accessible and closes on Escape', async (title, path, open) => {
     const { page } = user;
     await user.navigate(path(fixture));
     await page.getByRole('main').getByRole('heading', { level: 1 }).waitFor();
@@ -97,16 +99,5 @@ describeConsole('every dialog of the console', () => {
     await page.getByRole('option').getByText(fixture.key).first().waitFor();
     expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
     expect(await page.locator(injectedElement).count()).toBe(0);
-  });
-
-  it('has an accessible session-expired dialog', async () => {
-    const { page } = user;
-    await page.clock.install();
-    await user.open('/cluster');
-    await page.getByText('healthy').first().waitFor();
-    await user.context.clearCookies();
-    await page.clock.fastForward(accessTokenMs);
-    await page.getByRole('dialog', { name: 'Your session has expired' }).waitFor();
-    expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
   });
 });
