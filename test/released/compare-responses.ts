@@ -43,6 +43,7 @@ const ignoredFields: readonly {
   },
   { path: /^\/v1\/audit\/verify/, fields: /^(checked|headIndex|headHash)$/, reason: 'the audit log keeps growing' },
   { path: /\/(promotions|revert)$/, fields: /^(changesets\.)?createdAt$/, reason: 'a dry run has the current time' },
+  { path: /^\/v1\/overview/, fields: /\.apiKeyUsedAt$/, reason: 'the recorded requests use the API keys' },
   { path: /\/instances$/, fields: /^(index|startingNodes)$/, reason: 'it depends on when the node was started' },
   {
     path: /^\/v1\/cluster$/,
