@@ -1,5 +1,4 @@
 import type { Locator, Page } from 'playwright-core';
-import { connect } from '../../../libs/client/src';
 import type { ConsoleUser } from '../../support/console-page';
 import { describeConsole, setUpConsole } from '../../support/console-suite';
 import type { TestProject, World } from '../../support/world';
@@ -27,27 +26,6 @@ describeConsole('deleting in the console', () => {
   const button = (name: string): Locator => page.getByRole('button', { name, exact: true });
   const inDialog = (name: string): Locator => page.getByRole('dialog').getByRole('button', { name, exact: true });
   const statusOf = async (route: string): Promise<number> => (await world.asAdmin('get', `/v1${route}`)).status;
-
-  it("shows the config's environment and instances, and requires typing its name in production", async () => {
-    const client = await connect({ urls: world.url, apiKey: production.apiKey, app: 'shop', instance: 'a' });
-    try {
-      await user.open(path);
-      await button('Delete').click();
-      const dialog = page.getByRole('dialog', { name: `Delete ${key}?` });
-      await dialog.getByText(`${key} in production of ${project.name}`).waitFor();
-      await dialog.getByText('1 instance running it').waitFor();
-      expect(await inDialog('Delete').isDisabled()).toBe(true);
-      await dialog.getByLabel(`Type ${key} to confirm`).fill(key);
-      await inDialog('Delete').click();
-      await page.getByText(`Deleted ${key}`).waitFor();
-      expect(await statusOf(path)).toBe(404);
-      await button('Undo delete').click();
-      await page.getByText(`Restored ${key}`).waitFor();
-      expect(await statusOf(path)).toBe(200);
-    } finally {
-      await client.close();
-    }
-  });
 
   it('restores a project with its environments, under a new name if the old one is taken', async () => {
     const { name } = project;

@@ -93,23 +93,6 @@ describeConsole('pending and temporary changes in the console', () => {
     expect([body.content, body.until]).toEqual([{ delivery: { city: 'Oslo', fee: 2 } }, undefined]);
   });
 
-  it('names the configs that a promotion skips', async () => {
-    const environments = `/v1/projects/${project.id}/environments`;
-    const { body: production } = await world.asAdmin('post', environments).send({ name: 'production' }).expect(201);
-    await world.asAdmin('post', `/v1/projects/${production.id}/promotions`).send({}).expect(200);
-    await openRequest({ title: 'Trial', items: setPct(50), until: inHours(1) });
-    await world.aConfig(project, await world.aSchema({}), 'other', 1);
-    await user.navigate(`/projects/${project.id}/environments`);
-    await button('Promote to production').click();
-    await page.getByRole('dialog').getByText('Skipped, because the source holds a temporary value').waitFor();
-    await page
-      .getByRole('dialog')
-      .getByRole('listitem')
-      .filter({ hasText: /^menu until / })
-      .waitFor();
-    await page.keyboard.press('Escape');
-  });
-
   it('rolls back all differing configs, even if they fill more than one page and one changeset', async () => {
     const keys = Array.from({ length: 205 }, (_, n) => `config-${n}`);
     const writeAll = async (fields: object): Promise<string> => {

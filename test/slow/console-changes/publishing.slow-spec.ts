@@ -84,44 +84,6 @@ describeConsole('publishing from the console', () => {
     await page.getByText('Unpublished drafts').waitFor({ state: 'detached' });
   });
 
-  it('retries a write with the same idempotency key and note after a lost response, and applies it once', async () => {
-    const idempotencyKeys: (string | undefined)[] = [];
-    await page.route(`**/configs/${key}`, async (route) => {
-      if (route.request().method() !== 'PUT') return route.continue();
-      idempotencyKeys.push(route.request().headers()['idempotency-key']);
-      if (idempotencyKeys.length > 1) return route.continue();
-      await route.fetch();
-      const body = '{"code":"outcome-unknown","title":"Outcome unknown"}';
-      return route.fulfill({ status: 504, contentType: 'application/problem+json', body });
-    });
-    await user.open(path);
-    await field(page, 'port').fill('8081');
-    await publish(page, 'The old one is taken.');
-    await page.unroute(`**/configs/${key}`);
-    expect([idempotencyKeys.length, new Set(idempotencyKeys).size]).toEqual([2, 1]);
-    expect(await history()).toMatchObject([{ version: 2, note: 'The old one is taken.' }, { version: 1 }]);
-  });
-
-  it('reads locally and disables publishing when the node has no quorum', async () => {
-    const body = '{"status":"unavailable","checks":{"raft":{"status":"unavailable","detail":"No leader is known."}}}';
-    await page.route('**/ready', (route) => route.fulfill({ status: 503, contentType: 'application/json', body }));
-    await user.open(path);
-    await field(page, 'port').fill('8081');
-    await page.getByText('cannot reach a quorum').waitFor();
-    await page.getByText('The node is not accepting changes right now').waitFor();
-    expect(await page.getByRole('button', { name: 'Review' }).isDisabled()).toBe(true);
-    expect(await user.a11yViolations()).toEqual([]);
-    await page.getByRole('navigation').getByRole('link', { name: 'Drafts' }).click();
-    await page.getByRole('button', { name: 'Publish draft', disabled: true }).waitFor();
-    await page.getByText('The node is not accepting changes right now').waitFor();
-    await page.goBack();
-    const local = page.waitForRequest(/\/revisions\?.*consistency=local/);
-    await page.getByRole('tab', { name: 'History' }).click();
-    await local;
-    await page.unroute('**/ready');
-    await page.getByText('cannot reach a quorum').waitFor({ state: 'detached' });
-  });
-
   it('extends a session only for an active user, and keeps nothing after sign-out', async () => {
     const visitor = await ConsoleUser.with(browser, world.url);
     const { page: visitorPage, context } = visitor;

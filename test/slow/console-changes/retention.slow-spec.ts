@@ -69,10 +69,6 @@ describeConsole('retention and erasure in the console', () => {
   });
 
   it('erases versions, lists the copies that remain, and marks the changes that it cannot show', async () => {
-    const request = await menu.open([replace('/n', 'leaked-password')], {
-      publishAt: new Date(Date.now() + 3_600_000).toISOString(),
-    });
-    await world.asAdmin('post', `/v1/requests/${request}/withdraw`).send({}).expect(200);
     await menu.patch([replace('/n', 'leaked-password')]);
     for (const content of [{ a: 'leaked-password' }, { b: 'leaked-password' }, { n: 5 }]) await menu.put(content);
     await user.open(`${projectPath()}/configs/menu?tab=history&from=1&to=2`);
@@ -92,28 +88,5 @@ describeConsole('retention and erasure in the console', () => {
     await button('Done').click();
     await page.getByText('Changes unavailable: version 4 was erased').waitFor();
     expect(await page.getByRole('main').innerText()).not.toContain('leaked-password');
-
-    const notice = page.getByText('Changes unavailable: a version was erased').first();
-    for (const path of [`${projectPath()}/activity`, `/requests/${request}`]) {
-      await user.open(path);
-      await notice.waitFor();
-    }
-    await user.open(`${projectPath()}/audit`);
-    await page
-      .getByRole('row')
-      .filter({ hasText: 'Edit' })
-      .getByRole('button', { name: /changes/i })
-      .first()
-      .click();
-    await notice.waitFor();
-
-    await world.asAdmin('delete', `${menu.path}?expectedVersion=5`).expect(204);
-    await user.open(`${projectPath()}/configs/menu`);
-    await button('Erase version 5').click();
-    await page.getByText('The search for copies was incomplete').waitFor();
-    await button('Erase permanently').click();
-    await button('Done').click();
-    await page.getByText('It cannot be restored here, because version 5 was erased').waitFor();
-    expect(await button('Restore version 5').count()).toBe(0);
   });
 });

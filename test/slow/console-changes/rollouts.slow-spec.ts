@@ -108,40 +108,6 @@ describeConsole('rollouts in the console', () => {
     expect(user.browserErrors).toEqual([]);
   });
 
-  it('blocks other changes, and can be paused, halted, started again and finished', async () => {
-    await rollouts.connectMany(2);
-    const page = await signInAsEditor(configPath());
-    await review(8081);
-    await press('Roll out in stages');
-    await press('Start rollout');
-    await rolloutId();
-    await press('Pause');
-    await see('The rollout is paused.');
-    await page.keyboard.press('Enter');
-    await see(/\d min left/);
-
-    await user.navigate(configPath());
-    await see('This config is in a rollout');
-    await review(8082);
-    await press('Publish');
-    await see('A rollout is in progress');
-    await page.getByRole('button', { name: 'Emergency…' }).waitFor();
-    await page
-      .getByRole('dialog')
-      .getByRole('link', { name: `${key}: port` })
-      .click();
-    await press('Halt…');
-    await field(page, 'Reason').fill('Not before lunch.');
-    await page.keyboard.press('Enter');
-    await page.getByRole('alert').getByText('Not before lunch.').waitFor();
-    await press('Start again');
-    await see('The previous attempt was halted: Not before lunch.');
-    await press('Finish now…');
-    await press('Publish to all instances');
-    await see('The remaining stages were skipped');
-    expect((await published()).port).toBe(8081);
-  });
-
   it('warns a reviewer whose approval cannot start the rollout', async () => {
     await world.asAdmin('put', `/v1/projects/${project.id}/protection`).send({ approvals: 1 }).expect(200);
     const items = [

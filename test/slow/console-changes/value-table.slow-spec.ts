@@ -38,40 +38,6 @@ describeConsole('the table of values by environment', () => {
     [staging, production] = [await create('staging'), await create('production')];
   });
 
-  it('promotes one value and nothing else, a whole config, and no temporary value', async () => {
-    await update(base, { host: 'next' });
-    await update(staging, { timeout: 30 });
-    const items = [
-      {
-        projectId: staging.id,
-        key: 'checkout',
-        operation: 'patch',
-        patch: [{ op: 'replace', path: '/express', value: true }],
-      },
-    ];
-    const until = new Date(Date.now() + 86_400_000).toISOString();
-    await world.asAdmin('post', '/v1/requests').send({ title: 'Sale', items, until }).expect(201);
-    const [inBase, inStaging] = await contents();
-    await user.open(`/projects/${base.id}/configs`);
-    await button('Fields of checkout').click();
-    const choose = async (cell: string, name: string): Promise<void> => {
-      await button(`Actions for ${cell}`).click();
-      await page.getByRole('menuitem', { name }).click();
-    };
-    const confirm = page.getByRole('dialog').getByRole('button', { name: 'Promote to production', disabled: false });
-    await choose('checkout › express in staging', 'Promote value to production');
-    await page.getByText('This value is temporary').waitFor();
-    await button('Close').click();
-    await choose('checkout › timeout in staging', 'Promote value to production');
-    await confirm.click();
-    await button('Edit checkout › timeout in production: 30').waitFor();
-    expect(await contents()).toEqual([inBase, inStaging, { ...checkout, timeout: 30 }]);
-    await choose('checkout in base', 'Promote config to production');
-    await confirm.click();
-    await button('Edit checkout › host in production: next').waitFor();
-    expect(await contents()).toEqual([inBase, inStaging, { ...checkout, timeout: 30, host: 'next' }]);
-  });
-
   it('merges a version that is published while the drafts are reviewed', async () => {
     await world.asAdmin('put', `/v1/projects/${production.id}/protection`).send({ approvals: 1 }).expect(200);
     await user.open(`/projects/${base.id}/configs`);

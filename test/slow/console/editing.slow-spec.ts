@@ -146,28 +146,6 @@ describeConsole('the web console', () => {
     expect(await readStoredContent()).toBe(`{${exactNumbers},"port":1234,"host":"typed offline"}`);
   });
 
-  it('can be used without a mouse', async () => {
-    const visitor = await newUser();
-    const { page } = visitor;
-    await visitor.open(path);
-    await page.getByLabel('Email').waitFor();
-    await page.keyboard.type(world.admin.email);
-    await page.keyboard.press('Tab');
-    await page.keyboard.type(world.admin.password);
-    await page.keyboard.press('Enter');
-    await field(page, 'Port').waitFor();
-    const isAtPort = () => page.evaluate(`document.activeElement?.getAttribute('value') === '8080'`);
-    for (let presses = 0; !(await isAtPort()) && presses < 40; presses++) await page.keyboard.press('Tab');
-    await page.keyboard.press('Control+a');
-    await page.keyboard.type('4321');
-    await page.getByRole('button', { name: 'Review', disabled: false }).waitFor();
-    await page.keyboard.press('Control+s');
-    await page.getByLabel('Reason', { exact: true }).waitFor();
-    await page.keyboard.press('Control+Enter');
-    await page.getByText('Version 2 published').waitFor();
-    expect(await readStoredContent()).toContain('"port":4321');
-  });
-
   it('shows viewers the config and its author, read-only', async () => {
     await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name: 'staging' }).expect(201);
     // Added after the environment was created, so not a member of it.

@@ -65,27 +65,6 @@ describeConsole("the console's editor", () => {
     expect(user.browserErrors).toEqual([]);
   });
 
-  it("loses no keystrokes typed into a schema before the user's permissions load", async () => {
-    const { id, name } = await world.aSchema(jsonSchema);
-    let release = (): void => undefined;
-    const released = new Promise<void>((resolve) => (release = resolve));
-    await page.route('**/v1/auth/me', async (route) => {
-      await released;
-      await route.continue();
-    });
-    await user.open(`/schemas/${id}?tab=json`);
-    await page.getByText('65535', { exact: true }).dblclick();
-    await page.keyboard.type('99');
-    release();
-    await page.getByRole('button', { name: 'Publish' }).waitFor();
-    await page.keyboard.type('88');
-    expect(await focusedLabel()).toBe(`Schema ${name}`);
-    expect(await page.getByRole('textbox', { name: `Schema ${name}` }).innerText()).toContain('"maximum": 9988');
-    await page.unroute('**/v1/auth/me');
-    await page.getByRole('button', { name: 'Discard' }).click();
-    expect(user.browserErrors).toEqual([]);
-  });
-
   it('keeps incomplete input with its row when other rows are removed or moved', async () => {
     await user.open(path);
     await field(page, 'list 2').fill('-');

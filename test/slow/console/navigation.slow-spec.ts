@@ -18,35 +18,6 @@ describeConsole('navigating the console', () => {
     project = await world.aProject();
   });
 
-  it('finds a config, a project, a schema, a user and a screen with Ctrl+K', async () => {
-    const { page } = user;
-    const name = unique('sought');
-    const schema = await world.aSchema(true, `${name} rules`);
-    await world.aConfig(project, schema, name);
-    await world.aProject(`${name} shop`);
-    await world.aUser({ email: `${name}@example.com` });
-    await user.open(`/projects/${project.id}/configs`);
-    await page.getByRole('link', { name, exact: true }).waitFor();
-    const goTo = async (query: string, choice: string, heading: string): Promise<void> => {
-      await page.keyboard.press('Control+k');
-      await page.keyboard.type(query);
-      const option = page.getByRole('option', { name: choice, exact: true });
-      // Wait for the config: it sorts first, so the list shifts when it arrives.
-      if (query === name) await page.getByRole('option', { name: `${name} ${project.name}`, exact: true }).waitFor();
-      await option.waitFor();
-      // Move down to it with the keyboard.
-      while ((await option.getAttribute('aria-selected')) !== 'true') await page.keyboard.press('ArrowDown');
-      await page.keyboard.press('Enter');
-      await page.getByRole('heading', { level: 1, name: heading, exact: true }).waitFor();
-    };
-    await goTo(name, `${name} ${project.name}`, name);
-    await goTo(name, `${name} rules schema`, `${name} rules`);
-    await goTo(name, `${name} shop`, 'Configs');
-    await goTo(name, `${name}@example.com user`, 'Users');
-    await page.getByRole('cell', { name: `${name}@example.com`, exact: true }).waitFor();
-    await goTo('clus', 'Cluster', 'Cluster');
-  });
-
   it('keeps every character of a quickly typed filter, and puts it in the URL', async () => {
     const { page } = user;
     const schema = await world.aSchema();

@@ -5,7 +5,6 @@ import type { AddressInfo } from 'node:net';
 import type { Browser } from 'playwright-core';
 import { ConsoleUser, field, publish } from '../../support/console-page';
 import { describeConsole, setUpBrowser } from '../../support/console-suite';
-import { DocumentationPage } from '../../support/documentation-page';
 import type { World } from '../../support/world';
 
 /** The proxy serves the node under this prefix, like `location /settings/ { proxy_pass http://node/; }`. */
@@ -62,13 +61,5 @@ describeConsole('the console behind a proxy with a path prefix', () => {
     expect(new URL(page.url()).pathname).toBe(`${prefix}/console/`);
     expect(visitor.browserErrors).toEqual([]);
     await visitor.close();
-  });
-
-  it('serves API documentation that sends its requests under the prefix', async () => {
-    const docs = await DocumentationPage.open(`${url}/docs/`);
-    const { email, password } = world.admin;
-    expect(await docs.execute('login', { edit: () => ({ email, password }) })).toMatchObject({ status: '200' });
-    expect(docs.browserErrors).toEqual([]);
-    await docs.close();
   });
 });

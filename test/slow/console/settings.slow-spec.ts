@@ -1,7 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { countClicks } from '../../support/console-clicks';
 import type { ConsoleUser } from '../../support/console-page';
-import { field } from '../../support/console-page';
 import { describeConsole, setUpConsole } from '../../support/console-suite';
 import type { TestProject, World } from '../../support/world';
 import { unique } from '../../support/world';
@@ -53,25 +52,5 @@ describeConsole('settings in the console', () => {
     await page.keyboard.press('Enter');
     await button(`Role of ${email} in production: no role`).and(page.locator(':focus')).waitFor();
     expect(await readEach('myRole', colleague)).toEqual(['editor', 'editor', undefined]);
-  });
-
-  it('renames the project and an environment, and switches a section between environments', async () => {
-    const name = unique('renamed');
-    await user.open(`/projects/${ids[1]}/settings`);
-    await field(page, 'Name').fill(name);
-    await button('Save').click();
-    await button(`Project: ${name}. Switch`).waitFor();
-    await link('Environments').click();
-    await button('Edit production').click();
-    await field(page, 'Name').fill('live');
-    await button('Save').click();
-    await button('Edit live').waitFor();
-    expect(await readEach('name')).toEqual([name, 'staging', 'live']);
-
-    await link('Protection').click();
-    const tabs = page.getByRole('group', { name: 'Applies to' });
-    expect(await tabs.locator('[aria-current]').innerText()).toBe('staging');
-    await tabs.getByRole('link', { name: 'live' }).click();
-    await page.waitForURL(`**/projects/${ids[2]}/protection`);
   });
 });

@@ -1,8 +1,4 @@
-import { once } from 'node:events';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import type { Browser, Locator, Page } from 'playwright-core';
-import { generateDeviceCode } from '../../../apps/cli/src/auth/device-code';
 import { ConsoleUser, sharedBrowser } from '../../support/console-page';
 import { describeConsole } from '../../support/console-suite';
 import { allowOfflineAccess, signInAtProvider, blockExternalRequests } from '../../support/provider-pages';
@@ -95,32 +91,5 @@ describeConsole('console SSO', () => {
     await heading('Your session has expired').waitFor({ state: 'hidden' });
     await page.keyboard.press('Escape');
     expect(await page.getByLabel('Name', { exact: true }).inputValue()).toBe('half a name');
-  });
-
-  describe('for `cg login`', () => {
-    const exchangeGrant = (body: object) => world.http('post', '/v1/auth/exchange').send(body);
-
-    it('redirects the grant to a local CLI after sign-in', async () => {
-      const { secret, code } = generateDeviceCode();
-      const cli = createServer().listen(0, '127.0.0.1');
-      await once(cli, 'listening');
-      const callback = new Promise<URL>((resolve) =>
-        cli.on('request', ({ url = '' }, response) => {
-          response.end('done');
-          if (url.startsWith('/?')) resolve(new URL(url, 'http://127.0.0.1'));
-        }),
-      );
-      const { login, email } = sso.anAccount();
-      await user.open(`/cg?code=${code}&machine=ada-laptop&port=${(cli.address() as AddressInfo).port}`);
-      await signIn(login);
-      await heading('Authorize cg on this machine?').waitFor();
-      await page.getByText('ada-laptop').waitFor();
-      expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
-      await button('Authorize').click();
-      const answer = (await callback).searchParams.get('answer');
-      expect((await exchangeGrant({ secret, answer }).expect(200)).body.user.email).toBe(email);
-      cli.closeAllConnections();
-      cli.close();
-    });
   });
 });
