@@ -24,23 +24,16 @@ const kindOf = (file) => kinds.find((kind) => suffixes[kind].test(file));
  */
 const groups = {
   unit: [
-    [null, /\/(grown-state|schema-changes-under-load|watched-projects)\.spec/],
+    [null, /\/watched-projects\.spec/],
     ['components', /\.tsx$/],
-    ['clients', /^(libs\/(client|nestjs|openfeature)|test\/(cluster|load|released))\//],
-    ['configs', /^apps\/server\/src\/(configs|schemas)\//],
-    ['consensus', /^(apps\/server\/src\/(cluster|consensus)|test\/properties)\//],
     ['console', /^apps\/console\//],
-    ['raft-node', /^libs\/raft-node\//],
-    ['io', /^apps\/server\/src\/(common|database|redis|webhooks)\//],
-    ['raft', /^(libs\/raft|test\/sim)\//],
-    ['read', /^apps\/server\/src\/read\//],
-    ['others', /./],
+    ['configs', /^apps\/server\/src\/(cluster|configs|consensus|read|schemas)\//],
+    ['server', /^(apps\/server|test\/(golden|properties))\//],
+    ['raft', /^(libs\/raft|test\/sim)/],
+    ['clients', /./],
   ],
-  integration: [
-    ['consensus', /^apps\/server\/src\/consensus\//],
-    ['database', /^apps\/server\/src\/database\//],
-    ['features', /^apps\/server\//],
-  ],
+  integration: [['storage', /./]],
+  e2e: [['own-nodes', /^test\/e2e\//]],
 };
 
 /** Set by `npm test`. Without it, as when an editor starts Jest, only the tests that share a node are grouped. */

@@ -28,9 +28,21 @@ function typeScriptLoader(file: string): string {
   const swcOptions = { ...options, swcrc: false, sourceMaps: 'inline', jsc: { ...jsc, baseUrl: root } };
   return `
     const load = require('node:module').createRequire(${JSON.stringify(file)});
-    const swc = load('@swc/core');
+    const [crypto, fs] = [load('node:crypto'), load('node:fs')];
     const options = ${JSON.stringify(swcOptions)};
-    load.extensions['.ts'] = (module, path) => module._compile(swc.transformFileSync(path, options).code, path);
+    const cache = ${JSON.stringify(join(root, 'node_modules/.cache/config-guardian/workers'))};
+    // Compiling takes a second, and tests start hundreds of workers.
+    load.extensions['.ts'] = (module, path) => {
+      const key = JSON.stringify([options, path, fs.readFileSync(path, 'utf8')]);
+      const compiled = cache + '/' + crypto.hash('sha256', key);
+      if (!fs.existsSync(compiled)) {
+        const draft = compiled + crypto.randomUUID();
+        fs.mkdirSync(cache, { recursive: true });
+        fs.writeFileSync(draft, load('@swc/core').transformFileSync(path, options).code);
+        fs.renameSync(draft, compiled);
+      }
+      module._compile(fs.readFileSync(compiled, 'utf8'), path);
+    };
     load(${JSON.stringify(file)});
   `;
 }
