@@ -71,8 +71,6 @@ const postgres = {
 };
 const nodes = {
   ...postgres,
-  // Unit and integration tests give enough coverage, and instrumenting these would double their time.
-  coveragePathIgnorePatterns: ['.'],
   globalSetup: '<rootDir>/test/support/e2e-global-setup.ts',
 };
 const setupByKind = {

@@ -15,31 +15,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part:
-          [
-            simulators,
-            clusters-1,
-            clusters-2,
-            clusters-3,
-            histories,
-            cases,
-            kills,
-            limits,
-            model-1,
-            model-2,
-            model-mutants,
-            drills,
-            drills-good,
-            formats,
-            interop,
-            kubernetes,
-            coverage,
-          ]
+        part: [simulators, clusters, cases, slow, nightly, model, drills, formats, interop, kubernetes]
         node: ['20.19', '24']
         exclude:
           - { part: simulators, node: '20.19' }
           - { part: kubernetes, node: '20.19' }
-          - { part: coverage, node: '20.19' }
     steps:
       - uses: actions/checkout@v4
         with:
