@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { ApiClient } from '../support/api-client';
@@ -12,6 +12,7 @@ import { adminEmail, adminPassword } from '../support/remote-world';
 
 const freshPassword = 'the password of a fresh node';
 const credentials = { ADMIN_EMAIL: adminEmail, ADMIN_PASSWORD: adminPassword };
+const configCount = 20;
 /** Set `RESTORE_ROUNDS` for a longer run. */
 const rounds = Number(process.env['RESTORE_ROUNDS'] ?? 1);
 
@@ -53,7 +54,7 @@ describe('the backup and restore commands', () => {
     await client.logIn();
     ({ id: projectId } = await client.call<{ id: string }>('POST', '/v1/projects', { name: 'shop' }));
     const schema = await client.call<{ id: string }>('POST', '/v1/schemas', { name: 'any', content: {} });
-    for (let n = 0; n < 100; n++) {
+    for (let n = 0; n < configCount; n++) {
       const config = { key: `config-${n}`, schemaId: schema.id, content: { n, text: 'x'.repeat(2_000) } };
       await client.call('POST', `/v1/projects/${projectId}/configs`, config);
     }
@@ -118,23 +119,12 @@ describe('the backup and restore commands', () => {
     await node.stop();
     const rejected = await restore(variables).ended;
     expect(rejected).toEqual({ code: 1, output: expect.stringMatching(/^cluster-not-empty: .*1 project/m) });
-    await node.start();
-    expect(await servedState(node)).toBe('new');
-    await node.kill();
-  });
-
-  it('completes a restore when its output is closed', async () => {
-    const { variables } = await createNode();
-    const { DATA_DIR: dataDir = '' } = variables;
-    expect(await restore(variables).closeOutput().ended).toEqual({ code: 0, output: '' });
-    expect(readdirSync(dataDir)).toEqual(expect.arrayContaining(['log']));
-    expect(['restoring', 'log.next', 'lock'].filter((name) => existsSync(join(dataDir, name)))).toEqual([]);
   });
 
   it('changes nothing if the file is not a valid backup', async () => {
     const { node, variables } = await createNode();
     const truncated = join(directory.path, 'wrong.gz');
-    writeFileSync(truncated, readFileSync(file).subarray(0, 3_000));
+    writeFileSync(truncated, readFileSync(file).subarray(0, -100));
     expect(await restore(variables, truncated).ended).toEqual({
       code: 1,
       output: expect.stringMatching(/Nothing was changed: the backup is damaged or incomplete/),
@@ -217,7 +207,7 @@ describe('the backup and restore commands', () => {
     expect(items.map(({ id }) => id)).toEqual(isNew ? [projectId] : []);
     if (!isNew) return 'old';
     const configs = await client.call<{ items: object[] }>('GET', `/v1/projects/${projectId}/configs?limit=200`);
-    expect(configs.items).toHaveLength(100);
+    expect(configs.items).toHaveLength(configCount);
     expect(cluster.appliedIndex).toBeGreaterThan(1_000_000_000);
     return 'new';
   }

@@ -3,17 +3,18 @@ import { ApiClient } from '../support/api-client';
 import { eventually } from '../support/eventually';
 import { NodeProcess } from '../support/node-process';
 import type { TestDatabase } from '../support/postgres';
-import { createTestDatabase } from '../support/postgres';
+import { createNodeDatabase } from '../support/postgres';
 import { temporaryDirectory } from '../support/postgres-directory';
-import { adminPassword } from '../support/world';
+import { adminPassword } from '../support/remote-world';
 
 const dayMs = 24 * 3_600_000;
-const configCount = 3_000;
+/** More rows than one purge step removes. */
+const configCount = 600;
 
 describe('a deleted project whose node is killed', () => {
   const directory = temporaryDirectory();
   let database: TestDatabase;
-  beforeAll(async () => (database = await createTestDatabase()));
+  beforeAll(async () => (database = await createNodeDatabase()));
   afterAll(async () => {
     await database.drop();
     directory.remove();
@@ -52,8 +53,6 @@ describe('a deleted project whose node is killed', () => {
     await second.client.call('DELETE', `/v1/projects/${id}`);
     await second.node.kill();
 
-    const third = await aNode(2 * dayMs);
-    await third.node.kill();
     const { node, client } = await aNode(2 * dayMs);
     const isRemoved = async (): Promise<true | undefined> => {
       const path = '/v1/audit?command=project.remove';

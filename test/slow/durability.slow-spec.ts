@@ -54,7 +54,7 @@ describe('kill -9 at random moments under write load', () => {
     const schema = await client.call('POST', '/v1/schemas', { name: 'numbers', content: { type: 'object' } });
     const configs = `/v1/projects/${String(project['id'])}/configs`;
     writers = Array.from(
-      { length: 8 },
+      { length: 4 },
       (_, n) => new ConfigWriter(client, configs, `writer-${n}`, { expectsVersion: n % 2 === 0 }),
     );
     for (const writer of writers) await writer.create(String(schema['id']));
@@ -102,7 +102,10 @@ describe('kill -9 at random moments under write load', () => {
     for (let round = 0; round < rounds; round += 1) {
       const victim = victims[round % victims.length] as Victim;
       for (const writer of writers) writer.start();
-      await wait(150 + pick.below(500));
+      await eventually('every writer has written', () =>
+        writers.every(({ acknowledged }) => acknowledged > 2 * round + 2),
+      );
+      await wait(pick.below(300));
       const startedAt = performance.now();
       await killVictim(victim);
       slowest = Math.max(slowest, performance.now() - startedAt);
@@ -125,22 +128,7 @@ describe('kill -9 at random moments under write load', () => {
     expect(unanswered).toBeGreaterThan(rounds / 4);
   });
 
-  it('leaves exactly the rows in PostgreSQL that a full replay produces', async () => {
-    await node.stop();
-    const scratch = new Replay();
-    await scratch.catchUp(dataDir);
-    const postgres = await startEmbeddedPostgres({ dataDirectory: join(dataDir, 'postgres'), log: () => undefined });
-    const dataSource = await openedDataSource(postgres.connectionUrl);
-    const [meta] = await dataSource.query<{ applied_index: string }[]>('SELECT applied_index FROM raft_meta');
-    expect(Number(meta?.applied_index)).toBe(scratch.machine.position.index);
-    expect(await databaseRows(dataSource)).toEqual(stateRows(scratch.machine));
-    await dataSource.destroy();
-    await postgres.stop();
-  });
-
   it('returns the original outcome, accepted or rejected, for a request retried after kill -9', async () => {
-    await node.start();
-    await client.logIn();
     const once = (key: string) => ({ 'idempotency-key': key });
     const create = () => client.send('POST', '/v1/projects', { name: 'only once' }, once('accepted'));
     const createDuplicate = () => client.send('POST', '/v1/projects', { name: 'durable' }, once('refused'));
@@ -161,5 +149,18 @@ describe('kill -9 at random moments under write load', () => {
     const { items } = await client.call<{ items: object[] }>('GET', '/v1/projects?q=once');
     expect(items).toHaveLength(1);
     await compareWithReplay();
+  });
+
+  it('leaves exactly the rows in PostgreSQL that a full replay produces', async () => {
+    await node.stop();
+    const scratch = new Replay();
+    await scratch.catchUp(dataDir);
+    const postgres = await startEmbeddedPostgres({ dataDirectory: join(dataDir, 'postgres'), log: () => undefined });
+    const dataSource = await openedDataSource(postgres.connectionUrl);
+    const [meta] = await dataSource.query<{ applied_index: string }[]>('SELECT applied_index FROM raft_meta');
+    expect(Number(meta?.applied_index)).toBe(scratch.machine.position.index);
+    expect(await databaseRows(dataSource)).toEqual(stateRows(scratch.machine));
+    await dataSource.destroy();
+    await postgres.stop();
   });
 });

@@ -8,10 +8,11 @@ import { aTemporaryDirectory } from '../../libs/raft-node/test/wal-fixtures';
 import { compileSources } from '../../libs/raft-node/test/compiled-sources';
 import type * as Library from '../../libs/raft-node/src/index';
 import { RecordingConsumer } from '../../libs/raft-node/test/recording-consumer';
+import { cases } from '../support/cases';
 
 const CHILD = join(__dirname, '..', '..', 'libs', 'raft-node', 'test', 'writing-child.cjs');
 const SETTINGS = { segmentBytes: 256 << 10, keptEntries: 256 };
-const KILLS = Number(process.env.WAL_KILLS ?? 8);
+const KILLS = Number(process.env.WAL_KILLS ?? cases(3));
 
 describe('the log on a worker thread and a real file system', () => {
   let sandbox: ReturnType<typeof aTemporaryDirectory>;

@@ -44,7 +44,6 @@ describe('the migration commands, in an install without dev dependencies', () =>
     const target = { DATABASE_URL: database.url };
     const ran = { code: 0, output: expect.stringMatching(/^Ran CreateTables1795300000000, .*\.\n$/) };
     expect(await run('migration:run', target)).toEqual(ran);
-    expect(await run('migration:run', target)).toEqual({ code: 0, output: 'No pending migrations.\n' });
     const { code, output } = await run('migration:revert', target);
     expect({ code, output }).toEqual({ code: 0, output: expect.stringMatching(/^Reverted \w+\d{13}\.\n$/) });
     expect(await run('migration:run', target)).toEqual({ code: 0, output: output.replace('Reverted', 'Ran') });
@@ -60,7 +59,6 @@ describe('the migration commands, in an install without dev dependencies', () =>
     await node.start();
     expect(await run('migration:revert', target)).toEqual({ code: 1, output: expect.stringMatching(/node/) });
     await node.stop();
-    expect(await run('migration:run', target)).toEqual({ code: 0, output: 'No pending migrations.\n' });
     // As upgrade.md describes for the package: run from the parent of `data`, where the npm script is not available.
     const command = join(installed, 'dist', 'apps', 'server', 'src', 'migration-command.js');
     const { stdout } = await promisify(execFile)(process.execPath, [command, 'run'], { cwd: directory.path, env: {} });

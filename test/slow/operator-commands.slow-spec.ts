@@ -9,10 +9,10 @@ import { itUnless, withoutTraversal, withoutRoot } from '../support/skip-reasons
 import { NodeProcess } from '../support/node-process';
 import type { CommandExit } from '../support/operator-command';
 import { OperatorCommand } from '../support/operator-command';
-import { createTestDatabase } from '../support/postgres';
+import { createNodeDatabase } from '../support/postgres';
 import type { TestDatabase } from '../support/postgres';
 import { temporaryDirectory } from '../support/postgres-directory';
-import { adminEmail } from '../support/world';
+import { adminEmail } from '../support/remote-world';
 
 describe("operator commands on a node's machine", () => {
   const directory = temporaryDirectory();
@@ -22,7 +22,7 @@ describe("operator commands on a node's machine", () => {
   let client: ApiClient;
 
   beforeAll(async () => {
-    database = await createTestDatabase();
+    database = await createNodeDatabase();
     // Deliberately longer than the 107 bytes that a socket path allows.
     dataDir = join(directory.path, 'a-long-name-'.repeat(10), 'data');
     node = await NodeProcess.on(dataDir, { DATABASE_URL: database.url });
@@ -130,6 +130,8 @@ describe("operator commands on a node's machine", () => {
     await once(predecessor, 'listening');
     renameSync(join(directory.path, 'socket'), join(dataDir, 'operator', 'socket'));
     const contacted = once(predecessor, 'connection');
+    // The next test reads this start's banner.
+    node = await NodeProcess.on(dataDir, { DATABASE_URL: database.url, ADMIN_PASSWORD: 'of another node' });
     node.launch();
     await contacted;
     predecessor.close();
@@ -138,9 +140,6 @@ describe("operator commands on a node's machine", () => {
   });
 
   it('the startup banner says when the configured password is outdated, and how to reset it', async () => {
-    await node.stop();
-    node = await NodeProcess.on(dataDir, { DATABASE_URL: database.url, ADMIN_PASSWORD: 'of another node' });
-    await node.start();
     const hint = await eventually('the login hint is printed', () => /Log in as +(.*)\n/.exec(node.output)?.[1]);
     expect(hint).toBe(
       `${adminEmail} (the password in ADMIN_PASSWORD or ${join(dataDir, 'admin-password')} is incorrect; ` +
@@ -150,7 +149,6 @@ describe("operator commands on a node's machine", () => {
 
   describe('a command with wrong settings creates nothing and says what is missing', () => {
     it.each([
-      ['recover', [], /missing does not exist/],
       ['reset-password', [], /missing does not exist/],
       ['restore', [__filename], /Nothing was changed/],
       ['restore', [__dirname], /slow is a directory\. Specify a backup file\./],

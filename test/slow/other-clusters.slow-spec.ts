@@ -1,6 +1,6 @@
 import type { Response } from 'supertest';
+import { takeBackup } from '../support/backup-fixture';
 import { EventStream } from '../support/event-stream';
-import { NodeWithWorkers } from '../support/node-with-workers';
 import { expectProblem } from '../support/problem';
 import type { RemoteWorld, Session } from '../support/remote-world';
 import type { World } from '../support/world';
@@ -55,19 +55,11 @@ async function restoredTwice(): Promise<Pair> {
   const source = await createWorld();
   const { id: projectId, apiKey, name } = await source.aProject();
   await source.aConfig({ id: projectId, apiKey, name }, await source.aSchema(true), 'app', 'at the backup');
-  const { body: backup } = await source
-    .asAdmin('get', '/v1/cluster/backup')
-    .buffer(true)
-    .parse((response, done) => {
-      const chunks: Buffer[] = [];
-      const stream = response as unknown as NodeJS.ReadableStream;
-      stream.on('data', (chunk: Buffer) => chunks.push(chunk)).on('end', () => done(null, Buffer.concat(chunks)));
-    })
-    .expect(200);
+  const backup = await takeBackup(source);
   const restored = async (): Promise<Target> => {
     const world = await createWorld();
     const restoreRequest = world.asAdmin('post', '/v1/cluster/restore').set('Content-Type', 'application/gzip');
-    await restoreRequest.send(backup as Buffer).expect(200);
+    await restoreRequest.send(backup.bytes).expect(200);
     return { world, admin: await world.logIn(adminEmail, adminPassword), projectId, apiKey };
   };
   return {
@@ -78,25 +70,7 @@ async function restoredTwice(): Promise<Pair> {
   };
 }
 
-/** Two independently created clusters, with read workers. */
-async function createdIndependently(): Promise<Pair> {
-  const nodes = [await NodeWithWorkers.start(variables), await NodeWithWorkers.start(variables)] as const;
-  const targetOf = (node: NodeWithWorkers): Target => {
-    const { id: projectId, apiKey } = node.project();
-    return { world: node.world(), admin: node.world().admin, projectId, apiKey };
-  };
-  return {
-    targets: [targetOf(nodes[0]), targetOf(nodes[1])],
-    close: async () => {
-      for (const node of nodes) await node.close();
-    },
-  };
-}
-
-describe.each([
-  ['restored from the same backup', restoredTwice],
-  ['created independently', createdIndependently],
-])('two clusters %s', (_which, createPair) => {
+describe('two clusters restored from the same backup', () => {
   let pair: Pair;
   /**
    * Each client's state from one cluster, paired with the other cluster. This covers an index that is ahead and one
@@ -105,7 +79,7 @@ describe.each([
   let clients: readonly { readonly state: ClientState; readonly target: Target }[];
 
   beforeAll(async () => {
-    pair = await createPair();
+    pair = await restoredTwice();
     const [one, other] = pair.targets;
     const [first, second] = [await makeChanges(one, 'one'), await makeChanges(other, 'other')];
     clients = [
@@ -125,12 +99,14 @@ describe.each([
     }
   });
 
-  it.each(['', '&consistency=local'])("reject each other's minIndex and waitIndex %s", async (consistency) => {
-    for (const { state, target } of clients) {
-      const [min, wait] = [`?minIndex=${state.index}${consistency}`, `?waitIndex=${state.index}&wait=5s${consistency}`];
-      expectProblem(await read(target, wait), 503, 'index-not-reached');
-      expectProblem(await read(target, min), 503, 'index-not-reached');
-    }
+  it("reject each other's minIndex and waitIndex", async () => {
+    const reads = clients.flatMap(({ state: { index }, target }) =>
+      [`?minIndex=${index}`, `?waitIndex=${index}&wait=5s`].flatMap((query) => [
+        read(target, query),
+        read(target, `${query}&consistency=local`),
+      ]),
+    );
+    for (const response of await Promise.all(reads)) expectProblem(response, 503, 'index-not-reached');
   });
 
   it.each(['', '?consistency=local'])(

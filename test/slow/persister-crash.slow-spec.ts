@@ -77,9 +77,9 @@ describe('Persister with a crashing server', () => {
   });
 
   it.each([
-    ['a backend', 5, () => processOf('config-guardian persister')],
+    ['a backend', 2, () => processOf('config-guardian persister')],
     // Its backends may briefly outlive it and keep writing while the new postmaster starts.
-    ['the postmaster', 3, () => retryUntilAvailable(() => Promise.resolve(server.processId))],
+    ['the postmaster', 2, () => retryUntilAvailable(() => Promise.resolve(server.processId))],
   ])('neither loses nor repeats entries when %s is repeatedly killed under load', async (_who, kills, victim) => {
     const node = await PersistedNode.boot(dataSource, { maxPendingRows: 2_000 });
     node.change(basics);

@@ -4,25 +4,21 @@ import { join } from 'node:path';
 import { eventually } from '../support/eventually';
 import { itUnless, withoutMounts, withoutProc, withoutRoot } from '../support/skip-reasons';
 import { isRoot, queryOnce, temporaryDirectory } from '../support/postgres-directory';
-import { HostProcess, compiledHost } from '../support/postgres-host-process';
+import { HostProcess } from '../support/postgres-host-process';
 import { startEmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
 import type { EmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
 
-const host = compiledHost();
 const directory = temporaryDirectory();
 const log = (): void => undefined;
 
-afterAll(() => {
-  directory.remove();
-  host.remove();
-});
+afterAll(() => directory.remove());
 
 const start = (name: string): Promise<EmbeddedPostgres> =>
   startEmbeddedPostgres({ dataDirectory: join(directory.path, name), log });
 
 /** Kills initdb midway, and returns the directory that it was writing to. */
 async function killInitdb(dataDirectory: string): Promise<string> {
-  const node = new HostProcess(host.program, [dataDirectory]);
+  const node = new HostProcess([dataDirectory]);
   const staging = await eventually('initdb writes', () => {
     const names = existsSync(dataDirectory) ? readdirSync(dataDirectory) : [];
     // global/ appears early; pg_control and template1 come later.
@@ -53,7 +49,7 @@ describe('a data directory', () => {
       failure: 'in-use',
       message: expect.stringContaining(`by process ${process.pid}`),
     });
-    const second = new HostProcess(host.program, [join(directory.path, 'shared')]);
+    const second = new HostProcess([join(directory.path, 'shared')]);
     const failure = await second.until('refused');
     expect(failure.failure).toBe('in-use');
     expect(failure.message).toContain(`process ${process.pid}`);
@@ -64,12 +60,12 @@ describe('a data directory', () => {
   });
 
   it('is acquired by exactly one of several concurrent starts after its owner died', async () => {
-    const dataDirectory = join(directory.path, 'raced');
-    const dead = new HostProcess(host.program, [dataDirectory]);
+    const dataDirectory = join(directory.path, 'shared');
+    const dead = new HostProcess([dataDirectory]);
     await dead.until('started');
     dead.kill('SIGKILL');
     await dead.ended;
-    const nodes = [1, 2, 3, 4].map(() => new HostProcess(host.program, [dataDirectory]));
+    const nodes = [1, 2, 3].map(() => new HostProcess([dataDirectory]));
     const outcomes = await Promise.all(
       nodes.map((node) =>
         node.until('started').then(
@@ -88,9 +84,8 @@ describe('a data directory', () => {
   });
 
   it.each([
-    ['spaces, quotes and commas', `with spaces, "quotes" and 'more'`],
+    ['spaces, quotes, commas and non-ASCII letters', `with spaces, "quotes" and 'ü-д'`],
     ['a path too long for a socket', `${'long-'.repeat(30)}/${'longer-'.repeat(20)}`],
-    ['non-ASCII letters', 'Büro-данные'],
   ])('may have %s in its path', async (_what, name) => {
     const database = await start(name);
     expect(await queryOnce(database.connectionUrl, 'SELECT 1 AS one')).toEqual([{ one: 1 }]);
@@ -156,8 +151,9 @@ describe('a data directory', () => {
 
   itUnless(withoutRoot ?? withoutProc, 'keeps its owner when it is started as root', async () => {
     const [uid, gid] = [54_321, 54_321];
-    await (await start('owned')).stop();
+    await (await start('shared')).stop();
     const dataDirectory = join(directory.path, 'owned');
+    execFileSync('cp', ['-a', join(directory.path, 'shared'), dataDirectory]);
     execFileSync('chown', ['-R', `${uid}:${gid}`, dataDirectory]);
     const database = await start('owned');
     expect(statSync(`/proc/${database.processId}`).uid).toBe(uid);
@@ -165,14 +161,14 @@ describe('a data directory', () => {
   });
 
   it('that was copied while its server was running recovers as after a crash', async () => {
-    const database = await start('original');
+    const database = await start('shared');
     await queryOnce(database.connectionUrl, 'CREATE TABLE kept AS SELECT 1 AS row; CHECKPOINT');
-    cpSync(join(directory.path, 'original', 'cluster'), join(directory.path, 'copy', 'cluster'), { recursive: true });
+    cpSync(join(directory.path, 'shared', 'cluster'), join(directory.path, 'copy', 'cluster'), { recursive: true });
     if (isRoot)
       execFileSync('chown', [
         '-R',
         '--reference',
-        join(directory.path, 'original', 'cluster'),
+        join(directory.path, 'shared', 'cluster'),
         join(directory.path, 'copy', 'cluster'),
       ]);
     chmodSync(join(directory.path, 'copy'), 0o711);

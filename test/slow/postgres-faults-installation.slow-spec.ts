@@ -14,12 +14,10 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { itUnless, withoutMounts, withoutRoot } from '../support/skip-reasons';
 import { isRoot, queryOnce, temporaryDirectory } from '../support/postgres-directory';
-import { HostProcess, compiledHost } from '../support/postgres-host-process';
+import { HostProcess } from '../support/postgres-host-process';
 import { startEmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
-import type { EmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
 import { installedBinaries } from '../../apps/server/src/database/embedded-postgres/postgres-binaries';
 
-const host = compiledHost();
 const directory = temporaryDirectory();
 /** The default temporary directory is in memory, which is often mounted noexec. */
 const executable = temporaryDirectory(tmpdir());
@@ -30,20 +28,7 @@ const freshDataDirectory = (parent = directory): string => join(parent.path, `no
 afterAll(() => {
   directory.remove();
   executable.remove();
-  host.remove();
 });
-
-async function withDatabase(
-  dataDirectory: string,
-  check: (database: EmbeddedPostgres) => Promise<void>,
-): Promise<void> {
-  const database = await startEmbeddedPostgres({ dataDirectory, log });
-  try {
-    await check(database);
-  } finally {
-    await database.stop();
-  }
-}
 
 describe('when the install script has not created the library symlinks', () => {
   it('creates the symlinks', async () => {
@@ -112,7 +97,7 @@ describe('when running as root with the binaries in a private home directory', (
   });
 
   itUnless(withoutRoot, 'runs a copy as nobody if user namespaces are unavailable', async () => {
-    const node = new HostProcess(host.program, [freshDataDirectory(executable), privateHome()], {
+    const node = new HostProcess([freshDataDirectory(executable), privateHome()], {
       PATH: pathWithoutUnshare(),
     });
     const { url, postgres } = await node.until('started');
@@ -120,16 +105,6 @@ describe('when running as root with the binaries in a private home directory', (
     expect(statSync(`/proc/${postgres}`).uid).toBe(Number(execFileSync('id', ['-u', 'nobody'], { encoding: 'utf8' })));
     node.kill('SIGTERM');
     await node.until('stopped');
-  });
-
-  it('keeps other users out of the cluster and its socket', async () => {
-    const dataDirectory = freshDataDirectory();
-    await withDatabase(dataDirectory, async ({ connectionOptions, connectionUrl }) => {
-      for (const closed of [join(dataDirectory, 'cluster'), connectionOptions.host]) {
-        expect(statSync(closed).mode & 0o777).toBe(0o700);
-      }
-      expect(await queryOnce(connectionUrl, 'SHOW listen_addresses')).toEqual([{ listen_addresses: '' }]);
-    });
   });
 
   function canUnshare(): boolean {
@@ -160,7 +135,7 @@ describe('locale and encoding', () => {
       PGCLIENTENCODING: 'LATIN1',
       TZ: 'Asia/Tokyo',
     };
-    const node = new HostProcess(host.program, [freshDataDirectory()], callerEnvironment);
+    const node = new HostProcess([freshDataDirectory()], callerEnvironment);
     const { url } = await node.until('started');
     const [database] = await queryOnce(
       url,

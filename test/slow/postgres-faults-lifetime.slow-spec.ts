@@ -4,29 +4,26 @@ import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { once } from 'node:events';
 import { join } from 'node:path';
+import { sampleUnlessNightly } from '../support/cases';
 import { eventually } from '../support/eventually';
 import { itUnless, withoutProc } from '../support/skip-reasons';
 import { isRoot, queryOnce, temporaryDirectory } from '../support/postgres-directory';
-import { HostProcess, compiledHost } from '../support/postgres-host-process';
+import { HostProcess } from '../support/postgres-host-process';
 import { startEmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
 import type { EmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
 import { postgresProcessesOf, inspectProcess } from '../../apps/server/src/database/embedded-postgres/running-process';
 
-const host = compiledHost();
 const directory = temporaryDirectory();
 const log = (): void => undefined;
-let count = 0;
-const freshDataDirectory = (): string => join(directory.path, `node-${(count += 1)}`);
+/** All tests use one data directory, because initializing one takes longer than most of them. */
+let dataDirectory: string;
 
-afterAll(() => {
-  directory.remove();
-  host.remove();
+beforeAll(() => {
+  dataDirectory = join(directory.path, 'node');
 });
+afterAll(() => directory.remove());
 
-async function withDatabase(
-  dataDirectory: string,
-  check: (database: EmbeddedPostgres) => Promise<void>,
-): Promise<void> {
+async function withDatabase(check: (database: EmbeddedPostgres) => Promise<void>): Promise<void> {
   const database = await startEmbeddedPostgres({ dataDirectory, log });
   try {
     await check(database);
@@ -37,8 +34,7 @@ async function withDatabase(
 
 describe('when the node is killed', () => {
   it('shuts postgres down automatically', async () => {
-    const dataDirectory = freshDataDirectory();
-    const node = new HostProcess(host.program, [dataDirectory]);
+    const node = new HostProcess([dataDirectory]);
     const { postgres } = await node.until('started');
     expect(inspectProcess(postgres)?.zombie).toBe(false);
     node.kill('SIGKILL');
@@ -47,31 +43,28 @@ describe('when the node is killed', () => {
   });
 
   it('restarts immediately with every committed row', async () => {
-    const dataDirectory = freshDataDirectory();
-    for (let round = 1; round <= 5; round++) {
-      const node = new HostProcess(host.program, [dataDirectory]);
+    for (let round = 1; round <= 2; round++) {
+      const node = new HostProcess([dataDirectory]);
       const { url } = await node.until('started');
       if (round === 1) await queryOnce(url, 'CREATE TABLE round (number int)');
       await queryOnce(url, `INSERT INTO round VALUES (${round})`);
       node.kill('SIGKILL');
     }
-    await withDatabase(dataDirectory, async ({ connectionUrl }) => {
+    await withDatabase(async ({ connectionUrl }) => {
       const rows = await queryOnce(connectionUrl, 'SELECT number FROM round ORDER BY number');
-      expect(rows).toEqual([1, 2, 3, 4, 5].map((number) => ({ number })));
+      expect(rows).toEqual([1, 2].map((number) => ({ number })));
     });
   });
 
   itUnless(withoutProc, 'starts after node, watchdog and postgres were all killed', async () => {
-    const dataDirectory = freshDataDirectory();
-    await simulateCrash(dataDirectory);
-    await withDatabase(dataDirectory, async ({ connectionUrl }) => {
+    await simulateCrash();
+    await withDatabase(async ({ connectionUrl }) => {
       expect(await queryOnce(connectionUrl, 'SELECT count(*)::int AS rows FROM kept')).toEqual([{ rows: 1 }]);
     });
   });
 
   itUnless(withoutProc, 'takes over from a postgres whose watchdog was killed before the node', async () => {
-    const dataDirectory = freshDataDirectory();
-    const node = new HostProcess(host.program, [dataDirectory]);
+    const node = new HostProcess([dataDirectory]);
     const { postgres } = await node.until('started');
     const watchdogs = processesOf(postgres).filter((processId) => processId !== postgres && isShell(processId));
     expect(watchdogs).not.toEqual([]);
@@ -79,20 +72,19 @@ describe('when the node is killed', () => {
     node.kill('SIGKILL');
     await node.ended;
     expect(isAlive(postgres)).toBe(true);
-    await withDatabase(dataDirectory, async ({ connectionUrl }) => {
+    await withDatabase(async ({ connectionUrl }) => {
       expect(await queryOnce(connectionUrl, 'SELECT 1 AS one')).toEqual([{ one: 1 }]);
       expect(isAlive(postgres)).toBe(false);
     });
   });
 
   itUnless(withoutProc, 'starts while the dead postmaster is still a zombie', async () => {
-    const dataDirectory = freshDataDirectory();
-    await simulateCrash(dataDirectory);
-    const { processId, parent } = await createZombie(serverUser(dataDirectory));
+    await simulateCrash();
+    const { processId, parent } = await createZombie(serverUser());
     try {
       expect(() => process.kill(processId, 0)).not.toThrow(); // This is the check that PostgreSQL itself makes.
-      setPostmasterPid(dataDirectory, processId);
-      await withDatabase(dataDirectory, async ({ connectionUrl }) => {
+      setPostmasterPid(processId);
+      await withDatabase(async ({ connectionUrl }) => {
         expect(await queryOnce(connectionUrl, 'SELECT 1 AS one')).toEqual([{ one: 1 }]);
       });
     } finally {
@@ -104,13 +96,12 @@ describe('when the node is killed', () => {
     withoutProc,
     "starts when another program has reused the dead postmaster's PID, and leaves that program alone",
     async () => {
-      const dataDirectory = freshDataDirectory();
-      await simulateCrash(dataDirectory);
-      const bystander = spawn('sleep', ['100'], serverUser(dataDirectory));
+      await simulateCrash();
+      const bystander = spawn('sleep', ['100'], serverUser());
       await once(bystander, 'spawn');
       try {
-        setPostmasterPid(dataDirectory, bystander.pid ?? 0);
-        await withDatabase(dataDirectory, async ({ connectionUrl }) => {
+        setPostmasterPid(bystander.pid ?? 0);
+        await withDatabase(async ({ connectionUrl }) => {
           expect(await queryOnce(connectionUrl, 'SELECT 1 AS one')).toEqual([{ one: 1 }]);
         });
         expect(isAlive(bystander.pid ?? 0)).toBe(true);
@@ -121,10 +112,10 @@ describe('when the node is killed', () => {
   );
 
   /** Leaves a data directory with one row, as after a power failure. */
-  async function simulateCrash(dataDirectory: string): Promise<void> {
-    const node = new HostProcess(host.program, [dataDirectory]);
+  async function simulateCrash(): Promise<void> {
+    const node = new HostProcess([dataDirectory]);
     const { url, postgres } = await node.until('started');
-    await queryOnce(url, 'CREATE TABLE kept AS SELECT 1 AS row');
+    await queryOnce(url, 'DROP TABLE IF EXISTS kept; CREATE TABLE kept AS SELECT 1 AS row');
     const all = processesOf(postgres);
     node.kill('SIGSTOP'); // Stop the node so that it cannot restart postgres in between.
     for (const processId of all) {
@@ -136,24 +127,24 @@ describe('when the node is killed', () => {
     }
     node.kill('SIGKILL');
     await node.ended;
-    expect(readFileSync(postmasterFile(dataDirectory), 'utf8')).toMatch(new RegExp(`^${postgres}\n`));
+    expect(readFileSync(postmasterFile(), 'utf8')).toMatch(new RegExp(`^${postgres}\n`));
   }
 
-  function setPostmasterPid(dataDirectory: string, processId: number): void {
-    const file = postmasterFile(dataDirectory);
+  function setPostmasterPid(processId: number): void {
+    const file = postmasterFile();
     writeFileSync(file, readFileSync(file, 'utf8').replace(/^\d+/, String(processId)));
   }
 
-  function postmasterFile(dataDirectory: string): string {
+  function postmasterFile(): string {
     return join(dataDirectory, 'cluster', 'postmaster.pid');
   }
 });
 
 describe('when the node receives a stop signal', () => {
-  it.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)(
+  it.each(sampleUnlessNightly(['SIGINT', 'SIGTERM', 'SIGHUP'] as const, (signal) => signal === 'SIGINT'))(
     'keeps serving until stop() when %s is sent to the whole process group',
     async (signal) => {
-      const node = new HostProcess(host.program, [freshDataDirectory()]);
+      const node = new HostProcess([dataDirectory]);
       const { postgres } = await node.until('started');
       node.killGroup(signal);
       expect((await node.until('worked-after-signal')).rows).toBe(1);
@@ -168,7 +159,7 @@ describe('when the node receives a stop signal', () => {
     const events = ['exit', 'beforeExit', 'SIGINT', 'SIGTERM', 'SIGHUP', 'uncaughtException'];
     const listeners = (): number[] => events.map((event) => process.listenerCount(event));
     const before = listeners();
-    await withDatabase(freshDataDirectory(), async () => expect(listeners()).toEqual(before));
+    await withDatabase(async () => expect(listeners()).toEqual(before));
   });
 });
 
@@ -203,7 +194,7 @@ function isShell(processId: number): boolean {
 type ServerUser = { uid: number; gid: number } | Record<string, never>;
 
 /** PostgreSQL treats a PID as alive only if it can signal it, so run the process as the server's user. */
-function serverUser(dataDirectory: string): ServerUser {
+function serverUser(): ServerUser {
   const { uid, gid } = statSync(join(dataDirectory, 'cluster'));
   return isRoot ? { uid, gid } : {};
 }

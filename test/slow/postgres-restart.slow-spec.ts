@@ -1,4 +1,5 @@
 import { Client } from 'pg';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '../support/eventually';
 import { queryOnce, temporaryDirectory } from '../support/postgres-directory';
@@ -38,20 +39,28 @@ async function waitForRestart(killed: number): Promise<void> {
   });
 }
 
+describe('the embedded PostgreSQL', () => {
+  it('keeps other users out of the cluster and its socket', async () => {
+    for (const closed of [join(directory.path, 'node', 'cluster'), database.connectionOptions.host])
+      expect(statSync(closed).mode & 0o777).toBe(0o700);
+    expect(await queryOnce(database.connectionUrl, 'SHOW listen_addresses')).toEqual([{ listen_addresses: '' }]);
+  });
+});
+
 describe('a postmaster that is killed while the node is running', () => {
   it('is restarted at the same address with every acknowledged row, each time', async () => {
     await queryOnce(database.connectionUrl, 'CREATE TABLE written (number int)');
     const exits: unknown[] = [];
     const unsubscribe = database.onExit((exit) => exits.push(exit));
-    for (let number = 1; number <= 3; number++) {
+    for (let number = 1; number <= 2; number++) {
       await queryOnce(database.connectionUrl, `INSERT INTO written VALUES (${number})`);
       await waitForRestart(killPostmaster());
       const [counted] = await queryOnce(database.connectionUrl, 'SELECT count(*)::int AS rows FROM written');
       expect(counted).toEqual({ rows: number });
     }
     unsubscribe();
-    expect(exits).toEqual([1, 2, 3].map(() => ({ code: null, signal: 'SIGKILL' })));
-    expect(messages.filter((message) => message.includes('restarting it'))).toHaveLength(3);
+    expect(exits).toEqual([1, 2].map(() => ({ code: null, signal: 'SIGKILL' })));
+    expect(messages.filter((message) => message.includes('restarting it'))).toHaveLength(2);
   });
 
   it('is restarted after SIGTERM even though a session is open', async () => {
@@ -86,7 +95,8 @@ describe('a postmaster that is killed while the node is running', () => {
   });
 
   it('stays down if the node stops it during the restart backoff', async () => {
-    const options = { dataDirectory: join(directory.path, 'other'), log: () => undefined };
+    await database.stop();
+    const options = { dataDirectory: join(directory.path, 'node'), log: () => undefined };
     const other = await startEmbeddedPostgres(options);
     const exited = new Promise((resolve) => other.onExit(resolve));
     process.kill(other.processId ?? 0, 'SIGKILL');

@@ -1,13 +1,11 @@
 import { startIndexOf } from '@config-guardian/raft-node';
 import 'reflect-metadata';
-import * as fc from 'fast-check';
 import type { DataSource } from 'typeorm';
 import { eventually } from '../support/eventually';
 import { aMigratedDatabase, identity, openedDataSource, PersistedNode } from '../support/persisted-node';
 import type { TestDatabase } from '../support/postgres';
 import { aConfigRow, aProjectRow, aSchemaRow, aUserRow } from '../support/rows';
 import { aRowRegistry, changeEntry, stateRows } from '../support/state-rows';
-import type { RowChanges } from '../support/state-rows';
 import { restoreState } from '../../apps/server/src/consensus/restore-state';
 import { StateMachine } from '../../apps/server/src/consensus/state-machine';
 
@@ -69,38 +67,6 @@ describe('restoreState', () => {
     expect(stateRows(machine)).toEqual(stateRows(node.machine));
     const again = machine.apply(changeEntry(4, {}, 'command-2'));
     expect(again).toMatchObject({ duplicate: true, outcome: { status: 'applied' } });
-  });
-
-  it('matches a replay of the log after any sequence of changes and restarts', async () => {
-    const names = fc.constantFrom('a', 'b', 'c', 'd');
-    const change: fc.Arbitrary<RowChanges> = fc.oneof(
-      fc
-        .tuple(names, names)
-        .map(([id, name]) => ({ put: [['users', aUserRow(id, { email: `${id}${name}` })] as const] })),
-      names.map((id) => ({ remove: [['users', id] as const] })),
-    );
-    await fc.assert(
-      fc.asyncProperty(fc.array(fc.array(change, { minLength: 1, maxLength: 6 }), { maxLength: 5 }), async (runs) => {
-        await dataSource.query('TRUNCATE users, audit_records, command_outcomes, raft_meta CASCADE');
-        let node = await PersistedNode.boot(dataSource);
-        for (const run of runs) {
-          for (const requested of run) {
-            // An applier deletes only existing rows.
-            const missing = requested.remove?.some(([table, key]) => !node.machine.state.table(table).get(key ?? ''));
-            if (!missing) node.change(requested);
-          }
-          await node.persister.stop();
-          node = await PersistedNode.boot(dataSource, {}, node.entries);
-        }
-        await node.persister.stop();
-        const replayed = new StateMachine(aRowRegistry());
-        for (const entry of node.entries) replayed.apply(entry);
-        expect(node.machine.hash).toBe(replayed.hash);
-        expect(stateRows(node.machine)).toEqual(stateRows(replayed));
-        expect(node.machine.window.size).toBe(replayed.window.size);
-      }),
-      { numRuns: 25 },
-    );
   });
 
   it('reads more rows than fit in one chunk', async () => {

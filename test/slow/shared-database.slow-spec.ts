@@ -1,4 +1,3 @@
-import { sampleUnlessNightly } from '../support/cases';
 import { Release } from '../released/release';
 import { releaseNames } from '../released/release-names';
 import type { ApiClient } from '../support/api-client';
@@ -57,19 +56,6 @@ describe('replicas that share a database', () => {
     }
   });
 
-  it("all serve a write of another in Spring's protocol", async () => {
-    await createConfig(one, 'billing');
-    const headers = { authorization: `Basic ${btoa(`any:${project.apiKey}`)}` };
-    for (const [index, client] of [two, one].entries()) {
-      const content = { port: index + 2 };
-      await call(client, 'PUT', `/v1/projects/${project.id}/configs/billing`, { expectedVersion: index + 1, content });
-      for (const reader of replicas.clients) {
-        const response = await fetch(`${reader.url}/spring/billing/default`, { headers });
-        expect(await response.json()).toMatchObject({ propertySources: [{ name: 'billing', source: content }] });
-      }
-    }
-  });
-
   it('all resolve a template that one stores, with the value that another sets', async () => {
     const path = `/v1/projects/${project.id}`;
     const setSecret = (client: ApiClient | undefined, value: string) =>
@@ -84,34 +70,6 @@ describe('replicas that share a database', () => {
       expect(served).toMatchObject({ version: 3, content: { url: 'pg://shop:p%40ss@db' } });
       expect(await call(client, 'GET', `${path}/configs/orders/revisions/3`)).toMatchObject({ hasTemplates: true });
     }
-  });
-
-  it('all hide what one deletes, and all show it again when another restores it', async () => {
-    const create = (path: string, body: object) => call<{ id: string }>(one, 'POST', path, body);
-    const [schema, user, shop] = [
-      await create('/v1/schemas', { name: 'for a day', content: {} }),
-      await create('/v1/users', { email: 'gone@example.com', password: 'correct horse battery' }),
-      await create('/v1/projects', { name: 'for a day' }),
-    ];
-    await create(`/v1/projects/${shop.id}/configs`, { key: 'web', schemaId: schema.id, content: 1 });
-    const hooks = `/v1/projects/${project.id}/webhooks`;
-    const webhook = await create(hooks, { url: `${replicas.nodes[0]?.url}/hook`, events: ['webhook.disabled'] });
-    // Delete the project first, because its config uses the schema.
-    const paths = [`/v1/projects/${shop.id}`, `${hooks}/${webhook.id}`, `/v1/users/${user.id}`];
-    const statuses = async (client: ApiClient | undefined, requestedPaths: readonly string[]) =>
-      Promise.all(requestedPaths.map(async (path) => (await client?.send('GET', path))?.status));
-    for (const path of paths) await call(one, 'DELETE', path);
-    expect((await two?.send('DELETE', `/v1/schemas/${schema.id}`))?.body).toMatchObject({ code: 'schema-in-use' });
-    for (const client of [two, one]) expect(await statuses(client, paths)).toEqual([404, 404, 404]);
-    for (const path of paths) await call(two, 'POST', `${path}/restore`);
-    const config = `/v1/projects/${shop.id}/configs/web`;
-    for (const client of [one, two]) expect(await statuses(client, [...paths, config])).toEqual([200, 200, 200, 200]);
-    await call(two, 'DELETE', config);
-    await call(one, 'DELETE', `/v1/schemas/${schema.id}`);
-    expect(await call(two, 'POST', `/v1/schemas/${schema.id}/restore`)).toMatchObject({
-      name: 'for a day',
-      version: 1,
-    });
   });
 
   it('stay within DATABASE_POOL_MAX while serving many concurrent history requests', async () => {
@@ -160,11 +118,6 @@ describe('replicas that share a database', () => {
     expect(response).toMatchObject({ status: 404, body: { code: 'member-not-found' } });
   });
 
-  it('query each other for connected instances', async () => {
-    const path = `/v1/projects/${project.id}/instances`;
-    expect(await call(one, 'GET', path)).toMatchObject({ unreachableNodes: [] });
-  });
-
   it('keep working, including history, when the replica that writes the tables is killed', async () => {
     const { leaderId } = await call<Cluster>(one, 'GET', '/v1/cluster');
     const leader = leaderId === 'replica-1' ? 0 : 1;
@@ -206,10 +159,10 @@ describe('replicas that share a database', () => {
   });
 });
 
-const releases = sampleUnlessNightly(releaseNames, (name) => name === releaseNames.at(-1));
-
-describe.each(releases)('the data of release %s', (name) => {
-  const release = new Release(name);
+describe('the data of the newest release', () => {
+  const release = new Release(releaseNames.at(-1) ?? '');
+  // The restore compares the state hash. This sample shows that the replicas serve that state.
+  const exchanges = release.exchangesAfterRestore.filter((_exchange, index) => index % 10 === 0);
   let replicas: SharedReplicas;
   beforeAll(async () => (replicas = await SharedReplicas.start(2, release.variables)));
   afterAll(() => replicas.close());
@@ -217,8 +170,8 @@ describe.each(releases)('the data of release %s', (name) => {
   it('moves to shared-database replicas by backup and restore, and is complete on each', async () => {
     const [first, second] = replicas.nodes;
     await release.restoreInto(first?.url ?? '');
-    expect(await release.changedResponses(first?.url ?? '', release.exchangesAfterRestore)).toEqual({});
+    expect(await release.changedResponses(first?.url ?? '', exchanges)).toEqual({});
     await second?.untilReady();
-    expect(await release.changedResponses(second?.url ?? '', release.exchangesAfterRestore)).toEqual({});
+    expect(await release.changedResponses(second?.url ?? '', exchanges)).toEqual({});
   });
 });

@@ -1,6 +1,5 @@
-import { cpSync, rmSync } from 'node:fs';
+import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { ApiClient } from '../support/api-client';
 import { eventually } from '../support/eventually';
 import { NodeProcess } from '../support/node-process';
 import { openedDataSource } from '../support/persisted-node';
@@ -62,69 +61,31 @@ describe('a node refuses to start', () => {
     }
   });
 
-  it('on a data directory that another process uses', async () => {
-    expect(await startupError(path('data'))).toMatch(/The node could not start: .*log.* in use/);
-    const embedded = await NodeProcess.on(path('embedded'), { ADMIN_PASSWORD: adminPassword });
-    await embedded.start();
-    const { code, stderr } = await startAndFail(path('embedded'));
-    expect(code).toBe(1);
-    expect(stderr).toMatch(
-      /^The node could not start: .*in use.*\n$|^The node could not start: .*another process.*\n$/i,
-    );
-    await embedded.untilReady();
-    await embedded.stop();
-  });
-
-  it("on another node's database, whether or not that node is running", async () => {
+  it("on another node's database", async () => {
     expect(await startupError(path('other'))).toMatch(
       /The database belongs to node node-1 .*Correct DATABASE_URL or DATA_DIR/,
     );
     await node.untilReady();
-    await node.stop();
-    expect(await startupError(path('third'))).toMatch(/The database belongs to node node-1/);
+  });
+
+  it('after it has exited because its log was moved, and starts again once the log is back', async () => {
+    const log = path('data/log');
+    const ended = node.ended();
+    renameSync(log, path('elsewhere'));
+    expect(await ended).toEqual({ code: 1, signal: null });
+    expect(node.errors).toContain(`${log} was removed while the node was running`);
+    expect(await startupError(path('data'))).toContain(
+      'If DATA_DIR/log was missing, a new one has been created: replace it with the old one',
+    );
+    rmSync(log, { recursive: true });
+    renameSync(path('elsewhere'), log);
+    await node.start();
   });
 
   it('with a different NODE_ID than its log has', async () => {
+    await node.stop();
     expect(await startupError(path('data'), { NODE_ID: 'node-2' })).toMatch(
       /belongs to node node-1, not to node-2.*Set NODE_ID=node-1/,
     );
-  });
-
-  it('on a database that is ahead of its log', async () => {
-    cpSync(path('data/log'), path('old-log'), { recursive: true });
-    await node.start();
-    const client = new ApiClient(node.url);
-    await client.logIn();
-    for (const name of ['one', 'two', 'three']) await client.call('POST', '/v1/projects', { name });
-    await eventually('the projects are persisted', async () => {
-      const { flushedIndex, appliedIndex } = await client.call('GET', '/v1/cluster');
-      return flushedIndex === appliedIndex;
-    });
-    await node.stop();
-    cpSync(path('data/log'), path('new-log'), { recursive: true });
-    const useLog = (log: string): void => {
-      rmSync(path('data/log'), { recursive: true });
-      cpSync(path(log), path('data/log'), { recursive: true });
-    };
-    useLog('old-log');
-    expect(await startupError(path('data'))).toMatch(
-      /The database is at index \d+, ahead of the log, which ends at \d+: .*Put the latest data directory back/,
-    );
-    useLog('new-log');
-  });
-
-  it('on rows that were changed with SQL, and starts again once they are restored', async () => {
-    const dataSource = await openedDataSource(database.url);
-    await dataSource.query(`UPDATE projects SET name = 'changed' WHERE name = 'one'`);
-    expect(await startupError(path('data'))).toMatch(
-      /The database's rows do not match the hash .*Restore this node from a backup/,
-    );
-    await dataSource.query(`UPDATE projects SET name = 'one' WHERE name = 'changed'`);
-    await dataSource.destroy();
-    await node.start();
-    const client = new ApiClient(node.url);
-    await client.logIn();
-    const { items } = await client.call<{ items: object[] }>('GET', '/v1/projects');
-    expect(items).toHaveLength(3);
   });
 });

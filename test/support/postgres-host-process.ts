@@ -1,58 +1,19 @@
-import { transformFileSync } from '@swc/core';
-import type { Options as SwcOptions } from '@swc/core';
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import type { HostReport } from './postgres-host';
 
-const root = join(__dirname, '..', '..');
-/** The embedded PostgreSQL wrapper and the libraries that it uses. */
-const folders = ['apps/server/src/database/embedded-postgres', 'libs/raft-node/src', 'libs/raft/src'];
-
-/**
- * Compiles `postgres-host.ts` and the embedded PostgreSQL wrapper on first use, so that plain Node.js can run them
- * without Jest.
- */
-export function compiledHost(): { readonly program: string; remove(): void } {
-  let out: string | undefined;
-  return {
-    get program() {
-      return join((out ??= compileHost()), 'test/support/postgres-host.js');
-    },
-    remove: () => {
-      if (out !== undefined) rmSync(out, { recursive: true, force: true });
-    },
-  };
-}
-
-function compileHost(): string {
-  const out = mkdtempSync(join(tmpdir(), 'postgres-host-'));
-  const { exclude: _, ...options } = JSON.parse(readFileSync(join(root, '.swcrc'), 'utf8')) as SwcOptions;
-  for (const source of [...folders.flatMap(sourcesIn), 'test/support/postgres-host.ts']) {
-    const { code } = transformFileSync(join(root, source), {
-      ...options,
-      swcrc: false,
-      sourceMaps: false,
-      jsc: { ...options.jsc, baseUrl: root },
-    });
-    const target = join(out, source.replace(/\.ts$/, '.js'));
-    mkdirSync(dirname(target), { recursive: true });
-    writeFileSync(target, code);
-  }
-  return out;
-}
-
-function sourcesIn(folder: string): readonly string[] {
-  const names = readdirSync(join(root, folder), { recursive: true }) as string[];
-  return names.filter((name) => /(?<!\.spec)\.ts$/.test(name)).map((name) => join(folder, name));
-}
+type HostReport =
+  | { readonly event: 'log'; readonly message: string }
+  | { readonly event: 'started'; readonly url: string; readonly postgres: number }
+  | { readonly event: 'refused'; readonly failure: string; readonly message: string }
+  | { readonly event: 'worked-after-signal'; readonly rows: number }
+  | { readonly event: 'failed'; readonly message: string }
+  | { readonly event: 'stopped' };
 
 type Event = HostReport['event'];
 
-/** Runs `postgres-host.ts` in its own process group, like a program started from a terminal. */
+/** Runs `postgres-host.cjs` in its own process group, like a program started from a terminal. */
 export class HostProcess {
   readonly reports: HostReport[] = [];
   readonly ended: Promise<number | null>;
@@ -60,11 +21,11 @@ export class HostProcess {
   private readonly watchers = new Set<() => void>();
   private closed = false;
 
-  constructor(program: string, args: readonly string[], env: NodeJS.ProcessEnv = {}) {
-    this.child = spawn(process.execPath, [program, ...args], {
+  constructor(args: readonly string[], env: NodeJS.ProcessEnv = {}) {
+    this.child = spawn(process.execPath, [join(__dirname, 'postgres-host.cjs'), ...args], {
       detached: true,
       stdio: ['ignore', 'pipe', 'inherit'],
-      env: { ...process.env, NODE_PATH: join(root, 'node_modules'), ...env },
+      env: { ...process.env, ...env },
     });
     this.ended = new Promise((resolve) => this.child.once('close', (code) => resolve(code)));
     void this.ended.then(() => {

@@ -111,9 +111,11 @@ describe('a read that this node cannot serve', () => {
     const waiting = world.asAdmin('get', `${config}?consistency=local&minIndex=${next}`).then((response) => response);
     await setDescription('the next change').expect(200);
     expect((await waiting).status).toBe(200);
-    expectProblem(await world.asAdmin('get', `${config}?minIndex=${next + 1000}`), 503, 'index-not-reached');
-    const read = world.http('get', `/v1/read?minIndex=${next + 1000}`).set('X-API-Key', project.apiKey);
-    expectProblem(await read, 503, 'index-not-reached');
+    const reads = [
+      world.asAdmin('get', `${config}?minIndex=${next + 1000}`),
+      world.http('get', `/v1/read?minIndex=${next + 1000}`).set('X-API-Key', project.apiKey),
+    ];
+    for (const response of await Promise.all(reads)) expectProblem(response, 503, 'index-not-reached');
   });
 
   it('returns no-leader when there is no leader', async () => {
@@ -162,10 +164,9 @@ describe('an unavailable database', () => {
       expect((await world.asAdmin('get', `/v1/projects/${project.id}`).expect(200)).body.description).toMatch(/away/);
       await world.http('get', '/v1/read').set('X-API-Key', project.apiKey).expect(200);
       const paths = [`${config}/revisions`, `${config}/revisions/1`, '/v1/audit', '/v1/audit/verify'];
-      for (const response of await Promise.all(paths.map(async (path) => world.asAdmin('get', path))))
-        expectProblem(response, 503, 'not-ready');
       const rollback = world.asAdmin('post', `${config}/rollback`).send({ targetVersion: 1, expectedVersion: 1 });
-      expectProblem(await rollback, 503, 'not-ready');
+      for (const response of await Promise.all([rollback, ...paths.map((path) => world.asAdmin('get', path))]))
+        expectProblem(response, 503, 'not-ready');
       expect((await readiness()).body).toMatchObject({
         status: 'unavailable',
         checks: { database: { status: 'unavailable' } },

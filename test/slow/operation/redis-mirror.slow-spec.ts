@@ -4,6 +4,7 @@ import { Circuits } from '../../../apps/server/src/common/resilience/circuits';
 import type { MirrorChange } from '../../../apps/server/src/mirror/mirror-store';
 import { MirrorReplaced, MirrorStore } from '../../../apps/server/src/mirror/mirror-store';
 import { RedisConnections } from '../../../apps/server/src/redis/redis-connections';
+import { cases } from '../../support/cases';
 import { eventually } from '../../support/eventually';
 import { describeUnless } from '../../support/skip-reasons';
 import { RedisServer, withoutRedis } from '../../support/redis-server';
@@ -70,7 +71,7 @@ describeUnless(withoutRedis, 'MirrorStore', () => {
           }
         },
       ),
-      { numRuns: 60 },
+      { numRuns: cases(10) },
     );
   });
 

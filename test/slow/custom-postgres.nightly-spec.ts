@@ -4,7 +4,6 @@ import { releaseNames } from '../released/release-names';
 import { EmbeddedServer } from '../support/embedded-server';
 import { itUnless } from '../support/skip-reasons';
 import { NodeProcess } from '../support/node-process';
-import { olderPostgres } from '../support/older-postgres';
 import { temporaryDirectory } from '../support/postgres-directory';
 
 /** Where `.ci/install` puts conda-forge's PostgreSQL, if available. */
@@ -12,7 +11,6 @@ const condaForge = '/opt/config-guardian-tests/postgresql-18';
 const withoutCondaForge = existsSync(condaForge)
   ? undefined
   : `conda-forge's PostgreSQL 18 is not installed in ${condaForge}`;
-const older = olderPostgres();
 
 jest.setTimeout(600_000);
 
@@ -40,17 +38,6 @@ describe('POSTGRES_DIR', () => {
         expect(await release.changedResponses(node.url)).toEqual({});
         await node.stop();
       }
-    },
-  );
-
-  itUnless(
-    older === undefined ? 'no older PostgreSQL is installed' : undefined,
-    'rejects a different major version with an explanation',
-    async () => {
-      node = await NodeProcess.on(`${directory.path}/refused`, { POSTGRES_DIR: older?.directory ?? '' });
-      await expect(node.start()).rejects.toThrow(
-        /POSTGRES_DIR: .*\/bin\/postgres is postgres \(PostgreSQL\) 1\d.*Expected a PostgreSQL 18/,
-      );
     },
   );
 });

@@ -6,7 +6,7 @@ import { NodeProcess } from '../support/node-process';
 import { PgBouncer, withoutPgBouncer } from '../support/pgbouncer';
 import { createTestDatabase } from '../support/postgres';
 import { temporaryDirectory } from '../support/postgres-directory';
-import { adminPassword } from '../support/world';
+import { adminPassword } from '../support/remote-world';
 
 describeUnless(withoutPgBouncer, 'a node behind PgBouncer in transaction mode', () => {
   const directory = temporaryDirectory();

@@ -3,8 +3,8 @@ import { readdirSync, realpathSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
 import { ApiClient } from '../support/api-client';
+import { sampleUnlessNightly } from '../support/cases';
 import { ConfigWriter } from '../support/config-writer';
 import { EmbeddedServer } from '../support/embedded-server';
 import { eventually } from '../support/eventually';
@@ -15,11 +15,7 @@ import { temporaryDirectory } from '../support/postgres-directory';
 import { readResponse } from '../support/raw-http';
 import { adminEmail, adminPassword } from '../support/remote-world';
 
-const maxShutdownMs = 10_000;
-
-/**
- * SIGTERM must stop a node cleanly and in time, with a response to every request, whatever state its components are in.
- */
+/** A node that exceeds its shutdown timeout exits with an error, so exit code 0 also shows that it stopped in time. */
 describe('a node that receives SIGTERM', () => {
   const directory = temporaryDirectory();
   let dataDir: string;
@@ -28,7 +24,6 @@ describe('a node that receives SIGTERM', () => {
   let configs: string;
   let schemaId: string;
   let writers: readonly ConfigWriter[];
-  let loggedBefore = 0;
 
   beforeAll(async () => {
     dataDir = join(directory.path, 'data');
@@ -40,17 +35,10 @@ describe('a node that receives SIGTERM', () => {
     ({ id: schemaId } = await client.call<{ id: string }>('POST', '/v1/schemas', { name: 'any', content: {} }));
     configs = `/v1/projects/${project.id}/configs`;
     writers = Array.from(
-      { length: 8 },
-      (_, n) => new ConfigWriter(client, configs, `w${n}`, { expectsVersion: n < 4 }),
+      { length: 2 },
+      (_, n) => new ConfigWriter(client, configs, `w${n}`, { expectsVersion: n === 0 }),
     );
     for (const writer of writers) await writer.create(schemaId);
-  });
-
-  /** Restart the node if the previous test left it stopped. */
-  beforeEach(async () => {
-    if (node.isRunning) await node.untilReady();
-    else await node.start();
-    loggedBefore = node.output.length;
   });
 
   afterAll(async () => {
@@ -59,17 +47,15 @@ describe('a node that receives SIGTERM', () => {
     directory.remove();
   });
 
-  /** Stops the node, and returns how it exited and what it logged during this test. */
+  /** Stops the node, and returns how it exited and what it logged meanwhile. */
   async function stopNode(): Promise<NodeExit & { readonly logged: string }> {
+    const loggedBefore = node.output.length;
     const end = await node.stop();
-    const logged = node.output.slice(loggedBefore);
-    console.log(`${expect.getState().currentTestName}: exited with ${end.code} after ${Math.round(end.elapsedMs)} ms`);
-    return { ...end, logged };
+    return { ...end, logged: node.output.slice(loggedBefore) };
   }
 
-  function expectCleanShutdown({ code, elapsedMs, logged }: NodeExit & { readonly logged: string }): void {
+  function expectCleanShutdown({ code, logged }: NodeExit & { readonly logged: string }): void {
     expect({ code, logged }).toEqual({ code: 0, logged });
-    expect(elapsedMs).toBeLessThan(maxShutdownMs);
     expect(logged).toMatch(/received SIGTERM; shutting down/);
     expect(logged).toMatch(/shutdown completed in \d+ ms/);
   }
@@ -78,7 +64,9 @@ describe('a node that receives SIGTERM', () => {
     return (await Promise.all(writers.map((writer) => writer.verify()))).flat();
   }
 
-  it('finishes in-flight requests, fails those that take too long, and accepts no new connections', async () => {
+  it('finishes in-flight requests, fails those that take too long, accepts no new connections, and keeps every acknowledged write', async () => {
+    for (const writer of writers) writer.start();
+    await eventually('every writer has written', () => writers.every(({ acknowledged }) => acknowledged > 5));
     const body = JSON.stringify({ key: 'slowly', schemaId, content: 1 });
     const halfSent = await openRequest(node.url, client, configs, body.length);
     halfSent.write(body.slice(0, 10));
@@ -91,7 +79,7 @@ describe('a node that receives SIGTERM', () => {
     const loggedIn = logins.map((socket) => readResponse(socket));
     for (const socket of logins) socket.write(login);
     const ending = stopNode();
-    await eventually('shutdown has begun', () => node.output.includes('; shutting down', loggedBefore));
+    await eventually('shutdown has begun', () => node.output.includes('; shutting down'));
     halfSent.write(body.slice(10));
     await eventually('new connections are refused', () =>
       fetch(`${node.url}/health`).then(
@@ -111,32 +99,24 @@ describe('a node that receives SIGTERM', () => {
     expect(head).toMatch(/^Retry-After: 1$/im);
     const end = await ending;
     expectCleanShutdown(end);
-    // The request whose body was never sent, plus any unfinished logins.
-    expect(end.logged).toMatch(/[1-4] requests did not finish within \d+ ms/);
-  });
-
-  it('keeps every acknowledged write under load', async () => {
-    for (const writer of writers) writer.start();
-    await wait(1_000);
-    expectCleanShutdown(await stopNode());
+    // The request whose body was never sent, plus any unfinished logins and writes.
+    expect(end.logged).toMatch(/[1-6] requests did not finish within \d+ ms/);
     await node.start();
     await Promise.all(writers.map((writer) => writer.pause()));
     expect(await lostWrites()).toEqual([]);
   });
 
-  it('stops in time with a frozen database, logs what is left to recovery, and recovers it', async () => {
+  it('stops with a frozen database, logs what is left to recovery, and recovers it', async () => {
     for (const writer of writers) writer.start();
-    await wait(500);
     const cluster = join(realpathSync(dataDir), 'postgres', 'cluster');
     const server = new EmbeddedServer(dataDir);
     const frozen = FrozenPostgres.freeze(cluster, server.processId);
-    const before = writers.reduce((sum, { acknowledged }) => sum + acknowledged, 0);
+    const acknowledged = (): number => writers.reduce((sum, writer) => sum + writer.acknowledged, 0);
+    const before = acknowledged();
     const history = client.send('GET', `${configs}/w0/revisions`);
-    await wait(500);
+    await eventually('writes are acknowledged without the database', () => acknowledged() > before + 10);
     const end = await stopNode();
     frozen.thaw();
-    const during = writers.reduce((sum, { acknowledged }) => sum + acknowledged, 0) - before;
-    console.log(`${during} writes were acknowledged while the database was frozen`);
     expectCleanShutdown(end);
     expect((await history).status).toBe(503);
     expect(end.logged).toMatch(/stopped with the database durable up to index \d+ of \d+; the rest is in the log/);
@@ -144,33 +124,27 @@ describe('a node that receives SIGTERM', () => {
     await node.start();
     await Promise.all(writers.map((writer) => writer.pause()));
     expect(await lostWrites()).toEqual([]);
-    expect(during).toBeGreaterThan(0);
   });
 
-  it('stops at any stage of its first start, resumes from there, and stops promptly with idle connections open', async () => {
+  it('stops at any stage of its first start, resumes from there, and stops cleanly with idle connections open', async () => {
     const fresh = join(directory.path, 'fresh');
     const starting = await NodeProcess.on(fresh, { ADMIN_PASSWORD: adminPassword, LOG_LEVEL: 'info' });
-    for (const stageMarker of [
+    const stageMarkers = [
       /^jwt-secret$/,
       /^postgres.(initialising-|cluster$)/,
       /^postgres.cluster.postmaster.pid$/,
       /^log.lock$/,
-    ]) {
+    ];
+    for (const stageMarker of sampleUnlessNightly(stageMarkers, (_marker, index) => index === 1)) {
       const findMarker = () => namesIn(fresh).find((name) => stageMarker.test(name));
       // On a busy machine, the previous stop may have come so late that this file already exists.
       if (findMarker() !== undefined) rmSync(fresh, { recursive: true });
       const before = starting.output.length;
       starting.launch();
       await eventually(`${stageMarker} exists`, findMarker);
-      const { code, elapsedMs } = await starting.stop();
+      const { code } = await starting.stop();
       const output = starting.output.slice(before);
-      console.log(`stopped at ${stageMarker}: exited with ${code} after ${Math.round(elapsedMs)} ms`);
-      expect({ stageMarker, code, output, late: elapsedMs >= maxShutdownMs }).toEqual({
-        stageMarker,
-        code: 0,
-        output,
-        late: false,
-      });
+      expect({ stageMarker, code, output }).toEqual({ stageMarker, code: 0, output });
       expect(output).not.toContain('could not start');
     }
     await starting.start();

@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { sampleUnlessNightly } from '../support/cases';
 import { writeNextRelease } from '../cluster/builds/next-release';
 import { Release } from '../released/release';
 import { releaseNames } from '../released/release-names';
@@ -12,7 +11,7 @@ import { temporaryDirectory } from '../support/postgres-directory';
 /** The timeout for startup and all requests, allowing for a busy machine. */
 const timeoutMs = 240_000;
 
-const releases = sampleUnlessNightly(releaseNames, (name, index) => index === 0 || name === releaseNames.at(-1));
+const releases = releaseNames.filter((name, index) => index === 0 || name === releaseNames.at(-1));
 
 describe.each(releases)('a build with extra columns, on data from release %s', (name) => {
   const release = new Release(name);
