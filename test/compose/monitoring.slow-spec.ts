@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { alerts } from '../alert-rules/rules';
+import { sampleUnlessNightly } from '../support/cases';
 import { describeUnless, requiredInCi, itUnless, withoutTools } from '../support/skip-reasons';
 import { readYaml, root } from './compose';
 
@@ -20,7 +21,10 @@ describeUnless(withoutAmtool, 'amtool', () => {
     expect(run('amtool', 'check-config', file)).toContain('SUCCESS');
   });
 
-  it.each(alerts)('routes $alert by its severity', ({ alert = '', labels }) => {
+  const oneOfEachSeverity = new Map(alerts.map((alert) => [alert.labels?.['severity'], alert]));
+  const routed = sampleUnlessNightly(alerts, (alert) => [...oneOfEachSeverity.values()].includes(alert));
+
+  it.each(routed)('routes $alert by its severity', ({ alert = '', labels }) => {
     const severity = labels?.['severity'] ?? '';
     const receiver = run(
       'amtool',

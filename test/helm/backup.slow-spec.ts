@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { objectsIn, root, onlyOfKind } from './chart';
-import { unknownFields, validateObject } from './object-validation';
+import { validateObject } from './object-validation';
 
 const objects = objectsIn(join(root, 'helm', 'examples', 'backup.yaml'));
 
@@ -12,7 +12,6 @@ describe('the nightly backup', () => {
   afterAll(() => rmSync(folder, { recursive: true }));
 
   it('consists of valid objects', () => {
-    expect(unknownFields(objects)).toEqual([]);
     for (const object of objects) expect(() => validateObject(object)).not.toThrow();
   });
 

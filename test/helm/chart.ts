@@ -61,8 +61,14 @@ export const agentExamples = ['agent-sidecar', 'agent-init'].flatMap((name) =>
   objectsIn(join(root, 'helm', 'examples', `${name}.yaml`)),
 );
 
-export const objectsOf = (set: string): readonly KubernetesObject[] =>
-  objectsIn(join(renderedDirectory, `${set}.yaml`));
+const renderedObjects = new Map<string, readonly KubernetesObject[]>();
+
+/** Parses each file only once, because the rendered files have thousands of lines. */
+export function objectsOf(set: string): readonly KubernetesObject[] {
+  const objects = renderedObjects.get(set) ?? objectsIn(join(renderedDirectory, `${set}.yaml`));
+  renderedObjects.set(set, objects);
+  return objects;
+}
 
 export function onlyOfKind(objects: readonly KubernetesObject[], kind: string): KubernetesObject {
   const [object, ...others] = objects.filter((each) => each.kind === kind);

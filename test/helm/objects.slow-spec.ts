@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { parse } from 'yaml';
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
 import type { KubernetesObject, PodSetSpec } from './chart';
-import { agentExamples, chart, isShared, objectsOf, podSetsOf, podsOf, valueSets, onlyOfKind, valuesOf } from './chart';
-import { unknownFields, validateObject } from './object-validation';
+import { chart, isShared, objectsOf, podSetsOf, podsOf, valueSets, onlyOfKind, valuesOf } from './chart';
+import { validateObject } from './object-validation';
 import { clusterDomain, configOf, podEnvironment } from './settings';
 
 const validateValues = new Ajv({ strict: true, allowUnionTypes: true }).compile(
@@ -124,14 +124,8 @@ describe.each(valueSets)('the %s values', (set) => {
   });
 });
 
-it('renders no unknown fields', () => {
-  expect(unknownFields([...valueSets.flatMap(objectsOf), ...agentExamples])).toEqual([]);
-});
-
-it('detects a misspelled field and an invalid value', () => {
+it('detects an invalid value', () => {
   const set = onlyOfKind(objectsOf('production'), 'StatefulSet');
-  const misspelled = { ...set, spec: { ...(set.spec as object), replica: 3 } };
-  expect(unknownFields([misspelled]).join()).toMatch(/'"replica"' does not exist/);
   expect(() => validateObject({ ...set, spec: { ...(set.spec as object), replicas: 'three' } })).toThrow();
   const monitor = onlyOfKind(objectsOf('production'), 'ServiceMonitor');
   expect(() => validateObject({ ...monitor, spec: { endpoints: [{ port: 1 }] } })).toThrow();

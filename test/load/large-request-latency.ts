@@ -12,7 +12,7 @@ import { password } from './http-target';
 const maxWaitMs = 100;
 
 /**
- * Sends the requests from limits.slow-spec.ts at full size. Their contents are large in two dimensions at once, such as
+ * Sends the requests from limits.nightly-spec.ts at full size. Their contents are large in two dimensions at once, such as
  * many values under a long field name. Yields one row per content shape, and fails the run if /health is blocked for
  * too long.
  */

@@ -1,8 +1,9 @@
+import { cases } from '../support/cases';
 import { adminEmail, unique } from '../support/world';
 import { ControlledNode } from './node';
 import { TextSequence } from './text-sequence';
 
-const seeds = Array.from({ length: Number(process.env['TEXT_SEEDS'] ?? 6) }, (_, n) => n + 1);
+const seeds = Array.from({ length: Number(process.env['TEXT_SEEDS'] ?? cases(2)) }, (_, n) => n + 1);
 
 describe('a text config', () => {
   let node: ControlledNode;

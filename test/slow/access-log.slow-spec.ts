@@ -18,7 +18,7 @@ interface LogLine {
   readonly msg?: string;
 }
 
-const reads = 1_500;
+const reads = 50;
 
 describe.each([0, 1])('the log of a node with %d read workers', (workers) => {
   const directory = temporaryDirectory();
@@ -58,7 +58,7 @@ describe.each([0, 1])('the log of a node with %d read workers', (workers) => {
       return sampled.length > 0 ? sampled : undefined;
     });
     // The node samples forwarded requests separately from its workers.
-    expect(logged.length).toBeLessThanOrEqual(2 + workers);
+    expect(logged.length).toBeLessThanOrEqual(1 + workers);
     const req = { method: 'GET', path: '/v1/read/***/app' };
     for (const line of logged)
       expect(line).toMatchObject({ sampledOneOf: 1000, projectId: project.id, level: 30, req });

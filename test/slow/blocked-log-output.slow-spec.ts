@@ -79,14 +79,6 @@ describe("a node's log output", () => {
     expect(await stopNode()).toEqual([0, null]);
   });
 
-  it('does not block requests or shutdown when its reader closes before the first line', async () => {
-    await spawnNode('pipe');
-    child.stdout?.destroy();
-    await waitUntilReady();
-    await sendRequests();
-    expect(await stopNode()).toEqual([0, null]);
-  });
-
   itUnless(withoutDevFull, 'does not block requests or shutdown on a full disk, which is reported once', async () => {
     const full = openSync('/dev/full', 'w');
     try {

@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
+import { sampleUnlessNightly } from '../support/cases';
 import { waitForExit } from '../support/command-line';
 
 const dist = join(__dirname, '..', '..', 'dist', 'apps');
@@ -13,7 +14,7 @@ const run = async (nodeOptions: readonly string[], program: string): Promise<str
 };
 
 describe('SIGUSR1', () => {
-  it.each([
+  const programs = [
     'cli/cg.js --version',
     'server/src/main.js',
     'server/src/operator/cli.js recover',
@@ -23,16 +24,15 @@ describe('SIGUSR1', () => {
     'server/src/reset-password.js',
     'server/src/migration-command.js',
     'server/src/read/workers/read-worker.js',
-  ])('leaves no debugger open in %s, whether it arrives while Node boots or later', async (program) => {
+  ];
+  const sampled = sampleUnlessNightly(programs, (_program, index) => index < 3);
+
+  it.each(sampled)('leaves no debugger open in %s, whether it arrives while Node boots or later', async (program) => {
     expect(await run(['--require', signalAtBoot], program)).toContain('The debugger is closed.');
   });
 
-  it.each(['cli/cg.js --version', 'server/src/main.js'])(
-    'leaves the debugger of --inspect open in %s',
-    async (program) => {
-      expect(await run(['--inspect=127.0.0.1:0', '--require', signalAtBoot], program)).toContain(
-        'The debugger is open.',
-      );
-    },
-  );
+  it('leaves the debugger of --inspect open', async () => {
+    const nodeOptions = ['--inspect=127.0.0.1:0', '--require', signalAtBoot];
+    expect(await run(nodeOptions, 'cli/cg.js --version')).toContain('The debugger is open.');
+  });
 });

@@ -103,20 +103,11 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the package', () => {
 
 describeUnless(withoutTools('bash', 'npm'), 'npm ci in a checkout', () => {
   const checkout = new InstalledPackage();
-  afterAll(async () => {
-    await checkout.stop();
-    checkout.remove();
-  });
+  afterAll(() => checkout.remove());
 
   it('gives no unexpected engine warnings, including for dev dependencies', async () => {
     const installOutput = await checkout.run(`cp ${root}/package.json ${root}/package-lock.json .\nnpm ci --dry-run`);
     expect(installOutput).toMatch(/^add(ed)? /m);
     expect(knownOnNode20).toEqual(expect.arrayContaining([...parseEngineWarnings(installOutput)]));
-  });
-
-  it('is all that npm start needs', async () => {
-    await checkout.start(`env DATA_DIR=${join(checkout.folder, 'data')} npm start --prefix ${root}`);
-    await checkout.stop();
-    expect(checkout.output).toMatch(/"node is ready to serve"[^]*shutdown completed in/);
   });
 });

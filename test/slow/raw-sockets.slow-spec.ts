@@ -29,122 +29,84 @@ const receivedBy = (socket: Socket): Promise<string> =>
     socket.once('close', () => resolve(text));
   });
 
-/** Sends one byte every 200 ms until the server closes the connection. */
-function sendSlowly(socket: Socket, byte: string): Promise<string> {
-  const drip = setInterval(() => socket.write(byte), 200);
-  return receivedBy(socket).finally(() => clearInterval(drip));
-}
-
 const post = (...headers: readonly string[]): string =>
   ['POST /v1/auth/login HTTP/1.1', 'Host: a', 'Content-Type: application/json', ...headers, '', ''].join('\r\n');
 const smuggled = 'GET /v1/smuggled HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n';
 
-/** A node with slow clients connected to it. */
-interface NodeWithSlowClients {
-  readonly node: NodeProcess;
-  /** The data that each slow client receives until the node closes its connection. */
-  readonly slow: Promise<readonly string[]>;
-}
-
-describe('a node', () => {
+describe.each([0, 1])('a node with %d read workers', (workers) => {
   const directory = temporaryDirectory();
-  const nodes = new Map<number, NodeWithSlowClients>();
+  let node: NodeProcess;
 
-  async function start(workers: number): Promise<void> {
-    const variables = { READ_WORKERS: String(workers) };
-    const node = await NodeProcess.onTestServer(join(directory.path, `with-${workers}`), variables);
+  beforeAll(async () => {
+    node = await NodeProcess.onTestServer(join(directory.path, 'data'), { READ_WORKERS: String(workers) });
     await node.start();
-    const silent = receivedBy(openSocket(node.url));
-    const headers = openSocket(node.url);
-    headers.write('GET /health HTTP/1.1\r\nHost: a\r\nX-A: ');
-    const body = openSocket(node.url);
-    body.write(`${post('Content-Length: 10000')}{"email":"`);
-    nodes.set(workers, { node, slow: Promise.all([silent, sendSlowly(headers, 'a'), sendSlowly(body, 'a')]) });
-  }
-
-  // A node closes slow connections after a minute, so start both nodes together and run the other tests in the
-  // meantime.
-  beforeAll(() => Promise.all([0, 2].map(start)));
+  });
   afterAll(async () => {
-    await Promise.all([...nodes.values()].map(({ node }) => node.kill()));
+    await node.kill();
     directory.remove();
   });
 
-  describe.each([0, 2])('with %d read workers', (workers) => {
-    let { node, slow } = {} as NodeWithSlowClients;
-    beforeAll(() => void ({ node, slow } = nodes.get(workers) as NodeWithSlowClients));
+  it.each([
+    ['Content-Length and chunked encoding', `${post('Content-Length: 4', 'Transfer-Encoding: chunked')}0\r\n\r\n`],
+    ['chunked encoding and Content-Length', `${post('Transfer-Encoding: chunked', 'Content-Length: 4')}0\r\n\r\n`],
+    ['two lengths', `${post('Content-Length: 2', 'Content-Length: 3')}{} `],
+    ['two equal lengths', `${post('Content-Length: 2', 'Content-Length: 2')}{}`],
+    ['a list of lengths', `${post('Content-Length: 2, 2')}{}`],
+    ['a signed length', `${post('Content-Length: +2')}{}`],
+    ['a hexadecimal length', `${post('Content-Length: 0x2')}{}`],
+    ['a folded header', `${post('X-A: b', ' Content-Length: 2')}{}`],
+    ['a folded coding', `${post('Transfer-Encoding:', ' chunked')}0\r\n\r\n`],
+    ['an unknown coding', `${post('Transfer-Encoding: xchunked')}0\r\n\r\n`],
+    ['a coding after chunked', `${post('Transfer-Encoding: chunked, identity')}0\r\n\r\n`],
+    ['a tab in the Transfer-Encoding name', `${post('Transfer-Encoding\t: chunked')}0\r\n\r\n`],
+    ['bare LF line endings', post('Content-Length: 2').replaceAll('\r\n', '\n') + '{}'],
+    ['one bare LF', `${post('X-A: b\nContent-Length: 2')}{}`],
+    ['one bare CR', `${post('X-A: b\rContent-Length: 2')}{}`],
+    ['a bare LF after the chunk size', `${post('Transfer-Encoding: chunked')}2\n{}\r\n0\r\n\r\n`],
+    ['a chunk longer than its declared size', `${post('Transfer-Encoding: chunked')}1\r\n{}\r\n0\r\n\r\n`],
+    ['an LF in a chunk extension', `${post('Transfer-Encoding: chunked')}2;a\nb\r\n{}\r\n0\r\n\r\n`],
+    ['an endless chunk extension', `${post('Transfer-Encoding: chunked')}2;${'a'.repeat(20_000)}`],
+    ['a header over 16 KiB', post(`X-A: ${'a'.repeat(17_000)}`)],
+    ['many headers that total over 16 KiB', post(...Array.from({ length: 2_000 }, (_, n) => `X-${n}: aaaaa`))],
+  ])('rejects a request with %s, responds once and closes the connection', async (_what, request) => {
+    const { status, head, body } = await sendRaw(node.url, request, smuggled);
+    expect([400, 413, 415, 431]).toContain(status);
+    expect(head).toMatch(/^connection: close$/im);
+    expect(body).not.toContain('HTTP/1.1');
+    await node.untilReady();
+  });
 
-    it.each([
-      ['Content-Length and chunked encoding', `${post('Content-Length: 4', 'Transfer-Encoding: chunked')}0\r\n\r\n`],
-      ['chunked encoding and Content-Length', `${post('Transfer-Encoding: chunked', 'Content-Length: 4')}0\r\n\r\n`],
-      ['two lengths', `${post('Content-Length: 2', 'Content-Length: 3')}{} `],
-      ['two equal lengths', `${post('Content-Length: 2', 'Content-Length: 2')}{}`],
-      ['a list of lengths', `${post('Content-Length: 2, 2')}{}`],
-      ['a signed length', `${post('Content-Length: +2')}{}`],
-      ['a hexadecimal length', `${post('Content-Length: 0x2')}{}`],
-      ['a folded header', `${post('X-A: b', ' Content-Length: 2')}{}`],
-      ['a folded coding', `${post('Transfer-Encoding:', ' chunked')}0\r\n\r\n`],
-      ['an unknown coding', `${post('Transfer-Encoding: xchunked')}0\r\n\r\n`],
-      ['a coding after chunked', `${post('Transfer-Encoding: chunked, identity')}0\r\n\r\n`],
-      ['a tab in the Transfer-Encoding name', `${post('Transfer-Encoding\t: chunked')}0\r\n\r\n`],
-      ['bare LF line endings', post('Content-Length: 2').replaceAll('\r\n', '\n') + '{}'],
-      ['one bare LF', `${post('X-A: b\nContent-Length: 2')}{}`],
-      ['one bare CR', `${post('X-A: b\rContent-Length: 2')}{}`],
-      ['a bare LF after the chunk size', `${post('Transfer-Encoding: chunked')}2\n{}\r\n0\r\n\r\n`],
-      ['a chunk longer than its declared size', `${post('Transfer-Encoding: chunked')}1\r\n{}\r\n0\r\n\r\n`],
-      ['an LF in a chunk extension', `${post('Transfer-Encoding: chunked')}2;a\nb\r\n{}\r\n0\r\n\r\n`],
-      ['an endless chunk extension', `${post('Transfer-Encoding: chunked')}2;${'a'.repeat(20_000)}`],
-      ['a header over 16 KiB', post(`X-A: ${'a'.repeat(17_000)}`)],
-      ['many headers that total over 16 KiB', post(...Array.from({ length: 2_000 }, (_, n) => `X-${n}: aaaaa`))],
-    ])('rejects a request with %s, responds once and closes the connection', async (_what, request) => {
-      const { status, head, body } = await sendRaw(node.url, request, smuggled);
-      expect([400, 413, 415, 431]).toContain(status);
-      expect(head).toMatch(/^connection: close$/im);
-      expect(body).not.toContain('HTTP/1.1');
-      await node.untilReady();
-    });
+  it('counts problems that occur before a request is parsed', async () => {
+    const problemCount = async (): Promise<number> => {
+      const text = await (await fetch(`${node.url}/metrics`)).text();
+      return Number(/^config_guardian_http_problems_total\{code="headers-too-large"\} (\d+)$/m.exec(text)?.[1] ?? 0);
+    };
+    const before = await problemCount();
+    expect((await sendRaw(node.url, post(`X-A: ${'a'.repeat(17_000)}`))).status).toBe(431);
+    await eventually('the problem is counted', async () => (await problemCount()) === before + 1);
+  });
 
-    it('counts problems that occur before a request is parsed', async () => {
-      const problemCount = async (): Promise<number> => {
-        const text = await (await fetch(`${node.url}/metrics`)).text();
-        return Number(/^config_guardian_http_problems_total\{code="headers-too-large"\} (\d+)$/m.exec(text)?.[1] ?? 0);
-      };
-      const before = await problemCount();
-      expect((await sendRaw(node.url, post(`X-A: ${'a'.repeat(17_000)}`))).status).toBe(431);
-      await eventually('the problem is counted', async () => (await problemCount()) === before + 1);
-    });
+  it('keeps idle connections open longer than the usual one-minute load balancer timeout', async () => {
+    const socket = openSocket(node.url);
+    socket.write('GET /health HTTP/1.1\r\nHost: a\r\n\r\n');
+    const [response] = (await once(socket, 'data')) as [Buffer];
+    socket.destroy();
+    // Check the advertised timeout, because waiting for it would take too long.
+    expect(Number(/^keep-alive: timeout=(\d+)$/im.exec(response.toString('latin1'))?.[1])).toBeGreaterThan(60);
+  });
 
-    it('keeps idle connections open longer than the usual one-minute load balancer timeout', async () => {
-      const socket = openSocket(node.url);
-      socket.write('GET /health HTTP/1.1\r\nHost: a\r\n\r\n');
-      const [response] = (await once(socket, 'data')) as [Buffer];
-      socket.destroy();
-      // Check the advertised timeout, because waiting for it would take too long.
-      expect(Number(/^keep-alive: timeout=(\d+)$/im.exec(response.toString('latin1'))?.[1])).toBeGreaterThan(60);
-    });
+  it('skips a chunk extension and finds the start of the next request', async () => {
+    const chunked = `${post('Transfer-Encoding: chunked')}2;name="a;b"\r\n{}\r\n0\r\n\r\n`;
+    const { status, body } = await sendRaw(node.url, chunked, smuggled);
+    expect(status).toBe(400);
+    expect(body).toMatch(/validation-failed[^]*HTTP\/1\.1 404[^]*route-not-found/);
+  });
 
-    it('skips a chunk extension and finds the start of the next request', async () => {
-      const chunked = `${post('Transfer-Encoding: chunked')}2;name="a;b"\r\n{}\r\n0\r\n\r\n`;
-      const { status, body } = await sendRaw(node.url, chunked, smuggled);
-      expect(status).toBe(400);
-      expect(body).toMatch(/validation-failed[^]*HTTP\/1\.1 404[^]*route-not-found/);
-    });
-
-    it('closes the connection after a chunked HTTP/1.0 request, whose framing is ambiguous', async () => {
-      const chunked = post('Transfer-Encoding: chunked', 'Connection: keep-alive').replace('HTTP/1.1', 'HTTP/1.0');
-      const { head, body } = await sendRaw(node.url, `${chunked}2\r\n{}\r\n0\r\n\r\n`, smuggled);
-      expect(head).toMatch(/^connection: close$/im);
-      expect(body).not.toContain('HTTP/1.1');
-    });
-
-    it('closes connections with slow headers, a slow body or no data, and keeps serving others', async () => {
-      expect((await sendRaw(node.url, smuggled)).status).toBe(404);
-      const [silentResult, headersResult, bodyResult] = await slow;
-      expect(silentResult).toMatch(/^$|^HTTP\/1\.1 408 /);
-      for (const received of [headersResult, bodyResult])
-        expect(received).toMatch(/^HTTP\/1\.1 408 [^]*request-timeout/);
-      await node.untilReady();
-    });
+  it('closes the connection after a chunked HTTP/1.0 request, whose framing is ambiguous', async () => {
+    const chunked = post('Transfer-Encoding: chunked', 'Connection: keep-alive').replace('HTTP/1.1', 'HTTP/1.0');
+    const { head, body } = await sendRaw(node.url, `${chunked}2\r\n{}\r\n0\r\n\r\n`, smuggled);
+    expect(head).toMatch(/^connection: close$/im);
+    expect(body).not.toContain('HTTP/1.1');
   });
 });
 

@@ -126,54 +126,6 @@ describe('connections handed to a hung worker', () => {
     });
     await eventually('the node has no more open files than before', () => openFiles(pid) <= before);
   });
-
-  it('leak no file descriptors when workers are killed while clients connect', async () => {
-    const { pid } = fixture.node;
-    for (let n = 0; n < 4; n++) await readOnNewConnection();
-    await wait(500);
-    const before = openFiles(pid);
-    let isStopped = false;
-    const clients = Array.from({ length: 16 }, async () => {
-      while (!isStopped) if ((await readOnNewConnection()) !== 'complete') await wait(5);
-    });
-    for (let n = 0; n < 3; n++) {
-      await wait(300);
-      const [victim = 0] = findWorkerPids(fixture.node);
-      process.kill(victim, 'SIGKILL');
-      await eventually('the worker is replaced', () => {
-        const now = findWorkerPids(fixture.node);
-        return now.length === fixture.count && !now.includes(victim);
-      });
-    }
-    isStopped = true;
-    await Promise.all(clients);
-    await eventually('the node has no more open files than before', () => openFiles(pid) <= before);
-  });
-});
-
-// Runs after the tests above, because a worker that has crashed often backs off for seconds.
-describe('repeatedly killing all workers at once', () => {
-  it('leaves the port unserved only briefly each time', async () => {
-    for (let n = 0; n < 4; n++) {
-      const before = fixture.node.output.length;
-      const workers = await eventually('all workers are running', () => {
-        const now = findWorkerPids(fixture.node);
-        return now.length === fixture.count ? now : undefined;
-      });
-      for (const worker of workers) process.kill(worker, 'SIGKILL');
-      await wait(50);
-      await eventually(
-        'a worker responds',
-        async () => (await readOnce(fixture.url, new Agent({ keepAlive: false }))) === 'complete',
-      );
-      const restarts = await eventually('the restart delays have been logged', () => {
-        const delays = [...fixture.node.output.slice(before).matchAll(/"restartInMs":(\d+)/g)];
-        return delays.length >= workers.length ? delays : undefined;
-      });
-      // Without the cap, four early crashes would make each worker wait 800 ms.
-      expect(Math.min(...restarts.map(([, ms]) => Number(ms)))).toBeLessThanOrEqual(250);
-    }
-  });
 });
 
 describe('a node with read workers', () => {

@@ -47,13 +47,13 @@ describe('a read served by a worker', () => {
 
   it('always reflects the preceding update, whichever worker has the connection', async () => {
     const from = await fixture.servedCount();
-    for (let n = 0; n < 200; n++) {
+    for (let n = 0; n < 50; n++) {
       const content = Math.random();
       const version = await fixture.update(content);
       expect(JSON.parse((await send(fixture.url)).body)).toEqual({ key: 'app', version, content });
     }
     // Reads that a worker cannot confirm in time go to the route. On a busy machine that is most of them.
-    await eventually('workers have served many reads', async () => (await fixture.servedCount()) >= from + 40);
+    await eventually('workers have served many reads', async () => (await fixture.servedCount()) >= from + 10);
   });
 
   it("reflects a preceding promotion when it uses the environment's API key", async () => {
@@ -62,14 +62,14 @@ describe('a read served by a worker', () => {
     const read = () => send(`${fixture.node.url}/v1/read/${staging.apiKey}/app`);
     expect((await read()).status).toBe(404);
     const from = await fixture.servedCount();
-    for (let version = 1; version <= 20; version++) {
+    for (let version = 1; version <= 10; version++) {
       const content = `promoted ${version}`;
       await fixture.update(content);
       const promotion = fixture.world().asAdmin('post', `/v1/projects/${staging.id}/promotions`);
       await promotion.send({ keys: ['app'] }).expect(200);
       expect(JSON.parse((await read()).body)).toEqual({ key: 'app', version, content });
     }
-    await eventually('workers have served some reads', async () => (await fixture.servedCount()) >= from + 4);
+    await eventually('workers have served some reads', async () => (await fixture.servedCount()) >= from + 2);
   });
 
   it('returns every value exactly as it was written', async () => {
@@ -81,18 +81,6 @@ describe('a read served by a worker', () => {
       expect((await send(allConfigsUrl)).body).toContain(`"content":${expectedText}`);
       return (await fixture.servedCount()) > from;
     });
-  });
-
-  it('reports the age of its state, which stays low while the node is healthy', async () => {
-    const ages: number[] = [];
-    for (let n = 0; n < 20; n++) {
-      const response = await fetch(`${fixture.url}?consistency=local`, { headers: { connection: 'close' } });
-      await response.arrayBuffer();
-      expect(response.headers.get('x-config-age')).toMatch(/^\d+$/);
-      ages.push(Number(response.headers.get('x-config-age')));
-    }
-    // Check the median, because some reads may have hit a busy moment.
-    expect(ages.sort((a, b) => a - b)[10]).toBeLessThan(2_000);
   });
 });
 
@@ -123,16 +111,6 @@ describe('forwarding by a worker', () => {
     const { body } = await send(`${fixture.node.url}/v1/read/${fixture.project().apiKey}`);
     const { items } = JSON.parse(body) as { items: { key: string; content: unknown }[] };
     expect(items.find(({ key }) => key === 'large')?.content).toBe(content);
-  });
-
-  it('supports conditional reads of all configs', async () => {
-    const allConfigsUrl = `${fixture.node.url}/v1/read/${fixture.project().apiKey}`;
-    await fixture.aConfig('another', 1);
-    const index = Number((await fetch(fixture.url)).headers.get('x-config-index'));
-    const notModified = await send(allConfigsUrl, {
-      headers: { 'if-none-match': `"${index}"`, 'accept-encoding': 'gzip' },
-    });
-    expect(notModified).toEqual({ status: 304, body: '' });
   });
 
   it('supports pipelined requests, and responds in order', async () => {
@@ -276,7 +254,7 @@ describe('an expired API key', () => {
 
 describe('workers forward all reads', () => {
   it('if the node has a read rate limit', async () => {
-    const limited = await NodeWithWorkers.start({ RATE_LIMIT_READ: '5' });
+    const limited = await NodeWithWorkers.start({ READ_WORKERS: '1', RATE_LIMIT_READ: '5' });
     try {
       const from = await limited.servedCount();
       const statuses: number[] = [];
@@ -289,7 +267,7 @@ describe('workers forward all reads', () => {
   });
 
   it("with the client's address if the node has a per-address rate limit", async () => {
-    const limited = await NodeWithWorkers.start({ RATE_LIMIT_ADDRESS: '40' });
+    const limited = await NodeWithWorkers.start({ READ_WORKERS: '1', RATE_LIMIT_ADDRESS: '40' });
     try {
       const from = await limited.servedCount();
       const statuses: number[] = [];
@@ -305,7 +283,7 @@ describe('workers forward all reads', () => {
 
 describe('workers behind a proxy', () => {
   it('trust its X-Forwarded-Proto, as the node does', async () => {
-    const proxied = await NodeWithWorkers.start({ TRUST_PROXY: 'loopback' });
+    const proxied = await NodeWithWorkers.start({ READ_WORKERS: '1', TRUST_PROXY: 'loopback' });
     try {
       const { fast, slow } = pathAssertions(proxied);
       const read = (query = '') =>

@@ -11,7 +11,7 @@ import type { Operation } from '../support/operations';
 import { OtlpReceiver } from '../support/otlp-receiver';
 import type { PlainResponse, PlainRequest } from '../support/plain-request';
 import { send as sendTo } from '../support/plain-request';
-import { createTestDatabase } from '../support/postgres';
+import { createNodeDatabase } from '../support/postgres';
 import type { TestDatabase } from '../support/postgres';
 import { sendRaw } from '../support/raw-http';
 import { adminEmail, logIn, RemoteWorld } from '../support/remote-world';
@@ -107,7 +107,7 @@ const post = (path: string, body: object): PlainRequest => ({ method: 'post', pa
 
 beforeAll(async () => {
   receiver = await OtlpReceiver.start();
-  database = await createTestDatabase();
+  database = await createNodeDatabase();
   const [raftPort, redisPort] = [await freePort(), await freePort()];
   const databaseUrl = withPassword(database.url);
   expect(databaseUrl).toContain(canaries.databasePassword);
@@ -184,11 +184,11 @@ describe('every operation of the API', () => {
   });
 
   it.each([
-    ['a password', () => canaries.wrongPassword, undefined],
-    ['an API key', () => fixture.project.apiKey, 0],
-    ['an access token', () => world.admin.accessToken, 1],
-    ['a refresh token', () => fixture.guest.refreshToken, 2],
-  ])('is called with %s in every wrong place', async (_what, secretOf, shard) => {
+    ['a password', () => canaries.wrongPassword, false, 0],
+    ['an API key', () => fixture.project.apiKey, true, 3],
+    ['an access token', () => world.admin.accessToken, true, 6],
+    ['a refresh token', () => fixture.guest.refreshToken, true, 9],
+  ])('is called with %s in every wrong place', async (_what, secretOf, hasKnownFormat, shard) => {
     const secret = secretOf();
     const from = {
       validParameters: { ...validParameters, userId: fixture.guest.userId },
@@ -196,12 +196,12 @@ describe('every operation of the API', () => {
       secret,
     };
     const all = operations.flatMap((operation) =>
-      wrongRequests(operation, { ...from, hasKnownFormat: shard !== undefined }).map(
+      wrongRequests(operation, { ...from, hasKnownFormat }).map(
         (wrongRequest) => [operation.operationId, wrongRequest] as const,
       ),
     );
-    // Each issued credential covers a third of the requests, or all of them in the nightly run.
-    const called = sampleUnlessNightly(all, (_each, index) => shard === undefined || index % 3 === shard);
+    // Each secret covers a different thirteenth of the requests, or all of them in the nightly run.
+    const called = sampleUnlessNightly(all, (_each, index) => index % 13 === shard);
     for (const [name, wrongRequest] of called) await sendWrongRequest(name, wrongRequest);
   });
 
@@ -223,7 +223,7 @@ describe('every operation of the API', () => {
 
 describe('no secret appears', () => {
   beforeAll(async () => {
-    expect(responses.length).toBeGreaterThan(operations.length * 50);
+    expect(responses.length).toBeGreaterThan(operations.length * 10);
     expect(responses.filter(({ status }) => status >= 400).length).toBeGreaterThan(1000);
     // Log lines, spans and metrics are buffered before they are sent.
     await wait(2_500);

@@ -1,3 +1,4 @@
+import { sampleUnlessNightly } from '../support/cases';
 import { suiteFiles, withoutSuite } from '../support/json-schema-suite';
 import { describeUnless, requiredInCi } from '../support/skip-reasons';
 import { canonicalText, isJsonObject, parseStored } from '@config-guardian/values';
@@ -120,29 +121,34 @@ describeUnless(requiredInCi(withoutSuite), 'the official JSON Schema test suite'
     expect(testCount).toBeGreaterThan(800);
   });
 
-  it.each(drafts)('gives the same results and messages with Hyperjump wherever Ajv is chosen for %s', async (draft) => {
-    const stored = [...(remotesOf(draft) as Map<string, SchemaSource>).values()];
-    const different: string[] = [];
-    let compared = 0;
-    for (const { file, group } of groupsOf(draft)) {
-      const linked = linkOrSkip(inDraft(group.schema, draft), stored);
-      if (linked?.engine !== 'ajv') continue;
-      const withAjv = compileWithAjv(linked.resources);
-      const withHyperjump = await compileWithHyperjump(linked.resources);
-      for (const { data, description } of group.tests) {
-        compared++;
-        const read = parseForEngine(canonicalText(data));
-        const one = withAjv(read, 1000);
-        const other = withHyperjump(read, 1000);
-        // Ajv does not report which `oneOf` alternatives failed if more than one matched.
-        const comparesErrors = !JSON.stringify(group.schema).includes('"oneOf"');
-        const agree = one.valid === other.valid && (!comparesErrors || errorsOf(one) === errorsOf(other));
-        if (!agree) different.push(`${file} | ${group.description} | ${description}`);
+  const comparedDrafts = sampleUnlessNightly(drafts, (draft) => draft === '2020-12');
+
+  it.each(comparedDrafts)(
+    'gives the same results and messages with Hyperjump wherever Ajv is chosen for %s',
+    async (draft) => {
+      const stored = [...(remotesOf(draft) as Map<string, SchemaSource>).values()];
+      const different: string[] = [];
+      let compared = 0;
+      for (const { file, group } of groupsOf(draft)) {
+        const linked = linkOrSkip(inDraft(group.schema, draft), stored);
+        if (linked?.engine !== 'ajv') continue;
+        const withAjv = compileWithAjv(linked.resources);
+        const withHyperjump = await compileWithHyperjump(linked.resources);
+        for (const { data, description } of group.tests) {
+          compared++;
+          const read = parseForEngine(canonicalText(data));
+          const one = withAjv(read, 1000);
+          const other = withHyperjump(read, 1000);
+          // Ajv does not report which `oneOf` alternatives failed if more than one matched.
+          const comparesErrors = !JSON.stringify(group.schema).includes('"oneOf"');
+          const agree = one.valid === other.valid && (!comparesErrors || errorsOf(one) === errorsOf(other));
+          if (!agree) different.push(`${file} | ${group.description} | ${description}`);
+        }
       }
-    }
-    expect(different).toEqual([]);
-    expect(compared).toBeGreaterThan(500);
-  });
+      expect(different).toEqual([]);
+      expect(compared).toBeGreaterThan(500);
+    },
+  );
 });
 
 /** Rejected schemas are covered by the first test. */

@@ -8,6 +8,7 @@ import { compileWithHyperjump } from '../../apps/server/src/schemas/validation/h
 import { linkSchema } from '../../apps/server/src/schemas/validation/schema-compiler';
 import type { Draft } from '../../apps/server/src/schemas/validation/validation.types';
 import { drafts } from '../../apps/server/src/schemas/validation/validation.types';
+import { cases } from '../support/cases';
 
 const name = fc.constantFrom('a', 'b', 'ab', 'toString', 'constructor', 'valueOf', '$ref', '$id', 'x/y', '~', '');
 const scalar = fc.constantFrom<JsonValue>(
@@ -145,7 +146,7 @@ describe('Ajv and Hyperjump', () => {
           expect(other.errors.length === 0).toBe(other.valid);
         }
       }),
-      { numRuns: 300 },
+      { numRuns: cases(60) },
     );
     expect(accepted).toBeGreaterThan(compared / 10);
     expect(compared - accepted).toBeGreaterThan(compared / 10);

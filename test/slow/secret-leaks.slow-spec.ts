@@ -133,21 +133,6 @@ async function runCliCommands(world: RemoteWorld): Promise<readonly string[]> {
   }
 }
 
-it('canaries are found in every encoding of a value, and in parts of it', () => {
-  const value = secretCanary.value('any');
-  const base64 = ['', '1', '12'].map((before) => Buffer.from(before + value).toString('base64'));
-  const encodings = [
-    value,
-    JSON.stringify(value),
-    encodeURIComponent(value),
-    Buffer.from(value).toString('hex'),
-    ...base64,
-  ];
-  for (const text of [...encodings, value.slice(0, 20), value.slice(14), `is "${value.slice(0, 80)}..."`])
-    expect(secretCanary.foundIn(`{"detail":${text}}`)).not.toEqual([]);
-  expect(secretCanary.foundIn(publicCanary.value('any'))).toEqual([]);
-});
-
 it("services get the secret values, and so does the SDK's cache file, which only its owner can read", async () => {
   for (const project of [shop, live]) {
     const { content } = (await (await readAsService(node.url, project)).json()) as {

@@ -2,13 +2,16 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import type { Socket } from 'node:net';
+import { sampleUnlessNightly } from '../support/cases';
 
 const entry = join(__dirname, '..', '..', 'dist', 'apps', 'server', 'src', 'read', 'workers', 'read-worker.js');
 /** Sends the signal when the worker first requires a Node module, before most of its code has loaded. */
 const signalWhileLoading = join(__dirname, '..', 'support', 'signal-while-loading.cjs');
 
 describe('a read worker', () => {
-  it.each(['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGUSR1', 'SIGUSR2'] as const)(
+  const signals = ['SIGTERM', 'SIGUSR1', 'SIGINT', 'SIGHUP', 'SIGUSR2'] as const;
+
+  it.each(sampleUnlessNightly(signals, (_signal, index) => index < 2))(
     'survives %s while loading, opens no inspector, and exits when its channel closes',
     async (signal) => {
       const worker = fork(entry, [], {

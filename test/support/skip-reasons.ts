@@ -2,7 +2,6 @@ import { execFileSync } from 'node:child_process';
 import { accessSync, constants, existsSync, mkdtempSync, rmdirSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
-import { isNightly } from './cases';
 import { isRoot } from './postgres-directory';
 
 /** Why a test cannot run on this machine, or undefined if it can. */
@@ -49,12 +48,6 @@ export function itUnless(reason: SkipReason, name: string, test: jest.ProvidesCa
 /** Like `itUnless`, for a suite. */
 export function describeUnless(reason: SkipReason, name: string, suite: () => void): void {
   (reason === undefined ? describe : reportSkipped(name, reason, describe.skip))(name, suite);
-}
-
-/** A suite that only the nightly run executes. Other runs report it as one skipped test, and do not set it up. */
-export function describeNightly(reason: SkipReason, name: string, suite: () => void): void {
-  if (isNightly) describeUnless(reason, name, suite);
-  else itUnless('it runs nightly; set CASES=2 to run it now', name, () => undefined);
 }
 
 function reportSkipped<Skip>(name: string, reason: string, skip: Skip): Skip {

@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { sampleUnlessNightly } from '../../support/cases';
 import { freePort } from '../../support/free-port';
 import { InstalledPackage } from '../../support/installed-package';
 import { describeUnless, withoutTools } from '../../support/skip-reasons';
@@ -9,6 +10,9 @@ import { WatchFixture } from '../../support/watch-fixture';
 
 const root = join(__dirname, '..', '..', '..');
 const guide = readFileSync(join(root, 'docs', 'clients', 'node.md'), 'utf8');
+
+/** CI runs on the newest release, and would have to download the others. */
+const releases = sampleUnlessNightly(supportedReleases, (release) => release === supportedReleases.at(-1));
 
 /** Fails the test if the process does not exit on its own. */
 const withTimeout = 'timeout 250';
@@ -47,7 +51,7 @@ describeUnless(withoutTools('bash', 'npm'), 'the client package, installed alone
     expect(await type(`node -p "require('@config-guardian/client/package.json').version"`)).toBe(`${version}\n`);
   });
 
-  it.each(supportedReleases)(
+  it.each(releases)(
     'works on Node %d from ES modules and CommonJS, and lets the process exit after close()',
     async (release) => {
       const node = await findNodeBinary(release, installed);
@@ -67,7 +71,7 @@ describeUnless(withoutTools('bash', 'npm'), 'the client package, installed alone
     },
   );
 
-  it.each(supportedReleases)(
+  it.each(releases)(
     'does not keep an idle process alive on Node %d, whether or not a node is reachable',
     async (release) => {
       const node = await findNodeBinary(release, installed);

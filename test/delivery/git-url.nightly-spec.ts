@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { normalizeOutputs, runSession, parseSessionSteps } from '../support/documented-session';
 import { InstalledPackage } from '../support/installed-package';
-import { describeNightly, withoutTools } from '../support/skip-reasons';
+import { describeUnless, withoutTools } from '../support/skip-reasons';
 
 const root = join(__dirname, '..', '..');
 
-describeNightly(withoutTools('bash', 'curl', 'git', 'npm'), 'the package, installed from a git URL', () => {
+describeUnless(withoutTools('bash', 'curl', 'git', 'npm'), 'the package, installed from a git URL', () => {
   const installed = new InstalledPackage();
   afterAll(async () => {
     await installed.stop();

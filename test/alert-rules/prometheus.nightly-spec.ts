@@ -40,7 +40,12 @@ async function threeNodes(directory: string): Promise<readonly NodeProcess[]> {
   };
   const nodes = await Promise.all(
     peers.map(({ id, address }) =>
-      NodeProcess.on(join(directory, id), { ...shared, NODE_ID: id, RAFT_LISTEN: address, RAFT_ADVERTISE: address }),
+      NodeProcess.onTestServer(join(directory, id), {
+        ...shared,
+        NODE_ID: id,
+        RAFT_LISTEN: address,
+        RAFT_ADVERTISE: address,
+      }),
     ),
   );
   await Promise.all(nodes.map((node) => node.start()));

@@ -1,13 +1,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { documentedUrl } from '../../support/documented-session';
-import { InstalledPackage } from '../../support/installed-package';
-import { describeUnless, withoutTools } from '../../support/skip-reasons';
-import { findNodeBinary, supportedReleases } from '../../support/node-release';
-import { sharedWorld } from '../../support/shared-node';
-import { WatchFixture } from '../../support/watch-fixture';
+import { documentedUrl } from '../support/documented-session';
+import { InstalledPackage } from '../support/installed-package';
+import { describeUnless, withoutTools } from '../support/skip-reasons';
+import { findNodeBinary, supportedReleases } from '../support/node-release';
+import { WatchFixture } from '../support/watch-fixture';
+import { aWorld } from '../support/world';
 
-const root = join(__dirname, '..', '..', '..');
+const root = join(__dirname, '..', '..');
 const guide = readFileSync(join(root, 'docs', 'clients', 'node.md'), 'utf8');
 const { dependencies, devDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
@@ -35,10 +35,13 @@ describeUnless(withoutTools('bash', 'npm'), 'the adapter packages, each installe
   let fixture: WatchFixture;
 
   beforeAll(async () => {
-    fixture = await WatchFixture.forWorld(await sharedWorld());
+    fixture = await WatchFixture.forWorld(await aWorld());
     await fixture.create('checkout', { currencies: ['EUR'] });
   });
-  afterAll(() => folders.forEach((folder) => folder.remove()));
+  afterAll(async () => {
+    for (const folder of folders) folder.remove();
+    await fixture.world.close();
+  });
 
   /**
    * Packs and installs an adapter with the client. Returns functions to run a command there, and a program on each

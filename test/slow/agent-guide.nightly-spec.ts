@@ -1,0 +1,3 @@
+import { describeAgentGuide } from '../support/agent-guide';
+
+describeAgentGuide();
