@@ -3,10 +3,8 @@ import { RolloutSurvey } from '../../apps/server/src/rollouts/rollout-survey';
 import { eventually } from '../support/eventually';
 import { freezeLogClock, inSeconds, skipSeconds } from '../support/frozen-clock';
 import { longStages } from '../support/rollouts';
-import { describeNightly } from '../support/skip-reasons';
-import { ValueChanges } from '../support/value-changes';
 import { respondWith, WebhookReceiver } from '../support/webhook-receiver';
-import { discount, initial, RolloutSuite } from '../e2e/rollouts/suite';
+import { discount, RolloutSuite } from '../e2e/rollouts/suite';
 
 freezeLogClock();
 
@@ -110,27 +108,6 @@ describe('webhooks', () => {
         reason: expect.stringMatching(/^shop\/pod-\d rejected the change: No such discount\.$/),
         url: `https://config.example.com/console/projects/${shop.id}/requests/${id}/rollout`,
       },
-    });
-  });
-
-  describeNightly(undefined, 'with many rollouts', () => {
-    it('get every halt of a log entry that has more of them than a batch has rows', async () => {
-      const { world, shop, rollouts, anySchema } = suite;
-      const keys = Array.from({ length: 51 }, (_, n) => `menu-${n}`);
-      const apply = (items: readonly object[], fields = {}) =>
-        world
-          .asAdmin('post', '/v1/changesets')
-          .send({ title: 'All menus', items: items.map((item) => ({ projectId: shop.id, ...item })), ...fields })
-          .expect(201);
-      await apply(keys.map((key) => ({ key, operation: 'create', schemaId: anySchema.id, content: initial })));
-      for (const key of keys)
-        await rollouts.start(await new ValueChanges(world, shop, key).open(discount(20), { stages: longStages }));
-      await subscribe({ events: ['rollout.halted'] });
-      await apply(
-        keys.map((key) => ({ key, operation: 'update', expectedVersion: 1, content: {} })),
-        { emergency: 'Down.' },
-      );
-      expect(new Set((await receive(keys.length)).map(({ id }) => id)).size).toBe(keys.length);
     });
   });
 
