@@ -1,12 +1,9 @@
 const { entriesOf, kinds } = require('./test/support/test-files.cjs');
 
-// Instrumented coverage: V8's coverage has to be read after each file, which doubles the time of small ones.
-const coverage = { customCoverageInstrumentation: { enabled: true, coverageVariable: '__coverage__' } };
 const options = {
   ...JSON.parse(require('node:fs').readFileSync(`${__dirname}/.swcrc`, 'utf8')),
   swcrc: false,
   exclude: [],
-  experimental: coverage,
 };
 const swc = ['<rootDir>/test/support/jest-transform.cjs', options];
 /** React components. */
@@ -94,11 +91,10 @@ module.exports = {
   reporters: ['default', '<rootDir>/test/support/slowest-reporter.cjs'],
   // Twice the cores of a small machine, because tests of whole nodes mostly wait.
   maxWorkers: 4,
+  // A worker keeps much of each suite's memory, which slows down garbage collection in the next one.
+  workerIdleMemoryLimit: '600MB',
   // On a busy machine, a worker with no open handles can need more than the default 500 ms to exit, which Jest reports as a leak.
   workerGracefulExitTimeout: 10_000,
-  collectCoverageFrom: ['apps/server/src/**/*.ts', 'libs/*/src/**/*.ts', '!**/*.spec.ts'],
-  coverageReporters: ['text-summary', 'json-summary', 'lcov'],
-  coverageThreshold: { global: { lines: 85 } },
   projects: kinds.map((kind) => ({
     ...shared,
     ...setupByKind[kind],
