@@ -19,7 +19,7 @@ const generators = {
   // These run only when named: they need Go, take minutes, or append to a file that is frozen at release.
   helm: () => runNode(['scripts/render-chart.mjs']),
   sessions: () =>
-    runNode(['scripts/test.mjs', 'test/slow/guides.slow-spec.ts', 'test/slow/agent-guide.nightly-spec.ts'], {
+    runNode(['scripts/test.mjs', 'test/slow/guides.slow-spec.ts', 'test/nightly/agent-guide.nightly-spec.ts'], {
       UPDATE_SESSIONS: 'true',
     }),
   async golden() {

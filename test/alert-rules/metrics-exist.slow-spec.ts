@@ -20,7 +20,7 @@ describe('a running node', () => {
   beforeAll(async () => {
     const { cert, key, ca } = aCertificateAuthority('the cluster').issue('127.0.0.1');
     const peer = `127.0.0.1:${await freePort()}`;
-    node = await NodeProcess.onTestServer(join(directory, 'data'), {
+    node = await NodeProcess.on(join(directory, 'data'), {
       RAFT_LISTEN: peer,
       CLUSTER_SECRET: 'a secret of more than sixteen characters',
       CLUSTER_PEERS: `node-1=${peer}`,

@@ -36,10 +36,6 @@ async function memberVersions(cluster: ClusterOfProcesses, node: ClusterNode): P
   return Object.fromEntries(members.map(({ id, version }) => [id, version]));
 }
 
-/** Returns the release that introduced this cluster version. */
-const releaseAt = (version: number): string =>
-  Object.entries(releasedBuilds).find(([, build]) => build.clusterVersion === version)?.[0] ?? release;
-
 /** Writes projects and users too, so that every mix of builds writes rows and command results for each table. */
 async function writeOthers({ admin }: ClusterOfProcesses, name: string): Promise<void> {
   const project = await admin.do('POST', '/v1/projects', { name });
@@ -71,6 +67,7 @@ async function upgrade(
   order: Order,
   from: number,
   to: number,
+  oldRelease: string = release,
 ): Promise<void> {
   const project = await createProject(cluster.admin, 'upgrade', ['one', 'two', 'three', 'four']);
   const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
@@ -87,7 +84,7 @@ async function upgrade(
     await writeOthers(cluster, `beside-${node.id}`);
     if (node !== nodes.at(-1)) {
       const versions = await memberVersions(cluster, node);
-      expect(versions[nodes.at(-1)?.id ?? '']).toBe(releaseAt(from));
+      expect(versions[nodes.at(-1)?.id ?? '']).toBe(oldRelease);
       const isSupported = from >= releasedBuilds['0.2.0'].clusterVersion;
       const expected = isSupported ? [201, 201, 201] : Array(3).fill('cluster-upgrading');
       // oxlint-disable-next-line react/rules-of-hooks -- This function calls the API; it is not a React hook.
@@ -237,7 +234,7 @@ describe('a rolling upgrade of three nodes to a build with new columns and a new
     return withCluster({ size: 3, entryOf: () => entry }, async (cluster) => {
       const { clusterVersion: from } = releasedBuilds[release];
       await atVersion(cluster, from);
-      await upgrade(cluster, writeNextRelease(builds), order, from, next);
+      await upgrade(cluster, writeNextRelease(builds), order, from, next, release);
     });
   };
   const releases = Object.keys(releasedBuilds) as ReleasedBuild[];

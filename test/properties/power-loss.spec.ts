@@ -72,9 +72,9 @@ describe('a node that loses a random part of its unsynced data', () => {
   });
 
   it('loses commands if syncs are ignored, which the same check detects', async () => {
-    const results = await crashRuns(8, true);
+    const results = await crashRuns(20, true);
     const violations = results.flatMap(({ violation }) => violation ?? []);
-    expect(violations).toHaveLength(8);
+    expect(violations).toHaveLength(20);
     expect(violations.filter((text) => text.includes('is lost')).length).toBeGreaterThan(0);
   });
 });

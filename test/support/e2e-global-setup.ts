@@ -8,9 +8,10 @@ import { migratedTemplateVariable } from './postgres';
 const root = join(__dirname, '..', '..');
 
 /** Builds the server, because some suites start real node processes, and starts PostgreSQL, which all suites need. */
-export default async function setUp(): Promise<void> {
+export default async function setUp(_config?: unknown, project?: { displayName: { name: string } }): Promise<void> {
   execFileSync(process.execPath, [join(root, 'scripts/build.mjs')], { stdio: 'pipe' });
   await setUpPostgres();
   process.env[migratedTemplateVariable] = await migratedTemplate();
-  await packModules();
+  // The end-to-end tests start too few processes to make up for the packing.
+  if (project?.displayName.name !== 'e2e') await packModules();
 }

@@ -1,65 +1,40 @@
-const { basename } = require('node:path');
 const { default: Sequencer } = require('@jest/test-sequencer');
 
 /**
  * The slowest suites start first, so that short ones fill the cores at the end. Jest orders the rest by their previous
  * duration, which a fresh clone does not have.
  */
-const SLOWEST_SUITES = [
-  'limits',
-  'cli',
-  'console-changes',
-  'image',
-  'console',
-  'console-screens',
-  'cli-files',
-  'git-url',
-  'shared-database',
-  'api',
-  'secret-leaks',
-  'next-release',
-  'console-outages',
-  'installed',
-  'startup-checks',
-  'raw-sockets',
-  'guides',
-  'clients',
-  'operation',
-  'database-mutations',
-  'raft-node',
-  'older-postgres',
-  'durability',
-  'redaction',
-  'console-sso',
-  'postgres-data-directory',
-  'durability-outage',
-  'standalone',
-  'read-workers',
-  'other-clusters',
-  'stored-data',
-  'reading',
-  'consensus',
-  'others',
-  'access',
-  'database',
-  'features',
-  'io',
-  'console-editing',
-  'read-workers-lifecycle',
-  'migration-commands',
-  'backup-commands',
-  'configs',
+const slowestSuites = [
+  'slow/console-changes.group',
+  'slow/console.group',
+  'slow/processes.group',
+  'slow/databases.group',
+  'slow/faults.group',
+  'slow/released-data',
+  'slow/guides',
+  'model/model.slow',
+  'slow/secret-leaks',
+  'slow/installed',
+  'slow/cli',
+  'slow/access.group',
+  'e2e/api.group',
+  'unit/clients.group',
+  'released/stored-data',
+  'unit/components.group',
+  'e2e/cli.group',
+  'integration/storage.group',
+  'e2e/own-nodes.group',
+  '.group',
 ];
-/** Projects that start whole nodes come first. */
-const PROJECTS = ['slow', 'e2e', 'integration', 'unit'];
 
-const rankIn = (list, name) => (list.includes(name) ? list.indexOf(name) : list.length);
+function rankOf({ path }) {
+  const rank = slowestSuites.findIndex((name) => path.includes(name));
+  return rank === -1 ? slowestSuites.length : rank;
+}
 
 module.exports = class extends Sequencer {
   sort(tests) {
-    const projectRank = ({ context }) => rankIn(PROJECTS, context.config.displayName.name);
-    const durationRank = ({ path }) => rankIn(SLOWEST_SUITES, basename(path).split('.')[0]);
     // oxlint-disable-next-line typescript/no-misused-promises -- Jest's default sequencer sorts synchronously.
-    return [...super.sort(tests)].sort((a, b) => durationRank(a) - durationRank(b) || projectRank(a) - projectRank(b));
+    return [...super.sort(tests)].sort((a, b) => rankOf(a) - rankOf(b));
   }
 };

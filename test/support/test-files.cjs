@@ -28,12 +28,23 @@ const groups = {
     ['components', /\.tsx$/],
     ['console', /^apps\/console\//],
     ['configs', /^apps\/server\/src\/(cluster|configs|consensus|read|schemas)\//],
-    ['server', /^(apps\/server|test\/(golden|properties))\//],
-    ['raft', /^(libs\/raft|test\/sim)/],
+    ['server', /^(apps\/server|test\/properties)\//],
+    // The golden log's tests add columns to TypeORM's global metadata, which the server's tests read.
+    ['raft', /^(libs\/raft|test\/(golden|sim))/],
     ['clients', /./],
   ],
   integration: [['storage', /./]],
   e2e: [['own-nodes', /^test\/e2e\//]],
+  slow: [
+    [null, /\/(guides|installed|model|released-data|secret-leaks)\.slow/],
+    ['deployment', /^test\/(alert-rules|compose|delivery|helm|image)\//],
+    ['generated', /^test\/(model|properties)\/|\/schema-/],
+    ['rollouts', /\/(change-dependencies|rollout-|value-)/],
+    ['accounts', /\/(activity|retention|sso-)/],
+    ['databases', /postgres|database|persister|restore|backup/],
+    ['faults', /\/(durability|dependencies-down|failed-|generated-key|log-|loss|lost-|operator-|shutdown|startup)/],
+    ['processes', /./],
+  ],
 };
 
 /** Set by `npm test`. Without it, as when an editor starts Jest, only the tests that share a node are grouped. */

@@ -3,7 +3,7 @@ import type { Mutant } from '../../sim/mutants';
 import type * as Scenarios from './failover-scenarios';
 
 /**
- * Each scenario must pass on the original code and fail with its mutant. `test/slow/database-mutations.slow-spec.ts` runs
+ * Each scenario must pass on the original code and fail with its mutant. `test/nightly/database-mutations.nightly-spec.ts` runs
  * this and reads one output line per run.
  */
 export const mutants: readonly (Mutant & { readonly caughtBy: keyof typeof Scenarios })[] = [

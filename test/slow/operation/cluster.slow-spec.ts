@@ -84,6 +84,9 @@ describe('a single-node cluster', () => {
   });
 
   it('allows one membership change at a time, and rejects a reused node ID', async () => {
+    // The leader connects to the new member, so its address must not belong to another program.
+    node.raftAddress = `127.0.0.1:${await freePort()}`;
+    node.apiAddress = `http://127.0.0.1:${await freePort()}`;
     const mockWaitingNode = (incarnation: string) =>
       // The identity that a node waiting to join would report.
       jest

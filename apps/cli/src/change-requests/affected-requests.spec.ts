@@ -68,7 +68,7 @@ describe.each([
     await once(node.listen(0, '127.0.0.1'), 'listening');
     const server = { url: `http://127.0.0.1:${(node.address() as AddressInfo).port}` };
     const api = new Api({ server, authorization: async () => 'Bearer test', renew: async () => false }, new Progress());
-    const clock = jest.spyOn(performance, 'now').mockImplementation(() => nowMs);
+    const clock = jest.spyOn(process, 'uptime').mockImplementation(() => nowMs / 1_000);
     try {
       await expect(lookUp({ api }, config)).rejects.toThrow('The database is unavailable.');
       expect(requestCount).toBe(2);

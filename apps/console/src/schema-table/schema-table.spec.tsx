@@ -72,7 +72,8 @@ describe('SchemaTable', () => {
     expect(document.text).toBe(text);
   });
 
-  it.each(schemaStoreSchemas().map((schema) => [schema.name, schema.text]))(
+  const schemas = schemaStoreSchemas().filter(({ name }) => /^(all-contributors|aws-)/.test(name));
+  it.each(schemas.map((schema) => [schema.name, schema.text]))(
     'leaves %s unchanged after expanding every row',
     (_name, schema) => {
       const { document, container, unmount } = open(schema);

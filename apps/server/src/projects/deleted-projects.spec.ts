@@ -233,7 +233,7 @@ describe('a project past its restore window', () => {
 
   it('is purged in batches of a few hundred rows, environments first', () => {
     const machine = aShop();
-    for (let n = 0; n < 650; n++) addConfig(machine, 'shop', `key.${n}`, 'any');
+    for (let n = 0; n < 1_000; n++) addConfig(machine, 'shop', `key.${n}`, 'any');
     machine.run(deleteProject, target('shop'), root);
     expect(machine.run(purgeProjectRows, { projectId: 'shop' })).toEqual({ isMore: false });
     expect(machine.expectRejection(removeProject, { projectId: 'shop' })).toBe('project-not-found');

@@ -1,4 +1,4 @@
-import { readYaml } from '../../../libs/values/src/yaml/read-yaml';
+import { readYaml } from '../../libs/values/src/yaml/read-yaml';
 
 describe('YAML', () => {
   it('reads a very large number of multi-line flow collections', () => {
