@@ -28,16 +28,16 @@ function typeScriptLoader(file: string): string {
   const swcOptions = { ...options, swcrc: false, sourceMaps: 'inline', jsc: { ...jsc, baseUrl: root } };
   return `
     const load = require('node:module').createRequire(${JSON.stringify(file)});
-    const [crypto, fs] = [load('node:crypto'), load('node:fs')];
+    const fs = load('node:fs');
     const options = ${JSON.stringify(swcOptions)};
     const cache = ${JSON.stringify(join(root, 'node_modules/.cache/config-guardian/workers'))};
     // Compiling takes a second, and tests start hundreds of workers.
     load.extensions['.ts'] = (module, path) => {
-      const key = JSON.stringify([options, path, fs.readFileSync(path, 'utf8')]);
-      const compiled = cache + '/' + crypto.hash('sha256', key);
+      const changeTimes = [path, ${JSON.stringify(join(root, '.swcrc'))}].map((each) => fs.statSync(each).ctimeMs);
+      const compiled = cache + path + changeTimes.join();
       if (!fs.existsSync(compiled)) {
-        const draft = compiled + crypto.randomUUID();
-        fs.mkdirSync(cache, { recursive: true });
+        const draft = compiled + Math.random();
+        fs.mkdirSync(load('node:path').dirname(draft), { recursive: true });
         fs.writeFileSync(draft, load('@swc/core').transformFileSync(path, options).code);
         fs.renameSync(draft, compiled);
       }
