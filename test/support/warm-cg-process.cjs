@@ -37,6 +37,8 @@ process.on('message', ({ args, input, cwd: directory, env }) => {
   // A command ends as a process does: when nothing keeps the event loop alive.
   process.channel.unref();
   process.once('beforeExit', () => {
+    // Tests clean up by killing the processes that run in their folder.
+    chdir(__dirname);
     for (const event of process.eventNames()) if (/^SIG/.test(String(event))) process.removeAllListeners(event);
     for (const stream of [process.stdout, process.stderr])
       stream.removeAllListeners('error').write(`${endMarker}${process.exitCode ?? 0}\n`);
