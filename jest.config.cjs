@@ -89,8 +89,8 @@ module.exports = {
   testTimeout: 300_000 * Math.max(1, Number(process.env.CASES ?? 1) / 4),
   testSequencer: '<rootDir>/test/support/jest-sequencer.cjs',
   reporters: ['default', '<rootDir>/test/support/slowest-reporter.cjs'],
-  // Twice the cores of a small machine, because tests of whole nodes mostly wait.
-  maxWorkers: 4,
+  // Tests of whole nodes often wait, so it takes this many to keep two cores busy.
+  maxWorkers: 5,
   // A worker keeps much of each suite's memory, which slows down garbage collection in the next one.
   workerIdleMemoryLimit: '600MB',
   // On a busy machine, a worker with no open handles can need more than the default 500 ms to exit, which Jest reports as a leak.
