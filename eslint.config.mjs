@@ -40,16 +40,7 @@ const rawHtml = [
 
 export default [
   {
-    ignores: [
-      'dist',
-      'coverage',
-      'node_modules',
-      'data',
-      'apps/*/src/api/api-types.ts',
-      '**/*.cjs',
-      '**/*.mjs',
-      '**/*.spec.ts',
-    ],
+    ignores: ['dist', 'node_modules', 'data', 'apps/*/src/api/api-types.ts', '**/*.cjs', '**/*.mjs', '**/*.spec.ts'],
   },
   {
     files: [
@@ -68,6 +59,19 @@ export default [
     files: ['apps/console/src/**/*.{ts,tsx}'],
     languageOptions: { parser },
     rules: { 'no-restricted-syntax': ['error', ...rawHtml] },
+  },
+  {
+    files: ['apps/cli/src/**/*.ts', 'libs/{client,protocols,values}/src/**/*.ts'],
+    languageOptions: { parser },
+    rules: {
+      'no-restricted-syntax': [
+        'error',
+        {
+          selector: 'ImportDeclaration[specifiers.length=0]',
+          message: "cg's bundle runs a module only when one of its exports is used. Export a function and call it.",
+        },
+      ],
+    },
   },
   {
     // Ticks are the only clock of the protocol, and it never waits.

@@ -14,6 +14,7 @@ import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 import { storedRows } from './processes/stored-rows';
+import { newestRelease, olderReleases } from '../released/release-names';
 import { sampleBySeed } from './seed';
 
 /** The part of the log line that all releases share. */
@@ -43,7 +44,7 @@ async function discardSnapshots(cluster: ClusterOfProcesses): Promise<void> {
   }
 }
 
-describe.each(sampleBySeed(Object.keys(releasedBuilds) as ReleasedBuild[]))(
+describe.each([newestRelease, ...sampleBySeed(olderReleases)] as ReleasedBuild[])(
   'the current build and release %s',
   (release) => {
     const builds = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'));

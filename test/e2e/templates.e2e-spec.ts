@@ -1,5 +1,6 @@
 import { ChangeRequests } from '../support/change-requests';
 import { EventStream } from '../support/event-stream';
+import { eventually } from '../support/eventually';
 import { freezeLogClock, inMinutes, skipMinutes } from '../support/frozen-clock';
 import { expectProblem } from '../support/problem';
 import { replace, ValueChanges } from '../support/value-changes';
@@ -148,6 +149,28 @@ describe('a template', () => {
     await app.undo(await app.lastIndex());
     expect(await served()).toEqual({ url: resolvedUrl });
     expect(await served(await copyByExport())).toEqual({ url: 'pg://shop:copy@db' });
+  });
+
+  it('is published by an approved schedule, which uses its secret while it waits', async () => {
+    await app.create({ url: 'none' }, anySchema.id);
+    await requests.protect(app.project).expect(200);
+    expectProblem(await app.put({ url }), 403, 'approval-required');
+    const item = {
+      projectId: app.project.id,
+      key: app.key,
+      operation: 'update',
+      content: { url },
+      expectedVersion: 1,
+    } as const;
+    const { id } = (await requests.open(world.admin, [item], { publishAt: inMinutes(1) }).expect(201)).body;
+    expect(expectProblem(await deleteSecret('db'), 409, 'secret-in-use').detail).toContain(id);
+    await putSecret('d', 'unused');
+    await deleteSecret('d').expect(204);
+    await putSecret('db', 'new');
+    await requests.decide(id, 'approve', await world.aMember(app.project, 'editor'));
+    skipMinutes(1);
+    await eventually(async (seen) => seen(await app.read()).version === 2);
+    expect(await served()).toEqual({ url: 'pg://shop:new@db' });
   });
 
   it('keeps its secret while a temporary change replaces it', async () => {

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { ApiClient } from '../support/api-client';
@@ -119,6 +119,14 @@ describe('the backup and restore commands', () => {
     await node.stop();
     const rejected = await restore(variables).ended;
     expect(rejected).toEqual({ code: 1, output: expect.stringMatching(/^cluster-not-empty: .*1 project/m) });
+  });
+
+  it('completes a restore when its output is closed', async () => {
+    const { variables } = await createNode();
+    const { DATA_DIR: dataDir = '' } = variables;
+    expect(await restore(variables).closeOutput().ended).toEqual({ code: 0, output: '' });
+    expect(readdirSync(dataDir)).toEqual(expect.arrayContaining(['log']));
+    expect(['restoring', 'log.next', 'lock'].filter((name) => existsSync(join(dataDir, name)))).toEqual([]);
   });
 
   it('changes nothing if the file is not a valid backup', async () => {

@@ -16,13 +16,14 @@ interface Invocation {
 
 /** Ends a command's stdout and stderr, followed by its exit code. */
 const endMarker = `end-${randomUUID()}:`;
-const idleProcesses: ChildProcess[] = [];
+let idleProcesses: ChildProcess[] = [];
 
 /**
  * Runs the built `cg` in a process that has run it before, at a tenth of the cost of a new one. The working directory
  * and the environment are global to a process, so concurrent commands cannot share the test's own.
  */
 export async function runInWarmProcess(invocation: Invocation): Promise<CommandOutput> {
+  idleProcesses = idleProcesses.filter(({ connected }) => connected);
   const child =
     idleProcesses.pop() ??
     fork(join(__dirname, 'warm-cg-process.cjs'), [endMarker], {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Release } from '../../released/release';
-import { releaseNames } from '../../released/release-names';
+import { newestRelease, olderReleases } from '../../released/release-names';
 import { NodeProcess } from '../../support/node-process';
 import { OperatorCommand } from '../../support/operator-command';
 import { temporaryDirectory } from '../../support/postgres-directory';
@@ -10,7 +10,7 @@ import type { ClusterNode } from '../processes/cluster-node';
 import { sampleBySeed } from '../seed';
 import { withReplicas } from './with-replicas';
 
-describe.each(sampleBySeed(releaseNames))('the data directory of release %s', (name) => {
+describe.each([newestRelease, ...sampleBySeed(olderReleases)])('the data directory of release %s', (name) => {
   const release = new Release(name);
   const { variables } = release;
   const directory = temporaryDirectory();

@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { itUnless, withoutTools } from '../../../../test/support/skip-reasons';
 import { quoteForShell } from './shell-quoting';
 import { terminalText } from './terminal-text';
 
@@ -7,7 +8,7 @@ it.each(['web#/port', "o'neil@example.com", '$(id) `id` "x"', '\\', '~', '*', '-
   (text) => expect(execFileSync('sh', ['-c', `printf %s ${quoteForShell(text)}`, 'sh']).toString()).toBe(text),
 );
 
-it('preserves control characters when printed and pasted into bash', () => {
+itUnless(withoutTools('bash'), 'preserves control characters when printed and pasted into bash', () => {
   const text = "two\nlines \x1b[2J o'neil \\n";
   expect(execFileSync('bash', ['-c', terminalText(`printf %s ${quoteForShell(text)}`)]).toString()).toBe(text);
 });
