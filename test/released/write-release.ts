@@ -110,8 +110,8 @@ async function recordResponses(
   const errors = new Set<string>();
   for (const request of requestsFor(scenario, until)) {
     const response = await sendRequest(url, request, tokens);
-    // Each response is replayed in every later test run, so an error is kept only once per caller and route, except
-    // those that show whether a resource exists for the caller.
+    // Every test run replays each response, so an error is kept only once per caller and route. Errors that reveal
+    // whether the caller can see a resource are always kept.
     const route = request.path.replace(
       /[\da-f-]{36}(?=\/(?!permissions))|[^/]+(?=\/overrides)|[^/]+\?format=text/g,
       '',

@@ -31,7 +31,7 @@ function typeScriptLoader(file: string): string {
     const fs = load('node:fs');
     const options = ${JSON.stringify(swcOptions)};
     const cache = ${JSON.stringify(join(root, 'node_modules/.cache/config-guardian/workers'))};
-    // Compiling takes a second, and tests start hundreds of workers.
+    // Without a cache, every worker that a test starts would compile the same files again.
     load.extensions['.ts'] = (module, path) => {
       const changeTimes = [path, ${JSON.stringify(join(root, '.swcrc'))}].map((each) => fs.statSync(each).ctimeMs);
       const compiled = cache + path + changeTimes.join();
