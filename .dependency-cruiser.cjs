@@ -1,70 +1,51 @@
-/**
- * The layers of the server, lowest first. A layer is a folder without the subfolders that are listed themselves, and may
- * import only from the layers before it. A folder that is not listed may import from all layers, and nothing imports it.
- */
-const layers = [
-  'common',
-  'database',
-  'redis',
-  'limits',
-  'consensus',
-  'encryption',
-  'audit',
-  'users',
-  'auth',
-  'roles',
-  'projects',
-  'tokens',
-  'cli-login',
-  'sso',
-  'rollouts/core',
-  'change-requests/core',
-  'schemas',
-  'secrets/core',
-  'configs',
-  'secrets',
-  'undo/core',
-  'changesets',
-  'environments',
-  'undo',
-  'change-requests',
-  'transfer',
-  'webhooks',
-  'read',
-  'instances',
-  'rollouts',
-  'mirror',
-  'cluster',
-  'backup',
-  'console',
-  'sso/console',
-];
-const server = '^apps/server/src';
+/** The server's groups and their folders, lowest first. docs/internals/architecture.md describes them. */
+const serverGroups = {
+  common: [],
+  storage: ['database', 'redis', 'consensus', 'encryption', 'audit'],
+  access: ['limits', 'users', 'auth', 'roles', 'projects', 'tokens', 'cli-login', 'sso', 'console'],
+  content: ['write-gate', 'schemas', 'secret-values', 'configs', 'secrets'],
+  changes: [
+    'changesets',
+    'undo',
+    'changeset-api',
+    'environments',
+    'change-requests',
+    'transfer',
+    'replace',
+    'retention',
+  ],
+  delivery: ['read', 'instances', 'rollouts', 'mirror', 'webhooks'],
+  views: ['comparison', 'activity', 'overview', 'value-table'],
+  node: ['deletions', 'cluster', 'backup', 'health', 'telemetry', 'app', 'operator'],
+};
+/** The groups of cg, lowest first. */
+const cliGroups = ['terminal', 'files', 'api', 'processes', 'agent', 'commands'];
 
-function pathOf(layer) {
-  const nested = layers.filter((other) => other.startsWith(`${layer}/`));
-  return `${server}/${nested.map((other) => `(?!${other}/)`).join('')}${layer}/`;
+/** Each subfolder of `parent` must be listed, and may import only from those that are listed before it. */
+function layerRules(parent, folders) {
+  if (folders.length === 0) return [];
+  const anyOf = (names) => `^${parent}/(${names.join('|')})/`;
+  return [
+    ...folders.map((folder, index) => ({
+      name: `${folder}-does-not-import-upwards`,
+      severity: 'error',
+      from: { path: anyOf([folder]), pathNot: '\\.spec\\.ts$' },
+      to: { path: `^${parent}/`, pathNot: anyOf(folders.slice(0, index + 1)) },
+    })),
+    {
+      name: 'folder-is-listed-in-dependency-rules',
+      severity: 'error',
+      from: {},
+      to: { path: `^${parent}/[^/]+/`, pathNot: anyOf(folders) },
+    },
+  ];
 }
-
-const layerRules = layers.map((layer, index) => ({
-  name: `${layer.replace('/', '-')}-imports-only-lower-layers`,
-  comment: `${layer}/ may import from ${['libs', ...layers.slice(0, index)].join(', ')}`,
-  severity: 'error',
-  from: { path: pathOf(layer), pathNot: '\\.spec\\.ts$' },
-  to: { path: `${server}/`, pathNot: layers.slice(0, index + 1).map(pathOf) },
-}));
 
 /** @type {import('dependency-cruiser').IConfiguration} */
 module.exports = {
   forbidden: [
-    ...layerRules,
-    {
-      name: 'unlisted-folders-are-not-imported',
-      comment: 'To import from a folder, add it to the layers.',
-      severity: 'error',
-      from: { path: `${server}/([^/]+)/` },
-      to: { path: `${server}/[^/]+/`, pathNot: `${server}/($1|operator|${layers.join('|')})/` },
-    },
+    ...layerRules('apps/server/src', Object.keys(serverGroups)),
+    ...layerRules('apps/cli/src', cliGroups),
     { name: 'no-cycles', severity: 'error', from: {}, to: { circular: true } },
     {
       name: 'raft-imports-nothing',

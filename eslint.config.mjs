@@ -47,7 +47,7 @@ export default [
       'libs/raft/src/**/*.ts',
       'apps/server/src/**/commands/*.command.ts',
       'apps/server/src/**/*.rules.ts',
-      'apps/server/src/consensus/state/**/*.ts',
+      'apps/server/src/storage/consensus/state/**/*.ts',
     ],
     languageOptions: { parser },
     rules: {

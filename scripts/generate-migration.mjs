@@ -26,7 +26,7 @@ const generate = (url) =>
       'migration:generate',
       name.includes('/') ? name : `migrations/${name}`,
       '-d',
-      `${server}/database/cli.data-source.js`,
+      `${server}/storage/database/cli.data-source.js`,
     ],
     url,
   );
@@ -34,7 +34,7 @@ const generate = (url) =>
 if (process.env.DATABASE_URL) generate(process.env.DATABASE_URL);
 else {
   const { startEmbeddedPostgres } = createRequire(import.meta.url)(
-    `../${server}/database/embedded-postgres/embedded-postgres.js`,
+    `../${server}/storage/database/embedded-postgres/embedded-postgres.js`,
   );
   const dataDirectory = mkdtempSync(join(tmpdir(), 'config-guardian-'));
   const postgres = await startEmbeddedPostgres({ dataDirectory, log: () => undefined, settings: { fsync: 'off' } });

@@ -8,7 +8,7 @@ function runNode(args, env = {}) {
 }
 
 const defaultGenerators = {
-  openapi: () => runNode(['dist/apps/server/src/write-openapi.js']),
+  openapi: () => runNode(['dist/apps/server/src/node/app/write-openapi.js']),
   configuration: () => runNode(['scripts/write-configuration-document.mjs']),
   database: () => runNode(['scripts/write-database-document.mjs']),
   cli: () => runNode(['scripts/write-cli-document.mjs']),

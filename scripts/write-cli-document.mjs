@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 const require = createRequire(import.meta.url);
 require('../test/sim/register.cjs');
 const { createProgramWithCompletion } = require('../apps/cli/src/program.later.ts');
-const { renderReference } = require('../apps/cli/src/reference/cli-reference.ts');
+const { renderReference } = require('../apps/cli/src/commands/reference/cli-reference.ts');
 
 const reference = renderReference(await createProgramWithCompletion([]));
 if (process.argv.includes('--stdout')) process.stdout.write(reference);

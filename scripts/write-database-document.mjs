@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const require = createRequire(import.meta.url);
 require('reflect-metadata');
-const { databaseDocument } = require('../dist/apps/server/src/database/database-document.js');
+const { databaseDocument } = require('../dist/apps/server/src/storage/database/database-document.js');
 
 writeFileSync(
   `${root}docs/internals/database.md`,

@@ -9,16 +9,7 @@ export async function createSharedDatabaseTopology(directory, root) {
     ensureSecret(directory, 'jwt-secrets', 'local:'),
     ensureSecret(directory, 'admin-password'),
   ];
-  const modulePath = join(
-    root,
-    'dist',
-    'apps',
-    'server',
-    'src',
-    'database',
-    'embedded-postgres',
-    'embedded-postgres.js',
-  );
+  const modulePath = join(root, 'dist/apps/server/src/storage/database/embedded-postgres/embedded-postgres.js');
   const { startEmbeddedPostgres } = createRequire(import.meta.url)(modulePath);
   const log = (level, message) => level !== 'info' && console.log(`postgres | ${level} ${message}`);
   const postgres = await startEmbeddedPostgres({ dataDirectory: join(directory, 'postgres'), log });

@@ -1,4 +1,4 @@
-import type { InstancesDto } from '../../apps/server/src/instances/instances.dto';
+import type { InstancesDto } from '../../apps/server/src/delivery/instances/instances.dto';
 import { connect } from '../../libs/client/src';
 import { EventStream } from '../support/event-stream';
 import { eventually } from '../support/eventually';

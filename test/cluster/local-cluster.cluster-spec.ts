@@ -4,7 +4,10 @@ import { once } from 'node:events';
 import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { postgresProcessesOf, inspectProcess } from '../../apps/server/src/database/embedded-postgres/running-process';
+import {
+  postgresProcessesOf,
+  inspectProcess,
+} from '../../apps/server/src/storage/database/embedded-postgres/running-process';
 import { eventually } from '../support/eventually';
 import { fastDirectory } from '../support/postgres-directory';
 import { sampleBySeed } from './seed';

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { newestClusterVersion, release } from '../../apps/server/src/common/release';
-import { openChangeRequest } from '../../apps/server/src/change-requests/commands/open-change-request.command';
+import { openChangeRequest } from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
 import { eventually } from '../support/eventually';
 import { itUnless } from '../support/skip-reasons';
 import { fastDirectory } from '../support/postgres-directory';

@@ -1,6 +1,6 @@
-import { changeRequests } from '../../apps/server/src/change-requests/core/change-request.table';
-import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
-import { LogClock } from '../../apps/server/src/consensus/log-clock';
+import { changeRequests } from '../../apps/server/src/content/write-gate/tables/change-request.table';
+import { ConsensusService } from '../../apps/server/src/storage/consensus/consensus.service';
+import { LogClock } from '../../apps/server/src/storage/consensus/log/log-clock';
 import { CommandLine, like } from '../support/command-line';
 import { eventually } from '../support/eventually';
 import { replace, ValueChanges } from '../support/value-changes';

@@ -1,4 +1,4 @@
-import { HistoryPruner } from '../../apps/server/src/retention/history-pruner';
+import { HistoryPruner } from '../../apps/server/src/changes/retention/history-pruner';
 import { EventStream } from '../support/event-stream';
 import { eventually } from '../support/eventually';
 import { queryOnce } from '../support/postgres-directory';

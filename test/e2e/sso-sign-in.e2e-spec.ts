@@ -1,5 +1,5 @@
 import { createHash, randomBytes } from 'node:crypto';
-import { ConsensusNode } from '../../apps/server/src/consensus/consensus-node';
+import { ConsensusNode } from '../../apps/server/src/storage/consensus/consensus-node';
 import { SsoSetup } from '../support/sso-setup';
 import { PlainBrowser } from '../support/plain-browser';
 import { expectProblem } from '../support/problem';

@@ -1,7 +1,7 @@
-import type * as ConfigsTable from '../../apps/server/src/configs/configs.table';
-import { configs } from '../../apps/server/src/configs/configs.table';
-import { StateMachine } from '../../apps/server/src/consensus/state-machine';
-import type { VersionedRow } from '../../apps/server/src/consensus/state/table-definition';
+import type * as ConfigsTable from '../../apps/server/src/content/configs/tables/configs.table';
+import { configs } from '../../apps/server/src/content/configs/tables/configs.table';
+import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
+import type { VersionedRow } from '../../apps/server/src/storage/consensus/state/table-definition';
 import { createRegistry } from '../support/every-feature';
 import { addExtraColumns } from '../support/extra-columns';
 import type * as GoldenLog from './golden-log';
@@ -34,7 +34,9 @@ describe('a build with an additional column on configs, projects and users', () 
 
   it('fails the replay if the column is added to originalColumns', () => {
     jest.isolateModules(() => {
-      const table = jest.requireActual<typeof ConfigsTable>('../../apps/server/src/configs/configs.table').configs;
+      const table = jest.requireActual<typeof ConfigsTable>(
+        '../../apps/server/src/content/configs/tables/configs.table',
+      ).configs;
       Object.assign(table, { originalColumns: [...(table.originalColumns ?? []), 'team'] } satisfies Partial<
         typeof table
       >);

@@ -1,35 +1,35 @@
-import { acknowledgeEmergency } from '../../apps/server/src/change-requests/commands/acknowledge-emergency.command';
-import { approveChangeRequest } from '../../apps/server/src/change-requests/commands/approve-change-request.command';
+import { acknowledgeEmergency } from '../../apps/server/src/changes/change-requests/commands/acknowledge-emergency.command';
+import { approveChangeRequest } from '../../apps/server/src/changes/change-requests/commands/approve-change-request.command';
 import {
   editChangeRequestV2,
   editChangeRequest,
-} from '../../apps/server/src/change-requests/commands/edit-change-request.command';
+} from '../../apps/server/src/changes/change-requests/commands/edit-change-request.command';
 import {
   openChangeRequestV2,
   openChangeRequest,
-} from '../../apps/server/src/change-requests/commands/open-change-request.command';
-import { rejectChangeRequest } from '../../apps/server/src/change-requests/commands/reject-change-request.command';
-import { removeProtection } from '../../apps/server/src/change-requests/commands/remove-protection.command';
-import { setProtection } from '../../apps/server/src/change-requests/commands/set-protection.command';
-import { stopChangeRequest } from '../../apps/server/src/change-requests/commands/stop-change-request.command';
-import { withdrawChangeRequest } from '../../apps/server/src/change-requests/commands/withdraw-change-request.command';
-import type { ChangeRequestInput } from '../../apps/server/src/change-requests/write-change-request.rules';
-import type { ApplyChangeset } from '../../apps/server/src/changesets/changeset-payload';
+} from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
+import { rejectChangeRequest } from '../../apps/server/src/changes/change-requests/commands/reject-change-request.command';
+import { removeProtection } from '../../apps/server/src/changes/change-requests/commands/remove-protection.command';
+import { setProtection } from '../../apps/server/src/changes/change-requests/commands/set-protection.command';
+import { stopChangeRequest } from '../../apps/server/src/changes/change-requests/commands/stop-change-request.command';
+import { withdrawChangeRequest } from '../../apps/server/src/changes/change-requests/commands/withdraw-change-request.command';
+import type { ChangeRequestInput } from '../../apps/server/src/changes/change-requests/write-change-request.rules';
+import type { ApplyChangeset } from '../../apps/server/src/changes/changesets/changeset-payload';
 import {
   applyChangeset,
   expireChanges,
   applyChangesetV2,
   expireChangesV3,
-} from '../../apps/server/src/changesets/commands/apply-changeset.command';
-import { hashChangeRequest } from '../../apps/server/src/changesets/publication.rules';
-import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
-import { deleteConfig } from '../../apps/server/src/configs/commands/delete-config.command';
-import { rollbackConfig } from '../../apps/server/src/configs/commands/rollback-config.command';
-import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
-import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
-import { deleteProject } from '../../apps/server/src/projects/commands/delete-project.command';
-import { grantRole } from '../../apps/server/src/roles/commands/grant-role.command';
-import { createUser } from '../../apps/server/src/users/commands/create-user.command';
+} from '../../apps/server/src/changes/changesets/commands/apply-changeset.command';
+import { hashChangeRequest } from '../../apps/server/src/changes/changesets/publication.rules';
+import { createConfig } from '../../apps/server/src/content/configs/commands/create-config.command';
+import { deleteConfig } from '../../apps/server/src/content/configs/commands/delete-config.command';
+import { rollbackConfig } from '../../apps/server/src/content/configs/commands/rollback-config.command';
+import { updateConfig } from '../../apps/server/src/content/configs/commands/update-config.command';
+import { createProject } from '../../apps/server/src/access/projects/commands/create-project.command';
+import { deleteProject } from '../../apps/server/src/access/projects/commands/delete-project.command';
+import { grantRole } from '../../apps/server/src/access/roles/commands/grant-role.command';
+import { createUser } from '../../apps/server/src/access/users/commands/create-user.command';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
 

@@ -1,11 +1,11 @@
-import { addMember } from '../../apps/server/src/cluster/commands/add-member.command';
-import { announceMember } from '../../apps/server/src/cluster/commands/announce-member.command';
-import { demoteMember } from '../../apps/server/src/cluster/commands/demote-member.command';
-import { promoteMember } from '../../apps/server/src/cluster/commands/promote-member.command';
-import { raiseVersion } from '../../apps/server/src/cluster/commands/raise-version.command';
-import { removeMember } from '../../apps/server/src/cluster/commands/remove-member.command';
-import { transferLeadership } from '../../apps/server/src/cluster/commands/transfer-leadership.command';
-import { succeedCluster } from '../../apps/server/src/consensus/succession/succeed-cluster.command';
+import { addMember } from '../../apps/server/src/node/cluster/commands/add-member.command';
+import { announceMember } from '../../apps/server/src/node/cluster/commands/announce-member.command';
+import { demoteMember } from '../../apps/server/src/node/cluster/commands/demote-member.command';
+import { promoteMember } from '../../apps/server/src/node/cluster/commands/promote-member.command';
+import { raiseVersion } from '../../apps/server/src/node/cluster/commands/raise-version.command';
+import { removeMember } from '../../apps/server/src/node/cluster/commands/remove-member.command';
+import { transferLeadership } from '../../apps/server/src/node/cluster/commands/transfer-leadership.command';
+import { succeedCluster } from '../../apps/server/src/storage/consensus/succession/succeed-cluster.command';
 import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
 

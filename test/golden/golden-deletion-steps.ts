@@ -1,12 +1,12 @@
-import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
-import { hardDeleteSchema } from '../../apps/server/src/configs/commands/hard-delete-schema.command';
-import { createEnvironment } from '../../apps/server/src/environments/commands/create-environment.command';
-import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
-import { deleteProject } from '../../apps/server/src/projects/commands/delete-project.command';
-import { purgeProjectRows } from '../../apps/server/src/projects/commands/purge-project-rows.command';
-import { removeProject } from '../../apps/server/src/projects/commands/remove-project.command';
-import { restoreProject } from '../../apps/server/src/projects/commands/restore-project.command';
-import { createSchema } from '../../apps/server/src/schemas/commands/create-schema.command';
+import { createConfig } from '../../apps/server/src/content/configs/commands/create-config.command';
+import { hardDeleteSchema } from '../../apps/server/src/content/configs/commands/hard-delete-schema.command';
+import { createEnvironment } from '../../apps/server/src/changes/environments/commands/create-environment.command';
+import { createProject } from '../../apps/server/src/access/projects/commands/create-project.command';
+import { deleteProject } from '../../apps/server/src/access/projects/commands/delete-project.command';
+import { purgeProjectRows } from '../../apps/server/src/access/projects/commands/purge-project-rows.command';
+import { removeProject } from '../../apps/server/src/access/projects/commands/remove-project.command';
+import { restoreProject } from '../../apps/server/src/access/projects/commands/restore-project.command';
+import { createSchema } from '../../apps/server/src/content/schemas/commands/create-schema.command';
 import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
 

@@ -1,14 +1,14 @@
-import type { ApplyChangeset } from '../../apps/server/src/changesets/changeset-payload';
-import { applyChangesetV2 } from '../../apps/server/src/changesets/commands/apply-changeset.command';
-import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
-import { deleteConfig } from '../../apps/server/src/configs/commands/delete-config.command';
-import { rollbackConfig } from '../../apps/server/src/configs/commands/rollback-config.command';
-import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
-import { createEnvironment } from '../../apps/server/src/environments/commands/create-environment.command';
-import { hardDeleteProject } from '../../apps/server/src/projects/commands/hard-delete-project.command';
-import { updateProject } from '../../apps/server/src/projects/commands/update-project.command';
-import { grantRole } from '../../apps/server/src/roles/commands/grant-role.command';
-import { revokeRole } from '../../apps/server/src/roles/commands/revoke-role.command';
+import type { ApplyChangeset } from '../../apps/server/src/changes/changesets/changeset-payload';
+import { applyChangesetV2 } from '../../apps/server/src/changes/changesets/commands/apply-changeset.command';
+import { createConfig } from '../../apps/server/src/content/configs/commands/create-config.command';
+import { deleteConfig } from '../../apps/server/src/content/configs/commands/delete-config.command';
+import { rollbackConfig } from '../../apps/server/src/content/configs/commands/rollback-config.command';
+import { updateConfig } from '../../apps/server/src/content/configs/commands/update-config.command';
+import { createEnvironment } from '../../apps/server/src/changes/environments/commands/create-environment.command';
+import { hardDeleteProject } from '../../apps/server/src/access/projects/commands/hard-delete-project.command';
+import { updateProject } from '../../apps/server/src/access/projects/commands/update-project.command';
+import { grantRole } from '../../apps/server/src/access/roles/commands/grant-role.command';
+import { revokeRole } from '../../apps/server/src/access/roles/commands/revoke-role.command';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
 

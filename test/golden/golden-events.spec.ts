@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { StateMachine } from '../../apps/server/src/consensus/state-machine';
+import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 import { commandsWithoutEvents, eventDifferences, eventsOfCommands } from '../support/command-events';
 import { createRegistry } from '../support/every-feature';
 import { bytesOf, envelopeOf, goldenLines, isEntry } from './golden-log';

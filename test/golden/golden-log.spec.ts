@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Feature } from '../../apps/server/src/consensus/command.registry';
-import { commandName } from '../../apps/server/src/consensus/command';
-import { encodeEnvelope } from '../../apps/server/src/consensus/envelope';
+import type { Feature } from '../../apps/server/src/storage/consensus/command.registry';
+import { commandName } from '../../apps/server/src/storage/consensus/command';
+import { encodeEnvelope } from '../../apps/server/src/storage/consensus/envelope';
 import { createRegistry } from '../support/every-feature';
 import type { GoldenEntry } from './golden-log';
 import { bytesOf, envelopeOf, goldenLines, isEntry, replayGolden } from './golden-log';

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Envelope } from '../../apps/server/src/consensus/envelope';
-import { decodeEnvelope } from '../../apps/server/src/consensus/envelope';
-import type { Outcome } from '../../apps/server/src/consensus/outcome-window';
-import { StateMachine } from '../../apps/server/src/consensus/state-machine';
+import type { Envelope } from '../../apps/server/src/storage/consensus/envelope';
+import { decodeEnvelope } from '../../apps/server/src/storage/consensus/envelope';
+import type { Outcome } from '../../apps/server/src/storage/consensus/outcome-window';
+import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 import { createRegistry } from '../support/every-feature';
 
 /** An immutable log entry and its expected outcome. `data` is base64, or null for an entry without a command. */

@@ -1,11 +1,11 @@
-import { deleteSchema } from '../../apps/server/src/configs/commands/delete-schema.command';
-import { updateSchema } from '../../apps/server/src/configs/commands/update-schema.command';
-import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
-import { grantRole } from '../../apps/server/src/roles/commands/grant-role.command';
-import { createSchema } from '../../apps/server/src/schemas/commands/create-schema.command';
-import { createSchemaCycle } from '../../apps/server/src/schemas/commands/create-schema-cycle.command';
-import { restoreSchema } from '../../apps/server/src/schemas/commands/restore-schema.command';
-import { createUser } from '../../apps/server/src/users/commands/create-user.command';
+import { deleteSchema } from '../../apps/server/src/content/configs/commands/delete-schema.command';
+import { updateSchema } from '../../apps/server/src/content/configs/commands/update-schema.command';
+import { createProject } from '../../apps/server/src/access/projects/commands/create-project.command';
+import { grantRole } from '../../apps/server/src/access/roles/commands/grant-role.command';
+import { createSchema } from '../../apps/server/src/content/schemas/commands/create-schema.command';
+import { createSchemaCycle } from '../../apps/server/src/content/schemas/commands/create-schema-cycle.command';
+import { restoreSchema } from '../../apps/server/src/content/schemas/commands/restore-schema.command';
+import { createUser } from '../../apps/server/src/access/users/commands/create-user.command';
 import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
 

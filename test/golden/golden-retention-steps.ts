@@ -1,10 +1,10 @@
-import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
-import { rollbackConfig } from '../../apps/server/src/configs/commands/rollback-config.command';
-import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
-import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
-import { eraseVersions } from '../../apps/server/src/retention/commands/erase-versions.command';
-import { pruneVersions } from '../../apps/server/src/retention/commands/prune-versions.command';
-import { setRetention } from '../../apps/server/src/retention/commands/set-retention.command';
+import { createConfig } from '../../apps/server/src/content/configs/commands/create-config.command';
+import { rollbackConfig } from '../../apps/server/src/content/configs/commands/rollback-config.command';
+import { updateConfig } from '../../apps/server/src/content/configs/commands/update-config.command';
+import { createProject } from '../../apps/server/src/access/projects/commands/create-project.command';
+import { eraseVersions } from '../../apps/server/src/changes/retention/commands/erase-versions.command';
+import { pruneVersions } from '../../apps/server/src/changes/retention/commands/prune-versions.command';
+import { setRetention } from '../../apps/server/src/changes/retention/commands/set-retention.command';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
 

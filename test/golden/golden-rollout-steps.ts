@@ -1,31 +1,31 @@
-import { approveChangeRequest } from '../../apps/server/src/change-requests/commands/approve-change-request.command';
-import { deleteProjectV3 } from '../../apps/server/src/change-requests/commands/delete-project.command';
-import { editChangeRequestV2 } from '../../apps/server/src/change-requests/commands/edit-change-request.command';
-import { openChangeRequestV2 } from '../../apps/server/src/change-requests/commands/open-change-request.command';
-import { removeProtection } from '../../apps/server/src/change-requests/commands/remove-protection.command';
-import { restoreProjectV2 } from '../../apps/server/src/change-requests/commands/restore-project.command';
-import { setProtection } from '../../apps/server/src/change-requests/commands/set-protection.command';
-import type { ChangeRequestInput } from '../../apps/server/src/change-requests/write-change-request.rules';
-import type { ApplyChangeset } from '../../apps/server/src/changesets/changeset-payload';
-import { applyChangeset } from '../../apps/server/src/changesets/commands/apply-changeset.command';
-import { hashChangeRequest } from '../../apps/server/src/changesets/publication.rules';
-import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
-import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
-import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
-import { grantRole } from '../../apps/server/src/roles/commands/grant-role.command';
-import { revokeRole } from '../../apps/server/src/roles/commands/revoke-role.command';
+import { approveChangeRequest } from '../../apps/server/src/changes/change-requests/commands/approve-change-request.command';
+import { deleteProjectV3 } from '../../apps/server/src/changes/change-requests/commands/delete-project.command';
+import { editChangeRequestV2 } from '../../apps/server/src/changes/change-requests/commands/edit-change-request.command';
+import { openChangeRequestV2 } from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
+import { removeProtection } from '../../apps/server/src/changes/change-requests/commands/remove-protection.command';
+import { restoreProjectV2 } from '../../apps/server/src/changes/change-requests/commands/restore-project.command';
+import { setProtection } from '../../apps/server/src/changes/change-requests/commands/set-protection.command';
+import type { ChangeRequestInput } from '../../apps/server/src/changes/change-requests/write-change-request.rules';
+import type { ApplyChangeset } from '../../apps/server/src/changes/changesets/changeset-payload';
+import { applyChangeset } from '../../apps/server/src/changes/changesets/commands/apply-changeset.command';
+import { hashChangeRequest } from '../../apps/server/src/changes/changesets/publication.rules';
+import { createConfig } from '../../apps/server/src/content/configs/commands/create-config.command';
+import { updateConfig } from '../../apps/server/src/content/configs/commands/update-config.command';
+import { createProject } from '../../apps/server/src/access/projects/commands/create-project.command';
+import { grantRole } from '../../apps/server/src/access/roles/commands/grant-role.command';
+import { revokeRole } from '../../apps/server/src/access/roles/commands/revoke-role.command';
 import {
   finishRollout,
   haltOnEvidence,
   updateRollout,
-} from '../../apps/server/src/rollouts/commands/conduct-rollout.command';
-import { controlRollout } from '../../apps/server/src/rollouts/commands/control-rollout.command';
-import type { RolloutAction } from '../../apps/server/src/rollouts/commands/control-rollout.command';
-import { setSafeguards } from '../../apps/server/src/rollouts/commands/set-safeguards.command';
-import { startRollout } from '../../apps/server/src/rollouts/commands/start-rollout.command';
-import { succeedClusterV2 } from '../../apps/server/src/rollouts/commands/succeed-cluster.command';
-import { createSchema } from '../../apps/server/src/schemas/commands/create-schema.command';
-import { createUser } from '../../apps/server/src/users/commands/create-user.command';
+} from '../../apps/server/src/delivery/rollouts/commands/conduct-rollout.command';
+import { controlRollout } from '../../apps/server/src/delivery/rollouts/commands/control-rollout.command';
+import type { RolloutAction } from '../../apps/server/src/delivery/rollouts/commands/control-rollout.command';
+import { setSafeguards } from '../../apps/server/src/delivery/rollouts/commands/set-safeguards.command';
+import { startRollout } from '../../apps/server/src/delivery/rollouts/commands/start-rollout.command';
+import { succeedClusterV2 } from '../../apps/server/src/delivery/rollouts/commands/succeed-cluster.command';
+import { createSchema } from '../../apps/server/src/content/schemas/commands/create-schema.command';
+import { createUser } from '../../apps/server/src/access/users/commands/create-user.command';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
 

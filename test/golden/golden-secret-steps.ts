@@ -1,11 +1,11 @@
-import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
-import { deleteConfig } from '../../apps/server/src/configs/commands/delete-config.command';
-import { deleteSecret } from '../../apps/server/src/secrets/commands/delete-secret.command';
-import { putSecret } from '../../apps/server/src/secrets/commands/put-secret.command';
-import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
-import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
-import { createSchema } from '../../apps/server/src/schemas/commands/create-schema.command';
-import { reencryptSecrets } from '../../apps/server/src/secrets/core/commands/reencrypt-secrets.command';
+import { createConfig } from '../../apps/server/src/content/configs/commands/create-config.command';
+import { deleteConfig } from '../../apps/server/src/content/configs/commands/delete-config.command';
+import { deleteSecret } from '../../apps/server/src/content/secrets/commands/delete-secret.command';
+import { putSecret } from '../../apps/server/src/content/secrets/commands/put-secret.command';
+import { updateConfig } from '../../apps/server/src/content/configs/commands/update-config.command';
+import { createProject } from '../../apps/server/src/access/projects/commands/create-project.command';
+import { createSchema } from '../../apps/server/src/content/schemas/commands/create-schema.command';
+import { reencryptSecrets } from '../../apps/server/src/content/secret-values/commands/reencrypt-secrets.command';
 import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
 

@@ -1,7 +1,7 @@
-import { deleteProjectV3 } from '../../apps/server/src/change-requests/commands/delete-project.command';
-import { openChangeRequest } from '../../apps/server/src/change-requests/commands/open-change-request.command';
-import { restoreProjectV2 } from '../../apps/server/src/change-requests/commands/restore-project.command';
-import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
+import { deleteProjectV3 } from '../../apps/server/src/changes/change-requests/commands/delete-project.command';
+import { openChangeRequest } from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
+import { restoreProjectV2 } from '../../apps/server/src/changes/change-requests/commands/restore-project.command';
+import { createProject } from '../../apps/server/src/access/projects/commands/create-project.command';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
 

@@ -1,4 +1,4 @@
-import type { CommandDefinition, CommandResult } from '../../apps/server/src/consensus/command';
+import type { CommandDefinition, CommandResult } from '../../apps/server/src/storage/consensus/command';
 
 /**
  * Defines one entry of the golden log. Editing a step after it was appended has no effect, so add a new one instead.

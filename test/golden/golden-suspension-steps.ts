@@ -1,9 +1,9 @@
-import { noteFailedCheck } from '../../apps/server/src/sso/commands/note-failed-check.command';
-import { renewAccount } from '../../apps/server/src/sso/commands/renew-account.command';
-import { resumeAccount } from '../../apps/server/src/sso/commands/resume-account.command';
-import { suspendAccount } from '../../apps/server/src/sso/commands/suspend-account.command';
-import { unlinkUser } from '../../apps/server/src/users/commands/unlink-user.command';
-import { updateUser } from '../../apps/server/src/users/commands/update-user.command';
+import { noteFailedCheck } from '../../apps/server/src/access/sso/commands/note-failed-check.command';
+import { renewAccount } from '../../apps/server/src/access/sso/commands/renew-account.command';
+import { resumeAccount } from '../../apps/server/src/access/sso/commands/resume-account.command';
+import { suspendAccount } from '../../apps/server/src/access/sso/commands/suspend-account.command';
+import { unlinkUser } from '../../apps/server/src/access/users/commands/unlink-user.command';
+import { updateUser } from '../../apps/server/src/access/users/commands/update-user.command';
 import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
 

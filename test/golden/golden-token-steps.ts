@@ -1,12 +1,12 @@
-import type { ApplyChangeset } from '../../apps/server/src/changesets/changeset-payload';
-import { applyChangesetV2 } from '../../apps/server/src/changesets/commands/apply-changeset.command';
-import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
-import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
-import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
-import { createBackupToken } from '../../apps/server/src/tokens/commands/create-backup-token.command';
-import { createToken } from '../../apps/server/src/tokens/commands/create-token.command';
-import { recordTokenUse } from '../../apps/server/src/tokens/commands/record-token-use.command';
-import { revokeToken, revokeTokenV1 } from '../../apps/server/src/tokens/commands/revoke-token.command';
+import type { ApplyChangeset } from '../../apps/server/src/changes/changesets/changeset-payload';
+import { applyChangesetV2 } from '../../apps/server/src/changes/changesets/commands/apply-changeset.command';
+import { createConfig } from '../../apps/server/src/content/configs/commands/create-config.command';
+import { updateConfig } from '../../apps/server/src/content/configs/commands/update-config.command';
+import { createProject } from '../../apps/server/src/access/projects/commands/create-project.command';
+import { createBackupToken } from '../../apps/server/src/access/tokens/commands/create-backup-token.command';
+import { createToken } from '../../apps/server/src/access/tokens/commands/create-token.command';
+import { recordTokenUse } from '../../apps/server/src/access/tokens/commands/record-token-use.command';
+import { revokeToken, revokeTokenV1 } from '../../apps/server/src/access/tokens/commands/revoke-token.command';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
 

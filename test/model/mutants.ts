@@ -1,11 +1,11 @@
 import type { Mutant } from '../sim/mutants';
 
-const planner = 'apps/server/src/undo/core/undo-planner.ts';
-const policy = 'apps/server/src/change-requests/core/write-policy.rules.ts';
-const gate = 'apps/server/src/change-requests/core/enforce-protection.rules.ts';
-const ownership = 'apps/server/src/change-requests/core/temporary-values.rules.ts';
-const scheduler = 'apps/server/src/change-requests/change-request-scheduler.ts';
-const retention = 'apps/server/src/retention/retention.rules.ts';
+const planner = 'apps/server/src/changes/undo/undo-planner.ts';
+const policy = 'apps/server/src/content/write-gate/write-policy.rules.ts';
+const gate = 'apps/server/src/content/write-gate/enforce-protection.rules.ts';
+const ownership = 'apps/server/src/content/write-gate/temporary-values.rules.ts';
+const scheduler = 'apps/server/src/changes/change-requests/change-request-scheduler.ts';
+const retention = 'apps/server/src/changes/retention/retention.rules.ts';
 
 interface ModelMutant extends Mutant {
   /** The search starts at this seed, which has detected the mutant before. */
@@ -93,7 +93,7 @@ export const mutants: readonly ModelMutant[] = [
   },
   {
     name: 'keeps the old secret in the candidates of a rollout',
-    file: 'apps/server/src/secrets/commands/put-secret.command.ts',
+    file: 'apps/server/src/content/secrets/commands/put-secret.command.ts',
     find: '{ ...candidate, secrets: secretVersions, ',
     replace: '{ ...candidate, ',
     seed: 6,

@@ -1,9 +1,9 @@
 import { Agent, request } from 'node:http';
-import { ChangeRequestScheduler } from '../../apps/server/src/change-requests/change-request-scheduler';
-import { includesVersion, removedRangesOf } from '../../apps/server/src/configs/removed-versions.rules';
-import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
-import { LogClock } from '../../apps/server/src/consensus/log-clock';
-import { HistoryPruner } from '../../apps/server/src/retention/history-pruner';
+import { ChangeRequestScheduler } from '../../apps/server/src/changes/change-requests/change-request-scheduler';
+import { includesVersion, removedRangesOf } from '../../apps/server/src/content/configs/removed-versions.rules';
+import { ConsensusService } from '../../apps/server/src/storage/consensus/consensus.service';
+import { LogClock } from '../../apps/server/src/storage/consensus/log/log-clock';
+import { HistoryPruner } from '../../apps/server/src/changes/retention/history-pruner';
 import { adminEmail, adminPassword, aWorld } from '../support/world';
 import type { World } from '../support/world';
 

@@ -1,11 +1,11 @@
 import type { JsonValue } from '@config-guardian/values';
 import { Rejected } from '../../apps/server/src/common/problems/rejected';
-import { SchemaValidator } from '../../apps/server/src/schemas/validation/schema-validator';
+import { SchemaValidator } from '../../apps/server/src/content/schemas/validation/schema-validator';
 import type {
   SchemaBundle,
   SchemaSource,
   ValidationError,
-} from '../../apps/server/src/schemas/validation/validation.types';
+} from '../../apps/server/src/content/schemas/validation/validation.types';
 
 const noStoredSchemas = new Map<string, SchemaSource>();
 let serial = 0;

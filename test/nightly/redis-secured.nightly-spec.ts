@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { Circuits } from '../../apps/server/src/common/resilience/circuits';
-import { RedisConnections } from '../../apps/server/src/redis/redis-connections';
+import { RedisConnections } from '../../apps/server/src/storage/redis/redis-connections';
 import { aCertificateAuthority } from '../../libs/raft-node/test/test-certificates';
 import { eventually } from '../support/eventually';
 import { describeUnless } from '../support/skip-reasons';

@@ -4,20 +4,20 @@ import { describeUnless, requiredInCi } from '../support/skip-reasons';
 import { canonicalText, isJsonObject, parseStored } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { Rejected } from '../../apps/server/src/common/problems/rejected';
-import { compileWithAjv } from '../../apps/server/src/schemas/validation/ajv-engine';
-import { dialectOf } from '../../apps/server/src/schemas/validation/dialect';
-import { parseForEngine } from '../../apps/server/src/schemas/validation/exact-numbers';
-import { compileWithHyperjump } from '../../apps/server/src/schemas/validation/hyperjump-engine';
-import { linkSchema } from '../../apps/server/src/schemas/validation/schema-compiler';
-import { SchemaValidator } from '../../apps/server/src/schemas/validation/schema-validator';
+import { compileWithAjv } from '../../apps/server/src/content/schemas/validation/ajv-engine';
+import { dialectOf } from '../../apps/server/src/content/schemas/validation/dialect';
+import { parseForEngine } from '../../apps/server/src/content/schemas/validation/exact-numbers';
+import { compileWithHyperjump } from '../../apps/server/src/content/schemas/validation/hyperjump-engine';
+import { linkSchema } from '../../apps/server/src/content/schemas/validation/schema-compiler';
+import { SchemaValidator } from '../../apps/server/src/content/schemas/validation/schema-validator';
 import type {
   Draft,
   SchemaBundle,
   SchemaSource,
   StoredSchemas,
   ValidationResult,
-} from '../../apps/server/src/schemas/validation/validation.types';
-import { drafts } from '../../apps/server/src/schemas/validation/validation.types';
+} from '../../apps/server/src/content/schemas/validation/validation.types';
+import { drafts } from '../../apps/server/src/content/schemas/validation/validation.types';
 
 interface TestGroup {
   readonly description: string;

@@ -1,40 +1,40 @@
-import { acknowledgeEmergency } from '../../apps/server/src/change-requests/commands/acknowledge-emergency.command';
-import { addComment } from '../../apps/server/src/change-requests/commands/add-comment.command';
-import { deleteComment } from '../../apps/server/src/change-requests/commands/delete-comment.command';
-import { approveChangeRequest } from '../../apps/server/src/change-requests/commands/approve-change-request.command';
+import { acknowledgeEmergency } from '../../apps/server/src/changes/change-requests/commands/acknowledge-emergency.command';
+import { addComment } from '../../apps/server/src/changes/change-requests/commands/add-comment.command';
+import { deleteComment } from '../../apps/server/src/changes/change-requests/commands/delete-comment.command';
+import { approveChangeRequest } from '../../apps/server/src/changes/change-requests/commands/approve-change-request.command';
 import {
   editChangeRequestV2,
   editChangeRequest,
-} from '../../apps/server/src/change-requests/commands/edit-change-request.command';
+} from '../../apps/server/src/changes/change-requests/commands/edit-change-request.command';
 import {
   openChangeRequestV2,
   openChangeRequest,
-} from '../../apps/server/src/change-requests/commands/open-change-request.command';
-import { rejectChangeRequest } from '../../apps/server/src/change-requests/commands/reject-change-request.command';
-import { removeProtection } from '../../apps/server/src/change-requests/commands/remove-protection.command';
-import { setProtection } from '../../apps/server/src/change-requests/commands/set-protection.command';
-import { stopChangeRequest } from '../../apps/server/src/change-requests/commands/stop-change-request.command';
-import { withdrawChangeRequest } from '../../apps/server/src/change-requests/commands/withdraw-change-request.command';
-import type { ChangeRequestEntity } from '../../apps/server/src/change-requests/core/change-request.entity';
-import { changeRequests, undoableChanges } from '../../apps/server/src/change-requests/core/change-request.table';
-import { configsOwnedBy } from '../../apps/server/src/change-requests/core/temporary-values.rules';
-import type { ChangeRequestInput } from '../../apps/server/src/change-requests/write-change-request.rules';
-import type { ChangesetItem } from '../../apps/server/src/changesets/changeset.rules';
+} from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
+import { rejectChangeRequest } from '../../apps/server/src/changes/change-requests/commands/reject-change-request.command';
+import { removeProtection } from '../../apps/server/src/changes/change-requests/commands/remove-protection.command';
+import { setProtection } from '../../apps/server/src/changes/change-requests/commands/set-protection.command';
+import { stopChangeRequest } from '../../apps/server/src/changes/change-requests/commands/stop-change-request.command';
+import { withdrawChangeRequest } from '../../apps/server/src/changes/change-requests/commands/withdraw-change-request.command';
+import type { ChangeRequestEntity } from '../../apps/server/src/content/write-gate/tables/change-request.entity';
+import { changeRequests, undoableChanges } from '../../apps/server/src/content/write-gate/tables/change-request.table';
+import { configsOwnedBy } from '../../apps/server/src/content/write-gate/temporary-values.rules';
+import type { ChangeRequestInput } from '../../apps/server/src/changes/change-requests/write-change-request.rules';
+import type { ChangesetItem } from '../../apps/server/src/changes/changesets/changeset.rules';
 import {
   applyChangesetV2,
   expireChangesV3,
   applyChangeset,
   expireChanges,
-} from '../../apps/server/src/changesets/commands/apply-changeset.command';
-import { hashChangeRequest } from '../../apps/server/src/changesets/publication.rules';
-import { deleteConfig } from '../../apps/server/src/configs/commands/delete-config.command';
-import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
-import { configs } from '../../apps/server/src/configs/configs.table';
-import type { CommandDefinition } from '../../apps/server/src/consensus/command';
-import { protections } from '../../apps/server/src/projects/projects.table';
-import { revokeRole } from '../../apps/server/src/roles/commands/revoke-role.command';
-import { roles } from '../../apps/server/src/roles/roles.table';
-import { updateUser } from '../../apps/server/src/users/commands/update-user.command';
+} from '../../apps/server/src/changes/changesets/commands/apply-changeset.command';
+import { hashChangeRequest } from '../../apps/server/src/changes/changesets/publication.rules';
+import { deleteConfig } from '../../apps/server/src/content/configs/commands/delete-config.command';
+import { updateConfig } from '../../apps/server/src/content/configs/commands/update-config.command';
+import { configs } from '../../apps/server/src/content/configs/tables/configs.table';
+import type { CommandDefinition } from '../../apps/server/src/storage/consensus/command';
+import { protections } from '../../apps/server/src/access/projects/projects.table';
+import { revokeRole } from '../../apps/server/src/access/roles/commands/revoke-role.command';
+import { roles } from '../../apps/server/src/access/roles/roles.table';
+import { updateUser } from '../../apps/server/src/access/users/commands/update-user.command';
 import type { GeneratorContext } from './generator-context';
 import { generatorFor } from './proposal-generator';
 import type { ProposalGenerator } from './proposal-generator';

@@ -1,6 +1,6 @@
-import { decodeEnvelope } from '../../apps/server/src/consensus/envelope';
-import type { PendingRows } from '../../apps/server/src/consensus/persister/pending';
-import { StateMachine } from '../../apps/server/src/consensus/state-machine';
+import { decodeEnvelope } from '../../apps/server/src/storage/consensus/envelope';
+import type { PendingRows } from '../../apps/server/src/storage/consensus/persister/pending';
+import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 import { eventDifferences } from '../support/command-events';
 import { createRegistry } from '../support/every-feature';
 import { ProposingNode } from '../support/proposing-node';

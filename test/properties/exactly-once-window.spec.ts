@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { cases } from '../support/cases';
-import type { CommandDefinition } from '../../apps/server/src/consensus/command';
-import { StateMachine } from '../../apps/server/src/consensus/state-machine';
-import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
-import { projects } from '../../apps/server/src/projects/projects.table';
-import { createFirstAdmin } from '../../apps/server/src/users/commands/create-first-admin.command';
+import type { CommandDefinition } from '../../apps/server/src/storage/consensus/command';
+import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
+import { createProject } from '../../apps/server/src/access/projects/commands/create-project.command';
+import { projects } from '../../apps/server/src/access/projects/projects.table';
+import { createFirstAdmin } from '../../apps/server/src/access/users/commands/create-first-admin.command';
 import { createRegistry } from '../support/every-feature';
 import type { Attempt } from '../support/proposing-node';
 import { ProposingNode } from '../support/proposing-node';

@@ -1,15 +1,15 @@
-import { clusterMembers } from '../../apps/server/src/cluster/cluster-members.table';
-import { configs, configTombstones } from '../../apps/server/src/configs/configs.table';
-import { deletions } from '../../apps/server/src/consensus/deletions/deletions.table';
-import type { StateView } from '../../apps/server/src/consensus/state/state';
-import { parseProjectName } from '../../apps/server/src/projects/environment.rules';
-import { projects } from '../../apps/server/src/projects/projects.table';
-import type { RoleName } from '../../apps/server/src/roles/role.entity';
-import { roles } from '../../apps/server/src/roles/roles.table';
-import { closureOf, versionOf } from '../../apps/server/src/schemas/schema.rules';
-import { schemaReferences, schemas } from '../../apps/server/src/schemas/schemas.table';
-import { refreshFamilies } from '../../apps/server/src/users/refresh-families.table';
-import { users } from '../../apps/server/src/users/users.table';
+import { clusterMembers } from '../../apps/server/src/node/cluster/cluster-members.table';
+import { configs, configTombstones } from '../../apps/server/src/content/configs/tables/configs.table';
+import { deletions } from '../../apps/server/src/storage/consensus/deletions/deletions.table';
+import type { StateView } from '../../apps/server/src/storage/consensus/state/state';
+import { parseProjectName } from '../../apps/server/src/access/projects/environment.rules';
+import { projects } from '../../apps/server/src/access/projects/projects.table';
+import type { RoleName } from '../../apps/server/src/access/roles/role.entity';
+import { roles } from '../../apps/server/src/access/roles/roles.table';
+import { closureOf, versionOf } from '../../apps/server/src/content/schemas/schema.rules';
+import { schemaReferences, schemas } from '../../apps/server/src/content/schemas/schemas.table';
+import { refreshFamilies } from '../../apps/server/src/access/users/refresh-families.table';
+import { users } from '../../apps/server/src/access/users/users.table';
 import type { Pick } from './pick';
 import { json, noise, text } from './random-strings';
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { sampleUnlessNightly } from '../support/cases';
-import type { AppliedEntry } from '../../apps/server/src/consensus/state-machine';
-import { StateMachine } from '../../apps/server/src/consensus/state-machine';
-import type { VersionedRow } from '../../apps/server/src/consensus/state/table-definition';
+import type { AppliedEntry } from '../../apps/server/src/storage/consensus/state-machine';
+import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
+import type { VersionedRow } from '../../apps/server/src/storage/consensus/state/table-definition';
 import { bytesOf, goldenPath, isEntry, linesOf } from '../golden/golden-log';
 import { createRegistry } from '../support/every-feature';
 import type { MachineHistory } from './invariants';

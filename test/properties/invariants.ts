@@ -1,16 +1,16 @@
-import type { ChangesetItemEntity } from '../../apps/server/src/changesets/changeset-item.entity';
-import type { ConfigName } from '../../apps/server/src/configs/change-validator';
-import { configBases, configs, configTombstones } from '../../apps/server/src/configs/configs.table';
-import type { ConfigRevisionEntity } from '../../apps/server/src/configs/config-revision.entity';
-import { auditHash, firstAuditHead } from '../../apps/server/src/consensus/audit-chain';
-import type { AuditRecordEntity } from '../../apps/server/src/consensus/audit-record.entity';
-import type { Outcome } from '../../apps/server/src/consensus/outcome-window';
-import type { AppliedEntry, StateMachine } from '../../apps/server/src/consensus/state-machine';
-import { RowHash } from '../../apps/server/src/consensus/state/row-hash';
-import { hasNull, keyOf } from '../../apps/server/src/consensus/state/table-definition';
-import { schemas } from '../../apps/server/src/schemas/schemas.table';
-import { users } from '../../apps/server/src/users/users.table';
-import { environments, projects } from '../../apps/server/src/projects/projects.table';
+import type { ChangesetItemEntity } from '../../apps/server/src/changes/changesets/tables/changeset-item.entity';
+import type { ConfigName } from '../../apps/server/src/content/configs/change-validator';
+import { configBases, configs, configTombstones } from '../../apps/server/src/content/configs/tables/configs.table';
+import type { ConfigRevisionEntity } from '../../apps/server/src/content/configs/tables/config-revision.entity';
+import { auditHash, firstAuditHead } from '../../apps/server/src/storage/consensus/hashes/audit-chain';
+import type { AuditRecordEntity } from '../../apps/server/src/storage/consensus/tables/audit-record.entity';
+import type { Outcome } from '../../apps/server/src/storage/consensus/outcome-window';
+import type { AppliedEntry, StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
+import { RowHash } from '../../apps/server/src/storage/consensus/state/row-hash';
+import { hasNull, keyOf } from '../../apps/server/src/storage/consensus/state/table-definition';
+import { schemas } from '../../apps/server/src/content/schemas/schemas.table';
+import { users } from '../../apps/server/src/access/users/users.table';
+import { environments, projects } from '../../apps/server/src/access/projects/projects.table';
 import { rolloutInvariants } from './rollout-invariants';
 
 /** A state machine and the result of every entry applied to it. */

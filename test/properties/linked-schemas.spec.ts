@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
-import { compileWithAjv } from '../../apps/server/src/schemas/validation/ajv-engine';
-import { dialectOf } from '../../apps/server/src/schemas/validation/dialect';
-import { compileWithHyperjump } from '../../apps/server/src/schemas/validation/hyperjump-engine';
-import { linkSchema } from '../../apps/server/src/schemas/validation/schema-compiler';
+import { compileWithAjv } from '../../apps/server/src/content/schemas/validation/ajv-engine';
+import { dialectOf } from '../../apps/server/src/content/schemas/validation/dialect';
+import { compileWithHyperjump } from '../../apps/server/src/content/schemas/validation/hyperjump-engine';
+import { linkSchema } from '../../apps/server/src/content/schemas/validation/schema-compiler';
 import { cases } from '../support/cases';
 
 type DynamicDraft = '2019-09' | '2020-12';

@@ -1,5 +1,5 @@
 import 'reflect-metadata';
-import type { ConfigRevisionEntity } from '../../apps/server/src/configs/config-revision.entity';
+import type { ConfigRevisionEntity } from '../../apps/server/src/content/configs/tables/config-revision.entity';
 import { SimulatedDisk } from '@config-guardian/raft-node/testing';
 import { cases } from '../support/cases';
 import type { AcknowledgedWrite } from './node-incarnation';

@@ -1,4 +1,4 @@
-import type { CommandDefinition, CommandResult } from '../../apps/server/src/consensus/command';
+import type { CommandDefinition, CommandResult } from '../../apps/server/src/storage/consensus/command';
 import type { GeneratorContext } from './generator-context';
 
 /** A command and payload as a service would propose them, possibly based on stale state. */

@@ -1,14 +1,14 @@
-import { announceMember } from '../../apps/server/src/cluster/commands/announce-member.command';
-import { raiseVersion } from '../../apps/server/src/cluster/commands/raise-version.command';
+import { announceMember } from '../../apps/server/src/node/cluster/commands/announce-member.command';
+import { raiseVersion } from '../../apps/server/src/node/cluster/commands/raise-version.command';
 import { newestClusterVersion, release } from '../../apps/server/src/common/release';
-import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
-import type { CommandDefinition, CommandResult } from '../../apps/server/src/consensus/command';
-import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
-import { setProtection } from '../../apps/server/src/change-requests/commands/set-protection.command';
-import { grantRole } from '../../apps/server/src/roles/commands/grant-role.command';
-import { createSchema } from '../../apps/server/src/schemas/commands/create-schema.command';
-import { createFirstAdmin } from '../../apps/server/src/users/commands/create-first-admin.command';
-import { createUser } from '../../apps/server/src/users/commands/create-user.command';
+import { createConfig } from '../../apps/server/src/content/configs/commands/create-config.command';
+import type { CommandDefinition, CommandResult } from '../../apps/server/src/storage/consensus/command';
+import { createProject } from '../../apps/server/src/access/projects/commands/create-project.command';
+import { setProtection } from '../../apps/server/src/changes/change-requests/commands/set-protection.command';
+import { grantRole } from '../../apps/server/src/access/roles/commands/grant-role.command';
+import { createSchema } from '../../apps/server/src/content/schemas/commands/create-schema.command';
+import { createFirstAdmin } from '../../apps/server/src/access/users/commands/create-first-admin.command';
+import { createUser } from '../../apps/server/src/access/users/commands/create-user.command';
 import type { ProposingNode } from '../support/proposing-node';
 
 const userIds = ['ann', 'ben', 'cat', 'dan'] as const;

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { StateMachine } from '../../apps/server/src/consensus/state-machine';
+import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 import { bytesOf, goldenLines, isEntry } from '../golden/golden-log';
 import { cases } from '../support/cases';
 import { createRegistry } from '../support/every-feature';

@@ -1,8 +1,8 @@
 import type { CommittedEntry } from '@config-guardian/raft-node';
-import { decodeEnvelope } from '../../apps/server/src/consensus/envelope';
-import type { Envelope } from '../../apps/server/src/consensus/envelope';
-import type { AppliedEntry } from '../../apps/server/src/consensus/state-machine';
-import type { RowChange } from '../../apps/server/src/consensus/state/transaction';
+import { decodeEnvelope } from '../../apps/server/src/storage/consensus/envelope';
+import type { Envelope } from '../../apps/server/src/storage/consensus/envelope';
+import type { AppliedEntry } from '../../apps/server/src/storage/consensus/state-machine';
+import type { RowChange } from '../../apps/server/src/storage/consensus/state/transaction';
 
 /**
  * The legitimate reasons for a change to a protected project: an approved change request, an undo, an emergency change

@@ -1,11 +1,11 @@
 import type { Mutant } from '../sim/mutants';
 import type * as Runs from './protected-runs';
 
-const protectionRules = 'apps/server/src/change-requests/core/enforce-protection.rules.ts';
-const policyRules = 'apps/server/src/change-requests/core/write-policy.rules.ts';
-const changeRequestRules = 'apps/server/src/change-requests/core/change-request.rules.ts';
-const publicationRules = 'apps/server/src/changesets/publication.rules.ts';
-const writeRules = 'apps/server/src/change-requests/write-change-request.rules.ts';
+const protectionRules = 'apps/server/src/content/write-gate/enforce-protection.rules.ts';
+const policyRules = 'apps/server/src/content/write-gate/write-policy.rules.ts';
+const changeRequestRules = 'apps/server/src/content/write-gate/change-request.rules.ts';
+const publicationRules = 'apps/server/src/changes/changesets/publication.rules.ts';
+const writeRules = 'apps/server/src/changes/change-requests/write-change-request.rules.ts';
 
 /** Mutants that bypass project protection. The random runs must detect each one. */
 export const mutants: readonly Mutant[] = [
@@ -29,7 +29,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'skips the approval check for deletions',
-    file: 'apps/server/src/configs/config.rules.ts',
+    file: 'apps/server/src/content/configs/config.rules.ts',
     find: 'enforceProtection(state,',
     replace: "if (operation !== 'delete') enforceProtection(state,",
   },
@@ -89,13 +89,13 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'starts a rollout without approval',
-    file: 'apps/server/src/rollouts/commands/start-rollout.command.ts',
+    file: 'apps/server/src/delivery/rollouts/commands/start-rollout.command.ts',
     find: 'requirePublishable(state, changeset, context);',
     replace: "state.of(changeRequests).get(changeset.changesetId) ?? reject('request-not-found');",
   },
   {
     name: 'finishes a halted rollout',
-    file: 'apps/server/src/rollouts/core/rollout.rules.ts',
+    file: 'apps/server/src/content/write-gate/rollout.rules.ts',
     find: 'return rollout && isActive(rollout) ? rollout : undefined;',
     replace: 'return rollout;',
   },

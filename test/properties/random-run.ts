@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { Rejected } from '../../apps/server/src/common/problems/rejected';
-import { commandName } from '../../apps/server/src/consensus/command';
-import { tokens } from '../../apps/server/src/tokens/tokens.table';
-import { users } from '../../apps/server/src/users/users.table';
+import { commandName } from '../../apps/server/src/storage/consensus/command';
+import { tokens } from '../../apps/server/src/access/tokens/tokens.table';
+import { users } from '../../apps/server/src/access/users/users.table';
 import type { Attempt, ProposingNode } from '../support/proposing-node';
 import type { ProposalGenerator, Proposal } from './proposal-generator';
 import { swapUniqueValues, generators, weightedGenerators } from './command-generators';

@@ -1,10 +1,10 @@
-import { deletions } from '../../apps/server/src/consensus/deletions/deletions.table';
-import { purgeProjectRows } from '../../apps/server/src/projects/commands/purge-project-rows.command';
-import { removeProject } from '../../apps/server/src/projects/commands/remove-project.command';
-import { removeSchema } from '../../apps/server/src/schemas/commands/remove-schema.command';
-import { eraseUser } from '../../apps/server/src/users/commands/erase-user.command';
-import { removeUser, removeUserKeepingName } from '../../apps/server/src/users/commands/remove-user.command';
-import { removeWebhook } from '../../apps/server/src/webhooks/commands/remove-webhook.command';
+import { deletions } from '../../apps/server/src/storage/consensus/deletions/deletions.table';
+import { purgeProjectRows } from '../../apps/server/src/access/projects/commands/purge-project-rows.command';
+import { removeProject } from '../../apps/server/src/access/projects/commands/remove-project.command';
+import { removeSchema } from '../../apps/server/src/content/schemas/commands/remove-schema.command';
+import { eraseUser } from '../../apps/server/src/access/users/commands/erase-user.command';
+import { removeUser, removeUserKeepingName } from '../../apps/server/src/access/users/commands/remove-user.command';
+import { removeWebhook } from '../../apps/server/src/delivery/webhooks/commands/remove-webhook.command';
 import type { ProposalGenerator } from './proposal-generator';
 import { generatorFor } from './proposal-generator';
 import type { GeneratorContext } from './generator-context';

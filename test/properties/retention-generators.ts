@@ -1,7 +1,7 @@
-import { configs } from '../../apps/server/src/configs/configs.table';
-import { eraseVersions } from '../../apps/server/src/retention/commands/erase-versions.command';
-import { pruneVersions } from '../../apps/server/src/retention/commands/prune-versions.command';
-import { setRetention } from '../../apps/server/src/retention/commands/set-retention.command';
+import { configs } from '../../apps/server/src/content/configs/tables/configs.table';
+import { eraseVersions } from '../../apps/server/src/changes/retention/commands/erase-versions.command';
+import { pruneVersions } from '../../apps/server/src/changes/retention/commands/prune-versions.command';
+import { setRetention } from '../../apps/server/src/changes/retention/commands/set-retention.command';
 import type { GeneratorContext } from './generator-context';
 import { generatorFor } from './proposal-generator';
 import type { ProposalGenerator } from './proposal-generator';

@@ -1,19 +1,19 @@
-import { editChangeRequestV2 } from '../../apps/server/src/change-requests/commands/edit-change-request.command';
-import { openChangeRequestV2 } from '../../apps/server/src/change-requests/commands/open-change-request.command';
-import { changeRequests } from '../../apps/server/src/change-requests/core/change-request.table';
-import type { ChangeRequestInput } from '../../apps/server/src/change-requests/write-change-request.rules';
-import { hashChangeRequest } from '../../apps/server/src/changesets/publication.rules';
+import { editChangeRequestV2 } from '../../apps/server/src/changes/change-requests/commands/edit-change-request.command';
+import { openChangeRequestV2 } from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
+import { changeRequests } from '../../apps/server/src/content/write-gate/tables/change-request.table';
+import type { ChangeRequestInput } from '../../apps/server/src/changes/change-requests/write-change-request.rules';
+import { hashChangeRequest } from '../../apps/server/src/changes/changesets/publication.rules';
 import {
   finishRollout,
   haltOnEvidence,
   updateRollout,
-} from '../../apps/server/src/rollouts/commands/conduct-rollout.command';
-import { controlRollout } from '../../apps/server/src/rollouts/commands/control-rollout.command';
-import { setSafeguards } from '../../apps/server/src/rollouts/commands/set-safeguards.command';
-import { startRollout } from '../../apps/server/src/rollouts/commands/start-rollout.command';
-import type { RolloutEntity } from '../../apps/server/src/rollouts/core/rollout.entity';
-import { rollouts } from '../../apps/server/src/rollouts/core/rollouts.table';
-import type { AppProgress } from '../../apps/server/src/rollouts/cuts.rules';
+} from '../../apps/server/src/delivery/rollouts/commands/conduct-rollout.command';
+import { controlRollout } from '../../apps/server/src/delivery/rollouts/commands/control-rollout.command';
+import { setSafeguards } from '../../apps/server/src/delivery/rollouts/commands/set-safeguards.command';
+import { startRollout } from '../../apps/server/src/delivery/rollouts/commands/start-rollout.command';
+import type { RolloutEntity } from '../../apps/server/src/content/write-gate/tables/rollout.entity';
+import { rollouts } from '../../apps/server/src/content/write-gate/tables/rollouts.table';
+import type { AppProgress } from '../../apps/server/src/delivery/rollouts/cuts.rules';
 import {
   changesetOf,
   emergencyFields,

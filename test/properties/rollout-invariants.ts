@@ -1,7 +1,7 @@
-import { changeRequests } from '../../apps/server/src/change-requests/core/change-request.table';
-import type { AppliedEntry } from '../../apps/server/src/consensus/state-machine';
-import type { Rollout, RolloutEventEntity } from '../../apps/server/src/rollouts/core/rollout.entity';
-import { candidates, rollouts } from '../../apps/server/src/rollouts/core/rollouts.table';
+import { changeRequests } from '../../apps/server/src/content/write-gate/tables/change-request.table';
+import type { AppliedEntry } from '../../apps/server/src/storage/consensus/state-machine';
+import type { Rollout, RolloutEventEntity } from '../../apps/server/src/content/write-gate/tables/rollout.entity';
+import { candidates, rollouts } from '../../apps/server/src/content/write-gate/tables/rollouts.table';
 import type { MachineHistory } from './invariants';
 
 const rowsOf = <Row>({ changes }: AppliedEntry, name: string): readonly Row[] =>

@@ -1,8 +1,8 @@
-import { deleteSecret } from '../../apps/server/src/secrets/commands/delete-secret.command';
-import { putSecret } from '../../apps/server/src/secrets/commands/put-secret.command';
-import { reencryptSecrets } from '../../apps/server/src/secrets/core/commands/reencrypt-secrets.command';
-import { serializeSecretVersions, templateSupport } from '../../apps/server/src/secrets/core/secret.rules';
-import { secrets as secretRows } from '../../apps/server/src/secrets/core/secrets.table';
+import { deleteSecret } from '../../apps/server/src/content/secrets/commands/delete-secret.command';
+import { putSecret } from '../../apps/server/src/content/secrets/commands/put-secret.command';
+import { reencryptSecrets } from '../../apps/server/src/content/secret-values/commands/reencrypt-secrets.command';
+import { serializeSecretVersions, templateSupport } from '../../apps/server/src/content/secret-values/secret.rules';
+import { secrets as secretRows } from '../../apps/server/src/content/secret-values/secrets.table';
 import type { ProposalGenerator } from './proposal-generator';
 import { generatorFor } from './proposal-generator';
 import type { GeneratorContext } from './generator-context';

@@ -1,9 +1,9 @@
 import 'reflect-metadata';
 import fc from 'fast-check';
-import type { CommandDefinition } from '../../apps/server/src/consensus/command';
-import { commandName } from '../../apps/server/src/consensus/command';
-import { PendingRows } from '../../apps/server/src/consensus/persister/pending';
-import { StateMachine } from '../../apps/server/src/consensus/state-machine';
+import type { CommandDefinition } from '../../apps/server/src/storage/consensus/command';
+import { commandName } from '../../apps/server/src/storage/consensus/command';
+import { PendingRows } from '../../apps/server/src/storage/consensus/persister/pending';
+import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 import { cases } from '../support/cases';
 import { createRegistry } from '../support/every-feature';
 import { anUnconnectedDataSource } from '../support/unconnected-data-source';

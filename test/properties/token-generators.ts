@@ -1,8 +1,8 @@
-import { createBackupToken } from '../../apps/server/src/tokens/commands/create-backup-token.command';
-import { createToken } from '../../apps/server/src/tokens/commands/create-token.command';
-import { recordTokenUse } from '../../apps/server/src/tokens/commands/record-token-use.command';
-import { revokeToken, revokeTokenV1 } from '../../apps/server/src/tokens/commands/revoke-token.command';
-import { tokens as tokensTable } from '../../apps/server/src/tokens/tokens.table';
+import { createBackupToken } from '../../apps/server/src/access/tokens/commands/create-backup-token.command';
+import { createToken } from '../../apps/server/src/access/tokens/commands/create-token.command';
+import { recordTokenUse } from '../../apps/server/src/access/tokens/commands/record-token-use.command';
+import { revokeToken, revokeTokenV1 } from '../../apps/server/src/access/tokens/commands/revoke-token.command';
+import { tokens as tokensTable } from '../../apps/server/src/access/tokens/tokens.table';
 import type { ProposalGenerator } from './proposal-generator';
 import { generatorFor } from './proposal-generator';
 import type { GeneratorContext } from './generator-context';

@@ -1,5 +1,5 @@
 import { createProgram as cg } from '../../apps/cli/src/program.later';
-import { program as operator } from '../../apps/server/src/operator/program';
+import { program as operator } from '../../apps/server/src/node/operator/program';
 import type { CommandSignatures } from './compare-commands';
 import { commandsOf } from './compare-commands';
 

@@ -1,8 +1,8 @@
 import { Deadline } from '../../apps/server/src/common/deadline';
-import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
-import { History } from '../../apps/server/src/consensus/history';
-import { formatChatMessage } from '../../apps/server/src/webhooks/chat-text';
-import { readProjectEvents } from '../../apps/server/src/webhooks/project-events';
+import { ConsensusService } from '../../apps/server/src/storage/consensus/consensus.service';
+import { History } from '../../apps/server/src/storage/consensus/history';
+import { formatChatMessage } from '../../apps/server/src/delivery/webhooks/chat-text';
+import { readProjectEvents } from '../../apps/server/src/delivery/webhooks/project-events';
 import { ChangeRequests } from '../support/change-requests';
 import { eventually } from '../support/eventually';
 import { freezeLogClock, inMinutes, skipMinutes } from '../support/frozen-clock';

@@ -17,13 +17,13 @@ describe('SIGUSR1', () => {
   const programs = [
     'cli/cg.js --version',
     'server/src/main.js',
-    'server/src/operator/cli.js recover',
+    'server/src/node/operator/cli.js recover',
     'server/src/backup-command.js --help',
     'server/src/restore.js --help',
     'server/src/recover.js --help',
     'server/src/reset-password.js',
     'server/src/migration-command.js',
-    'server/src/read/workers/read-worker.js',
+    'server/src/delivery/read/workers/read-worker.js',
   ];
   const sampled = sampleUnlessNightly(programs, (_program, index) => index < 3);
 

@@ -7,7 +7,7 @@ import type { DataSource } from 'typeorm';
 import { aMigratedDatabase, identity, openedDataSource, PersistedNode } from '../support/persisted-node';
 import type { TestDatabase } from '../support/postgres';
 import { fastDirectory } from '../support/postgres-directory';
-import { recoverLogSwap, swapLog } from '../../apps/server/src/consensus/log-swap';
+import { recoverLogSwap, swapLog } from '../../apps/server/src/storage/consensus/log/log-swap';
 
 const nextIdentity = { clusterId: 'cluster-2', nodeId: 'node-1', incarnation: 'second' };
 const continuationOf = (logIdentity: typeof identity, index: number): LogContinuation => ({

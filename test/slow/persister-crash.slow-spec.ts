@@ -7,10 +7,10 @@ import { eventually } from '../support/eventually';
 import { openedDataSource, PersistedNode } from '../support/persisted-node';
 import { aConfigRow, aProjectRow, aRevisionRow, aSchemaRow } from '../support/rows';
 import { databaseRows, stateRows } from '../support/state-rows';
-import { startEmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
-import type { EmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
-import { runMigrations } from '../../apps/server/src/database/run-migrations';
-import { isTransient } from '../../apps/server/src/database/transient-error';
+import { startEmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
+import type { EmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
+import { runMigrations } from '../../apps/server/src/storage/database/run-migrations';
+import { isTransient } from '../../apps/server/src/storage/database/transient-error';
 
 /** Settings for a dedicated server with fsync that keeps asynchronous commits in memory for as long as possible. */
 const settings = { wal_writer_delay: '10s', wal_writer_flush_after: '1GB' };

@@ -5,8 +5,8 @@ import { eventually } from '../support/eventually';
 import { itUnless, withoutMounts, withoutProc, withoutRoot } from '../support/skip-reasons';
 import { isRoot, queryOnce, temporaryDirectory } from '../support/postgres-directory';
 import { HostProcess } from '../support/postgres-host-process';
-import { startEmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
-import type { EmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
+import { startEmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
+import type { EmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
 
 const directory = temporaryDirectory();
 const log = (): void => undefined;

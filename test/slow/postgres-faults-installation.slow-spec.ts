@@ -15,8 +15,8 @@ import { basename, join } from 'node:path';
 import { itUnless, withoutMounts, withoutRoot } from '../support/skip-reasons';
 import { isRoot, queryOnce, temporaryDirectory } from '../support/postgres-directory';
 import { HostProcess } from '../support/postgres-host-process';
-import { startEmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
-import { installedBinaries } from '../../apps/server/src/database/embedded-postgres/postgres-binaries';
+import { startEmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
+import { installedBinaries } from '../../apps/server/src/storage/database/embedded-postgres/postgres-binaries';
 
 const directory = temporaryDirectory();
 /** The default temporary directory is in memory, which is often mounted noexec. */

@@ -9,9 +9,12 @@ import { eventually } from '../support/eventually';
 import { itUnless, withoutProc } from '../support/skip-reasons';
 import { isRoot, queryOnce, temporaryDirectory } from '../support/postgres-directory';
 import { HostProcess } from '../support/postgres-host-process';
-import { startEmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
-import type { EmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
-import { postgresProcessesOf, inspectProcess } from '../../apps/server/src/database/embedded-postgres/running-process';
+import { startEmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
+import type { EmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
+import {
+  postgresProcessesOf,
+  inspectProcess,
+} from '../../apps/server/src/storage/database/embedded-postgres/running-process';
 
 const directory = temporaryDirectory();
 const log = (): void => undefined;

@@ -3,9 +3,9 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '../support/eventually';
 import { queryOnce, temporaryDirectory } from '../support/postgres-directory';
-import { startEmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
-import type { EmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
-import { inspectProcess } from '../../apps/server/src/database/embedded-postgres/running-process';
+import { startEmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
+import type { EmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
+import { inspectProcess } from '../../apps/server/src/storage/database/embedded-postgres/running-process';
 
 const directory = temporaryDirectory();
 const messages: string[] = [];

@@ -6,8 +6,8 @@ import { aMigratedDatabase, identity, openedDataSource, PersistedNode } from '..
 import type { TestDatabase } from '../support/postgres';
 import { aConfigRow, aProjectRow, aSchemaRow, aUserRow } from '../support/rows';
 import { aRowRegistry, changeEntry, stateRows } from '../support/state-rows';
-import { restoreState } from '../../apps/server/src/consensus/restore-state';
-import { StateMachine } from '../../apps/server/src/consensus/state-machine';
+import { restoreState } from '../../apps/server/src/storage/consensus/restore-state';
+import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 
 describe('restoreState', () => {
   let database: TestDatabase;

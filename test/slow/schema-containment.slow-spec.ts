@@ -1,8 +1,8 @@
 import { RawNumber } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { Rejected } from '../../apps/server/src/common/problems/rejected';
-import { SchemaValidator } from '../../apps/server/src/schemas/validation/schema-validator';
-import type { SchemaBundle, ValidationResult } from '../../apps/server/src/schemas/validation/validation.types';
+import { SchemaValidator } from '../../apps/server/src/content/schemas/validation/schema-validator';
+import type { SchemaBundle, ValidationResult } from '../../apps/server/src/content/schemas/validation/validation.types';
 
 let serial = 0;
 

@@ -2,12 +2,12 @@ import fc from 'fast-check';
 import { setOwnField } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { Rejected } from '../../apps/server/src/common/problems/rejected';
-import { compileWithAjv } from '../../apps/server/src/schemas/validation/ajv-engine';
-import { dialectOf } from '../../apps/server/src/schemas/validation/dialect';
-import { compileWithHyperjump } from '../../apps/server/src/schemas/validation/hyperjump-engine';
-import { linkSchema } from '../../apps/server/src/schemas/validation/schema-compiler';
-import type { Draft } from '../../apps/server/src/schemas/validation/validation.types';
-import { drafts } from '../../apps/server/src/schemas/validation/validation.types';
+import { compileWithAjv } from '../../apps/server/src/content/schemas/validation/ajv-engine';
+import { dialectOf } from '../../apps/server/src/content/schemas/validation/dialect';
+import { compileWithHyperjump } from '../../apps/server/src/content/schemas/validation/hyperjump-engine';
+import { linkSchema } from '../../apps/server/src/content/schemas/validation/schema-compiler';
+import type { Draft } from '../../apps/server/src/content/schemas/validation/validation.types';
+import { drafts } from '../../apps/server/src/content/schemas/validation/validation.types';
 import { cases } from '../support/cases';
 
 const name = fc.constantFrom('a', 'b', 'ab', 'toString', 'constructor', 'valueOf', '$ref', '$id', 'x/y', '~', '');

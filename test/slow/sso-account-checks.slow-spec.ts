@@ -1,12 +1,12 @@
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { providerSessions } from '../../apps/server/src/sso/provider-sessions.table';
-import { ConsensusNode } from '../../apps/server/src/consensus/consensus-node';
-import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
-import { RaftMetaEntity } from '../../apps/server/src/consensus/raft-meta.entity';
-import { takeSnapshot } from '../../apps/server/src/consensus/snapshots/take-snapshot';
-import { createDataSource } from '../../apps/server/src/database/data-source';
+import { providerSessions } from '../../apps/server/src/access/sso/provider-sessions.table';
+import { ConsensusNode } from '../../apps/server/src/storage/consensus/consensus-node';
+import { ConsensusService } from '../../apps/server/src/storage/consensus/consensus.service';
+import { RaftMetaEntity } from '../../apps/server/src/storage/consensus/tables/raft-meta.entity';
+import { takeSnapshot } from '../../apps/server/src/storage/consensus/snapshots/take-snapshot';
+import { createDataSource } from '../../apps/server/src/storage/database/data-source';
 import type { ConsoleSession } from '../support/sso-setup';
 import { SsoSetup } from '../support/sso-setup';
 import { createRegistry } from '../support/every-feature';

@@ -1,4 +1,4 @@
-import { PasswordReset } from '../../apps/server/src/users/password-reset';
+import { PasswordReset } from '../../apps/server/src/access/users/password-reset';
 import { MockProvider } from '../support/mock-provider';
 import { PlainBrowser } from '../support/plain-browser';
 import { expectProblem } from '../support/problem';

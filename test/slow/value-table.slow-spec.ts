@@ -1,4 +1,4 @@
-import type { ValueTableDto } from '../../apps/server/src/value-table/value-table.dto';
+import type { ValueTableDto } from '../../apps/server/src/views/value-table/value-table.dto';
 import { aWorld } from '../support/world';
 import type { Session, TestProject, TestSchema, World } from '../support/world';
 

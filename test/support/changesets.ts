@@ -1,9 +1,9 @@
 import type { Response, Test } from 'supertest';
 import { randomUUID } from 'node:crypto';
-import { applyChangeset } from '../../apps/server/src/changesets/commands/apply-changeset.command';
+import { applyChangeset } from '../../apps/server/src/changes/changesets/commands/apply-changeset.command';
 import { Deadline } from '../../apps/server/src/common/deadline';
 import type { RequestContext } from '../../apps/server/src/common/http/request-context';
-import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
+import { ConsensusService } from '../../apps/server/src/storage/consensus/consensus.service';
 import type { Session, TestProject, TestSchema, World } from './world';
 
 export type ChangesetItemBody = Readonly<Record<string, unknown>>;

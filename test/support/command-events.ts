@@ -1,16 +1,16 @@
-import type { ChangesetItemEntity } from '../../apps/server/src/changesets/changeset-item.entity';
-import { changesetItems } from '../../apps/server/src/changesets/changesets.table';
-import { configs } from '../../apps/server/src/configs/configs.table';
-import { deletions } from '../../apps/server/src/consensus/deletions/deletions.table';
-import type { Envelope } from '../../apps/server/src/consensus/envelope';
-import type { AppliedEntry } from '../../apps/server/src/consensus/state-machine';
-import { projects } from '../../apps/server/src/projects/projects.table';
-import { roles } from '../../apps/server/src/roles/roles.table';
-import type { Rollout } from '../../apps/server/src/rollouts/core/rollout.entity';
-import { rolloutChanged } from '../../apps/server/src/rollouts/core/rollout.events';
-import { candidates, rollouts } from '../../apps/server/src/rollouts/core/rollouts.table';
-import { refreshFamilies } from '../../apps/server/src/users/refresh-families.table';
-import { users } from '../../apps/server/src/users/users.table';
+import type { ChangesetItemEntity } from '../../apps/server/src/changes/changesets/tables/changeset-item.entity';
+import { changesetItems } from '../../apps/server/src/changes/changesets/tables/changesets.table';
+import { configs } from '../../apps/server/src/content/configs/tables/configs.table';
+import { deletions } from '../../apps/server/src/storage/consensus/deletions/deletions.table';
+import type { Envelope } from '../../apps/server/src/storage/consensus/envelope';
+import type { AppliedEntry } from '../../apps/server/src/storage/consensus/state-machine';
+import { projects } from '../../apps/server/src/access/projects/projects.table';
+import { roles } from '../../apps/server/src/access/roles/roles.table';
+import type { Rollout } from '../../apps/server/src/content/write-gate/tables/rollout.entity';
+import { rolloutChanged } from '../../apps/server/src/content/write-gate/rollout.events';
+import { candidates, rollouts } from '../../apps/server/src/content/write-gate/tables/rollouts.table';
+import { refreshFamilies } from '../../apps/server/src/access/users/refresh-families.table';
+import { users } from '../../apps/server/src/access/users/users.table';
 
 type Result = Readonly<Record<string, unknown>>;
 /** The events that a command must emit, in order, or a function that derives them from what it changed. */

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { toShellExitCode } from '../../apps/cli/src/command-line/signals';
+import { toShellExitCode } from '../../apps/cli/src/terminal/signals';
 import { runInWarmProcess } from './warm-cg';
 import type { TestProject, World } from './world';
 

@@ -1,10 +1,10 @@
 import type { LogStatus } from '../../libs/raft-node/src';
-import { LogClock } from '../../apps/server/src/consensus/log-clock';
-import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
-import type { ConsensusNode } from '../../apps/server/src/consensus/consensus-node';
-import { NodeObservation } from '../../apps/server/src/consensus/node-observation';
-import { DomainEvents } from '../../apps/server/src/consensus/domain-events';
-import { IssuedIndexes } from '../../apps/server/src/consensus/succession/issued-indexes';
+import { LogClock } from '../../apps/server/src/storage/consensus/log/log-clock';
+import { ConsensusService } from '../../apps/server/src/storage/consensus/consensus.service';
+import type { ConsensusNode } from '../../apps/server/src/storage/consensus/consensus-node';
+import { NodeObservation } from '../../apps/server/src/storage/consensus/observation/node-observation';
+import { DomainEvents } from '../../apps/server/src/storage/consensus/domain-events';
+import { IssuedIndexes } from '../../apps/server/src/storage/consensus/succession/issued-indexes';
 import { Deadline } from '../../apps/server/src/common/deadline';
 import type { RequestContext } from '../../apps/server/src/common/http/request-context';
 import type { MachineWithLog } from './state-machine';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { superuser } from '../../apps/server/src/database/embedded-postgres/postgres-cluster';
+import { superuser } from '../../apps/server/src/storage/database/embedded-postgres/postgres-cluster';
 import { queryOnce } from './postgres-directory';
 
 /** The embedded PostgreSQL of a node in another process, located through its files as an operator would. */

@@ -1,5 +1,5 @@
-import { dialectOf } from '../../apps/server/src/schemas/validation/dialect';
-import type { Draft } from '../../apps/server/src/schemas/validation/validation.types';
+import { dialectOf } from '../../apps/server/src/content/schemas/validation/dialect';
+import type { Draft } from '../../apps/server/src/content/schemas/validation/validation.types';
 
 /** A stored schema, with documents that are valid against it. */
 export interface SampleSchema {

@@ -1,7 +1,7 @@
 import { Column } from 'typeorm';
-import { ConfigEntity } from '../../apps/server/src/configs/config.entity';
-import { ProjectEntity } from '../../apps/server/src/projects/project.entity';
-import { UserEntity } from '../../apps/server/src/users/user.entity';
+import { ConfigEntity } from '../../apps/server/src/content/configs/tables/config.entity';
+import { ProjectEntity } from '../../apps/server/src/access/projects/project.entity';
+import { UserEntity } from '../../apps/server/src/access/users/user.entity';
 
 /** The entities to which `addExtraColumns` adds the column `team`, as a future release might. */
 export const extendedEntities = [ConfigEntity, ProjectEntity, UserEntity] as const;

@@ -1,4 +1,4 @@
-import { LogClock } from '../../apps/server/src/consensus/log-clock';
+import { LogClock } from '../../apps/server/src/storage/consensus/log/log-clock';
 
 let nowMs = Date.now();
 

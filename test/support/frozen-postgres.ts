@@ -1,4 +1,4 @@
-import { postgresProcessesOf } from '../../apps/server/src/database/embedded-postgres/running-process';
+import { postgresProcessesOf } from '../../apps/server/src/storage/database/embedded-postgres/running-process';
 
 /** A PostgreSQL that neither responds nor closes connections, as if its disk hung or its machine were paused. */
 export class FrozenPostgres {

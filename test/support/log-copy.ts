@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CommittedEntry } from '@config-guardian/raft-node';
 import { openRaftLog, startIndexOf } from '@config-guardian/raft-node';
-import { StateMachine } from '../../apps/server/src/consensus/state-machine';
+import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 import { createRegistry } from './every-feature';
 import { fastDirectory } from './postgres-directory';
 

@@ -1,12 +1,12 @@
-import { authFeature } from '../../apps/server/src/auth/auth.feature';
-import type { Feature } from '../../apps/server/src/consensus/command.registry';
-import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
-import { projectsFeature } from '../../apps/server/src/projects/projects.feature';
-import { grantRole } from '../../apps/server/src/roles/commands/grant-role.command';
-import { rolesFeature } from '../../apps/server/src/roles/roles.feature';
-import { createFirstAdmin } from '../../apps/server/src/users/commands/create-first-admin.command';
-import { createUser } from '../../apps/server/src/users/commands/create-user.command';
-import { usersFeature } from '../../apps/server/src/users/users.feature';
+import { authFeature } from '../../apps/server/src/access/auth/auth.feature';
+import type { Feature } from '../../apps/server/src/storage/consensus/command.registry';
+import { createProject } from '../../apps/server/src/access/projects/commands/create-project.command';
+import { projectsFeature } from '../../apps/server/src/access/projects/projects.feature';
+import { grantRole } from '../../apps/server/src/access/roles/commands/grant-role.command';
+import { rolesFeature } from '../../apps/server/src/access/roles/roles.feature';
+import { createFirstAdmin } from '../../apps/server/src/access/users/commands/create-first-admin.command';
+import { createUser } from '../../apps/server/src/access/users/commands/create-user.command';
+import { usersFeature } from '../../apps/server/src/access/users/users.feature';
 import type { MachineWithLog } from './state-machine';
 import { aMachine } from './state-machine';
 

@@ -1,5 +1,5 @@
-import { createDataSource } from '../../apps/server/src/database/data-source';
-import { runMigrations } from '../../apps/server/src/database/run-migrations';
+import { createDataSource } from '../../apps/server/src/storage/database/data-source';
+import { runMigrations } from '../../apps/server/src/storage/database/run-migrations';
 import { ensureTemplate } from './postgres';
 
 /** Creates a migrated template database, which can be copied in milliseconds. */

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { binariesIn, debianFolder } from '../../apps/server/src/database/embedded-postgres/postgres-binaries';
-import { majorVersion } from '../../apps/server/src/database/embedded-postgres/postgres-cluster';
+import { binariesIn, debianFolder } from '../../apps/server/src/storage/database/embedded-postgres/postgres-binaries';
+import { majorVersion } from '../../apps/server/src/storage/database/embedded-postgres/postgres-cluster';
 
 /** The first version with `pg_backup_start`, which `PairServer` uses. */
 const minVersion = 15;

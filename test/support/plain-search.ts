@@ -1,4 +1,4 @@
-import type { ConfigEntity } from '../../apps/server/src/configs/config.entity';
+import type { ConfigEntity } from '../../apps/server/src/content/configs/tables/config.entity';
 
 /** A naive reference implementation of search. Different Unicode normalizations of a letter match each other. */
 export function matchesSearch({ key, content }: Pick<ConfigEntity, 'key' | 'content'>, text: string): boolean {

@@ -3,7 +3,7 @@ import { readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Client } from 'pg';
-import { inspectProcess } from '../../apps/server/src/database/embedded-postgres/running-process';
+import { inspectProcess } from '../../apps/server/src/storage/database/embedded-postgres/running-process';
 
 export const isRoot = process.geteuid?.() === 0;
 

@@ -1,11 +1,11 @@
 import { copyFile, mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { runInitdb } from '../../apps/server/src/database/embedded-postgres/postgres-cluster';
-import { Postmaster } from '../../apps/server/src/database/embedded-postgres/postmaster';
-import { postgresProcessesOf } from '../../apps/server/src/database/embedded-postgres/running-process';
-import { chownRecursively } from '../../apps/server/src/database/embedded-postgres/server-account';
-import type { RunnableServer } from '../../apps/server/src/database/embedded-postgres/server-account';
-import { ServerLog } from '../../apps/server/src/database/embedded-postgres/server-log';
+import { runInitdb } from '../../apps/server/src/storage/database/embedded-postgres/postgres-cluster';
+import { Postmaster } from '../../apps/server/src/storage/database/embedded-postgres/postmaster';
+import { postgresProcessesOf } from '../../apps/server/src/storage/database/embedded-postgres/running-process';
+import { chownRecursively } from '../../apps/server/src/storage/database/embedded-postgres/server-account';
+import type { RunnableServer } from '../../apps/server/src/storage/database/embedded-postgres/server-account';
+import { ServerLog } from '../../apps/server/src/storage/database/embedded-postgres/server-log';
 import { Client } from 'pg';
 import { eventually, waitTimeoutMs } from './eventually';
 import { FrozenPostgres } from './frozen-postgres';

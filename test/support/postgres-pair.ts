@@ -1,7 +1,10 @@
 import { chmod, mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { installedBinaries, binariesIn } from '../../apps/server/src/database/embedded-postgres/postgres-binaries';
-import { findRunnableServer } from '../../apps/server/src/database/embedded-postgres/server-account';
+import {
+  installedBinaries,
+  binariesIn,
+} from '../../apps/server/src/storage/database/embedded-postgres/postgres-binaries';
+import { findRunnableServer } from '../../apps/server/src/storage/database/embedded-postgres/server-account';
 import { LinkProxy } from '../cluster/links/link-proxy';
 import { eventually } from './eventually';
 import { freePort } from './free-port';

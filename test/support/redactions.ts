@@ -1,4 +1,4 @@
-import type { ContentRemovalEntity } from '../../apps/server/src/retention/retention.entity';
+import type { ContentRemovalEntity } from '../../apps/server/src/changes/retention/retention.entity';
 
 type Row = Readonly<Record<string, unknown>>;
 

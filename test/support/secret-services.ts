@@ -1,9 +1,9 @@
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
-import type { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
-import type { DomainEvents } from '../../apps/server/src/consensus/domain-events';
-import { Keyring } from '../../apps/server/src/encryption/keyring';
-import { SecretValidation } from '../../apps/server/src/secrets/core/secret-validation';
-import { SecretValues } from '../../apps/server/src/secrets/core/secret-values';
+import type { ConsensusService } from '../../apps/server/src/storage/consensus/consensus.service';
+import type { DomainEvents } from '../../apps/server/src/storage/consensus/domain-events';
+import { Keyring } from '../../apps/server/src/storage/encryption/keyring';
+import { SecretValidation } from '../../apps/server/src/content/secret-values/secret-validation';
+import { SecretValues } from '../../apps/server/src/content/secret-values/secret-values';
 
 export const secretsKeys = `a:${'k'.repeat(32)}`;
 

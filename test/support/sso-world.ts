@@ -1,6 +1,6 @@
 import { createHash, randomBytes } from 'node:crypto';
-import { AccountCheckScheduler } from '../../apps/server/src/sso/account-check-scheduler';
-import { ConsensusNode } from '../../apps/server/src/consensus/consensus-node';
+import { AccountCheckScheduler } from '../../apps/server/src/access/sso/account-check-scheduler';
+import { ConsensusNode } from '../../apps/server/src/storage/consensus/consensus-node';
 import type { ConsoleSession, TestProvider } from './sso-setup';
 import { SsoSetup } from './sso-setup';
 import type { ProviderAccount } from './identity-provider';

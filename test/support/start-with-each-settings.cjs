@@ -1,6 +1,6 @@
 // Starts the built server in this process for each set of variables that the parent sends, and replies with the exit
 // code and stderr. A separate process for each set would have to reload the same modules every time.
-const { start } = require('../../dist/apps/server/src/operator/start.js');
+const { start } = require('../../dist/apps/server/src/node/operator/start.js');
 
 process.setMaxListeners(0);
 

@@ -1,29 +1,29 @@
 import type { DataSource } from 'typeorm';
 import type { CommittedEntry } from '@config-guardian/raft-node';
-import { refreshFamilyOfUser } from '../../apps/server/src/users/refresh-families.table';
+import { refreshFamilyOfUser } from '../../apps/server/src/access/users/refresh-families.table';
 import {
   configBaseProjectRef,
   configProjectRef,
   configSchemaRef,
   tombstoneProjectRef,
-} from '../../apps/server/src/configs/configs.table';
-import { defineCommand, theSystem } from '../../apps/server/src/consensus/command';
-import { CommandRegistry } from '../../apps/server/src/consensus/command.registry';
-import { consensusFeature } from '../../apps/server/src/consensus/consensus.feature';
-import { encodeEnvelope } from '../../apps/server/src/consensus/envelope';
-import { RaftMetaEntity } from '../../apps/server/src/consensus/raft-meta.entity';
-import type { StateMachine } from '../../apps/server/src/consensus/state-machine';
-import { shapeRow } from '../../apps/server/src/consensus/state/row-shape';
-import type { TableDefinition, VersionedRow } from '../../apps/server/src/consensus/state/table-definition';
-import { layoutOf, quote, rowReader, selectList } from '../../apps/server/src/database/table-layout';
+} from '../../apps/server/src/content/configs/tables/configs.table';
+import { defineCommand, theSystem } from '../../apps/server/src/storage/consensus/command';
+import { CommandRegistry } from '../../apps/server/src/storage/consensus/command.registry';
+import { consensusFeature } from '../../apps/server/src/storage/consensus/consensus.feature';
+import { encodeEnvelope } from '../../apps/server/src/storage/consensus/envelope';
+import { RaftMetaEntity } from '../../apps/server/src/storage/consensus/tables/raft-meta.entity';
+import type { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
+import { shapeRow } from '../../apps/server/src/storage/consensus/state/row-shape';
+import type { TableDefinition, VersionedRow } from '../../apps/server/src/storage/consensus/state/table-definition';
+import { layoutOf, quote, rowReader, selectList } from '../../apps/server/src/storage/database/table-layout';
 import {
   apiKeyProjectRef,
   environmentProjectRef,
   environmentParentRef,
-} from '../../apps/server/src/projects/projects.table';
-import { roleOfUser } from '../../apps/server/src/roles/roles.table';
-import { referenceSourceRef, referenceTargetRef } from '../../apps/server/src/schemas/schemas.table';
-import { tokenOfProject, tokenOfUser } from '../../apps/server/src/tokens/tokens.table';
+} from '../../apps/server/src/access/projects/projects.table';
+import { roleOfUser } from '../../apps/server/src/access/roles/roles.table';
+import { referenceSourceRef, referenceTargetRef } from '../../apps/server/src/content/schemas/schemas.table';
+import { tokenOfProject, tokenOfUser } from '../../apps/server/src/access/tokens/tokens.table';
 import { createRegistry } from './every-feature';
 
 /** Rows to put, rows to delete and history rows to append, applied in that order. */

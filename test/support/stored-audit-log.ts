@@ -1,12 +1,12 @@
 import type { DataSource } from 'typeorm';
-import type { AuditHead, UnchainedAuditRecord } from '../../apps/server/src/consensus/audit-chain';
-import { chainAuditRecord, firstAuditHead } from '../../apps/server/src/consensus/audit-chain';
-import { AuditRecordEntity } from '../../apps/server/src/consensus/audit-record.entity';
-import type { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
-import { History } from '../../apps/server/src/consensus/history';
-import { RaftMetaEntity } from '../../apps/server/src/consensus/raft-meta.entity';
-import { createDataSource } from '../../apps/server/src/database/data-source';
-import type { NodeDatabase } from '../../apps/server/src/database/node-database';
+import type { AuditHead, UnchainedAuditRecord } from '../../apps/server/src/storage/consensus/hashes/audit-chain';
+import { chainAuditRecord, firstAuditHead } from '../../apps/server/src/storage/consensus/hashes/audit-chain';
+import { AuditRecordEntity } from '../../apps/server/src/storage/consensus/tables/audit-record.entity';
+import type { ConsensusService } from '../../apps/server/src/storage/consensus/consensus.service';
+import { History } from '../../apps/server/src/storage/consensus/history';
+import { RaftMetaEntity } from '../../apps/server/src/storage/consensus/tables/raft-meta.entity';
+import { createDataSource } from '../../apps/server/src/storage/database/data-source';
+import type { NodeDatabase } from '../../apps/server/src/storage/database/node-database';
 import { migratedTemplate } from './migrated-template';
 import { createTestDatabase } from './postgres';
 

@@ -1,6 +1,6 @@
 /** Prints how many bytes of each finished transaction survive minor garbage collections. Needs `--expose-gc`. */
-import { configs } from '../../apps/server/src/configs/configs.table';
-import { Transaction } from '../../apps/server/src/consensus/state/transaction';
+import { configs } from '../../apps/server/src/content/configs/tables/configs.table';
+import { Transaction } from '../../apps/server/src/storage/consensus/state/transaction';
 import { addConfig, addSchema, aConfigMachine } from './config-machine';
 
 const transactionCount = 2000;

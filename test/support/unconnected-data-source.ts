@@ -1,6 +1,6 @@
 import type { DataSource } from 'typeorm';
-import { RaftMetaEntity } from '../../apps/server/src/consensus/raft-meta.entity';
-import { createDataSource } from '../../apps/server/src/database/data-source';
+import { RaftMetaEntity } from '../../apps/server/src/storage/consensus/tables/raft-meta.entity';
+import { createDataSource } from '../../apps/server/src/storage/database/data-source';
 import { createRegistry } from './every-feature';
 
 /** Returns a data source that has the metadata of every table but cannot run queries. */

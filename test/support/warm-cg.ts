@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
-import { toShellExitCode } from '../../apps/cli/src/command-line/signals';
+import { toShellExitCode } from '../../apps/cli/src/terminal/signals';
 import type { CommandOutput } from './command-line';
 
 interface Invocation {

@@ -1,5 +1,5 @@
-import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
-import { Watchers } from '../../apps/server/src/read/watch/watchers';
+import { ConsensusService } from '../../apps/server/src/storage/consensus/consensus.service';
+import { Watchers } from '../../apps/server/src/delivery/read/watch/watchers';
 import type { StreamOptions } from './event-stream';
 import { EventStream } from './event-stream';
 import type { TestProject, TestSchema, World } from './world';

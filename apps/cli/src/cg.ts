@@ -1,6 +1,6 @@
 import { agentCommand } from './agent/agent.command';
-import { createRootCommand } from './command-line/define-command';
-import { disableDebuggerSignal } from './command-line/no-debugger';
+import { createRootCommand } from './terminal/define-command';
+import { disableDebuggerSignal } from './terminal/no-debugger';
 import { runUnderInit } from './processes/init-process';
 import { run } from './run';
 

@@ -1,51 +1,51 @@
 import type { Command } from 'commander';
-import { replaceCommand } from './activity/replace-text.command';
-import { activityCommand } from './activity/show-activity.command';
-import { undoCommand } from './activity/undo-change.command';
-import { loginCommand } from './auth/login.command';
-import { logoutCommand } from './auth/logout.command';
-import { whoamiCommand } from './auth/whoami.command';
+import { replaceCommand } from './commands/activity/replace-text.command';
+import { activityCommand } from './commands/activity/show-activity.command';
+import { undoCommand } from './commands/activity/undo-change.command';
+import { loginCommand } from './commands/auth/login.command';
+import { logoutCommand } from './commands/auth/logout.command';
+import { whoamiCommand } from './commands/auth/whoami.command';
 import { agentCommand } from './agent/agent.command';
-import { createRootCommand, skipGlobalOptions } from './command-line/define-command';
-import { withExamples } from './command-line/examples';
-import { addCompletion } from './completion/completion';
-import { compareCommand } from './configs/compare-configs.command';
-import { deleteCommand } from './configs/delete-config.command';
-import { editCommand } from './configs/edit-config.command';
-import { getCommand } from './configs/get-config.command';
-import { listCommand } from './configs/list-configs.command';
-import { rollbackCommand } from './configs/rollback-config.command';
-import { setCommand } from './configs/set-config.command';
-import { historyCommand } from './configs/show-history.command';
-import { watchCommand } from './configs/watch-configs.command';
-import { applyCommand } from './gitops/apply-directory.command';
-import { diffCommand } from './gitops/diff-directory.command';
-import { pullCommand } from './gitops/pull-directory.command';
-import { importCommand } from './import/import.command';
-import { projectCommand } from './projects/projects.command';
+import { createRootCommand, skipGlobalOptions } from './terminal/define-command';
+import { withExamples } from './terminal/examples';
+import { addCompletion } from './commands/completion/completion';
+import { compareCommand } from './commands/configs/compare-configs.command';
+import { deleteCommand } from './commands/configs/delete-config.command';
+import { editCommand } from './commands/configs/edit-config.command';
+import { getCommand } from './commands/configs/get-config.command';
+import { listCommand } from './commands/configs/list-configs.command';
+import { rollbackCommand } from './commands/configs/rollback-config.command';
+import { setCommand } from './commands/configs/set-config.command';
+import { historyCommand } from './commands/configs/show-history.command';
+import { watchCommand } from './commands/configs/watch-configs.command';
+import { applyCommand } from './commands/gitops/apply-directory.command';
+import { diffCommand } from './commands/gitops/diff-directory.command';
+import { pullCommand } from './commands/gitops/pull-directory.command';
+import { importCommand } from './commands/import/import.command';
+import { projectCommand } from './commands/projects/projects.command';
 import {
   approveCommand,
   publishCommand,
   rejectCommand,
   withdrawCommand,
-} from './change-requests/decide-request.commands';
-import { protectCommand } from './change-requests/protect.command';
-import { requestsCommand } from './change-requests/requests.command';
-import { eraseCommand } from './retention/erase-versions.command';
-import { retentionCommand } from './retention/retention.command';
-import { rolloutCommand } from './rollouts/rollouts.command';
-import { safeguardsCommand } from './rollouts/safeguards.command';
-import { schemaCommand } from './schemas/schemas.command';
-import { secretCommand } from './secrets/secrets.command';
-import { roleCommand } from './users/roles.command';
-import { tokenCommand } from './users/tokens.command';
-import { userCommand } from './users/users.command';
-import { webhookCommand } from './webhooks/webhooks.command';
-import { environmentsCommand } from './environments/environments.command';
-import { promoteCommand } from './environments/promote.command';
-import { typesCommand } from './type-generator/generate-types.command';
-import { runCommand } from './processes/run-program.command';
-import { waitCommand } from './configs/wait-for-version.command';
+} from './commands/change-requests/decide-request.commands';
+import { protectCommand } from './commands/change-requests/protect.command';
+import { requestsCommand } from './commands/change-requests/requests.command';
+import { eraseCommand } from './commands/retention/erase-versions.command';
+import { retentionCommand } from './commands/retention/retention.command';
+import { rolloutCommand } from './commands/rollouts/rollouts.command';
+import { safeguardsCommand } from './commands/rollouts/safeguards.command';
+import { schemaCommand } from './commands/schemas/schemas.command';
+import { secretCommand } from './commands/secrets/secrets.command';
+import { roleCommand } from './commands/users/roles.command';
+import { tokenCommand } from './commands/users/tokens.command';
+import { userCommand } from './commands/users/users.command';
+import { webhookCommand } from './commands/webhooks/webhooks.command';
+import { environmentsCommand } from './commands/environments/environments.command';
+import { promoteCommand } from './commands/environments/promote.command';
+import { typesCommand } from './commands/type-generator/generate-types.command';
+import { runCommand } from './commands/run/run-program.command';
+import { waitCommand } from './commands/configs/wait-for-version.command';
 
 /** The arrow functions keep the bundle from loading a command's module before the command is needed. */
 const commandsByHeading: Readonly<Record<string, Readonly<Record<string, () => Command>>>> = {

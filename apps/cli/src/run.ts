@@ -2,11 +2,11 @@ import type { Command } from 'commander';
 import { CommanderError } from 'commander';
 import { ApiError } from './api/api-error';
 import { ConnectionError } from './api/connection-error';
-import { exitOnOutputError } from './command-line/new-secret';
-import { exitOnSignals } from './command-line/signals';
-import { exitCodes, CommandError } from './command-line/command-error';
-import type { Lines } from './command-line/terminal-text';
-import { printMessage } from './command-line/terminal-text';
+import { exitOnOutputError } from './commands/shared/new-secret';
+import { exitOnSignals } from './terminal/signals';
+import { exitCodes, CommandError } from './terminal/command-error';
+import type { Lines } from './terminal/terminal-text';
+import { printMessage } from './terminal/terminal-text';
 import { FormatError } from './files/file-format';
 import { describeSystemError } from './files/system-error';
 

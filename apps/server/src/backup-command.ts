@@ -1,5 +1,5 @@
 // Entry point for cron jobs; equivalent to `config-guardian backup`.
 import './common/no-debugger';
-import { backupCommand, run } from './operator/program';
+import { backupCommand, run } from './node/operator/program';
 
 void run(backupCommand('npm run backup --'), process.argv.slice(2));

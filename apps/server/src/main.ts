@@ -1,6 +1,6 @@
 // Entry point for service units and container images; equivalent to `config-guardian start`.
 import './common/no-debugger';
-import { start } from './operator/start';
+import { start } from './node/operator/start';
 
 const ignoredArguments = process.argv.slice(2).join(' ');
 if (ignoredArguments !== '')

@@ -1,8 +1,8 @@
 import './common/no-debugger';
 import 'reflect-metadata';
-import { revertMigration } from './database/revert-migration';
-import { runMigrations } from './database/run-migrations';
-import { withDatabase, runCommand, printLines, UsageError } from './operator/operator-command';
+import { revertMigration } from './storage/database/revert-migration';
+import { runMigrations } from './storage/database/run-migrations';
+import { withDatabase, runCommand, printLines, UsageError } from './node/operator/operator-command';
 
 /** Implements `npm run migration:run` and `npm run migration:revert`, for the database of a stopped node. */
 async function migrate(direction: string | undefined): Promise<void> {

@@ -1,5 +1,5 @@
 // Entry point for runbooks; equivalent to `config-guardian recover`.
 import './common/no-debugger';
-import { recoverCommand, run } from './operator/program';
+import { recoverCommand, run } from './node/operator/program';
 
 void run(recoverCommand('npm run recover --'), process.argv.slice(2));

@@ -24,7 +24,7 @@ export const unconfirmedReads: BuildMutation = {
 /** The fast path serves reads from the node's state without confirming it. */
 export const unconfirmedFastReads: BuildMutation = {
   name: 'unconfirmed-fast-reads',
-  file: 'apps/server/src/read/fast/node-read-source.js',
+  file: 'apps/server/src/delivery/read/fast/node-read-source.js',
   original: 'observeRound)(this.node.observation, this.node.barrier.confirm());',
   mutated: 'observeRound)(this.node.observation, Promise.resolve());',
 };
@@ -32,7 +32,7 @@ export const unconfirmedFastReads: BuildMutation = {
 /** Read workers sync with the node, but do not wait for a confirmed round. */
 export const unconfirmedWorkers: BuildMutation = {
   name: 'unconfirmed-workers',
-  file: 'apps/server/src/read/workers/replica.js',
+  file: 'apps/server/src/delivery/read/workers/replica.js',
   original: "return this.#requestConfirmation('linearizable');",
   mutated: "return this.#requestConfirmation('local');",
   variables: { READ_WORKERS: '1' },
@@ -41,7 +41,7 @@ export const unconfirmedWorkers: BuildMutation = {
 /** A node serves `local` reads from state of any age, ignoring `maxStaleness`. */
 export const unboundedStaleness: BuildMutation = {
   name: 'unbounded-staleness',
-  file: 'apps/server/src/consensus/read-barrier.js',
+  file: 'apps/server/src/storage/consensus/read-barrier.js',
   original: 'if (maxStalenessMs !== null && this.ageMs > maxStalenessMs)',
   mutated: 'if (false)',
 };
@@ -49,7 +49,7 @@ export const unboundedStaleness: BuildMutation = {
 /** The items of a changeset are written one at a time, each in its own log entry. */
 export const changesetsItemByItem: BuildMutation = {
   name: 'changesets-item-by-item',
-  file: 'apps/server/src/changesets/changeset-writer.js',
+  file: 'apps/server/src/changes/changesets/changeset-writer.js',
   original:
     'return (0, _validateandpropose.validateAndPropose)(this.consensus, _applychangesetcommand.applyChangeset, prepare, context);',
   mutated: `{

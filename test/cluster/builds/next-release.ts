@@ -18,9 +18,9 @@ const { newestClusterVersion } = require(from('common/release.js'));
 const next = newestClusterVersion + 1;
 replace('common/release.js', () => ({ release: '9.0.0', newestClusterVersion: next }));
 
-const { ConfigEntity } = require(from('configs/config.entity.js'));
-const { ProjectEntity } = require(from('projects/project.entity.js'));
-const { UserEntity } = require(from('users/user.entity.js'));
+const { ConfigEntity } = require(from('content/configs/tables/config.entity.js'));
+const { ProjectEntity } = require(from('access/projects/project.entity.js'));
+const { UserEntity } = require(from('access/users/user.entity.js'));
 for (const entity of [ConfigEntity, ProjectEntity, UserEntity]) Column({ type: 'text', nullable: true })(entity.prototype, 'team');
 class AddTeams9000000000000 {
   up = (runner) => this.each(runner, 'ADD team text');
@@ -29,10 +29,10 @@ class AddTeams9000000000000 {
     for (const table of ['configs', 'projects', 'users']) await runner.query('ALTER TABLE ' + table + ' ' + change);
   }
 }
-replace('database/migrations.js', ({ migrations }) => ({ migrations: [...migrations, AddTeams9000000000000] }));
+replace('storage/database/migrations.js', ({ migrations }) => ({ migrations: [...migrations, AddTeams9000000000000] }));
 
-const { configs } = require(from('configs/configs.table.js'));
-const { updateConfig: first } = require(from('configs/commands/update-config.command.js'));
+const { configs } = require(from('content/configs/tables/configs.table.js'));
+const { updateConfig: first } = require(from('content/configs/commands/update-config.command.js'));
 const second = {
   ...first,
   // Skip one version, because the command's variant with a note has taken it.
@@ -46,8 +46,8 @@ const second = {
   },
   audit: (payload, result) => ({ ...first.audit(payload, result), summary: 'update config ' + payload.key + ' for its team' }),
 };
-replace('configs/commands/update-config.command.js', () => ({ updateConfig: second }));
-replace('configs/configs.feature.js', ({ configsFeature }) => ({
+replace('content/configs/commands/update-config.command.js', () => ({ updateConfig: second }));
+replace('content/configs/configs.feature.js', ({ configsFeature }) => ({
   configsFeature: { ...configsFeature, commands: [...configsFeature.commands, first] },
 }));
 require(from('main.js'));

@@ -8,12 +8,12 @@ export interface DrillMutation extends BuildMutation {
   readonly failure: RegExp;
 }
 
-const verdictRules = 'apps/server/src/rollouts/verdict.rules.js';
+const verdictRules = 'apps/server/src/delivery/rollouts/verdict.rules.js';
 
 export const drillMutations: readonly DrillMutation[] = [
   {
     name: 'no-rejection',
-    file: 'apps/server/src/rollouts/health-reports.js',
+    file: 'apps/server/src/delivery/rollouts/health-reports.js',
     original: 'const at = performance.now();',
     mutated: "if (status === 'rejected') return; const at = performance.now();",
     drill: 'listener',
@@ -45,7 +45,7 @@ export const drillMutations: readonly DrillMutation[] = [
   },
   {
     name: 'no-size-guard',
-    file: 'apps/server/src/change-requests/core/write-policy.rules.js',
+    file: 'apps/server/src/content/write-gate/write-policy.rules.js',
     original: 'safeguards?.sizeGuard &&',
     mutated: 'false &&',
     drill: 'size-guard',

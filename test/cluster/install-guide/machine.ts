@@ -64,7 +64,7 @@ export class Machine {
       mkdirSync(folder, { recursive: true });
       link(join(process.cwd(), path), folder);
     }
-    const entry = join(installed, 'dist/apps/server/src/operator/cli.js');
+    const entry = join(installed, 'dist/apps/server/src/node/operator/cli.js');
     chmodSync(entry, 0o755);
     symlinkSync(entry, join(this.opt, 'bin', 'config-guardian'));
   }

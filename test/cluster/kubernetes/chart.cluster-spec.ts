@@ -1,6 +1,6 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { startEmbeddedPostgres } from '../../../apps/server/src/database/embedded-postgres/embedded-postgres';
+import { startEmbeddedPostgres } from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
 import { agentExamples, chart, root, valueSets } from '../../helm/chart';
 import { ApiClient } from '../../support/api-client';
 import { CommandLine } from '../../support/command-line';

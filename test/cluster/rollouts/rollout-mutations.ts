@@ -11,7 +11,7 @@ interface RolloutMutation extends BuildMutation {
 export const rolloutMutations: readonly RolloutMutation[] = [
   {
     name: 'candidates-for-everyone',
-    file: 'apps/server/src/rollouts/candidate-frames.js',
+    file: 'apps/server/src/delivery/rollouts/candidate-frames.js',
     original: 'everyone: (0, _cutsrules.isLastStage)(rollout),',
     mutated: 'everyone: true,',
     scenario: 'good',
@@ -19,7 +19,7 @@ export const rolloutMutations: readonly RolloutMutation[] = [
   },
   {
     name: 'halts-are-not-sent',
-    file: 'apps/server/src/rollouts/candidate-frames.js',
+    file: 'apps/server/src/delivery/rollouts/candidate-frames.js',
     original: 'offers.length !== previous.offers.length ||',
     mutated: '',
     scenario: 'rejected',
@@ -27,7 +27,7 @@ export const rolloutMutations: readonly RolloutMutation[] = [
   },
   {
     name: 'halts-only-note-their-reason',
-    file: 'apps/server/src/rollouts/commands/control-rollout.command.js',
+    file: 'apps/server/src/delivery/rollouts/commands/control-rollout.command.js',
     original: 'state: target,',
     mutated: "state: action === 'halt' ? rollout.state : target,",
     scenario: 'halt-races-finish',

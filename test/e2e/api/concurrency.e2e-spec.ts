@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { SchemaChecks } from '../../../apps/server/src/schemas/schema-checks';
+import { SchemaChecks } from '../../../apps/server/src/content/schemas/schema-checks';
 import { sharedWorld } from '../../support/shared-node';
 import { expectProblem } from '../../support/problem';
 import type { Session, TestProject, World } from '../../support/world';

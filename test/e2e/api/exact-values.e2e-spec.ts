@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import { ConsensusNode } from '../../../apps/server/src/consensus/consensus-node';
-import { ConsensusService } from '../../../apps/server/src/consensus/consensus.service';
+import { ConsensusNode } from '../../../apps/server/src/storage/consensus/consensus-node';
+import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { cases, sampleUnlessNightly } from '../../support/cases';
 import { EventStream } from '../../support/event-stream';
 import type { JsonSample } from '../../support/json-texts';

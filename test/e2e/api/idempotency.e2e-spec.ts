@@ -1,6 +1,6 @@
 import type { Response } from 'supertest';
-import { ChangeValidator } from '../../../apps/server/src/configs/change-validator';
-import { ConsensusService } from '../../../apps/server/src/consensus/consensus.service';
+import { ChangeValidator } from '../../../apps/server/src/content/configs/change-validator';
+import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { sharedWorld } from '../../support/shared-node';
 import { expectProblem } from '../../support/problem';
 import type { Method, TestProject, TestSchema, World } from '../../support/world';

@@ -1,6 +1,6 @@
 import { PeerError } from '@config-guardian/raft-node';
 import { PinoLogger } from 'nestjs-pino';
-import { PeerNetwork } from '../../../apps/server/src/consensus/peers/peer-network';
+import { PeerNetwork } from '../../../apps/server/src/storage/consensus/peers/peer-network';
 import { sharedWorld } from '../../support/shared-node';
 import { unique } from '../../support/world';
 

@@ -1,5 +1,5 @@
-import { ConsensusNode } from '../../../apps/server/src/consensus/consensus-node';
-import { ConsensusService } from '../../../apps/server/src/consensus/consensus.service';
+import { ConsensusNode } from '../../../apps/server/src/storage/consensus/consensus-node';
+import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { ChangeRequests } from '../../support/change-requests';
 import { update } from '../../support/changesets';
 import { expectProblem } from '../../support/problem';

@@ -1,4 +1,4 @@
-import { ConsensusService } from '../../../apps/server/src/consensus/consensus.service';
+import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { eventually } from '../../support/eventually';
 import { sharedWorld } from '../../support/shared-node';
 import { expectProblem } from '../../support/problem';

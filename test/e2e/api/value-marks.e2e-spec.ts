@@ -1,5 +1,5 @@
 import { PinoLogger } from 'nestjs-pino';
-import { History } from '../../../apps/server/src/consensus/history';
+import { History } from '../../../apps/server/src/storage/consensus/history';
 import { sharedWorld } from '../../support/shared-node';
 import { replace, ValueChanges } from '../../support/value-changes';
 

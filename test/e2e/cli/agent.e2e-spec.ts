@@ -4,7 +4,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AddressInfo } from 'node:net';
 import { createServer } from 'node:net';
-import type { InstancesDto } from '../../../apps/server/src/instances/instances.dto';
+import type { InstancesDto } from '../../../apps/server/src/delivery/instances/instances.dto';
 import type { CommandOutput } from '../../support/command-line';
 import { CommandLine, waitForExit, like } from '../../support/command-line';
 import { eventually } from '../../support/eventually';

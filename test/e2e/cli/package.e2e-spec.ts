@@ -30,7 +30,7 @@ describe('the start-up of cg get', () => {
     expect(out).toBe('80\n');
     const { sizes, builtIns } = JSON.parse(err) as { sizes: Record<string, number>; builtIns: string[] };
     expect(Object.keys(sizes).filter((name) => /\.commands?\.js|node_modules\/(?!commander)/.test(name))).toEqual([
-      'cg:apps/cli/src/configs/get-config.command.js',
+      'cg:apps/cli/src/commands/configs/get-config.command.js',
     ]);
     expect(Object.values(sizes).reduce((sum, size) => sum + size)).toBeLessThan(130_000);
     const slowBuiltIn = /^NativeModule (child_process|crypto|inspector|perf_hooks|tls|zlib|.*undici)$/;

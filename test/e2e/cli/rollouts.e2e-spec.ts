@@ -1,5 +1,5 @@
-import { stopChangeRequest } from '../../../apps/server/src/change-requests/commands/stop-change-request.command';
-import { ConsensusService } from '../../../apps/server/src/consensus/consensus.service';
+import { stopChangeRequest } from '../../../apps/server/src/changes/change-requests/commands/stop-change-request.command';
+import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { CommandLine, like, waitForExit } from '../../support/command-line';
 import { eventually } from '../../support/eventually';
 import { RolloutHolder } from '../../support/rollout-holder';

@@ -1,5 +1,5 @@
 import { JwtService } from '@nestjs/jwt';
-import { accessTokenOptions } from '../../../apps/server/src/auth/access-tokens';
+import { accessTokenOptions } from '../../../apps/server/src/access/auth/access-tokens';
 import type { RemoteWorld, Session, TestProject, TestSchema } from '../../support/remote-world';
 import { unique } from '../../support/remote-world';
 

@@ -1,4 +1,4 @@
-import { SchemaValidator } from '../../../apps/server/src/schemas/validation/schema-validator';
+import { SchemaValidator } from '../../../apps/server/src/content/schemas/validation/schema-validator';
 import { unique } from '../../support/remote-world';
 import type { Case } from './case';
 import { cases } from './case';

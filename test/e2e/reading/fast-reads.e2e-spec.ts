@@ -1,7 +1,7 @@
 import type { Server } from 'node:http';
-import { SampledReads } from '../../../apps/server/src/read/fast/sampled-reads';
+import { SampledReads } from '../../../apps/server/src/delivery/read/fast/sampled-reads';
 import { Readiness } from '../../../apps/server/src/common/readiness';
-import { ConsensusService } from '../../../apps/server/src/consensus/consensus.service';
+import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { eventually } from '../../support/eventually';
 import type { FastPathFixture } from '../../support/fast-read-cases';
 import { pathAssertions, fastReadCases, toComparable } from '../../support/fast-read-cases';

@@ -1,5 +1,5 @@
 import { connect } from '../../../libs/client/src';
-import type { InstancesDto } from '../../../apps/server/src/instances/instances.dto';
+import type { InstancesDto } from '../../../apps/server/src/delivery/instances/instances.dto';
 import { EventStream } from '../../support/event-stream';
 import { eventually } from '../../support/eventually';
 import { sharedWorld } from '../../support/shared-node';

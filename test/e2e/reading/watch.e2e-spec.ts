@@ -1,7 +1,7 @@
 import { get } from 'node:http';
-import { DomainEvents } from '../../../apps/server/src/consensus/domain-events';
-import { projectCreated } from '../../../apps/server/src/projects/project.events';
-import { ReadAdmission } from '../../../apps/server/src/read/read-admission';
+import { DomainEvents } from '../../../apps/server/src/storage/consensus/domain-events';
+import { projectCreated } from '../../../apps/server/src/access/projects/project.events';
+import { ReadAdmission } from '../../../apps/server/src/delivery/read/read-admission';
 import { EventStream } from '../../support/event-stream';
 import { eventually } from '../../support/eventually';
 import { allowedOrigin } from '../../support/fast-read-cases';

@@ -38,7 +38,7 @@ export const mutants: readonly (Mutant & { readonly caughtBy: keyof typeof Scena
   {
     name: 'two replicas write the tables at once',
     caughtBy: 'twoWriters',
-    file: 'apps/server/src/consensus/persister/meta.ts',
+    file: 'apps/server/src/storage/consensus/persister/meta.ts',
     find: 'WHERE id = 1 AND applied_index = $1`',
     replace: 'WHERE id = 1 AND $1::bigint IS NOT NULL`',
   },

@@ -1,10 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { CommittedEntry } from '@config-guardian/raft-node';
 import { startIndexOf } from '@config-guardian/raft-node';
-import { HashCheckpoints } from '../../../apps/server/src/consensus/hash-checkpoints';
-import { NodeObservation } from '../../../apps/server/src/consensus/node-observation';
-import { SharedState } from '../../../apps/server/src/consensus/shared-database/shared-state';
-import { runMigrations } from '../../../apps/server/src/database/run-migrations';
+import { HashCheckpoints } from '../../../apps/server/src/storage/consensus/hashes/hash-checkpoints';
+import { NodeObservation } from '../../../apps/server/src/storage/consensus/observation/node-observation';
+import { SharedState } from '../../../apps/server/src/storage/consensus/shared-database/shared-state';
+import { runMigrations } from '../../../apps/server/src/storage/database/run-migrations';
 import { eventually, waitTimeoutMs } from '../../support/eventually';
 import { openedDataSource } from '../../support/persisted-node';
 import { queryOnce } from '../../support/postgres-directory';

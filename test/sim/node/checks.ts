@@ -1,6 +1,6 @@
 import type { AppendResponse } from '@config-guardian/raft';
 import type { CommittedEntry, LogStatus } from '@config-guardian/raft-node';
-import type { NodeState } from '../../../apps/server/src/consensus/node-state';
+import type { NodeState } from '../../../apps/server/src/storage/consensus/node-state';
 import { WriteAheadLog } from '../../../libs/raft-node/src/wal/write-ahead-log';
 import { DurableLog } from '../checker/durable-log';
 import type { WatchedDisk } from '../watched-disk';

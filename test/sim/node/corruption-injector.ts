@@ -1,5 +1,5 @@
 import { LogDamaged, LogMismatch } from '@config-guardian/raft-node';
-import { DatabaseError } from '../../../apps/server/src/database/open-database';
+import { DatabaseError } from '../../../apps/server/src/storage/database/open-database';
 import type { FileSystem } from '../../../libs/raft-node/src/disk/file-system';
 import { WriteAheadLog } from '../../../libs/raft-node/src/wal/write-ahead-log';
 import type { Random } from '../random';

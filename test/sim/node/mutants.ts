@@ -1,6 +1,6 @@
 import type { Mutant } from '../mutants';
 
-const server = (name: string) => `apps/server/src/consensus/${name}.ts`;
+const server = (name: string) => `apps/server/src/storage/consensus/${name}.ts`;
 const node = (name: string) => `libs/raft-node/src/${name}.ts`;
 
 /**
@@ -10,7 +10,7 @@ const node = (name: string) => `libs/raft-node/src/${name}.ts`;
 export const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: 'one node: a changeset applied partially',
-    file: 'apps/server/src/changesets/item-errors.ts',
+    file: 'apps/server/src/changes/changesets/item-errors.ts',
     find: '    }\n  }\n  throwIfAnyRejected(rejected);',
     replace: '    }\n  }',
   },

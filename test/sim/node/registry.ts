@@ -1,21 +1,21 @@
-import { defineCommand, theSystem } from '../../../apps/server/src/consensus/command';
-import { CommandRegistry } from '../../../apps/server/src/consensus/command.registry';
-import { encodeEnvelope } from '../../../apps/server/src/consensus/envelope';
-import { changeRequestCoreFeature } from '../../../apps/server/src/change-requests/core/change-request-core.feature';
-import { changesetsFeature } from '../../../apps/server/src/changesets/changesets.feature';
-import type { ChangesetItem } from '../../../apps/server/src/changesets/changeset.rules';
-import type { ApplyChangeset } from '../../../apps/server/src/changesets/changeset-payload';
-import { applyChangeset } from '../../../apps/server/src/changesets/commands/apply-changeset.command';
-import { configsFeature } from '../../../apps/server/src/configs/configs.feature';
-import { configRevisions } from '../../../apps/server/src/configs/configs.table';
+import { defineCommand, theSystem } from '../../../apps/server/src/storage/consensus/command';
+import { CommandRegistry } from '../../../apps/server/src/storage/consensus/command.registry';
+import { encodeEnvelope } from '../../../apps/server/src/storage/consensus/envelope';
+import { changeRequestCoreFeature } from '../../../apps/server/src/content/write-gate/write-gate.feature';
+import { changesetsFeature } from '../../../apps/server/src/changes/changeset-api/changesets.feature';
+import type { ChangesetItem } from '../../../apps/server/src/changes/changesets/changeset.rules';
+import type { ApplyChangeset } from '../../../apps/server/src/changes/changesets/changeset-payload';
+import { applyChangeset } from '../../../apps/server/src/changes/changesets/commands/apply-changeset.command';
+import { configsFeature } from '../../../apps/server/src/content/configs/configs.feature';
+import { configRevisions } from '../../../apps/server/src/content/configs/tables/configs.table';
 import { reject } from '../../../apps/server/src/common/problems/rejected';
-import { projectsFeature } from '../../../apps/server/src/projects/projects.feature';
-import { projects } from '../../../apps/server/src/projects/projects.table';
-import { rolesFeature } from '../../../apps/server/src/roles/roles.feature';
-import { schemasFeature } from '../../../apps/server/src/schemas/schemas.feature';
-import { schemas } from '../../../apps/server/src/schemas/schemas.table';
-import { usersFeature } from '../../../apps/server/src/users/users.feature';
-import { users } from '../../../apps/server/src/users/users.table';
+import { projectsFeature } from '../../../apps/server/src/access/projects/projects.feature';
+import { projects } from '../../../apps/server/src/access/projects/projects.table';
+import { rolesFeature } from '../../../apps/server/src/access/roles/roles.feature';
+import { schemasFeature } from '../../../apps/server/src/content/schemas/schemas.feature';
+import { schemas } from '../../../apps/server/src/content/schemas/schemas.table';
+import { usersFeature } from '../../../apps/server/src/access/users/users.feature';
+import { users } from '../../../apps/server/src/access/users/users.table';
 import type { Random } from '../random';
 
 /**

@@ -1,5 +1,5 @@
 import { configuration } from '@config-guardian/raft';
-import type { PersisterOptions } from '../../../apps/server/src/consensus/persister/options';
+import type { PersisterOptions } from '../../../apps/server/src/storage/consensus/persister/options';
 import { GROUP } from './leader';
 
 export const IDENTITY = { clusterId: 'simulated', nodeId: 'n', incarnation: '1' };

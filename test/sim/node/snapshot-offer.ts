@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { historyTables } from '../../../apps/server/src/consensus/snapshots/read-history';
-import { toLine, rowTexts } from '../../../apps/server/src/consensus/snapshots/snapshot-lines';
+import { historyTables } from '../../../apps/server/src/storage/consensus/snapshots/read-history';
+import { toLine, rowTexts } from '../../../apps/server/src/storage/consensus/snapshots/snapshot-lines';
 import { encodeManifest } from '../../../libs/raft-node/src/driver/snapshots/manifest';
 import type { ChunkRequest, HistoryRequest } from '../../../libs/raft-node/src/driver/snapshots/snapshot-protocol';
 import { encodePart } from '../../../libs/raft-node/src/driver/snapshots/snapshot-protocol';

@@ -1,4 +1,4 @@
-import { ChangeRequestScheduler } from '../../../apps/server/src/change-requests/change-request-scheduler';
+import { ChangeRequestScheduler } from '../../../apps/server/src/changes/change-requests/change-request-scheduler';
 import { update } from '../../support/changesets';
 import type { ChangesetItemBody } from '../../support/changesets';
 import { eventually } from '../../support/eventually';

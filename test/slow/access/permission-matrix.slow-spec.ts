@@ -1,5 +1,5 @@
 import type { Response } from 'supertest';
-import { ConsensusService } from '../../../apps/server/src/consensus/consensus.service';
+import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { eventually } from '../../support/eventually';
 import { allOperations, fillPath } from '../../support/operations';
 import type { Operation } from '../../support/operations';

@@ -1,5 +1,5 @@
 import { Rejected } from '../../../apps/server/src/common/problems/rejected';
-import { ConsensusNode } from '../../../apps/server/src/consensus/consensus-node';
+import { ConsensusNode } from '../../../apps/server/src/storage/consensus/consensus-node';
 import { expectProblem } from '../../support/problem';
 import { aWorld } from '../../support/world';
 import type { World } from '../../support/world';

@@ -1,6 +1,6 @@
 import { gunzipSync } from 'node:zlib';
-import { ConsensusService } from '../../../apps/server/src/consensus/consensus.service';
-import { webhooks } from '../../../apps/server/src/webhooks/webhooks.table';
+import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
+import { webhooks } from '../../../apps/server/src/delivery/webhooks/webhooks.table';
 import { sharedWorld } from '../../support/shared-node';
 import { expectProblem } from '../../support/problem';
 import { ChangeRequests } from '../../support/change-requests';

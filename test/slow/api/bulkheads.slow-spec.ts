@@ -1,9 +1,9 @@
 import { request } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import type { Response } from 'supertest';
-import { History } from '../../../apps/server/src/consensus/history';
-import { SchemaValidator } from '../../../apps/server/src/schemas/validation/schema-validator';
-import { PasswordHasher } from '../../../apps/server/src/users/password-hasher';
+import { History } from '../../../apps/server/src/storage/consensus/history';
+import { SchemaValidator } from '../../../apps/server/src/content/schemas/validation/schema-validator';
+import { PasswordHasher } from '../../../apps/server/src/access/users/password-hasher';
 import { eventually } from '../../support/eventually';
 import { sharedWorld } from '../../support/shared-node';
 import { expectProblem } from '../../support/problem';

@@ -1,4 +1,4 @@
-import { ConsensusNode } from '../../../apps/server/src/consensus/consensus-node';
+import { ConsensusNode } from '../../../apps/server/src/storage/consensus/consensus-node';
 import { eventually } from '../../support/eventually';
 import { sharedWorld } from '../../support/shared-node';
 import { expectProblem } from '../../support/problem';

@@ -7,7 +7,7 @@ import { sharedWorld } from '../../support/shared-node';
 import { killProcessesIn, Supervisor } from '../../support/supervision';
 import { WatchFixture } from '../../support/watch-fixture';
 import { eventually } from '../../support/eventually';
-import type { InstancesDto } from '../../../apps/server/src/instances/instances.dto';
+import type { InstancesDto } from '../../../apps/server/src/delivery/instances/instances.dto';
 
 let fixture: WatchFixture;
 let shell: CommandLine;

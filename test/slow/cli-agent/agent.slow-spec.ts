@@ -5,7 +5,7 @@ import type { IncomingMessage } from 'node:http';
 import { request } from 'node:http';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
-import type { InstancesDto } from '../../../apps/server/src/instances/instances.dto';
+import type { InstancesDto } from '../../../apps/server/src/delivery/instances/instances.dto';
 import type { CommandOutput } from '../../support/command-line';
 import { CommandLine, waitForExit, like } from '../../support/command-line';
 import { eventually } from '../../support/eventually';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { GitFolder } from '../../../apps/cli/src/gitops/git-folder';
+import { GitFolder } from '../../../apps/cli/src/commands/gitops/git-folder';
 
 let root: string;
 beforeEach(() => {

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { suiteFiles, withoutSuite } from '../../support/json-schema-suite';
 import { describeUnless, requiredInCi } from '../../support/skip-reasons';
 import { toExpression, typeErrors } from '../../support/type-check';
-import type { StoredSchema } from '../../../apps/cli/src/type-generator/write-types';
-import { writeTypes } from '../../../apps/cli/src/type-generator/write-types';
+import type { StoredSchema } from '../../../apps/cli/src/commands/type-generator/write-types';
+import { writeTypes } from '../../../apps/cli/src/commands/type-generator/write-types';
 
 interface TestValue {
   readonly label: string;

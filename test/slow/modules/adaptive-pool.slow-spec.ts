@@ -3,8 +3,8 @@ import { createTestDatabase } from '../../support/postgres';
 import type { TestDatabase } from '../../support/postgres';
 import { queryOnce } from '../../support/postgres-directory';
 import { parseSettings } from '../../../apps/server/src/common/settings/settings';
-import { describeDatabaseFailure } from '../../../apps/server/src/database/database-fault';
-import { NodeDatabase } from '../../../apps/server/src/database/node-database';
+import { describeDatabaseFailure } from '../../../apps/server/src/storage/database/database-fault';
+import { NodeDatabase } from '../../../apps/server/src/storage/database/node-database';
 
 /** The role's total connection limit. */
 const limit = 4;

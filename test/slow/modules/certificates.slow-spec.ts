@@ -7,8 +7,8 @@ import { PgBouncer, withoutPgBouncer } from '../../support/pgbouncer';
 import { createTestDatabase } from '../../support/postgres';
 import type { TestDatabase } from '../../support/postgres';
 import { temporaryDirectory } from '../../support/postgres-directory';
-import { createDataSource } from '../../../apps/server/src/database/data-source';
-import { openDatabase } from '../../../apps/server/src/database/open-database';
+import { createDataSource } from '../../../apps/server/src/storage/database/data-source';
+import { openDatabase } from '../../../apps/server/src/storage/database/open-database';
 
 describeUnless(withoutPgBouncer, 'a database with a certificate from a private CA', () => {
   const directory = temporaryDirectory();

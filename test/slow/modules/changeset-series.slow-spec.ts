@@ -3,10 +3,10 @@ import type { TestProject, TestSchema, World } from '../../support/world';
 import { aWorld, portSchema } from '../../support/world';
 import type { RequestContext } from '../../../apps/server/src/common/http/request-context';
 import type { Rejected } from '../../../apps/server/src/common/problems/rejected';
-import type { ChangesetResponse } from '../../../apps/server/src/changesets/changeset-history';
-import type { SeriesInput } from '../../../apps/server/src/changesets/changeset-series';
-import { ChangesetSeries } from '../../../apps/server/src/changesets/changeset-series';
-import type { ChangeInput } from '../../../apps/server/src/changesets/change-input';
+import type { ChangesetResponse } from '../../../apps/server/src/changes/changesets/changeset-history';
+import type { SeriesInput } from '../../../apps/server/src/changes/changeset-api/changeset-series';
+import { ChangesetSeries } from '../../../apps/server/src/changes/changeset-api/changeset-series';
+import type { ChangeInput } from '../../../apps/server/src/changes/changesets/change-input';
 
 let world: World;
 let series: ChangesetSeries;

@@ -6,9 +6,9 @@ import { openedDataSource } from '../../support/persisted-node';
 import type { PoolMode } from '../../support/pgbouncer';
 import { PgBouncer, withoutPgBouncer } from '../../support/pgbouncer';
 import { createTestDatabase } from '../../support/postgres';
-import { migrations } from '../../../apps/server/src/database/migrations';
-import { openDatabase } from '../../../apps/server/src/database/open-database';
-import { runMigrations } from '../../../apps/server/src/database/run-migrations';
+import { migrations } from '../../../apps/server/src/storage/database/migrations';
+import { openDatabase } from '../../../apps/server/src/storage/database/open-database';
+import { runMigrations } from '../../../apps/server/src/storage/database/run-migrations';
 
 /** Takes longer than both the database's default and the node's statement timeout. */
 class SlowMigration9999999999999 {

@@ -2,9 +2,9 @@ import 'reflect-metadata';
 import { eventually } from '../../support/eventually';
 import { PostgresPair } from '../../support/postgres-pair';
 import { queryOnce } from '../../support/postgres-directory';
-import { createDataSource } from '../../../apps/server/src/database/data-source';
-import { openDatabase } from '../../../apps/server/src/database/open-database';
-import { commitsWaitForStandby } from '../../../apps/server/src/database/standby-wait';
+import { createDataSource } from '../../../apps/server/src/storage/database/data-source';
+import { openDatabase } from '../../../apps/server/src/storage/database/open-database';
+import { commitsWaitForStandby } from '../../../apps/server/src/storage/database/standby-wait';
 
 describe('a database with a standby', () => {
   let pair: PostgresPair;

@@ -1,4 +1,4 @@
-import { ConsensusService } from '../../../apps/server/src/consensus/consensus.service';
+import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { Changesets } from '../../support/changesets';
 import { queryOnce } from '../../support/postgres-directory';
 import type { World } from '../../support/world';

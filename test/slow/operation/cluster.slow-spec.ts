@@ -1,6 +1,6 @@
 import { LogError } from '@config-guardian/raft-node';
-import { WaitingNodes } from '../../../apps/server/src/cluster/waiting-nodes';
-import { ConsensusNode } from '../../../apps/server/src/consensus/consensus-node';
+import { WaitingNodes } from '../../../apps/server/src/node/cluster/waiting-nodes';
+import { ConsensusNode } from '../../../apps/server/src/storage/consensus/consensus-node';
 import { eventually } from '../../support/eventually';
 import { freePort } from '../../support/free-port';
 import { expectProblem } from '../../support/problem';

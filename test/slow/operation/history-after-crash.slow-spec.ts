@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Client } from 'pg';
-import { persisterDefaults } from '../../../apps/server/src/consensus/persister/options';
+import { persisterDefaults } from '../../../apps/server/src/storage/consensus/persister/options';
 import { eventually } from '../../support/eventually';
 import { aWorld, portSchema } from '../../support/world';
 import type { World } from '../../support/world';

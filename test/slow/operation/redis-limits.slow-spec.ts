@@ -1,10 +1,10 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Circuits } from '../../../apps/server/src/common/resilience/circuits';
 import { createPseudonymizer } from '../../../apps/server/src/common/settings/shared-secrets';
-import { FailureLimits } from '../../../apps/server/src/limits/failure-limit';
-import type { RequestLimit } from '../../../apps/server/src/limits/request-limit';
-import { RequestLimits } from '../../../apps/server/src/limits/request-limits';
-import { RedisConnections } from '../../../apps/server/src/redis/redis-connections';
+import { FailureLimits } from '../../../apps/server/src/access/limits/failure-limit';
+import type { RequestLimit } from '../../../apps/server/src/access/limits/request-limit';
+import { RequestLimits } from '../../../apps/server/src/access/limits/request-limits';
+import { RedisConnections } from '../../../apps/server/src/storage/redis/redis-connections';
 import { eventually } from '../../support/eventually';
 import { freePort } from '../../support/free-port';
 import { describeUnless } from '../../support/skip-reasons';

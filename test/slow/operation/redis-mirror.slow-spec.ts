@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { Redis } from 'ioredis';
 import { Circuits } from '../../../apps/server/src/common/resilience/circuits';
-import type { MirrorChange } from '../../../apps/server/src/mirror/mirror-store';
-import { MirrorReplaced, MirrorStore } from '../../../apps/server/src/mirror/mirror-store';
-import { RedisConnections } from '../../../apps/server/src/redis/redis-connections';
+import type { MirrorChange } from '../../../apps/server/src/delivery/mirror/mirror-store';
+import { MirrorReplaced, MirrorStore } from '../../../apps/server/src/delivery/mirror/mirror-store';
+import { RedisConnections } from '../../../apps/server/src/storage/redis/redis-connections';
 import { cases } from '../../support/cases';
 import { eventually } from '../../support/eventually';
 import { describeUnless } from '../../support/skip-reasons';

@@ -1,4 +1,4 @@
-import { SampledReads } from '../../../apps/server/src/read/fast/sampled-reads';
+import { SampledReads } from '../../../apps/server/src/delivery/read/fast/sampled-reads';
 import { EventStream } from '../../support/event-stream';
 import type { FastPathFixture } from '../../support/fast-read-cases';
 import { pathAssertions, toComparable } from '../../support/fast-read-cases';

@@ -1,4 +1,4 @@
-import type { OverviewDto } from '../../../apps/server/src/overview/overview.dto';
+import type { OverviewDto } from '../../../apps/server/src/views/overview/overview.dto';
 import { ChangeRequests } from '../../support/change-requests';
 import { eventually } from '../../support/eventually';
 import { longStages, Rollouts } from '../../support/rollouts';

@@ -1,6 +1,6 @@
 import { connect } from 'node:net';
 import { Readiness } from '../../../apps/server/src/common/readiness';
-import { Watchers } from '../../../apps/server/src/read/watch/watchers';
+import { Watchers } from '../../../apps/server/src/delivery/read/watch/watchers';
 import { EventStream } from '../../support/event-stream';
 import { eventually } from '../../support/eventually';
 import { sharedWorld } from '../../support/shared-node';

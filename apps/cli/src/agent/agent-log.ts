@@ -1,4 +1,4 @@
-import { escapeControls } from '../command-line/terminal-text';
+import { escapeControls } from '../terminal/terminal-text';
 
 export type LogFormat = 'text' | 'json';
 

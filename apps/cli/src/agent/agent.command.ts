@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
-import { defineCommand } from '../command-line/define-command';
-import { abortCommand } from '../command-line/command-error';
+import { defineCommand } from '../terminal/define-command';
+import { abortCommand } from '../terminal/command-error';
 import type { AgentOption } from './settings/agent-options';
 import { agentOptions, fileOption } from './settings/agent-options';
 import type { Flags } from './settings/merge-options';

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { parseStored } from '@config-guardian/values';
-import { type Signal, withSignalHandler, isStopSignal } from '../command-line/signals';
+import { type Signal, withSignalHandler, isStopSignal } from '../terminal/signals';
 import { toConfigVariables } from '../processes/config-variables';
 import { initWarning } from '../processes/init-process';
 import { describeUnsafeVariables } from '../processes/unsafe-variables';

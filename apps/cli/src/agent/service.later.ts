@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isStopSignal, toShellExitCode } from '../command-line/signals';
+import { isStopSignal, toShellExitCode } from '../terminal/signals';
 import {
   waitForExitCode,
   fitsInEnvironment,

@@ -3,7 +3,7 @@ import type { ConnectOptions, LiveConfigs, Status } from '@config-guardian/clien
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { abortCommand } from '../command-line/command-error';
+import { abortCommand } from '../terminal/command-error';
 import { systemErrorReason } from '../files/system-error';
 import type { AgentLog } from './agent-log';
 import type { AgentConfig, AgentValues } from './agent-values';

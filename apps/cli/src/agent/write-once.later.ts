@@ -1,5 +1,5 @@
-import { dieBySignal, withSignalHandler, isStopSignal } from '../command-line/signals';
-import { exitCodes } from '../command-line/command-error';
+import { dieBySignal, withSignalHandler, isStopSignal } from '../terminal/signals';
+import { exitCodes } from '../terminal/command-error';
 import { AgentLog } from './agent-log';
 import { FileSync } from './file-sync';
 import { WatchedProjects } from './watched-projects';

@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
-import { Progress } from '../command-line/progress';
+import { Progress } from '../terminal/progress';
 import { Api } from './api';
 
 const receivedRequests: { readonly key: unknown; readonly body: string }[] = [];

@@ -6,7 +6,7 @@ import { gunzipSync } from 'node:zlib';
 import { beginRequest } from '../../../../libs/client/src/outgoing-request';
 import { findProxy } from '../../../../libs/client/src/proxies';
 import { version } from '../../package.json';
-import { abortCommand } from '../command-line/command-error';
+import { abortCommand } from '../terminal/command-error';
 import { ConnectionError } from './connection-error';
 
 export { ConnectionError };

@@ -1,8 +1,8 @@
 import { FileFormatError, isSameJsonValue } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { FileWarning } from '@config-guardian/values/formats';
-import type { Lines } from '../command-line/terminal-text';
-import { toLines } from '../command-line/terminal-text';
+import type { Lines } from '../terminal/terminal-text';
+import { toLines } from '../terminal/terminal-text';
 
 /** A file format for config content. Numbers keep their original text. */
 export interface FileFormat {

@@ -3,7 +3,7 @@ import type { FormatName, JsonValue } from '@config-guardian/values';
 import { decodeProperties, decodeText, isLatin1, UnsupportedValueError } from '@config-guardian/values/formats';
 import type { FileWarning } from '@config-guardian/values/formats';
 import { plainScalarSource, secondDocumentMessage } from '@config-guardian/values/yaml';
-import { toLines } from '../command-line/terminal-text';
+import { toLines } from '../terminal/terminal-text';
 import { envFile } from './env-file';
 import type { FileFormat } from './file-format';
 import { FormatError, lineAt, withFormatErrors } from './file-format';

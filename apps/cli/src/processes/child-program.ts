@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
-import { toShellExitCode } from '../command-line/signals';
-import { abortCommand } from '../command-line/command-error';
-import { printMessage } from '../command-line/terminal-text';
+import { toShellExitCode } from '../terminal/signals';
+import { abortCommand } from '../terminal/command-error';
+import { printMessage } from '../terminal/terminal-text';
 import { ProcessTree } from './process-tree';
 
 export const environmentTooLargeMessage =

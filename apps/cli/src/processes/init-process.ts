@@ -1,5 +1,5 @@
 import { accessSync, constants } from 'node:fs';
-import { forwardedSignals } from '../command-line/signals';
+import { forwardedSignals } from '../terminal/signals';
 
 /**
  * This variable carries, as JSON, the variables that the init shell would drop or change. Null means that a variable

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
-import { isStopSignal, toShellExitCode } from '../command-line/signals';
+import { isStopSignal, toShellExitCode } from '../terminal/signals';
 import type { ProcessEntry } from './process-table';
 import { handlesSignal, hasVariable, ignoresSignal, listProcesses } from './process-table';
 

@@ -3,9 +3,9 @@ import { insertCompletionText } from '@codemirror/autocomplete';
 import { jsonLanguage } from '@codemirror/lang-json';
 import type { Extension } from '@codemirror/state';
 import { hoverTooltip } from '@codemirror/view';
-import { compileBundle } from '../form/subschema';
-import type { SchemaCompletion } from '../form/schema-completions';
-import { tooltipAt, completionsAt } from '../form/schema-completions';
+import { compileBundle } from '../form/schema/subschema';
+import type { SchemaCompletion } from '../form/schema/schema-completions';
+import { tooltipAt, completionsAt } from '../form/schema/schema-completions';
 import type { SchemaBundle } from './schema-bundle';
 
 const maxAutoCompletions = 100;

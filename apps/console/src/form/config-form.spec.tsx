@@ -7,7 +7,7 @@ import type { SchemaBundle } from '../document/schema-bundle';
 import type { JsonNode } from '../json/json-tree';
 import { ConfigForm } from './config-form';
 import type { ErrorsByPointer } from './form-context';
-import { locateErrors } from './locate-errors';
+import { locateErrors } from './errors/locate-errors';
 
 const schema = {
   type: 'object',

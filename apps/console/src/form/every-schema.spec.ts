@@ -5,18 +5,18 @@ import { Subject } from '../api/subject';
 import { applyEdits, insertItem, setValue } from '../json/json-edits';
 import type { Path, JsonNode } from '../json/json-tree';
 import { itemsOf, kindOf, fieldOf, fieldsOf, findNearest, parseJson, textOf, valueOf } from '../json/json-tree';
-import { formatContentError } from './format-error';
-import { controlFor, Field } from './field';
-import { requiredHint } from './field-frame';
-import type { FieldProps } from './field-props';
-import type { Subschema } from './subschema';
-import { choicesIn, childSubschema, compileBundle, keywordsOf, subschemaForValue } from './subschema';
-import { initialValue, isBlankNumber } from './initial-value';
+import { formatContentError } from './errors/format-error';
+import { controlFor, Field } from './fields/field';
+import { requiredHint } from './fields/field-frame';
+import type { FieldProps } from './fields/field-props';
+import type { Subschema } from './schema/subschema';
+import { choicesIn, childSubschema, compileBundle, keywordsOf, subschemaForValue } from './schema/subschema';
+import { initialValue, isBlankNumber } from './schema/initial-value';
 import type { FormContextValue } from './form-context';
 import { FormProvider } from './form-context';
-import { containsObjects, newItemKinds } from './list-fields';
-import { locateErrors } from './locate-errors';
-import { kindsToChoose } from './value-kinds';
+import { containsObjects, newItemKinds } from './fields/list-fields';
+import { locateErrors } from './errors/locate-errors';
+import { kindsToChoose } from './schema/value-kinds';
 
 /** The subset of the server's types that this suite needs. */
 interface SampleSchema {

@@ -4,7 +4,7 @@ import { pointerOf } from '@config-guardian/values';
 import type { Subject } from '../api/subject';
 import type { TextEdit } from '../json/json-edits';
 import type { Path } from '../json/json-tree';
-import type { FieldProps } from './field-props';
+import type { FieldProps } from './fields/field-props';
 
 export interface FieldError {
   readonly message: string;

@@ -8,7 +8,7 @@ import { PlainDataContext, useIsPlainData } from '../secrets/plain-data-context'
 import { UserText } from '../ui/user-text';
 import { describeValue, useAnnotations, valueAtPath } from './annotations';
 import type { OtherEnvironment } from './annotations';
-import type { AnnotatedFieldProps } from './field-marks';
+import type { AnnotatedFieldProps } from './fields/field-marks';
 
 const DiffView = lazy(async () => ({ default: (await import('../document/diff-view')).DiffView }));
 

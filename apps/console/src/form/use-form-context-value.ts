@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { Subject } from '../api/subject';
 import type { EditedDocument } from '../document/edited-document';
 import { notifyError } from '../ui/notices';
-import { Field } from './field';
+import { Field } from './fields/field';
 import type { ErrorsByPointer, FormContextValue } from './form-context';
 
 /** Builds the context that form fields use to edit the document. */

@@ -1,6 +1,6 @@
 import { shorten } from '@config-guardian/values';
 import { useForm } from '../form/form-context';
-import { describeConstraints } from '../form/describe-constraints';
+import { describeConstraints } from '../form/schema/describe-constraints';
 import { UserText } from '../ui/user-text';
 import type { Rule } from './rule';
 import { schemaOf } from './rule';

@@ -1,7 +1,7 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { Subject } from '../api/subject';
-import { Field } from '../form/field';
+import { Field } from '../form/fields/field';
 import type { FormContextValue } from '../form/form-context';
 import { FormProvider } from '../form/form-context';
 import type { JsonNode } from '../json/json-tree';

@@ -5,8 +5,8 @@ import type { SchemaBundle } from '../document/schema-bundle';
 import { ConfigForm } from '../form/config-form';
 import type { ErrorsByPointer } from '../form/form-context';
 import '../form/form.css';
-import { initialValue, isBlankNumber } from '../form/initial-value';
-import { compileBundle, type Subschema, childSubschema, keywordsOf, subschemaForValue } from '../form/subschema';
+import { initialValue, isBlankNumber } from '../form/schema/initial-value';
+import { compileBundle, type Subschema, childSubschema, keywordsOf, subschemaForValue } from '../form/schema/subschema';
 import { findRoundedIntegers } from '../json/json-text';
 
 /** Depth limit, because a schema may be recursive. */

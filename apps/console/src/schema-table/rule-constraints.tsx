@@ -1,5 +1,5 @@
 import { useForm } from '../form/form-context';
-import { formatDescriptions } from '../form/describe-constraints';
+import { formatDescriptions } from '../form/schema/describe-constraints';
 import { kindOf, fieldOf, parseJson } from '../json/json-tree';
 import { BufferedInput } from './buffered-input';
 import type { Rule } from './rule';

@@ -1,8 +1,8 @@
 import { pointerOf } from '@config-guardian/values';
 import { type CSSProperties, useState } from 'react';
 import { useForm } from '../form/form-context';
-import { RemoveButton } from '../form/remove-button';
-import { useRowKeys } from '../form/row-keys';
+import { RemoveButton } from '../form/fields/remove-button';
+import { useRowKeys } from '../form/fields/row-keys';
 import { textOf, fieldOf } from '../json/json-tree';
 import { Icon } from '../ui/icons';
 import { UserText } from '../ui/user-text';

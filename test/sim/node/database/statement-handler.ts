@@ -1,4 +1,4 @@
-import type { TableLayout } from '../../../../apps/server/src/database/table-layout';
+import type { TableLayout } from '../../../../apps/server/src/storage/database/table-layout';
 import type { Schema, StoredRow, Transaction } from './tables';
 
 export interface QueryResult {

@@ -1,4 +1,4 @@
-import type { TableLayout } from '../../../../apps/server/src/database/table-layout';
+import type { TableLayout } from '../../../../apps/server/src/storage/database/table-layout';
 import { parseArray } from './array-elements';
 import type { Execute, StatementHandler, Values } from './statement-handler';
 import { withRowCount, ServerError, createRowReader } from './statement-handler';

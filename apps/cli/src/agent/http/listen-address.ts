@@ -1,5 +1,5 @@
 import { BlockList, isIPv4, isIPv6 } from 'node:net';
-import { abortCommand } from '../../command-line/command-error';
+import { abortCommand } from '../../terminal/command-error';
 
 /** A Unix socket, or a host and port. */
 export type ListenAddress = { readonly path: string } | { readonly host: string; readonly port: number };

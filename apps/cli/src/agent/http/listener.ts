@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type IncomingMessage, type Server, type ServerResponse, createServer, STATUS_CODES } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
-import { abortCommand } from '../../command-line/command-error';
+import { abortCommand } from '../../terminal/command-error';
 import { systemErrorReason } from '../../files/system-error';
 import { rejectWebPages } from './browser-guard';
 import { type ListenAddress, formatAddress, isLoopback, parseListenAddress } from './listen-address';

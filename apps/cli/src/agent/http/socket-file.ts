@@ -3,7 +3,7 @@ import { lstatSync, unlinkSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { connect } from 'node:net';
 import { once } from 'node:events';
-import { abortCommand } from '../../command-line/command-error';
+import { abortCommand } from '../../terminal/command-error';
 import { systemErrorReason } from '../../files/system-error';
 
 /**

@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import type { Socket } from 'node:net';
-import { toShellExitCode } from '../../command-line/signals';
+import { toShellExitCode } from '../../terminal/signals';
 import { ProcessTree } from '../../processes/process-tree';
 import type { ReloadAction } from './reload-scheduler';
 

@@ -1,6 +1,6 @@
 import { type ConsulMap, InvalidConsulMap, parseConsulMap } from '@config-guardian/protocols';
-import { abortCommand } from '../../command-line/command-error';
-import { isKey } from '../../configs/config-path';
+import { abortCommand } from '../../terminal/command-error';
+import { isKey } from '../../api/config-path';
 import { isLoopback, parseHost, parseListenAddress } from '../http/listen-address';
 import type { PortSettings } from '../http/listener';
 import type { RawOption, RawOptions } from './raw-option';

@@ -1,6 +1,6 @@
 import { jsonText, shorten } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { abortCommand } from '../../command-line/command-error';
+import { abortCommand } from '../../terminal/command-error';
 
 /** The unvalidated value of an option, and its source. */
 export interface RawOption {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { isJsonArray, isJsonObject } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
-import { abortCommand } from '../../command-line/command-error';
+import { abortCommand } from '../../terminal/command-error';
 import { FormatError } from '../../files/file-format';
 import { systemErrorReason } from '../../files/system-error';
 import { yamlFile } from '../../files/yaml-file';

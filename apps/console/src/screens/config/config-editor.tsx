@@ -11,7 +11,7 @@ import { JsonEditor } from '../../document/json-editor';
 import { acceptsAnything, schemaBundleQuery } from '../../document/schema-bundle';
 import { createUndoKeyHandler } from '../../document/undo-keys';
 import { ConfigForm } from '../../form/config-form';
-import { goToFirstError } from '../../form/first-error';
+import { goToFirstError } from '../../form/errors/first-error';
 import '../../form/form.css';
 import { ImportButton, importInto } from '../../import/import-button';
 import { templateIn } from '../../json/secret-references';

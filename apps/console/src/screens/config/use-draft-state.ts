@@ -8,8 +8,8 @@ import type { EditSession } from '../../document/edit-session';
 import { toBaseVersion } from '../../document/edit-session';
 import { useValidation } from '../../document/use-validation';
 import type { ErrorsByPointer } from '../../form/form-context';
-import type { LocatedErrors } from '../../form/locate-errors';
-import { locateErrors } from '../../form/locate-errors';
+import type { LocatedErrors } from '../../form/errors/locate-errors';
+import { locateErrors } from '../../form/errors/locate-errors';
 import { useIsPlainData } from '../../secrets/plain-data-context';
 
 /** The state of the draft: its changes, its errors, and whether a newer version has been published. */

@@ -1,6 +1,6 @@
 import { Alert, Checkbox } from '@mantine/core';
 import type { ApiSchemas } from '../../api/client';
-import { formatContentError, formatErrorWithPath } from '../../form/format-error';
+import { formatContentError, formatErrorWithPath } from '../../form/errors/format-error';
 import { changesBetween } from '../../json/json-changes';
 import { kindOf, parseJson } from '../../json/json-tree';
 import { isSafeguardError } from '../../rollouts/safeguard-notices';

@@ -1,6 +1,6 @@
 import { applyDecorators } from '@nestjs/common';
 import { ApiPropertyOptional } from '@nestjs/swagger';
-import { IsFlag } from './is-flag';
+import { IsFlag } from './validation/is-flag';
 import { nameProperty, StampedDto } from './stamped.dto';
 
 /** A list query flag that selects deleted items instead of live ones. */

@@ -1,6 +1,6 @@
 import { applyDecorators } from '@nestjs/common';
 import { ApiProperty, ApiPropertyOptional, ApiQuery, ApiResponse } from '@nestjs/swagger';
-import { IsFlag } from './is-flag';
+import { IsFlag } from './validation/is-flag';
 
 export class AffectedEnvironmentDto {
   @ApiProperty({ example: '5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41' })

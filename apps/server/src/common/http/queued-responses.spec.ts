@@ -4,7 +4,7 @@ import type { Server, ServerResponse } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 import { connect } from 'node:net';
 import { eventually } from '../../../../../test/support/eventually';
-import { OpenRequests, maxQueuedResponses } from './open-requests';
+import { OpenRequests, maxQueuedResponses } from './server/open-requests';
 
 describe('pipelined requests', () => {
   const server: Server = createServer();

@@ -6,9 +6,9 @@ import { Rejected } from '../../problems/rejected';
 import { sendProblem } from '../problem-details.filter';
 import type { ContextRequest, RequestContext } from '../request-context';
 import { RequestFingerprinter } from '../request-fingerprint';
-import { hasValidHost } from '../host-header';
+import { hasValidHost } from '../server/host-header';
 import { readHeader, requestIdOf } from '../request-id';
-import { hasNoPath } from '../unreadable-requests';
+import { hasNoPath } from '../server/unreadable-requests';
 
 const traceparentPattern = /^[0-9a-f]{2}-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$/;
 const idempotencyKeyPattern = /^[\x21-\x7e]{1,255}$/;

@@ -5,7 +5,7 @@ import { readBody } from '../../json/read-body';
 import { Rejected } from '../../problems/rejected';
 import { sendProblem } from '../problem-details.filter';
 import type { ContextRequest } from '../request-context';
-import { sendContinue } from '../unreadable-requests';
+import { sendContinue } from '../server/unreadable-requests';
 import { startRequestHash, fingerprintRequest } from './context.middleware';
 
 export interface BodyLimits {

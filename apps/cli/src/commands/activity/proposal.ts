@@ -1,0 +1,218 @@
+import { patchesForReplacement, shorten } from '@config-guardian/values';
+import { ApiError } from '../../api/api-error';
+import type { ApiSchemas } from '../../api/api-schemas';
+import { isPolicyError } from '../../api/policy-errors';
+import { reportStoppedSchedules, warnAboutAffectedRequests } from '../change-requests/affected-requests';
+import { opensChangeRequest } from '../change-requests/change-options';
+import type { ChangeOptions } from '../change-requests/change-options';
+import { describeItems } from '../change-requests/change-request';
+import { confirmRevival, warnAboutExpiries } from '../change-requests/expiry-warnings';
+import { approvalHint, applyOrOpenRequest, isApprovalError } from '../change-requests/open-request';
+import type { RequestDraft } from '../change-requests/open-request';
+import type { Context } from '../shared/command';
+import { abortCommand, exitCodes } from '../../terminal/command-error';
+import { formatCount } from '../shared/output';
+import { loadProjectLabels } from '../projects/project-labels';
+import { requireOneRollout } from '../change-requests/stages/start-rollout';
+
+/** Changes that the server has computed but not applied. */
+export type Proposal = ApiSchemas['ProposedChangesDto'];
+
+export interface ConfirmableOptions extends ChangeOptions {
+  readonly yes?: true;
+}
+
+interface ProposalOptions {
+  readonly title: string;
+  readonly proposal: Proposal;
+  /** The parts of the proposal that each fit in a changeset. By default, it is one. */
+  readonly batches?: readonly Proposal[];
+  /** Asks the server for the next batch: the one after the given item, or else what is left to do now. */
+  readonly proposeRest?: (after?: Proposal['items'][number]) => Promise<Proposal>;
+  /** The proposal only replaces values, so a change request gets patches instead of whole documents. */
+  readonly isReplacement?: true;
+  /** Printed after the preview, before anything is changed. */
+  readonly warnings?: readonly string[];
+  /** The change that the proposal undoes. */
+  readonly reverts?: number | undefined;
+  /** The change may affect more than the user expects, so it requires `--yes`. */
+  readonly needsConfirmation: boolean;
+  /** Previewing is the command's default mode, so a missing `--yes` is not a failure. */
+  readonly previewsByDefault?: true;
+  /** The message to print if there are no changes. */
+  readonly emptyMessage: string;
+}
+
+/**
+ * Removes the errors of the server's write policy, which are worded for API callers. `cg` prints its own hint, which
+ * names the flags.
+ */
+const withoutPolicyErrors = (item: ApiSchemas['DryRunItemDto']): ApiSchemas['DryRunItemDto'] => ({
+  ...item,
+  errors: item.errors.filter((error) => !isPolicyError(error)),
+});
+
+const isInvalid = ({ errors }: ApiSchemas['DryRunItemDto']): boolean => errors.some((error) => !isPolicyError(error));
+
+type ProposalContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
+
+/** Previews the changes, then applies the valid ones batch by batch, or opens a change request for each batch. */
+export async function applyProposal(
+  context: ProposalContext,
+  options: ConfirmableOptions,
+  plan: ProposalOptions,
+): Promise<void> {
+  const { out } = context;
+  const { proposal, proposeRest, needsConfirmation, previewsByDefault, emptyMessage } = plan;
+  const validCount = validItemsOf(proposal).length;
+  if (proposal.items.length === 0) {
+    out.object(proposal, '');
+    return out.message(emptyMessage);
+  }
+  const batchCount = plan.batches?.filter(({ items }) => items.length > 0).length ?? 1;
+  requireOneRollout(options, proposal.hasMore || batchCount > 1);
+  // Otherwise these errors would appear only when the rollout has ended.
+  if (options.stages && validCount < proposal.items.length) {
+    out.message(await describePreview(context, proposal.preview.filter(isInvalid)));
+    abortCommand('differs', 'Nothing was changed: a rollout needs all of its changes to be valid.');
+  }
+  // Opening a change request prints its changes, so do not print them twice.
+  const opensRequest = opensChangeRequest(options) && validCount > 0;
+  const rounds: Proposal[] = [];
+  const counts = { changed: 0, requested: 0 };
+  try {
+    for (let round: Proposal | undefined = proposal; round;) {
+      const isConfirmed = !needsConfirmation || options.yes || opensChangeRequest(options);
+      // A change request leaves the configs as they are, so the rest cannot be asked for afterwards.
+      const needsRequest = opensChangeRequest(options) || (options.emergency === undefined && needsApproval(round));
+      const batches: readonly Proposal[] =
+        plan.batches ?? (isConfirmed && needsRequest ? await fetchAllBatches(round, plan, rounds) : [round]);
+      round = mergeBatches(round, batches);
+      rounds.push(round);
+      if (!opensRequest && isText(out)) out.differences(round, await describePreview(context, round.preview));
+      if (plan.warnings?.length) out.message(plan.warnings);
+      warnAboutAffectedRequests(context, round.preview);
+      warnAboutExpiries(context, round.preview, options);
+      if (!isConfirmed) {
+        const count = `${formatCount(validCount, 'config')}${proposal.hasMore ? ', and more that are not shown' : ''}`;
+        const hint = `Nothing was changed. Add --yes to change ${count}.${approvalHint(proposal.preview, options)}`;
+        if (!previewsByDefault) abortCommand('failed', hint);
+        out.message(hint);
+        return requireAllValid(proposal.preview);
+      }
+      await confirmRevival(round.preview, options);
+      const changedBefore = counts.changed;
+      // Start with the batches that the write policy restricts, so that a refusal comes before anything is changed.
+      for (const batch of batches.toSorted((a, b) => Number(isRestricted(b)) - Number(isRestricted(a))))
+        counts[await submitBatch(context, options, plan, batch)] += validItemsOf(batch).length;
+      if (counts.changed > changedBefore) await reportStoppedSchedules(context, round.preview);
+      const continues: boolean = round.hasMore && counts.changed > changedBefore;
+      round = continues && proposeRest ? withoutSeen(await proposeRest(), rounds) : undefined;
+    }
+  } catch (error) {
+    if (counts.requested > 0)
+      out.message(`Incomplete: the change requests cover only ${formatCount(counts.requested, 'config')}.`);
+    if (counts.changed > 0)
+      out.message(`Incomplete: changed only ${formatCount(counts.changed, 'config')}. ${resumeHint}`);
+    throw error;
+  } finally {
+    // Programs expect one JSON document, however many batches there were.
+    if (!opensRequest && !isText(out) && rounds.length > 0) out.object(mergeBatches(proposal, rounds), '');
+  }
+  if (counts.changed > 0) out.message(`Changed ${formatCount(counts.changed, 'config')}.`);
+  const { preview, hasMore } = mergeBatches(proposal, rounds);
+  if (opensRequest && preview.some(isInvalid)) out.message(await describePreview(context, preview.filter(isInvalid)));
+  if (hasMore) {
+    out.message(`More configs remain. ${resumeHint}`);
+    process.exitCode = exitCodes.differs;
+  }
+  requireAllValid(preview);
+}
+
+const resumeHint = 'Run the same command again to continue.';
+
+const needsApproval = ({ preview }: Proposal): boolean => preview.some(({ errors }) => errors.some(isApprovalError));
+
+const isRestricted = ({ preview }: Proposal): boolean => preview.some(({ errors }) => errors.some(isPolicyError));
+
+/** Fetches the batches after `first`. Fails if the server is too old to return them. */
+async function fetchAllBatches(
+  first: Proposal,
+  { proposeRest }: ProposalOptions,
+  earlier: readonly Proposal[],
+): Promise<readonly Proposal[]> {
+  const batches = [first];
+  for (let batch = first; batch.hasMore; batches.push(batch)) {
+    // An older server either rejects the continuation, or ignores it and repeats the batch.
+    const next = await proposeRest?.(batch.items.at(-1)).catch((error: unknown) => {
+      if (!(error instanceof ApiError) || error.status !== 400) throw error;
+    });
+    if (!next || (next.items.length > 0 && withoutSeen(next, batches).items.length === 0))
+      return abortCommand(
+        'failed',
+        'No change request was opened: the changes do not fit in one, and this server cannot split them. Upgrade the ' +
+          'server, or roll the configs back one by one with cg rollback KEY --request.',
+      );
+    batch = next;
+  }
+  return batches.map((batch) => withoutSeen(batch, earlier));
+}
+
+/** Applies the valid items of a batch, or opens a change request for them. */
+async function submitBatch(
+  context: ProposalContext,
+  options: ChangeOptions,
+  { title, reverts, isReplacement }: ProposalOptions,
+  batch: Proposal,
+): Promise<'changed' | 'requested'> {
+  const { note, emergency, confirm } = options;
+  const items = validItemsOf(batch);
+  if (items.length === 0) return 'changed';
+  const draft = { title: shorten(title, 200), note, reverts, items };
+  const buildDraft = () => (isReplacement ? { ...draft, patches: toPatchItems(items, batch) } : draft);
+  const apply = (): Promise<object> => context.api.change('POST', '/v1/changesets', { ...draft, emergency, confirm });
+  return (await applyOrOpenRequest(context, options, buildDraft, apply)) ? 'changed' : 'requested';
+}
+
+function toPatchItems(items: Proposal['items'], { preview }: Proposal): RequestDraft['patches'] {
+  const patches = patchesForReplacement(
+    items,
+    preview.filter((item) => !isInvalid(item)),
+  );
+  return items.map(({ projectId, key, expectedVersion }, position) => {
+    const patch = patches[position];
+    return patch && { projectId, key, operation: 'patch', patch, expectedVersion };
+  });
+}
+
+const isText = ({ format }: Context['out']): boolean => format === undefined || format === 'table';
+
+const validItemsOf = ({ items, preview }: Proposal): Proposal['items'] =>
+  items.filter((_item, index) => preview[index] !== undefined && !isInvalid(preview[index]));
+
+const describePreview = async ({ api }: ProposalContext, preview: Proposal['preview']): Promise<readonly string[]> =>
+  describeItems(preview.map(withoutPolicyErrors), await loadProjectLabels(api, preview));
+
+/** Invalid items return in every batch, and no config is written twice. */
+function withoutSeen(batch: Proposal, earlier: readonly Proposal[]): Proposal {
+  const nameOf = ({ projectId, key }: { readonly projectId: string; readonly key: string }) => `${projectId} ${key}`;
+  const seen = new Set(earlier.flatMap(({ items }) => items.map(nameOf)));
+  return {
+    ...batch,
+    items: batch.items.filter((item) => !seen.has(nameOf(item))),
+    preview: batch.preview.filter((item) => !seen.has(nameOf(item))),
+  };
+}
+
+const mergeBatches = (first: Proposal, batches: readonly Proposal[]): Proposal => ({
+  ...first,
+  items: batches.flatMap(({ items }) => items),
+  preview: batches.flatMap(({ preview }) => preview),
+  hasMore: batches.at(-1)?.hasMore ?? first.hasMore,
+});
+
+function requireAllValid(preview: Proposal['preview']): void {
+  const invalidCount = preview.filter(isInvalid).length;
+  if (invalidCount > 0)
+    abortCommand('differs', `${formatCount(invalidCount, 'config')} could not be changed. See the errors above.`);
+}

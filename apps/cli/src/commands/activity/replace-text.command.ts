@@ -1,0 +1,109 @@
+import type { Command } from 'commander';
+import type { Api } from '../../api/api';
+import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
+import { withChangeOptions } from '../change-requests/change-options';
+import { shortId } from '../change-requests/change-request';
+import { formatTime } from '../../terminal/time-arguments';
+import { defineCommand, withContext } from '../shared/command';
+import { formatCount, formatShortValue } from '../shared/output';
+import { hangingIndent } from '../../terminal/terminal-text';
+import { placeholderNames } from '../shared/templates';
+import { applyProposal } from './proposal';
+import type { ConfirmableOptions } from './proposal';
+
+interface Options extends ConfirmableOptions {
+  readonly everywhere?: true;
+  readonly whole?: true;
+}
+
+/** Older servers send neither field. */
+type Page = WithOptional<ApiSchemas['ProposedReplacementDto'], 'partialMatches' | 'nextCursor'>;
+type PartialMatch = ApiSchemas['PartialMatchDto'];
+
+export const replaceCommand = (): Command =>
+  withChangeOptions(
+    defineCommand('replace', 'Find and replace a string in config values, leaving keys and field names unchanged', [
+      '# Preview the changes',
+      'cg replace db-old.internal db.internal',
+      '# Apply them in all your projects and environments',
+      'cg replace db-old.internal db.internal --everywhere --yes',
+      '# Leave 10.0.0.12 alone',
+      'cg replace 10.0.0.1 10.0.0.9 --whole --yes',
+    ]),
+  )
+    .argument('<find>', 'Literal text to find anywhere in a string, or as the whole value of a number')
+    .argument('<replacement>', 'Replacement string')
+    .option('--everywhere', 'Search all projects and environments in which you have a role')
+    .option('--whole', 'Skip matches inside a longer word or number')
+    .option('--yes', 'Apply the changes instead of previewing them')
+    .action(
+      withContext(async (context, find: string, replace: string, options: Options) => {
+        const projectIds = options.everywhere ? undefined : [(await context.currentProject()).id];
+        const pages = await fetchPages(context.api, { find, replace, projectIds, whole: options.whole });
+        const proposal = mergePages(pages);
+        const exception = replace.includes(find) ? `, except as part of ${formatShortValue(replace)}` : '';
+        const emptyMessage = `No value contains ${formatShortValue(find)}${options.whole ? ' as a whole word or number' : ''}${exception}.`;
+        try {
+          await applyProposal(context, options, {
+            // A title cannot be erased from the audit log, and either text may be a password.
+            title: 'Find and replace',
+            proposal,
+            batches: pages,
+            needsConfirmation: true,
+            previewsByDefault: true,
+            emptyMessage,
+            isReplacement: true,
+            warnings: [...describePartialMatches(proposal.partialMatches), ...describePlaceholder(replace)],
+          });
+        } finally {
+          for (const match of proposal.returningMatches ?? []) context.out.message(describeReturningMatch(match, find));
+        }
+      }),
+    );
+
+/** Fetches all pages before anything is changed, so that each config is replaced once. A page fits in a changeset. */
+async function fetchPages(api: Api, body: object): Promise<readonly Page[]> {
+  const pages: Page[] = [];
+  let cursor: string | undefined;
+  do {
+    const page = await api.check<Page>('/v1/replacements', { ...body, cursor });
+    pages.push(page);
+    cursor = page.nextCursor ?? undefined;
+  } while (cursor !== undefined);
+  return pages;
+}
+
+const mergePages = (pages: readonly Page[]): Page => ({
+  items: pages.flatMap(({ items }) => items),
+  preview: pages.flatMap(({ preview }) => preview),
+  hasMore: pages.at(-1)?.hasMore ?? false,
+  partialMatches: pages.flatMap(({ partialMatches = [] }) => partialMatches),
+  returningMatches: pages[0]?.returningMatches,
+});
+
+const maxListedMatches = 10;
+
+function describePartialMatches(matches: readonly PartialMatch[] = []): readonly string[] {
+  if (matches.length === 0) return [];
+  const lines = matches.slice(0, maxListedMatches).map(({ key, excerpt }) => `${key}: ${formatShortValue(excerpt)}`);
+  const more = matches.length - lines.length;
+  const heading = `In ${formatCount(matches.length, 'config')}, a match is part of a longer word or number. --whole skips these:`;
+  return hangingIndent([heading, ...lines, ...(more > 0 ? [`and ${more} more`] : [])], 4);
+}
+
+function describePlaceholder(replacement: string): readonly string[] {
+  const [name] = placeholderNames(replacement);
+  if (name === undefined) return [];
+  return [
+    `Warning: cg replace does not insert secrets, so services get {{secret ${name}}} as it is written. To insert the secret, use cg set --template.`,
+  ];
+}
+
+function describeReturningMatch(
+  { key, requestId, title, kind, at }: ApiSchemas['ReturningMatchDto'],
+  find: string,
+): string {
+  const name = `${shortId({ id: requestId })} (${title})`;
+  const event = kind === 'expiry' ? `the temporary change ${name} expires` : `change request ${name} is published`;
+  return `Warning: ${key} will contain ${formatShortValue(find)} when ${event}${at === null ? '' : `, on ${formatTime(at)}`}.`;
+}

@@ -1,0 +1,172 @@
+import { Option } from 'commander';
+import type { Command } from 'commander';
+import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
+import type { Api, Query } from '../../api/api';
+import { defineCommand, withContext, parsePositiveInteger } from '../shared/command';
+import { formatCount } from '../shared/output';
+import { hangingIndent } from '../../terminal/terminal-text';
+import { describePreviewedChange } from '../shared/describe-changes';
+import { shortId } from '../change-requests/change-request';
+import { formatTime, parsePastTime } from '../../terminal/time-arguments';
+import { describeMissingChanges } from '../shared/removed-content';
+import { loadUserNames } from '../shared/user-names';
+
+/** Older servers do not report the origin of a change. */
+type Activity = WithOptional<ApiSchemas['ActivityDto'], 'approvers' | 'requestedBy' | 'changeRequestId' | 'emergency'>;
+type Person = Readonly<Record<'id' | 'name', string | null>>;
+type NameOf = (person: Person) => string | null;
+
+interface Options {
+  readonly limit: number;
+  readonly since?: string;
+  readonly until?: string;
+  readonly around?: string;
+  readonly environment?: string;
+  readonly production?: true;
+  readonly key?: string;
+  readonly mine?: true;
+  readonly everywhere?: true;
+}
+
+const aroundMinutes = 30;
+
+export const activityCommand = (): Command =>
+  defineCommand('activity', 'List recent changes in a project and its environments', [
+    'cg activity --since 2h',
+    'cg activity --everywhere --production --around "yesterday 14:05"',
+    'cg activity --environment staging --key checkout',
+    'cg activity --mine --everywhere --limit 5',
+  ])
+    .option('-n, --limit <n>', 'Maximum number of changes to list', parsePositiveInteger, 20)
+    .option('--since <time>', 'Only changes since this time: 2h, "yesterday 18:00" or 2026-12-24T18:00')
+    .option('--until <time>', 'Only changes up to this time')
+    .addOption(
+      new Option('--around <time>', `Only changes within ${aroundMinutes} minutes of this time`).conflicts([
+        'since',
+        'until',
+      ]),
+    )
+    .option('--environment <name>', 'Only changes in environments with this name')
+    .option('--production', 'Only changes in production environments')
+    .option('--key <key>', 'Only changes to this config')
+    .option('--mine', 'Only your own changes')
+    .option('--everywhere', 'Include all projects and environments in which you have a role')
+    .action(
+      withContext(async ({ api, out, currentProject }, options: Options) => {
+        const { limit, environment, production, key, mine, everywhere } = options;
+        const query = {
+          projectId: everywhere ? undefined : (await currentProject()).id,
+          ...parseTimeRange(options),
+          environment,
+          production,
+          key,
+          actorId: mine && (await api.get<ApiSchemas['MeDto']>('/v1/auth/me')).id,
+        };
+        const { changes, hasMore } = await fetchLatest(api, query, limit);
+        if (changes.length === 0) out.message('No changes found.');
+        const nameOf = await loadUserNames(api, changes.flatMap(peopleOf), ({ id, name }) => [id, name]);
+        out.object(
+          changes,
+          changes.flatMap((change) => formatActivity(change, nameOf)),
+        );
+        if (hasMore && (options.since ?? options.around))
+          out.message('This time range has earlier changes. To list them, raise --limit.');
+        if (changes.length > 0) out.message('To undo a change, run: cg undo NUMBER');
+      }),
+    );
+
+function parseTimeRange({ since, until, around }: Options): Query {
+  const now = new Date();
+  const parse = (text: string | undefined, option: string, offsetMinutes = 0) =>
+    text && new Date(parsePastTime(text, { option, now }).getTime() + offsetMinutes * 60_000).toISOString();
+  return around === undefined
+    ? { since: parse(since, '--since'), until: parse(until, '--until') }
+    : { since: parse(around, '--around', -aroundMinutes), until: parse(around, '--around', aroundMinutes) };
+}
+
+async function fetchLatest(api: Api, query: Query, maxItems: number) {
+  const changes: Activity[] = [];
+  for (let cursor: string | undefined; ;) {
+    const limit = Math.min(200, maxItems - changes.length);
+    const page = await api.get<ApiSchemas['PageOfActivityDto']>('/v1/activity', {
+      ...query,
+      limit,
+      cursor,
+    });
+    changes.push(...page.items);
+    if (page.nextCursor === null || changes.length >= maxItems) return { changes, hasMore: page.nextCursor !== null };
+    cursor = page.nextCursor;
+  }
+}
+
+const formatProject = ({ projectName, environment }: ApiSchemas['AuditPlaceDto']): string =>
+  environment === null ? (projectName ?? '') : `${projectName}/${environment}`;
+
+const operationLabels = { create: 'create ', update: '', rollback: '', delete: 'delete ' } as const;
+
+const actorOf = ({ actorId: id, actorName: name }: Activity): Person => ({ id, name });
+const peopleOf = (change: Activity): readonly Person[] =>
+  [change.requestedBy ?? [], actorOf(change), change.approvers ?? []].flat();
+
+function formatOrigin(change: Activity, nameOf: NameOf): string | null {
+  const { changeRequestId: id, isRollout, requestedBy, approvers = [], emergency } = change;
+  if (!id) return null;
+  if (emergency) return `emergency change ${shortId({ id })}: ${emergency.reason}`;
+  return [
+    `${isRollout ? 'rollout' : 'change request'} ${shortId({ id })}`,
+    ...(requestedBy && requestedBy.id !== change.actorId ? [`requested by ${nameOf(requestedBy)}`] : []),
+    ...(approvers.length > 0 ? [`approved by ${approvers.map(nameOf).join(' and ')}`] : []),
+  ].join(', ');
+}
+
+function formatExpiry({ temporary }: Activity): string | null {
+  if (!temporary) return null;
+  return `temporary change, ${temporary.isLive ? 'due' : 'expired or replaced, was due'} to expire ${formatTime(temporary.until)}`;
+}
+
+function formatActivity(change: Activity, nameOf: NameOf): readonly string[] {
+  // `places` are the projects and environments that the change affected, and `configs` is the number of changed
+  // configs.
+  const { index, at, places, title, note, items, configs, hasMore, isUndone, isPartlyUndone } = change;
+  const descriptions = [
+    title,
+    note === title ? null : note,
+    formatOrigin(change, nameOf),
+    formatExpiry(change),
+  ].flatMap((text) => (text ? [text.replace(/\s+/g, ' ')] : []));
+  const moreLines = hasMore ? [`… and more (${formatCount(configs, 'config')} in total)`] : [];
+  const entry = [
+    `${index}  ${at}  ${nameOf(actorOf(change)) ?? 'the server'}  ${places.map(formatProject).join(', ')}`,
+    ...descriptions,
+    ...(isUndone ? ['(undone)'] : isPartlyUndone ? ['(partly undone)'] : []),
+    ...(places.length > 1 ? places.flatMap((place) => formatItemsIn(place, items)) : items.flatMap(formatItem)),
+    ...moreLines,
+  ];
+  return hangingIndent(entry, 4);
+}
+
+function formatItemsIn(place: ApiSchemas['AuditPlaceDto'], items: Activity['items']): readonly string[] {
+  const lines = items.filter(({ projectId }) => projectId === place.projectId).flatMap(formatItem);
+  return lines.length === 0 ? [] : hangingIndent([`in ${formatProject(place)}:`, ...lines]);
+}
+
+function formatItem({
+  key,
+  operation,
+  changes,
+  contentRemoved,
+  isPlainData,
+}: Activity['items'][number]): readonly string[] {
+  const label = `${operationLabels[operation]}${key}`;
+  if (contentRemoved) return [`${label} ${describeMissingChanges(contentRemoved)}`];
+  return changes.length === 0
+    ? [label]
+    : changes.flatMap((shown) => withLabel(label, describePreviewedChange(shown, isPlainData)));
+}
+
+/** Puts the config's key in front of a change. The lines of a text diff follow below it. */
+function withLabel(label: string, lines: readonly string[]): readonly string[] {
+  const [first = '', ...rest] = lines;
+  if (first.startsWith('/')) return [label + first, ...rest];
+  return hangingIndent(first.startsWith('@@') ? [label, ...lines] : [`${label} ${first}`, ...rest]);
+}

@@ -1,0 +1,129 @@
+import { hostname } from 'node:os';
+import { setTimeout as wait } from 'node:timers/promises';
+import type { ApiSchemas } from '../../api/api-schemas';
+import { ApiError } from '../../api/api-error';
+import type { Server } from '../../api/send-request';
+import { sendRequest, ConnectionError } from '../../api/send-request';
+import type { Context } from '../shared/command';
+import { abortCommand } from '../../terminal/command-error';
+import type { TokenPair } from '../../api/access';
+import { listenForCallback } from './callback-listener';
+import { openBrowser } from './browser';
+import { generateDeviceCode } from './device-code';
+
+export interface NewLogin {
+  readonly email: string;
+  readonly tokens: TokenPair;
+}
+
+const approvalTimeoutMs = 5 * 60_000;
+const pollIntervalMs = 2_000;
+const routeNotFoundCode = 'route-not-found';
+
+/**
+ * Logs in by having the user approve the login in the console. If this machine has no browser, the user opens the
+ * console elsewhere and enters a code. Returns undefined if the cluster does not support browser login yet.
+ */
+export async function logInWithBrowser(
+  { out, targetFlags, env }: Context,
+  server: Server,
+  hasLocalBrowser: boolean,
+): Promise<NewLogin | undefined> {
+  const attempt = new LoginAttempt(server);
+  if (!(await attempt.isSupported())) return undefined;
+  const controller = new AbortController();
+  const { signal } = controller;
+
+  const logInWithCode = async (): Promise<NewLogin> => {
+    out.message([`Open ${attempt.approvalUrl({})}`, `and enter the code ${attempt.code.replace(/.{5}(?=.)/g, '$&-')}`]);
+    out.message(`To log in with a password instead, run: cg login ${server.url} --email ADDRESS${targetFlags}`);
+    for (;;) {
+      const login = await attempt.fetchLogin(signal);
+      if (login) return login;
+      await wait(pollIntervalMs, undefined, { signal });
+    }
+  };
+  const logInWithCallback = async (): Promise<NewLogin> => {
+    const listener = await listenForCallback((callbackCode) => attempt.fetchLogin(signal, callbackCode), signal).catch(
+      () => undefined,
+    );
+    if (!listener) return logInWithCode();
+    const approvalUrl = attempt.approvalUrl({ code: attempt.code, port: String(listener.port) });
+    out.message(['Approve this login in your browser. If no page opens, visit', approvalUrl]);
+    const fallBackToCode = async (): Promise<NewLogin> => {
+      await openBrowser(env, approvalUrl);
+      out.message('Could not open a browser.');
+      return logInWithCode();
+    };
+    return Promise.race([listener.login, fallBackToCode()]);
+  };
+  const timeOut = async (): Promise<never> => {
+    await wait(approvalTimeoutMs, undefined, { signal });
+    return abortCommand('failed', 'The login was not approved within five minutes. Run cg login again.');
+  };
+
+  try {
+    return await Promise.race([hasLocalBrowser ? logInWithCallback() : logInWithCode(), timeOut()]);
+  } finally {
+    controller.abort();
+  }
+}
+
+/**
+ * One browser login. The user approves `code` in the console, and this process then exchanges the matching secret for
+ * a session.
+ */
+class LoginAttempt {
+  readonly #secret: string;
+  readonly code: string;
+
+  constructor(private readonly server: Server) {
+    ({ secret: this.#secret, code: this.code } = generateDeviceCode());
+  }
+
+  /** Returns the URL of the console's approval page. */
+  approvalUrl(params: Readonly<Record<string, string>>): string {
+    const machine = hostname().slice(0, 200) || 'unnamed machine';
+    return `${this.server.url}/console/cg?${new URLSearchParams({ ...params, machine }).toString()}`;
+  }
+
+  async isSupported(): Promise<boolean> {
+    try {
+      await this.#exchange();
+      return true;
+    } catch (error) {
+      if (error instanceof ApiError && error.code === routeNotFoundCode) return false;
+      throw error;
+    }
+  }
+
+  /**
+   * Returns undefined until the login is approved. Retries while the node is unavailable. `callbackCode` is the
+   * one-time code that the browser passes to the loopback callback; the API calls it `answer`.
+   */
+  async fetchLogin(signal: AbortSignal, callbackCode?: string): Promise<NewLogin | undefined> {
+    for (;;) {
+      try {
+        return await this.#exchange(callbackCode);
+      } catch (error) {
+        // During a rolling upgrade, the load balancer may pick a node that does not have this route yet.
+        const isTransient = error instanceof ApiError && (error.isTemporary || error.code === routeNotFoundCode);
+        if (!isTransient && !(error instanceof ConnectionError)) throw error;
+        await wait(pollIntervalMs, undefined, { signal });
+      }
+    }
+  }
+
+  async #exchange(callbackCode?: string): Promise<NewLogin | undefined> {
+    const body = JSON.stringify({ secret: this.#secret, answer: callbackCode });
+    const request = { method: 'POST', path: '/v1/auth/exchange', body, timeoutMs: 30_000 };
+    const response = await sendRequest(this.server, request);
+    if (response.status === 200) {
+      const tokens = JSON.parse(response.text) as ApiSchemas['LoggedInDto'];
+      return { email: tokens.user.email, tokens };
+    }
+    const failure = new ApiError(response, this.server.url);
+    if (failure.code === 'login-not-granted') return undefined;
+    throw failure;
+  }
+}

@@ -1,0 +1,190 @@
+import { jsonText, summarizePatch } from '@config-guardian/values';
+import type { Api } from '../../api/api';
+import type { ApiSchemas } from '../../api/api-schemas';
+import { errorMessage, isSafeguardError, withFlagNames } from '../../api/policy-errors';
+import type { Output } from '../shared/output';
+import { hangingIndent } from '../../terminal/terminal-text';
+import { describeChanges, describeSchemas } from '../shared/describe-changes';
+import type { SchemaChange } from '../shared/describe-changes';
+import { qualifiedName } from '../../api/find-project';
+import type { Project } from '../../api/find-project';
+import { describeMissingChanges } from '../shared/removed-content';
+import { describeRolloutStep, describeStaging } from './stages/staged-request';
+import { loadUserNames } from '../shared/user-names';
+import { formatTime } from '../../terminal/time-arguments';
+
+type Person = ApiSchemas['PersonDto'];
+
+/**
+ * A change request as returned in lists. `hash` covers everything that an approval applies to, `problem` says why it
+ * cannot be published now, and `isBehind` means that one of its configs has changed since it was opened.
+ */
+export type ChangeRequest = ApiSchemas['RequestDto'];
+
+export type ChangeRequestDetails = ApiSchemas['RequestWithChangesDto'];
+
+/** An ID prefix that is long enough for use in commands. */
+export const shortId = ({ id }: Pick<ChangeRequest, 'id'>): string => id.slice(0, 8);
+
+const diffMarkers = { create: '+', update: '~', rollback: '~', delete: '-' } as const;
+
+/** The fields that the items of a change request and of a dry run have in common. */
+type ReviewedItem = Pick<
+  ApiSchemas['RequestItemDto'],
+  'projectId' | 'key' | 'operation' | 'changes' | 'errors' | 'patch' | 'contentRemoved' | 'isPlainData'
+> &
+  SchemaChange;
+
+/** Formats changes like `cg diff`, but never truncates a changed part, because reviewers approve what they see here. */
+export const describeItems = (
+  items: readonly ReviewedItem[],
+  projectLabelOf?: (projectId: string) => string,
+): readonly string[] =>
+  items
+    .toSorted((a, b) => (a.key < b.key ? -1 : 1))
+    .flatMap(({ projectId, key, operation, changes, errors, patch = [], ...item }) =>
+      hangingIndent(
+        [
+          `${diffMarkers[operation]} ${key}${projectLabelOf ? `  (${projectLabelOf(projectId)})` : ''}`,
+          ...describeSchemas(item),
+          ...(item.contentRemoved ? [describeMissingChanges(item.contentRemoved)] : []),
+          ...describeChanges(changes, { isComplete: true, isPlainData: item.isPlainData }),
+          ...describeHiddenSteps(patch, changes),
+          ...errors.map(
+            (error) =>
+              `${(error.pointer ?? '').replace(/^\/items\/\d+(?:\/content|\/patch\/\d+\/path)?/, '')} ${errorMessage(error)}`,
+          ),
+        ],
+        4,
+      ),
+    );
+
+/**
+ * Describes the operations of a patch that its diff does not show. Setting the current value has no diff, but it still
+ * matters when it is scheduled or takes over a temporary value.
+ */
+function describeHiddenSteps(
+  patch: NonNullable<ReviewedItem['patch']>,
+  changes: ReviewedItem['changes'],
+): readonly string[] {
+  const isInside = (pointer: string, parent: string): boolean => `${pointer}/`.startsWith(`${parent}/`);
+  return summarizePatch(patch).flatMap(({ op, path, value = null }) => {
+    const target = path.replace(/\/-$/, '');
+    const isShown = changes.some(({ pointer }) => isInside(pointer, target) || isInside(target, pointer));
+    if (isShown && op !== 'test') return [];
+    const action = op === 'remove' ? 'is removed' : `${op === 'test' ? 'must be' : 'is set to'} ${jsonText(value)}`;
+    return `${path || 'The content'} ${action}`;
+  });
+}
+
+/** The state of a change request. A running temporary change is `published`, or `failed` if it cannot expire. */
+export const describeState = ({ state, isLive, rollout, replacedBy }: ChangeRequest): string => {
+  if (replacedBy) return 'replaced';
+  if (isLive) return state === 'failed' ? 'failed to expire' : 'running';
+  return rollout && state === 'approved' ? `rollout ${rollout.state}` : state;
+};
+
+/** Returns undefined unless a project's safeguards reject the change request. A running rollout is not checked again. */
+export function describeSafeguardBlock(request: ChangeRequestDetails): string | undefined {
+  const isBlocked = request.items.some(({ errors }) => errors.some(isSafeguardError));
+  return isBlocked && (request.rollout?.state ?? 'halted') === 'halted'
+    ? `The safeguards reject it. Edit it in the console, or open a new one and run: cg withdraw ${shortId(request)}`
+    : undefined;
+}
+
+function describeNextAction(request: ChangeRequestDetails): readonly string[] {
+  const { state, problem, isLive, isBehind, publishAt, publishOnApproval } = request;
+  const id = shortId(request);
+  if (isBehind) return [describeUpdateHint(request)];
+  const block = describeSafeguardBlock(request);
+  if (block) return [block];
+  const rolloutStep = describeRolloutStep(request, id);
+  if (rolloutStep) return rolloutStep;
+  if (isLive && state === 'failed') return ['The server retries the expiry until the cause is fixed.'];
+  if (isLive) return [`To end it early, run: cg requests expire ${id}`];
+  if (state === 'open' && publishOnApproval) return ['The last approval publishes it.'];
+  if (problem !== null) return [];
+  if (state === 'failed') return [`To publish it now, run: cg publish ${id}`];
+  return state === 'approved' && publishAt === null
+    ? [`Approved, not live yet. To publish it, run: cg publish ${id}`]
+    : [];
+}
+
+function explainState(request: ChangeRequest): string {
+  const { state, problem, replacedBy } = request;
+  if (replacedBy) {
+    const { index, title, requestId: id } = replacedBy;
+    const change = id === null ? `change ${index}` : `change request ${shortId({ id })}`;
+    return `replaced by ${change}${title === null ? '' : ` (${title})`} before it expired. Its values may still be live.`;
+  }
+  // The server starts the reason for a rejection with "Rejected: ", which would repeat the state.
+  const reason = state === 'rejected' ? problem?.replace(/^Rejected: /, '') : problem;
+  return `${describeState(request)}${reason ? `: ${withFlagNames(reason)}` : ''}`;
+}
+
+export async function describeRequest(api: Api, request: ChangeRequestDetails): Promise<readonly string[]> {
+  const projectLabels = new Map<string, string>();
+  for (const id of request.projectIds)
+    projectLabels.set(id, await qualifiedName(api, await api.get<Project>(`/v1/projects/${id}`)));
+  const { title, emergency, note, events } = request;
+  const authorOf = await loadUserNames(api, request.authors, ({ id, name }) => [id, name]);
+  const actorOf = await loadUserNames(api, events, ({ actorId, actorName }) => [actorId, actorName]);
+  const { publishAt, until, timeZone } = request;
+  const lines = [
+    `${title} (${shortId(request)})`,
+    `  in ${[...projectLabels.values()].join(', ')}, by ${request.authors.map(authorOf).join(', ')}, ${request.createdAt}`,
+    ...(note ? [`  ${note}`] : []),
+    ...(publishAt === null ? [] : [`  from ${formatTime(publishAt, timeZone)}`]),
+    ...(until === null ? [] : [`  until ${formatTime(until, timeZone)}`]),
+    ...describeStaging(request).map((line) => `  ${line}`),
+    `  ${explainState(request)}`,
+    ...(emergency === null ? [] : [`  emergency change: ${emergency}`]),
+    ...describeNextAction(request).map((line) => `  ${line}`),
+    // Expiry events have no actor. Edit events repeat the change request's note, so omit it.
+    ...events.slice(1).map((event) => {
+      const [{ type, at }, actorName] = [event, actorOf(event)];
+      const noteSuffix = event.note === null || event.note === note ? '' : `: ${event.note}`;
+      return `  ${type}${actorName ? ` by ${actorName}` : ''}, ${at}${noteSuffix}`;
+    }),
+  ];
+  const projectLabelOf =
+    projectLabels.size > 1 ? (projectId: string): string => projectLabels.get(projectId) ?? projectId : undefined;
+  const header = lines.map((line) => line.replace(/\s*\n\s*/g, ' '));
+  const reopenHint = request.actions.includes('reopen')
+    ? [`  To take it over for new approval, run: cg requests reopen ${shortId(request)}`]
+    : [];
+  const approvals = describeProjectApprovals(request, projectLabels);
+  return [...header, ...approvals, ...reopenHint, ...describeItems(request.items, projectLabelOf)];
+}
+
+/** Lists the approvals of each protected project, unless the change request's `problem` already says it all. */
+function describeProjectApprovals(
+  { state, approvals: allApprovals, approvalsNeeded, projectApprovals = [] }: ChangeRequest,
+  projectLabels: ReadonlyMap<string, string>,
+): readonly string[] {
+  if (state !== 'open') return [];
+  const [first, second] = projectApprovals;
+  if (!second && first?.missing === approvalsNeeded - allApprovals.length) return [];
+  return projectApprovals
+    .filter(({ needed }) => needed > 0)
+    .map(({ projectId, needed, missing, approvals }) => {
+      const names = approvals.length === 0 ? '' : ` (${approvals.map(nameOf).join(', ')})`;
+      const status = missing === 0 ? 'approved' : `${approvals.length} of ${needed} approvals`;
+      return `  ${projectLabels.get(projectId) ?? projectId}: ${status}${names}`;
+    });
+}
+
+/** A hint for a change request that is outdated. An update cannot resolve a conflict, which `problem` explains. */
+export const describeUpdateHint = (request: ChangeRequest): string =>
+  request.problem?.endsWith('open a new one.')
+    ? `To withdraw it, run: cg withdraw ${shortId(request)}`
+    : `Its author can update it with: cg requests update ${shortId(request)}`;
+
+const nameOf = ({ id, name }: Person): string => name ?? id;
+
+/** Prints the whole change request with `-o json`, otherwise its diff. */
+export const showItems = (
+  out: Output,
+  request: ChangeRequestDetails,
+  projectLabelOf?: (projectId: string) => string,
+): void => out.differences(request, describeItems(request.items, projectLabelOf));

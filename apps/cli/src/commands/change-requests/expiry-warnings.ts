@@ -1,0 +1,32 @@
+import type { ApiSchemas } from '../../api/api-schemas';
+import { confirm } from '../../terminal/prompt';
+import type { Context } from '../shared/command';
+import { abortCommand } from '../../terminal/command-error';
+import type { ChangeOptions } from './change-options';
+
+type Previews = readonly Pick<ApiSchemas['DryRunItemDto'], 'expiryWarnings'>[];
+type WarningContext = Pick<Context, 'out' | 'targetFlags'>;
+
+/** Prints the server's warnings about temporary values that lose their expiry, unless `--until` gives them a new one. */
+export function warnAboutExpiries(
+  { out, targetFlags }: WarningContext,
+  items: Previews,
+  { at, until }: ChangeOptions,
+): void {
+  if (until !== undefined) return;
+  for (const { kind, message, undoIndex } of items.flatMap(({ expiryWarnings = [] }) => expiryWarnings))
+    out.message([
+      `Warning: ${message}`,
+      ...(at !== undefined && kind === 'takes-over'
+        ? ['This does not apply if it expires before the scheduled time.']
+        : []),
+      ...(undoIndex === undefined ? [] : [`To keep the expiry, use this instead: cg undo ${undoIndex}${targetFlags}`]),
+    ]);
+}
+
+/** On a terminal, asks before a rollback or restore makes a temporary value permanent. */
+export async function confirmRevival(items: Previews, options: ChangeOptions): Promise<void> {
+  const revives = items.some(({ expiryWarnings = [] }) => expiryWarnings.some(({ kind }) => kind === 'brings-back'));
+  if (!revives || options.until !== undefined || 'yes' in options || process.stdin.isTTY !== true) return;
+  if (!(await confirm('Make the temporary value permanent?'))) abortCommand('failed', 'Nothing was changed.');
+}

@@ -1,0 +1,223 @@
+import { shorten } from '@config-guardian/values';
+import { ApiError } from '../../api/api-error';
+import type { InputError } from '../../api/api-error';
+import type { ApiSchemas } from '../../api/api-schemas';
+import { errorMessage, isPolicyError } from '../../api/policy-errors';
+import { confirm } from '../../terminal/prompt';
+import type { Context } from '../shared/command';
+import { abortCommand } from '../../terminal/command-error';
+import { FormatError } from '../../files/file-format';
+import { loadProjectLabels } from '../projects/project-labels';
+import { rollOut, toRolloutFields } from './stages/start-rollout';
+import { inferredTypeHint, isTypeError } from '../shared/type-hint';
+import { missingSecretHints } from '../shared/missing-secrets';
+import { checkPendingRequests, findSchedules, reportSchedules } from './affected-requests';
+import type { PendingWrite } from './affected-requests';
+import { opensChangeRequest, parseSchedule } from './change-options';
+import type { ChangeOptions, Schedule } from './change-options';
+import { shortId, showItems } from './change-request';
+import type { ChangeRequestDetails } from './change-request';
+import { warnAboutFailedCheck } from './failed-checks';
+import { confirmPartialUndo } from './partial-undo';
+import { formatTime } from '../../terminal/time-arguments';
+
+/** A change to one config, as sent in a changeset or change request. */
+export type ChangesetItem = ApiSchemas['ChangesetItemRequestDto'];
+
+interface RequestSummary {
+  /** A short summary for lists of change requests. */
+  readonly title: string;
+  readonly note?: string | undefined;
+  /** Returns further lines to print once the change request is open. */
+  readonly describeOutcome?: (request: ChangeRequestDetails) => readonly string[];
+}
+
+/** The content of a new change request: either config changes or a promotion. */
+export interface RequestDraft extends RequestSummary {
+  readonly items?: readonly ChangesetItem[];
+  /** For each item, the patch that is sent in its place if there is one and the cluster accepts patches. */
+  readonly patches?: readonly (ChangesetItem | undefined)[];
+  /** The change that the items undo, as planned by the server. */
+  readonly reverts?: number | undefined;
+  readonly promotion?: ApiSchemas['RequestedPromotionDto'];
+  /** The email addresses of co-authors. */
+  readonly authors?: readonly string[];
+  /**
+   * Identifies the git repository, branch and directory. The server replaces an earlier change request with the same
+   * source.
+   */
+  readonly source?: string | undefined;
+  /** Called once the change request exists, before the command waits for a rollout. */
+  readonly onOpened?: (request: ChangeRequestDetails) => void;
+}
+
+type ChangeRequestContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
+
+const maxTitleLength = 200;
+
+/**
+ * Applies a change directly, or opens a change request if the options call for one or the user agrees at the prompt.
+ * Resolves with undefined if it opened a change request.
+ */
+export async function applyOrOpenRequest<Result>(
+  context: ChangeRequestContext,
+  options: ChangeOptions,
+  buildDraft: () => RequestDraft | Promise<RequestDraft>,
+  applyDirectly: () => Promise<Result>,
+): Promise<Result | undefined> {
+  const schedule = parseSchedule(options);
+  if (schedule) {
+    await openChangeRequest(context, await buildDraft(), schedule, options);
+    return undefined;
+  }
+  if (options.emergency === undefined) await confirmPartialUndo(context, buildDraft, 'yes' in options);
+  try {
+    const result = await applyDirectly();
+    if (options.emergency !== undefined)
+      context.out.message(
+        'In a protected project, this emergency change stays flagged until another editor acknowledges it.',
+      );
+    return result;
+  } catch (error) {
+    if (!(error instanceof ApiError) || error.code !== 'approval-required' || options.emergency !== undefined)
+      throw error;
+    if (!(await confirm('This change requires approval. Open a change request?')))
+      return abortCommand('failed', approvalRequiredMessage);
+    await openChangeRequest(context, await buildDraft(), {}, options);
+    return undefined;
+  }
+}
+
+const approvalRequiredMessage =
+  'Nothing was changed: this change requires approval. Add --request to open a change request, or --emergency ' +
+  '"REASON" to bypass approval.';
+
+/** A dry run reports missing approval as an error on each item, alongside the real errors. */
+export const isApprovalError = ({ keyword }: InputError): boolean => keyword === 'approval-required';
+
+/** Returns a hint to append to the result of a dry run that needs approval, a rollout or a confirmation. */
+export function approvalHint(
+  items: readonly { readonly errors?: readonly InputError[] }[],
+  options: ChangeOptions = {},
+): string {
+  const hintFor = (error: InputError): string => {
+    if (error.keyword === 'stages-required' && options.stages) return ` ${error.cause ?? error.message}`;
+    if (error.keyword === 'suspicious-change' && options.confirm) return '';
+    if (!isApprovalError(error)) return ` ${errorMessage(error)}`;
+    return opensChangeRequest(options)
+      ? ' The change request will need approval.'
+      : ' Approval is required: use --request to open a change request.';
+  };
+  const policyErrors = items.flatMap(({ errors = [] }) => errors.filter(isPolicyError));
+  return [...new Map(policyErrors.map((error) => [error.keyword, error])).values()].map(hintFor).join('');
+}
+
+interface ConfigChange extends RequestSummary, PendingWrite {
+  readonly patch?: ChangesetItem | undefined;
+  /** The name of an inferred schema that a type error suggests widening. */
+  readonly inferredSchema?: string | undefined;
+  /** Returns the file and line that a value of the content came from, if they are known. */
+  readonly locate?: ((pointer: string) => string | undefined) | undefined;
+}
+
+/**
+ * Like `applyOrOpenRequest`, for a single config. Warns about pending change requests first. Content errors are thrown
+ * as `FormatError`.
+ */
+export async function applyOneOrOpenRequest<Result>(
+  context: ChangeRequestContext,
+  options: ChangeOptions,
+  { config, item, isRollback, patch, locate, inferredSchema, ...summary }: ConfigChange,
+  applyDirectly: () => Promise<Result>,
+): Promise<Result | undefined> {
+  await checkPendingRequests(context, options, { config, item, isRollback });
+  const buildDraft = async () => ({ ...summary, items: [await item()], patches: [patch] });
+  const schedules =
+    options.emergency === undefined
+      ? []
+      : await findSchedules(context, config).catch(warnAboutFailedCheck(context, 'scheduled changes'));
+  const result = await applyOrOpenRequest(context, options, buildDraft, applyDirectly).catch((error: unknown) => {
+    if (!(error instanceof ApiError)) throw error;
+    const typeHints = inferredSchema && error.errors.some(isTypeError) ? [inferredTypeHint(inferredSchema)] : [];
+    error.advice = [...typeHints, ...missingSecretHints(error.errors, context.targetFlags)];
+    const withLocation = (line: string, index: number): string => {
+      const [, pointer] = /^(?:\/items\/0)?\/content(\/.*)$/s.exec(error.errors[index]?.pointer ?? '') ?? [];
+      const location = pointer && locate?.(pointer);
+      return location ? `${line} (${location})` : line;
+    };
+    if (error.errors.some(({ pointer }) => pointer?.startsWith(contentPointer)))
+      throw new FormatError([
+        ...error.errors
+          .map(({ pointer = '', message }) => `${pointer.replace(contentPointer, '')} ${message}`.trim())
+          .map(withLocation),
+        ...error.advice,
+      ]);
+    if (locate && error.code === 'content-invalid') throw new FormatError(error.lines.map(withLocation));
+    // Drop the item index, which means nothing to a user who changed one config.
+    const [first] = error.errors;
+    if (first?.pointer === '/items/0') error.message = first.message;
+    throw error;
+  });
+  await reportSchedules(context, config, schedules ?? []);
+  return result;
+}
+
+const contentPointer = '/items/0/content';
+
+async function openChangeRequest(
+  { api, out, targetFlags }: ChangeRequestContext,
+  { patches = [], describeOutcome, onOpened, ...draft }: RequestDraft,
+  schedule: Schedule,
+  options: ChangeOptions,
+): Promise<void> {
+  const { timeZone, publishAt, until } = schedule;
+  const staging = await toRolloutFields(api, (draft.promotion ?? draft.items?.[0])?.projectId, options);
+  const title = shorten(draft.title, maxTitleLength);
+  const body = { ...draft, title, ...schedule, ...staging, confirm: options.confirm };
+  const send = (items = draft.items) => api.change<ChangeRequestDetails>('POST', '/v1/requests', { ...body, items });
+  const changeRequest = await send(draft.items?.map((item, position) => patches[position] ?? item)).catch(
+    async (error: unknown) => {
+      if (!patches.some(Boolean) || !rejectsPatches(error)) throw error;
+      const opened = await send();
+      if (publishAt !== undefined)
+        out.message(
+          'This cluster does not accept patches yet, so this change fails if the config changes before then.',
+        );
+      return opened;
+    },
+  );
+  onOpened?.(changeRequest);
+  if (publishAt !== undefined) out.message(`Scheduled for ${formatTime(publishAt, timeZone)}.`);
+  if (until !== undefined && changeRequest.state !== 'ended') out.message(`Expires on ${formatTime(until, timeZone)}.`);
+  if (options.stages) return rollOut({ api, out, targetFlags }, changeRequest, options);
+  showItems(out, changeRequest, await loadProjectLabels(api, changeRequest.items));
+  out.message([...describeOpened(changeRequest, targetFlags), ...(describeOutcome?.(changeRequest) ?? [])]);
+}
+
+/** A cluster that is being upgraded reports that. An older server does not know the operation. */
+const rejectsPatches = (error: unknown): boolean =>
+  error instanceof ApiError &&
+  (error.code === 'cluster-upgrading' ||
+    (error.status === 400 &&
+      error.errors.some(({ pointer = '' }) => /^\/items\/\d+\/(?:operation|patch)$/.test(pointer))));
+
+function describeOpened(request: ChangeRequestDetails, targetFlags: string): readonly string[] {
+  // `others` holds the IDs of the other change requests if the server had to split the change.
+  const { state, approvalsNeeded, others = [] } = request;
+  const id = shortId(request);
+  const splitNotes = others.map(
+    (other) => `The change was split into several change requests. Another part is in ${other.slice(0, 8)}.`,
+  );
+  if (state === 'published' || state === 'ended')
+    return [
+      'No approval is required, so the change request was published immediately.',
+      ...(request.isLive ? [`To end it early, run: cg requests expire ${id}${targetFlags}`] : []),
+      ...splitNotes,
+    ];
+  const approvals = approvalsNeeded === 1 ? '1 approval' : `${approvalsNeeded} approvals`;
+  const nextStep =
+    approvalsNeeded > 0
+      ? `It needs ${approvals}: cg approve ${id}`
+      : `To withdraw it, run: cg withdraw ${id}${targetFlags}`;
+  return [`Opened change request ${id}. ${nextStep}`, ...splitNotes];
+}

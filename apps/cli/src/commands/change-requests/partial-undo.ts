@@ -1,0 +1,45 @@
+import { ApiError } from '../../api/api-error';
+import type { ApiSchemas } from '../../api/api-schemas';
+import { confirm } from '../../terminal/prompt';
+import type { Context } from '../shared/command';
+import { abortCommand } from '../../terminal/command-error';
+import { ignoreUnsupported, warnAboutFailedCheck } from './failed-checks';
+
+interface Draft {
+  readonly items?: readonly ApiSchemas['ChangesetItemRequestDto'][];
+}
+type BuildDraft = () => Draft | Promise<Draft>;
+
+/** Warns before a direct write that undoes only part of an approved change. On a terminal it also asks. */
+export async function confirmPartialUndo(
+  { api, out }: Pick<Context, 'api' | 'out'>,
+  buildDraft: BuildDraft,
+  isConfirmed: boolean,
+): Promise<void> {
+  const warnings = await findWarnings(api, buildDraft)
+    .catch(ignoreUnsupported)
+    .catch((error: unknown) => {
+      if (!(error instanceof ApiError) || error.isTemporary) throw error;
+      // The write that follows gets the same client errors, except for the size limit of a changeset.
+      if (error.status >= 500 || error.status === 413) warnAboutFailedCheck({ out }, 'a partial undo')(error);
+      return [];
+    });
+  if (!warnings?.length) return;
+  out.message(warnings.map((warning) => `Warning: ${warning}`));
+  if (!isConfirmed && process.stdin.isTTY === true && !(await confirm('Undo only this part?')))
+    abortCommand('failed', 'Nothing was changed.');
+}
+
+/** The dry run validates everything a second time, so it is skipped in a project that is not protected. */
+async function findWarnings(api: Context['api'], buildDraft: BuildDraft): Promise<readonly string[]> {
+  const { items = [] } = await buildDraft();
+  const [projectId, ...others] = new Set(items.map((item) => item.projectId));
+  if (projectId === undefined) return [];
+  if (others.length === 0) {
+    const { approvals } = await api.get<ApiSchemas['ProtectionDto']>(`/v1/projects/${projectId}/protection`);
+    if (!approvals) return [];
+  }
+  const body = { title: 'Preview', dryRun: true, items };
+  const dryRun = await api.check<ApiSchemas['ChangesetDryRunDto']>('/v1/changesets', body);
+  return dryRun.valid ? [...new Set(dryRun.items.flatMap(({ partlyUndoes }) => partlyUndoes?.message ?? []))] : [];
+}

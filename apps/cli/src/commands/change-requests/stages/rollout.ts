@@ -1,0 +1,112 @@
+import { ApiError } from '../../../api/api-error';
+import type { ApiSchemas } from '../../../api/api-schemas';
+import { shortId } from '../change-request';
+import { formatTime } from '../../../terminal/time-arguments';
+import { abortCommand } from '../../../terminal/command-error';
+import { formatCount } from '../../shared/output';
+import { formatCheck, formatSeconds, formatStages } from './stages';
+
+export type Rollout = ApiSchemas['RolloutDto'];
+export type RolloutSummary = ApiSchemas['RolloutSummaryDto'];
+
+export const rolloutId = ({ requestId }: RolloutSummary): string => shortId({ id: requestId });
+
+export const hasEnded = ({ state }: RolloutSummary): boolean => state === 'finished' || state === 'halted';
+
+/** Rethrows an error, and explains it if the server is too old to have the route. */
+export function rethrowIfUnsupported(error: unknown): never {
+  if (error instanceof ApiError && error.code === 'route-not-found')
+    abortCommand('failed', 'This server does not support rollouts or safeguards. Upgrade it first.');
+  throw error;
+}
+
+const maxListedNames = 20;
+
+function listNames(names: readonly string[], total = names.length): string {
+  const listed = names.slice(0, maxListedNames);
+  return `${listed.join(', ')}${total > listed.length ? ` and ${total - listed.length} more` : ''}`;
+}
+
+export function describeStage({ stages }: RolloutSummary, stage: number): string {
+  const { percent = 100, seconds = 0 } = stages[stage - 1] ?? {};
+  return `Stage ${stage} of ${stages.length}: ${percent}% for ${formatSeconds(seconds)}`;
+}
+
+export const describeCurrentStage = (rollout: Rollout): string =>
+  `${describeStage(rollout, rollout.stage)}, at least until ${formatTime(rollout.stageEndsAt)}`;
+
+export const describeHolderCounts = ({ apps }: Rollout): string =>
+  listNames(apps.map(({ app, holders, total }) => `${app} ${holders} of ${total}`));
+
+export function describeBystanders({ bystanders, bystanderCount }: Rollout): readonly string[] {
+  if (bystanderCount === 0) return [];
+  const names = bystanders.map(({ app, instance }) => `${app}/${instance}`);
+  return [
+    `${formatCount(bystanderCount, 'instance')} cannot take part, and will switch when the rollout finishes: ` +
+      listNames(names, bystanderCount),
+  ];
+}
+
+/** Lists the instances of each app that use or used the change, in groups of the same state. */
+const describeHolders = ({ apps }: Rollout): readonly string[] =>
+  apps.flatMap(({ app, holders, instances }) => {
+    const listed = instances.filter(({ state }) => state !== 'value');
+    const groups = ['rejected', 'silent', 'candidate', 'healthy', 'former'].flatMap((state) => {
+      const names = listed.filter((holder) => holder.state === state).map(({ instance }) => instance);
+      return names.length === 0 ? [] : `${listNames(names)}${state === 'former' ? '' : ` (${state})`}`;
+    });
+    if (holders > listed.length) groups.push(`${holders - listed.length} more`);
+    return groups.length === 0 ? [] : `  ${app}: ${groups.join('; ')}`;
+  });
+
+/** Describes the outcome of a rollout that has ended. */
+export function describeEnd(rollout: Rollout, targetFlags: string): readonly string[] {
+  const { state, stage, stages, reason, keys, unstaged } = rollout;
+  const id = rolloutId(rollout);
+  if (state === 'finished') {
+    if (unstaged) return [`Published ${listNames(keys)} without stages, because no instance could take part.`];
+    return [`Rollout ${id} finished. Published ${listNames(keys)}.`, ...(reason ? [`Finished early: ${reason}`] : [])];
+  }
+  const holders = describeHolders(rollout);
+  return [
+    `Rollout ${id} halted in stage ${stage} of ${stages.length}: ${reason ?? ''}`,
+    'The change was not published.',
+    ...(holders.length > 0 ? ['These instances had it. Restart any that read the value only once:', ...holders] : []),
+    `To see the change request, run: cg requests show ${id}${targetFlags}`,
+  ];
+}
+
+const describeChecks = (rollout: Rollout): readonly string[] =>
+  rollout.checks.flatMap(({ sentQuery, results, ...check }) => {
+    const last = results.at(-1);
+    const result = last ? `${last.outcome}, ${formatTime(last.at)}: ${last.detail}` : 'none yet';
+    return [
+      `Check ${formatCheck(check)}`,
+      ...(sentQuery === null ? [] : [`  sent as: ${sentQuery}`]),
+      ...(hasEnded(rollout) ? [] : [`  last result: ${result}`]),
+    ];
+  });
+
+export const describeEarlierHalt = ({ earlierReason }: Rollout): readonly string[] =>
+  earlierReason === null ? [] : [`An earlier attempt was halted: ${earlierReason}`];
+
+export function describeRollout(rollout: Rollout, projectLabel: string, targetFlags: string): readonly string[] {
+  const { title, state, keys, stages, startedAt, startedByName, waitingFor } = rollout;
+  const progress = hasEnded(rollout)
+    ? describeEnd(rollout, targetFlags)
+    : [
+        describeCurrentStage(rollout),
+        ...(waitingFor === null ? [] : [`Waiting: ${waitingFor}`]),
+        `Instances with the change: ${describeHolderCounts(rollout) || 'none'}`,
+        ...describeHolders(rollout),
+        ...describeBystanders(rollout),
+      ];
+  return [
+    `${title} (${rolloutId(rollout)}): ${state}`,
+    `  ${listNames(keys)} in ${projectLabel}, in stages ${formatStages(stages)}`,
+    `  started${startedByName ? ` by ${startedByName}` : ''} on ${formatTime(startedAt)}`,
+    ...describeEarlierHalt(rollout),
+    ...progress,
+    ...describeChecks(rollout),
+  ];
+}

@@ -1,0 +1,58 @@
+import type { Command } from 'commander';
+import { defineCommand, withContext } from '../shared/command';
+import { confirmDeletion } from '../deletions/deletion-preview';
+import { qualifiedName } from '../../api/find-project';
+import type { ChangeOptions } from '../change-requests/change-options';
+import { opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
+import { checkPendingRequests } from '../change-requests/affected-requests';
+import { applyOneOrOpenRequest } from '../change-requests/open-request';
+import { requireKey } from '../../api/config-path';
+import { configUrlPath, requireConfig } from '../shared/stored-config';
+
+interface Options extends ChangeOptions {
+  readonly yes?: true;
+}
+
+export const deleteCommand = (): Command =>
+  withChangeOptions(
+    defineCommand('delete', 'Delete a config. Its history is kept, so you can restore it', [
+      '# See which instances use the config',
+      'cg delete legacy-banner',
+      'cg delete legacy-banner --yes --note "No longer used"',
+    ]),
+    { canRollOut: false },
+  )
+    .argument('<key>', 'Config key')
+    .option('--yes', 'Confirm the deletion')
+    .action(
+      withContext(async (context, key: string, options: Options) => {
+        const { api, out, currentProject, targetFlags } = context;
+        const { note, emergency, confirm } = options;
+        const project = await currentProject();
+        const projectLabel = await qualifiedName(api, project);
+        const { version } = await requireConfig(api, project, requireKey(key));
+        const path = configUrlPath(project, key);
+        // A change request needs no --yes, because a reviewer confirms it.
+        const yes = options.yes ?? (opensChangeRequest(options) || undefined);
+        const config = { projectId: project.id, key };
+        const item = () => ({ ...config, operation: 'delete', expectedVersion: version }) as const;
+        if (!yes) await checkPendingRequests(context, options, { config, item });
+        await confirmDeletion(api, {
+          path,
+          description: `${key} (version ${version}) from ${projectLabel}`,
+          kind: 'config',
+          yes,
+        });
+        const isDeleted = await applyOneOrOpenRequest(
+          context,
+          options,
+          { title: `Delete ${key}`, note, config, item },
+          async () => {
+            await api.change('DELETE', path, undefined, { expectedVersion: version, note, emergency, confirm });
+            return true;
+          },
+        );
+        if (!isDeleted) return;
+        out.message(`Deleted ${key} from ${projectLabel}. To restore it, run: cg restore ${key}${targetFlags}`);
+      }),
+    );

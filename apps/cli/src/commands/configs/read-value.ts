@@ -1,0 +1,130 @@
+import { readFile as readFileBytes } from 'node:fs/promises';
+import { buffer } from 'node:stream/consumers';
+import type { FormatName, JsonValue } from '@config-guardian/values';
+import { formatOfFileName, jsonText, specialSpaceInName, textOf } from '@config-guardian/values';
+import { abortCommand } from '../../terminal/command-error';
+import { printMessage, toLines } from '../../terminal/terminal-text';
+import type { FileValue } from '../../files/file-formats';
+import { decodeConfigFile, fileFormats, readConfigFile } from '../../files/file-formats';
+import { FormatError } from '../../files/file-format';
+import { systemErrorReason } from '../../files/system-error';
+import { placeholderNames } from '../shared/templates';
+
+export interface InputValue extends FileValue {
+  /** How release 0.3.0 read the file, if that differs. See `chooseReading`. */
+  readonly legacy?: FileValue | undefined;
+  /** Returns where the value at a path is written, such as `app.toml, line 3`. Only for files of values. */
+  readonly locate?: ((tokens: readonly string[]) => string) | undefined;
+}
+
+interface ReadOptions {
+  readonly format?: FormatName | undefined;
+  /** Reads the input as text unless it has a known format, and returns it as a template. */
+  readonly template?: true | undefined;
+  /** Release 0.3.0 lacks this flag, so no pipeline that has it relies on how that release read an invalid file. */
+  readonly inferSchema?: true | undefined;
+}
+
+/** Reads a value from an argument or a file. */
+export async function readValue(
+  text: string | undefined,
+  file: string | undefined,
+  { format, template, inferSchema }: ReadOptions = {},
+): Promise<InputValue> {
+  if (file !== undefined && text !== undefined) abortCommand('failed', 'Specify either a value or a file, not both.');
+  const chosenFormat = format ?? (template && (formatOfFileName(file ?? '') ?? 'text'));
+  const input = file === undefined ? readArgument(text, chosenFormat) : await readFile(file, chosenFormat, inferSchema);
+  if (!template) return input;
+  const $template =
+    textOf(input.value) ??
+    abortCommand(
+      'failed',
+      '--template needs text, but the input was read as values. To store the whole file as a template, add --format ' +
+        'text. For a single field, write {"$template": "..."}.',
+    );
+  return { value: { $template }, isUntyped: false };
+}
+
+function readArgument(text: string | undefined, format: FormatName | undefined): InputValue {
+  if (text === undefined) return abortCommand('failed', 'Specify a value, or a file with -f.');
+  if (format === undefined) return { value: parseValue(text), isUntyped: false };
+  if (text === '') abortCommand('failed', emptyValueMessage);
+  return parseFile('the value', Buffer.from(text), format);
+}
+
+async function readFile(file: string, format: FormatName | undefined, isStrict = false): Promise<InputValue> {
+  const name = file === '-' ? 'standard input' : file;
+  const bytes = await (file === '-' ? buffer(process.stdin) : readFileBytes(file)).catch((error: unknown) =>
+    abortCommand('failed', `Cannot read ${name}: ${systemErrorReason(error as Error)}.`),
+  );
+  return parseFile(name, bytes, format, isStrict);
+}
+
+function parseFile(name: string, bytes: Buffer, requestedFormat: FormatName | undefined, isStrict = false): InputValue {
+  const atLine = (line: number | undefined): string => (line ? `${name}, line ${line}` : name);
+  try {
+    const { value, isUntyped, legacy, format, warnings } = readConfigFile(name, bytes, requestedFormat, { isStrict });
+    for (const { line, message } of warnings) printMessage(`Warning: ${atLine(line)}: ${message}`);
+    if (format === 'text')
+      return { value, isUntyped, legacy: legacy ?? (requestedFormat ? undefined : readLegacyScalar(value)) };
+    const locate = (tokens: readonly string[]): string =>
+      atLine(fileFormats[format].lineOf(decodeConfigFile(format, bytes).text, tokens));
+    return { value, isUntyped, legacy, locate };
+  } catch (error) {
+    if (!(error instanceof FormatError)) throw error;
+    const [first, ...rest] = toLines(error.lines);
+    return abortCommand('differs', [`${atLine(error.line)}: ${first}`, ...rest]);
+  }
+}
+
+/** Release 0.3.0 read a file with one line, such as version.txt, as a single value without the line ending. */
+function readLegacyScalar(text: JsonValue): FileValue | undefined {
+  const [, line] = (typeof text === 'string' && /^(.+)(?:\r?\n)?$/.exec(text)) || [];
+  if (line === undefined) return undefined;
+  try {
+    const { value } = readConfigFile('', Buffer.from(line));
+    const isFaithful = value === line || jsonText(value) === line;
+    return isFaithful && value !== text ? { value, isUntyped: false } : undefined;
+  } catch (error) {
+    if (error instanceof FormatError) return undefined;
+    throw error;
+  }
+}
+
+const emptyValueMessage = 'The value is empty. For an empty string, use \'""\'.';
+
+/**
+ * Matches a short commit hash such as 72044e0, which is kept as a string because JSON would parse it as the number
+ * 72044.
+ */
+const commitLikeNumber = /^(?=.{7,64}$)\d+e\d+$/;
+
+/** Shells strip quotes, so anything that is not JSON is treated as a string. */
+function parseValue(text: string): JsonValue {
+  if (text === '') abortCommand('failed', emptyValueMessage);
+  if (commitLikeNumber.test(text)) return text;
+  if (/^\s*[{["]/.test(text) || /^(?:-?\d[\d.eE+-]*|true|false|null)$/.test(text)) {
+    try {
+      return fileFormats.json.read(text);
+    } catch (error) {
+      // 1.2.3 and 2026-01-31 look like numbers, but are strings.
+      if (error instanceof FormatError && /^\s*[{["]/.test(text))
+        abortCommand('differs', [
+          `The value is not valid JSON: ${error.message}`,
+          ...(placeholderNames(text).length > 0 ? ['To store it as a template, add --template.'] : []),
+        ]);
+      if (!(error instanceof FormatError)) throw error;
+    }
+  }
+  const space = specialSpaceInName(text.charAt(0) + text.slice(-1));
+  if (space !== undefined)
+    abortCommand(
+      'failed',
+      `The value starts or ends with the special space character ${space}. Use a regular space, or pass a JSON ` +
+        'string to keep it: \'"..."\'',
+    );
+  // Most languages treat a non-empty string as true, so "False" would switch a flag on.
+  if (/^(?:true|false)$/i.test(text))
+    printMessage(`${text} is treated as the string "${text}". For a boolean, use ${text.toLowerCase()}.`);
+  return text;
+}

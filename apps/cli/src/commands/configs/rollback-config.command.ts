@@ -1,0 +1,246 @@
+import type { Command } from 'commander';
+import { isSameJsonValue } from '@config-guardian/values';
+import { applyProposal } from '../activity/proposal';
+import type { ConfirmableOptions, Proposal } from '../activity/proposal';
+import type { ApiSchemas } from '../../api/api-schemas';
+import { confirm } from '../../terminal/prompt';
+import { withChangeOptions } from '../change-requests/change-options';
+import { applyOneOrOpenRequest } from '../change-requests/open-request';
+import type { ChangesetItem } from '../change-requests/open-request';
+import { defineCommand, asOfOption, withContext, parsePositiveInteger } from '../shared/command';
+import type { Context } from '../shared/command';
+import { abortCommand } from '../../terminal/command-error';
+import { formatCount } from '../shared/output';
+import { remindToPromote } from '../shared/sibling-environments';
+import type { Project } from '../../api/find-project';
+import { removalLabels } from '../shared/removed-content';
+import { reportChangedSecrets, requireNoLaterRotation, warnAboutChangedSecrets } from '../secrets/changed-secrets';
+import { warnAboutReplacedReference } from '../secrets/reference-changes';
+import { requireKey } from '../../api/config-path';
+import { changesBetween, describeChanges } from '../shared/describe-changes';
+import { listRevisions } from '../shared/revisions';
+import type { Revision } from '../shared/revisions';
+import { findConfig, configUrlPath, holdsPlainData } from '../shared/stored-config';
+import type { StoredConfig } from '../shared/stored-config';
+
+interface Options extends ConfirmableOptions {
+  readonly withSchema?: true;
+  readonly asOf?: string;
+  readonly skipRemoved?: true;
+}
+
+export function rollbackCommand(): Command {
+  const command: Command = withChangeOptions(
+    defineCommand('rollback', 'Roll back to an earlier version or point in time, or restore a deleted config', [
+      '# Roll back to the previous content',
+      'cg rollback checkout',
+      '# Roll back to version 3',
+      'cg rollback checkout 3',
+      '# Roll back the whole project to two hours ago',
+      'cg rollback --as-of 2h --yes',
+      '# Restore a deleted config',
+      'cg restore legacy-banner',
+    ]),
+  )
+    .alias('restore')
+    .argument('[key]', 'Config key. With --as-of, defaults to all configs in the project')
+    .argument(
+      '[version]',
+      'Version to roll back to; defaults to the latest one that differs from the current version',
+      parsePositiveInteger,
+    )
+    .option('--with-schema', 'Also roll back to the schema of that version')
+    .addOption(asOfOption().conflicts('withSchema'))
+    .option('--skip-removed', 'With --as-of, skip the configs whose version was pruned or erased, and exit with 1')
+    .option(
+      '--yes',
+      'Confirm a rollback that deletes configs, covers the whole project, reverses a rollback or brings back a temporary value',
+    )
+    .addHelpText(
+      'after',
+      '\nA rollback also discards all later changes. To undo one change and keep the others, use cg undo.',
+    )
+    .action(
+      withContext(async (context, key: string | undefined, requestedVersion: number | undefined, options: Options) => {
+        if (options.asOf !== undefined && requestedVersion !== undefined)
+          return abortCommand('failed', 'Specify either a version or --as-of, not both.');
+        if (options.asOf !== undefined) return rollBackToTime(context, key, options.asOf, options);
+        if (options.skipRemoved) return abortCommand('failed', '--skip-removed requires --as-of.');
+        if (key === undefined)
+          return abortCommand(
+            'failed',
+            'Specify a config (cg rollback KEY), or use --as-of TIME to roll back the whole project.',
+          );
+        const { api, out, currentProject } = context;
+        const { note, withSchema, emergency } = options;
+        const project = await currentProject();
+        const current = await findConfig(api, project, requireKey(key));
+        const config = { projectId: project.id, key };
+        if (current && requestedVersion === undefined && command.parent?.args[0] === 'restore')
+          abortCommand(
+            'failed',
+            `${key} is not deleted. To return to an earlier version, run: cg rollback ${key}${context.targetFlags}`,
+          );
+        if (current && requestedVersion === undefined) await requireNoLaterRotation(context, project, current);
+        if (!current) {
+          const { version, content, schemaId } = await findVersionToRestore(context, project, key, requestedVersion);
+          const path = `/v1/projects/${project.id}/configs`;
+          const item = () => ({ ...config, operation: 'create', schemaId, content }) as const;
+          const change = { title: `Restore ${key}`, note, config, item, isRollback: true } as const;
+          const created = await applyOneOrOpenRequest(context, options, change, () =>
+            api.change<StoredConfig>('POST', path, { key, schemaId, content, note, emergency }),
+          );
+          if (!created) return;
+          out.object(created, `Restored ${key} from version ${version}. It is now at version ${created.version}.`);
+          return remindToPromote({ api, out }, project, [key]);
+        }
+        const targetVersion = requestedVersion ?? (await choosePreviousVersion(context, project, current, options));
+        const { version: expectedVersion } = current;
+        const { content, schemaId } = await api.get<ApiSchemas['RevisionDto']>(
+          `${configUrlPath(project, key)}/revisions/${targetVersion}`,
+        );
+        await warnAboutReplacedReference(context, project, current, content ?? null);
+        const item = (): ChangesetItem => ({
+          ...config,
+          operation: 'update',
+          expectedVersion,
+          content,
+          ...(withSchema && { schemaId }),
+        });
+        const title = `Roll back ${key} to version ${targetVersion}`;
+        const updatedConfig = await applyOneOrOpenRequest(
+          context,
+          options,
+          { title, note, config, item, isRollback: true },
+          () => {
+            const body = { targetVersion, expectedVersion, note, withSchema, emergency, confirm: options.confirm };
+            return api.change<StoredConfig>('POST', `${configUrlPath(project, key)}/rollback`, body);
+          },
+        );
+        if (!updatedConfig) return;
+        const lines = describeChanges(changesBetween(current.content, updatedConfig.content), {
+          isPlainData: holdsPlainData(updatedConfig),
+        }).map((line) => `  ${line}`);
+        out.object(updatedConfig, [
+          `Rolled back ${key} to version ${targetVersion}. It is now at version ${updatedConfig.version}.`,
+          ...lines,
+        ]);
+        if (project.parentId !== null)
+          out.message(
+            'Rolled-back values that came from the base project return with the next promotion, unless you change them there.',
+          );
+        await warnAboutChangedSecrets(context, project, updatedConfig, targetVersion);
+        await remindToPromote({ api, out }, project, [key]);
+      }),
+    );
+  return command;
+}
+
+/** Rolls back to a point in time: configs created since then are deleted, and deleted ones are restored. */
+async function rollBackToTime(context: Context, key: string | undefined, at: string, options: Options): Promise<void> {
+  const { id, name } = await context.currentProject();
+  const keys = key === undefined ? undefined : [requireKey(key)];
+  const changedSecrets = new Set<string>();
+  const skippedKeys = new Set<string>();
+  const propose = async (after?: Proposal['items'][number]): Promise<Proposal> => {
+    const path = `/v1/projects/${id}/restorations`;
+    const body = { at, keys, after: after?.key, skipRemoved: options.skipRemoved };
+    const batch = await context.api.check<ApiSchemas['RestorationDto']>(path, body);
+    for (const secret of batch.changedSecrets ?? []) changedSecrets.add(secret);
+    for (const skipped of batch.skippedKeys ?? []) {
+      if (!skippedKeys.has(skipped))
+        context.out.message(`Skipping ${skipped}: its content from that time was pruned or erased.`);
+      skippedKeys.add(skipped);
+    }
+    return batch;
+  };
+  const proposal = await propose();
+  const needsYes = key === undefined || proposal.items.some(({ operation }) => operation === 'delete');
+  const title = `${skippedKeys.size > 0 ? 'Partly roll' : 'Roll'} back ${key ?? name} to ${at}`;
+  const emptyMessage =
+    changedSecrets.size + skippedKeys.size > 0
+      ? 'There is nothing to roll back.'
+      : `${key ?? name} has not changed since then.`;
+  await applyProposal(context, options, {
+    title,
+    proposal,
+    proposeRest: propose,
+    needsConfirmation: needsYes,
+    emptyMessage,
+  }).finally(() => reportChangedSecrets(context, [...changedSecrets]));
+  if (skippedKeys.size > 0)
+    abortCommand('differs', [
+      `Incomplete: skipped ${formatCount(skippedKeys.size, 'config')}: ${[...skippedKeys].join(', ')}.`,
+      `To list the versions that remain, run: cg history KEY${context.targetFlags}`,
+    ]);
+}
+
+/** Returns the previous version. If the last change was a rollback, that is the version it rejected, so this warns. */
+async function choosePreviousVersion(
+  context: Context,
+  project: Project,
+  current: StoredConfig,
+  { withSchema, yes }: Options,
+): Promise<number> {
+  const { api, out, targetFlags } = context;
+  const { key } = current;
+  const isCurrent = ({ content = null, schemaId, contentRemoved }: Revision): boolean =>
+    !contentRemoved && isSameJsonValue(content, current.content) && (!withSchema || schemaId === current.schemaId);
+  const revisions = listRevisions(api, project, key, { pageSize: 20, content: true });
+  const findNext = async (matches: (revision: Revision) => boolean): Promise<Revision | undefined> => {
+    for (let next = await revisions.next(); !next.done; next = await revisions.next())
+      if (next.value.version <= current.version && next.value.operation !== 'delete' && matches(next.value))
+        return next.value;
+    return undefined;
+  };
+  // Some versions, such as most promotions, leave the content unchanged. The oldest of them made the last change.
+  const unchanged: Revision[] = [];
+  const previous = await findNext((revision) => !(isCurrent(revision) && unchanged.push(revision)));
+  if (!previous) return abortCommand('failed', `Cannot roll back ${key}: it has never had a different value.`);
+  await requireContent(context, project, key, previous);
+  if (unchanged.at(-1)?.operation !== 'rollback') return previous.version;
+
+  const older =
+    (await findNext(isCurrent)) && (await findNext((revision) => !isCurrent(revision) && !revision.contentRemoved));
+  out.message([
+    `The last change to ${key} was a rollback from version ${previous.version}. Rolling back again returns to that version.`,
+    ...(older ? [`To go further back instead, run: cg rollback ${key} ${older.version}${targetFlags}`] : []),
+  ]);
+  if (!yes && process.stdin.isTTY === true && !(await confirm(`Return to version ${previous.version}?`)))
+    abortCommand('failed', 'Nothing was changed.');
+  return previous.version;
+}
+
+async function findVersionToRestore(
+  context: Context,
+  project: Project,
+  key: string,
+  requestedVersion: number | undefined,
+): Promise<Revision> {
+  for await (const revision of listRevisions(context.api, project, key, { pageSize: 20, content: true }))
+    if (revision.operation !== 'delete' && (requestedVersion === undefined || revision.version === requestedVersion))
+      return requireContent(context, project, key, revision);
+  const missing = requestedVersion === undefined ? `a config "${key}"` : `a version ${requestedVersion} of "${key}"`;
+  return abortCommand('failed', `${project.name} has never had ${missing}. Run \`cg list\` to see its configs.`);
+}
+
+/** Fails if the version's content is gone. An older version is only suggested, because the user did not ask for it. */
+async function requireContent(
+  { api, targetFlags }: Context,
+  project: Project,
+  key: string,
+  revision: Revision,
+): Promise<Revision> {
+  if (!revision.contentRemoved) return revision;
+  const problem = `Nothing was changed: the content of version ${revision.version} of ${key} was ${removalLabels[revision.contentRemoved]}.`;
+  for await (const { version, operation, contentRemoved } of listRevisions(api, project, key, { content: false }))
+    if (version < revision.version && operation !== 'delete' && !contentRemoved)
+      abortCommand('failed', [
+        problem,
+        `To use the closest earlier version that remains, run: cg rollback ${key} ${version}${targetFlags}`,
+      ]);
+  return abortCommand('failed', [
+    problem,
+    `No earlier version remains. Write the values again with cg set, or list the versions: cg history ${key}${targetFlags}`,
+  ]);
+}

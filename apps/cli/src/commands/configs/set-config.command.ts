@@ -1,0 +1,331 @@
+import type { Command } from 'commander';
+import { Option } from 'commander';
+import { describeDuplicateProperties } from '@config-guardian/protocols';
+import {
+  formatNames,
+  hasTemplateConstructs,
+  isJsonArray,
+  isSameJsonValue,
+  jsonText,
+  pointerOf,
+  shorten,
+  textOf,
+  tokensOf,
+  valueAt,
+} from '@config-guardian/values';
+import type { FormatName, JsonValue } from '@config-guardian/values';
+import { guessTypes } from '@config-guardian/values/formats';
+import type { Context } from '../shared/command';
+import { defineCommand, withContext } from '../shared/command';
+import { abortCommand } from '../../terminal/command-error';
+import type { ChangeOptions } from '../change-requests/change-options';
+import { hasTime, withChangeOptions } from '../change-requests/change-options';
+import { dryRunItems, findSchedules } from '../change-requests/affected-requests';
+import type { ChangeRequestDetails } from '../change-requests/change-request';
+import type { ChangesetItem } from '../change-requests/open-request';
+import { formatTime } from '../../terminal/time-arguments';
+import type { Project } from '../../api/find-project';
+import { patchForSet } from './config-patch';
+import { applyOneOrOpenRequest } from '../change-requests/open-request';
+import { requireSecret } from '../shared/missing-secrets';
+import { hasUnresolvedReferences, requireReferencesKept, warnAboutExposedValues } from '../secrets/reference-changes';
+import { findInferredSchema, inferredSchemaOf, withInferredSchema } from './inferred-schema';
+import { describePlainPlaceholder, placeholderNames } from '../shared/templates';
+import { chooseReading } from './choose-reading';
+import type { ConfigPath } from '../../api/config-path';
+import { parseConfigPath, withValue } from '../../api/config-path';
+import { remindToPromote } from '../shared/sibling-environments';
+import { findSchema, describeAvailableSchemas } from './find-schema';
+import type { InputValue } from './read-value';
+import { readValue } from './read-value';
+import type { StoredConfig } from '../shared/stored-config';
+import { describeDeletion, findConfig, configUrlPath, requireConfig, holdsPlainData } from '../shared/stored-config';
+import { changesBetween, describeChanges } from '../shared/describe-changes';
+import { describeNewCiphers } from './spring-warnings';
+import type { ValueDestination } from './infer-types';
+import { wholeContent } from './infer-types';
+
+interface Options extends ChangeOptions {
+  readonly file?: string;
+  readonly format?: FormatName;
+  readonly template?: true | undefined;
+  readonly schema?: string;
+  readonly inferSchema?: true;
+  readonly secret?: string;
+  readonly plain?: true;
+}
+
+export const setCommand = (): Command =>
+  withChangeOptions(
+    defineCommand('set', 'Create or update a config, or set one of its values', [
+      '# Change one value',
+      "cg set 'checkout#/port' 9090",
+      '# Create a config from a file',
+      'cg set checkout -f checkout.yaml --schema service',
+      '# Create a config and a schema for it',
+      'cg set billing -f application.properties --infer-schema',
+      '# Store any file byte for byte',
+      'cg set nginx.conf -f sites-enabled/default --format text',
+      '# Put a secret inside a string',
+      "cg set 'checkout#/db' 'postgres://shop:{{secret db-password | url}}@db/shop' --template",
+      '# Reference a secret',
+      "cg set 'checkout#/password' --secret db-password",
+      '# Turn on a feature flag for two hours',
+      "cg set 'flags#/newCart' true --until +2h",
+      '# Keep it on permanently',
+      "cg set 'flags#/newCart' true",
+      '# Try a value on a tenth of the instances first',
+      "cg set 'checkout#/poolSize' 50 --stages 10%/10m,100%/10m",
+    ]),
+  )
+    .argument('<key>', "Config key, such as checkout, or a path inside it, such as 'checkout#/port'")
+    .argument('[value]', 'JSON value. Anything that does not look like JSON is stored as a string')
+    .option('-f, --file <file>', 'Read the value from a file, or - for standard input. Its name decides the format')
+    .addOption(
+      new Option('--format <format>', 'Format of the file or value. text is stored byte for byte').choices(formatNames),
+    )
+    .option('--template', 'Store the text as a template, in which services get the value of each {{secret NAME}}')
+    .addOption(
+      new Option(
+        '--secret <name>',
+        'Set the value to a reference to this secret, which is only resolved for services',
+      ).conflicts(['format', 'template']),
+    )
+    .addOption(
+      new Option(
+        '--plain',
+        'Allow replacing a secret reference or a template with plain text that all project members can read',
+      ).conflicts('template'),
+    )
+    .option('--schema <name>', 'Schema of a new config, or a different schema for an existing one')
+    .addOption(
+      new Option(
+        '--infer-schema',
+        'For a new config, create the schema PROJECT.KEY from the types of its values',
+      ).conflicts('schema'),
+    )
+    .action(withContext(setValue));
+
+async function setValue(context: Context, target: string, text: string | undefined, flags: Options): Promise<void> {
+  const { api, out, currentProject } = context;
+  const configPath = parseConfigPath(target);
+  const requested = await readInput(text, flags);
+  const project = await currentProject();
+  const templateSource = flags.template && textOf(requested.value);
+  const secret = flags.secret ?? placeholderNames(templateSource ?? '')[0];
+  if (secret !== undefined) await requireSecret(context, project, secret);
+  const current = await findConfig(api, project, configPath.key);
+  // The server would store a new template without placeholders as an object.
+  const isOnlyText = templateSource !== undefined && !hasTemplateConstructs(templateSource) && !current?.hasTemplates;
+  if (isOnlyText) out.message('The text has no {{secret NAME}}, so it is stored as plain text.');
+  const input = isOnlyText ? { ...requested, value: templateSource } : requested;
+  const options = isOnlyText ? { ...flags, template: undefined } : flags;
+  const schemaId = options.schema === undefined ? undefined : await findSchema(api, options.schema);
+  if (!current) await createConfig(context, { project, configPath, input, schemaId }, options);
+  else {
+    if (options.inferSchema) out.message(`${current.key} already exists, so it keeps its schema.`);
+    const value = await chooseReading(context, schemaId ?? current.schemaId, input, toDestination(current, configPath));
+    const assignment = { project, current, target, configPath, value, schemaId, locate: locatorOf(input, configPath) };
+    await updateConfig(context, await withTemporaryEntry(context, assignment, options), options);
+  }
+  const editsTemplate = configPath.tokens.at(-1) === '$template';
+  if (!options.plain && !editsTemplate) out.message(describePlainPlaceholder(input.value, 'add --template.'));
+}
+
+interface Creation {
+  readonly project: Project;
+  readonly configPath: ConfigPath;
+  readonly input: InputValue;
+  readonly schemaId: string | undefined;
+}
+
+async function createConfig(context: Context, creation: Creation, options: Options): Promise<void> {
+  const { api, out } = context;
+  const { project, configPath, input } = creation;
+  const { key } = configPath;
+  const { note, emergency, confirm } = options;
+  const isWholeConfig = configPath.tokens.length === 0;
+  if (!isWholeConfig || !(creation.schemaId || options.inferSchema)) {
+    const deletionHint = await describeDeletion(api, project, key);
+    if (deletionHint !== undefined) abortCommand('failed', `${project.name} has no config "${key}". ${deletionHint}`);
+    if (!isWholeConfig) abortCommand('failed', `Cannot set a path because ${project.name} has no config "${key}".`);
+    abortCommand(
+      'failed',
+      `${project.name} has no config "${key}". To create it, specify its schema with --schema NAME, or add ` +
+        `--infer-schema to create one from the content. ${await describeAvailableSchemas(api)}`,
+    );
+  }
+  const config = { projectId: project.id, key };
+  out.message(describeNewCiphers(key, input.value, undefined));
+  const submit = (schemaId: string, content: JsonValue): Promise<StoredConfig | undefined> => {
+    const item = () => ({ ...config, operation: 'create', schemaId, content }) as const;
+    const change = { title: `Create ${key}`, note, config, item, locate: locatorOf(input, configPath) };
+    const body = { key, schemaId, content, note, emergency, confirm };
+    return applyOneOrOpenRequest(context, options, change, () =>
+      api.change<StoredConfig>('POST', `/v1/projects/${project.id}/configs`, body),
+    );
+  };
+  const submitWith = async (schemaId: string): Promise<StoredConfig | undefined> =>
+    submit(schemaId, await chooseReading(context, schemaId, input, wholeContent(undefined)));
+  const submitWithInferredSchema = async (): Promise<StoredConfig | undefined> => {
+    const schema = await findInferredSchema(context, project, key);
+    if (schema.existingId !== undefined) {
+      out.message(`Using the existing schema ${schema.name}.`);
+      return submitWith(schema.existingId);
+    }
+    const content = input.isUntyped ? guessTypes(input.value) : input.value;
+    return withInferredSchema(context, schema, { ...config, content }, (schemaId) => submit(schemaId, content));
+  };
+  const created = await (creation.schemaId ? submitWith(creation.schemaId) : submitWithInferredSchema());
+  if (!created) return;
+  out.object(created, `Created ${key} at version ${created.version}.`);
+  requireActiveTemplate(created, options);
+  await remindToPromote({ api, out }, project, [key]);
+}
+
+type Locator = ((pointer: string) => string | undefined) | undefined;
+
+/** Maps a pointer into the config's content to the file and line of that value. */
+const locatorOf = ({ locate }: InputValue, { tokens }: ConfigPath): Locator =>
+  locate &&
+  ((pointer) => {
+    const path = tokensOf(pointer) ?? [];
+    const isInFile = tokens.every((token, depth) => token === path[depth] || token === '-');
+    return isInFile && path.length > tokens.length ? locate(path.slice(tokens.length)) : undefined;
+  });
+
+interface Assignment {
+  readonly project: Project;
+  readonly current: StoredConfig;
+  /** The config or path, as the user typed it. */
+  readonly target: string;
+  readonly configPath: ConfigPath;
+  readonly value: JsonValue;
+  readonly schemaId: string | undefined;
+  readonly locate: Locator;
+}
+
+/** Appending an entry that is already there temporarily extends it or makes it permanent, instead of adding a copy. */
+async function withTemporaryEntry(context: Context, assignment: Assignment, { at }: Options): Promise<Assignment> {
+  const { project, current, configPath, value } = assignment;
+  const listTokens = configPath.tokens.slice(0, -1);
+  const list = valueAt(current.content, listTokens);
+  if (at !== undefined || configPath.tokens.at(-1) !== '-' || !isJsonArray(list)) return assignment;
+  const index = list.findLastIndex((entry) => isSameJsonValue(entry, value));
+  if (index < 0) return assignment;
+  const tokens = [...listTokens, String(index)];
+  const patch = [{ op: 'replace', path: pointerOf(tokens), value }] as const;
+  const item = { projectId: project.id, key: current.key, operation: 'patch', patch } as const;
+  const isTemporary = await takesOverTemporaryValue(context, current, item);
+  return isTemporary ? { ...assignment, configPath: { ...configPath, tokens } } : assignment;
+}
+
+async function updateConfig(context: Context, assignment: Assignment, options: Options): Promise<void> {
+  const { api, out } = context;
+  const { project, current, target, configPath, value, schemaId, locate } = assignment;
+  const { key, tokens } = configPath;
+  const { note, emergency, confirm } = options;
+  const content = withValue(current.content, configPath, value);
+  if (!options.plain) await requireReferencesKept(context, project, current, content);
+  for (const warning of describeDuplicateProperties(key, content)) out.message(`Warning: ${warning}`);
+  out.message(describeNewCiphers(key, content, current.content));
+  const changesSchema = schemaId !== undefined && schemaId !== current.schemaId;
+  const isEqual = !changesSchema && isSameJsonValue(current.content, content);
+  const activatesReferences = isEqual && (await hasUnresolvedReferences(context, project, current));
+  if (isEqual) requireActiveTemplate(current, options);
+  const config = { projectId: project.id, key };
+  const changes = { content, expectedVersion: current.version, ...(changesSchema && { schemaId }) };
+  const update = { ...config, operation: 'update', ...changes } as const;
+  const patch =
+    changesSchema || activatesReferences
+      ? undefined
+      : patchForSet(current.content, update, { tokens, value, includesUnchanged: isEqual || hasTime(options) });
+  // A placeholder is a string on purpose. Other type errors are usually mistakes in the value, not in the schema.
+  const inferredSchema =
+    !changesSchema && jsonText(value).includes('${') ? inferredSchemaOf(project, current) : undefined;
+  const change = { title: `Change ${target}`, note, config, item: () => update, patch, locate, inferredSchema };
+  const keepsValue = isEqual && !activatesReferences;
+
+  if (keepsValue && !hasTime(options)) {
+    const isTakeover = patch !== undefined && (await takesOverTemporaryValue(context, current, patch));
+    // An emergency patch stops the schedules of its paths even if it changes nothing.
+    const mayStopSchedule = emergency !== undefined && (await findSchedules(context, config)).length > 0;
+    if (!patch || !(isTakeover || mayStopSchedule)) return reportUnchanged(context, current);
+    const title = shorten(isTakeover ? `Make ${target} permanent` : `Keep ${target}`, 200);
+    const isApplied = await applyOneOrOpenRequest(context, options, { ...change, title }, () =>
+      api.change<object>('POST', '/v1/changesets', { title, note, emergency, confirm, items: [patch] }),
+    );
+    if (!isApplied) return;
+    const permanent = await requireConfig(api, project, key);
+    if (!isTakeover) return reportUnchanged(context, permanent);
+    return out.object(permanent, `Made the temporary value of ${target} permanent (version ${permanent.version}).`);
+  }
+
+  const describeOutcome = (request: ChangeRequestDetails) =>
+    keepsValue ? describeEqualValue(assignment, request) : [];
+  const updatedConfig = await applyOneOrOpenRequest(context, options, { ...change, describeOutcome }, () =>
+    api.change<StoredConfig>('PUT', configUrlPath(project, key), { ...changes, note, emergency, confirm }),
+  );
+  if (!updatedConfig) return;
+  const appliedChanges = changesBetween(current.content, content);
+  const schemaLines = changesSchema ? [`schema changed to ${options.schema}`] : [];
+  const lines = [
+    ...schemaLines,
+    ...describeChanges(appliedChanges, { isPlainData: holdsPlainData(updatedConfig) }),
+  ].map((line) => `  ${line}`);
+  out.object(updatedConfig, [`Updated ${key} to version ${updatedConfig.version}.`, ...lines]);
+  requireActiveTemplate(updatedConfig, options);
+  warnAboutExposedValues(context, key, appliedChanges);
+  await remindToPromote({ api, out }, project, [key]);
+}
+
+/** A patch that sets the current value creates a version only if a temporary change owns that value. */
+async function takesOverTemporaryValue(
+  context: Context,
+  current: StoredConfig,
+  patch: ChangesetItem,
+): Promise<boolean> {
+  if (current.until === undefined) return false;
+  const [preview] = await dryRunItems(context, [patch]);
+  return preview !== undefined && preview.version !== null && preview.version !== preview.previousVersion;
+}
+
+/** An older server stores a template as an ordinary object, and so does a config that already has such data. */
+function requireActiveTemplate({ key, hasTemplates }: StoredConfig, { template }: Options): void {
+  if (template && !hasTemplates)
+    abortCommand(
+      'differs',
+      `The server stored the template in ${key} as plain data, so services get it unresolved. Templates need ` +
+        'release 0.4.0, and a config without "$template" fields from an earlier release.',
+    );
+}
+
+function reportUnchanged({ out }: Context, current: StoredConfig): void {
+  const { key, version, until } = current;
+  out.message(`${key} already has this value (version ${version}).`);
+  if (until !== undefined) out.message(`A temporary change of ${key} still expires on ${formatTime(until)}.`);
+  out.object(current, '');
+}
+
+/** Explains the effect of a scheduled or temporary change that sets the current value. */
+function describeEqualValue({ target, current }: Assignment, request: ChangeRequestDetails): readonly string[] {
+  const { state, until, publishAt, isLive } = request;
+  if (publishAt !== null) return [`${target} has this value now, and is set to it again at the scheduled time.`];
+  if (state !== 'published' && state !== 'ended') return [];
+  if (!isLive || until === null) return [`${target} already has this value, so there is nothing to expire.`];
+  const verb = current.until !== undefined && until < current.until ? 'Shortened' : 'Extended';
+  return [`${verb} the temporary value of ${target}. It still returns to its original value.`];
+}
+
+function readInput(text: string | undefined, options: Options): Promise<InputValue> {
+  const { file, secret } = options;
+  if (secret === undefined) return readValue(text, file, options);
+  if (text !== undefined || file !== undefined) abortCommand('failed', 'Specify either a value or --secret, not both.');
+  return Promise.resolve({ value: { $secret: secret }, isUntyped: false });
+}
+
+const toDestination = ({ content }: StoredConfig, configPath: ConfigPath): ValueDestination => ({
+  tokens: configPath.tokens,
+  current: valueAt(content, configPath.tokens),
+  contentWith: (value) => withValue(content, configPath, value),
+});

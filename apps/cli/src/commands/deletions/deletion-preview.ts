@@ -1,0 +1,97 @@
+import type { ApiSchemas } from '../../api/api-schemas';
+import type { Api } from '../../api/api';
+import { ApiError } from '../../api/api-error';
+import { formatCount } from '../shared/output';
+import { abortCommand } from '../../terminal/command-error';
+import { hangingIndent } from '../../terminal/terminal-text';
+
+/** The server's preview of what a deletion would remove. `configs` and `instances` are counts. */
+export type DeletionPreview = ApiSchemas['DeletionPreviewDto'];
+
+/** Returns undefined if the node runs an older release that does not support previews. */
+export async function previewDeletion(api: Api, path: string): Promise<DeletionPreview | undefined> {
+  try {
+    return await api.previewDeletion<DeletionPreview | undefined>(path);
+  } catch (error) {
+    const isUnsupported = error instanceof ApiError && ['validation-failed', 'version-conflict'].includes(error.code);
+    if (isUnsupported) return undefined;
+    throw error;
+  }
+}
+
+/**
+ * Determines what a preview reports: service instances only use projects and configs, and only projects contain
+ * configs.
+ */
+export type ResourceKind = 'project' | 'config' | 'other';
+
+/** Describes what else is deleted with a resource, and how many instances use it. */
+export function describeUsage(preview: DeletionPreview | undefined, kind: ResourceKind): readonly string[] {
+  if (preview?.changeRequests)
+    return [`${formatCount(preview.changeRequests, 'open change request')} cannot be published without it.`];
+  if (kind === 'other') return [];
+  if (!preview) return ['This server cannot report usage.'];
+  const { configs, environments, unreachableNodes = [] } = preview;
+  const warnings = unreachableNodes.map(describeUnreachableNode);
+  if (kind === 'config')
+    return [
+      `In use by ${describeInstances(countBaseInstances(preview))}.`,
+      ...environments.map(
+        ({ name, instances }) =>
+          `It remains in ${name}, in use by ${describeInstances(instances)}, until the deletion is promoted.`,
+      ),
+      ...warnings,
+    ];
+  return [
+    ...(configs > 0 ? [`It has ${formatCount(configs, 'config')}.`] : []),
+    ...environments.map(
+      (environment) =>
+        `${environment.name}: ${formatCount(environment.configs, 'config')}, ${describeInstances(environment.instances)}.`,
+    ),
+    `In use by ${describeInstances(preview.instances)}.`,
+    ...warnings,
+  ];
+}
+
+/** Counts the instances that read the base project rather than one of its environments. */
+export const countBaseInstances = ({
+  instances,
+  environments,
+}: Pick<DeletionPreview, 'instances' | 'environments'>): number =>
+  environments.reduce((remaining, environment) => remaining - environment.instances, instances);
+
+/** Warns that an instance count may be incomplete. A node that has just started does not know its clients yet. */
+export const describeUnreachableNode = (node: string): string =>
+  `There may be more: ${node} is unreachable or has just started.`;
+
+export const describeInstances = (instanceCount: number): string =>
+  instanceCount === 0
+    ? 'no running instances'
+    : instanceCount === 1
+      ? '1 running instance'
+      : `${instanceCount} running instances`;
+
+interface Deletion {
+  readonly path: string;
+  /** A description for messages, such as `the project shop`. */
+  readonly description: string;
+  readonly kind: ResourceKind;
+  readonly yes: true | undefined;
+}
+
+/**
+ * Returns the preview if `--yes` was passed. Otherwise fails with a description of what would be deleted and what uses
+ * it.
+ */
+export async function confirmDeletion(
+  api: Api,
+  { path, description, kind, yes }: Deletion,
+): Promise<DeletionPreview | undefined> {
+  const preview = await previewDeletion(api, path);
+  if (!yes)
+    abortCommand(
+      'failed',
+      hangingIndent([`This would delete ${description}.`, ...describeUsage(preview, kind), 'Add --yes to confirm.']),
+    );
+  return preview;
+}

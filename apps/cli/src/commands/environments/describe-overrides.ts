@@ -1,0 +1,72 @@
+import { overridesIn, textOf } from '@config-guardian/values';
+import type { MaybeJson } from '@config-guardian/values';
+import type { ApiSchemas } from '../../api/api-schemas';
+import { formatShortValue, formatShortValuePair } from '../shared/output';
+import type { Lines } from '../../terminal/terminal-text';
+import { describeChanges } from '../shared/describe-changes';
+
+/**
+ * A value that an environment overrides. `parentValue` is the base project's value, `combines` is the number of
+ * overrides that a summary entry stands for, and `isCut` means that the server omitted the values.
+ */
+export type Override = ApiSchemas['OverrideOfConfigDto'];
+
+interface OverrideValues {
+  readonly pointer: string;
+  readonly value?: MaybeJson;
+  readonly parentValue?: MaybeJson;
+}
+
+const describeCount = (count: number): string =>
+  count === 1 ? '1 override, not listed' : `${count} overrides, too many to list`;
+
+const maxDiffLines = 40;
+
+/** Returns the diff from the base project's multiline text to the override. Undefined for any other value. */
+function describeTextOverride({ pointer, value, parentValue }: OverrideValues) {
+  const texts = [parentValue, value].map(textOf);
+  if (texts.includes(undefined) || !texts.some((text) => text?.includes('\n'))) return undefined;
+  const lines = describeChanges([{ pointer: '', kind: 'changed', before: parentValue, after: value }]);
+  const shown = lines.length > maxDiffLines ? [...lines.slice(0, maxDiffLines), '… (diff shortened)'] : lines;
+  return { pointer: pointer.replace(/\/\$template$/, ''), diff: shown.map((line) => `  ${line}`) };
+}
+
+/** Describes an override that survives a promotion. */
+export function describeKeptOverride(
+  environment: string,
+  override: Omit<Override, 'value' | 'parentValue'> & OverrideValues,
+): Lines {
+  const { key, pointer, value, parentValue, combines, isCut } = override;
+  const text = describeTextOverride(override);
+  if (text)
+    return [`${environment} keeps its override of ${key}${text.pointer}, which differs from the base:`, ...text.diff];
+  if (combines !== undefined) return `${environment} keeps its overrides in ${key}: ${describeCount(combines)}.`;
+  // If both projects created the config, the server reports it as a whole, but only the differing fields are overrides.
+  const fields = pointer === '' ? overridesIn(parentValue, value) : [];
+  if (fields.some((field) => field.pointer !== ''))
+    return fields.flatMap((field) => describeKeptOverride(environment, { key, ...field }));
+  const subject = `${environment} keeps its override of ${key}${pointer}`;
+  if (isCut) return `${subject} (values omitted).`;
+  if (value === undefined) return `${subject}: removed, not ${formatShortValue(parentValue)}.`;
+  if (parentValue === undefined) return `${subject}: ${formatShortValue(value)} (not in the base project).`;
+  return `${subject}: ${formatShortValuePair(value, parentValue).join(', not ')}.`;
+}
+
+/** Describes an override that a promotion removes because the base project now has the same value. */
+export function describeRemovedOverride({ key, pointer, value, combines, isCut }: Override): string {
+  if (combines !== undefined) return `Overrides in ${key} now match the base project: ${describeCount(combines)}.`;
+  return `Removed the override of ${key}${pointer}: the base project now has the same value${isCut ? '' : `, ${formatShortValue(value)}`}.`;
+}
+
+/** Describes an override of the source environment that a promotion does not copy. */
+export function describeLeftBehind(override: Override): Lines {
+  const { key, pointer, value, parentValue, combines, isCut } = override;
+  const text = describeTextOverride(override);
+  if (text) return [text.pointer === '' ? key : `${key}#${text.pointer}`, ...text.diff];
+  if (combines !== undefined) return `${key}: ${describeCount(combines)}`;
+  const path = pointer === '' ? key : `${key}#${pointer}`;
+  if (isCut) return `${path} (values omitted)`;
+  if (value === undefined) return `${path} (${pointer === '' ? 'deleted' : 'removed'})`;
+  if (parentValue === undefined) return `${path} ${formatShortValue(value)} (not in the base project)`;
+  return `${path} ${formatShortValuePair(value, parentValue).join(', not ')}`;
+}

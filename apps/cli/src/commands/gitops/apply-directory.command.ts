@@ -1,0 +1,354 @@
+import { isSameJsonValue, tokensOf, valueAt } from '@config-guardian/values';
+import type { Command } from 'commander';
+import type { ApiSchemas } from '../../api/api-schemas';
+import type { Context } from '../shared/command';
+import { defineCommand, withContext } from '../shared/command';
+import type { Output } from '../shared/output';
+import { formatCount } from '../shared/output';
+import { configUrlPath } from '../shared/stored-config';
+import { describeInstances, countBaseInstances, previewDeletion } from '../deletions/deletion-preview';
+import { remindToPromote } from '../shared/sibling-environments';
+import type { ChangeOptions } from '../change-requests/change-options';
+import { opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
+import type { ChangesetItem, RequestDraft } from '../change-requests/open-request';
+import { previewItems, reportStoppedSchedules, warnAboutAffectedRequests } from '../change-requests/affected-requests';
+import type { ChangeRequest } from '../change-requests/change-request';
+import { warnAboutExpiries } from '../change-requests/expiry-warnings';
+import { warnAboutFailedCheck } from '../change-requests/failed-checks';
+import { listPendingIfPossible, reportRunningChanges } from '../change-requests/remaining-requests';
+import { patchForEdit } from '../configs/config-patch';
+import { approvalHint, applyOrOpenRequest } from '../change-requests/open-request';
+import type { CreatedSchema } from '../configs/inferred-schema';
+import { warnAboutExposedValues, warnAboutPlainReplacements } from '../secrets/reference-changes';
+import { formatCommitNote } from './applied-commits';
+import type { Part } from './changeset-parts';
+import { requireOnePart, sendParts, splitIntoParts, validateParts } from './changeset-parts';
+import type { Comparison, Difference } from './compare-directory';
+import {
+  compareDirectory,
+  listDifferences,
+  describeDifferences,
+  convertUntypedValues,
+  findTemporaryDeletions,
+  warnAboutFiles,
+  warnAboutTemporaryMatches,
+} from './compare-directory';
+import { requireNoConflict } from './conflicts';
+import { earlierAppliesIn, reportEarlierApplies } from './earlier-applies';
+import { findInsertions, replaceObjects } from './field-order';
+import { parseDirectory, readDirectory } from './local-configs';
+import {
+  isAlreadyRequested,
+  formatMergeNote,
+  describeOrigin,
+  applyTitlePrefix,
+  withdrawEarlierRequest,
+} from './merged-commits';
+import { SchemasFile } from './schemas-file';
+import type { Step } from './plan';
+import { createProposedSchemas, deleteUnusedSchemas } from './proposed-schemas';
+import { recordApplied, recordRequested, recordSent } from './record-apply';
+import { describeLostMapping, requireSafePrune } from './prune-guard';
+import type { Changeset } from './send-changeset';
+import { toChangesetItems, sendChangeset, withFileLocations } from './send-changeset';
+import { reportUnmappedFiles } from './unmapped-files';
+
+interface Options extends ChangeOptions {
+  readonly base?: string;
+  readonly dryRun?: true;
+  readonly prune?: true;
+  readonly inParts?: true;
+}
+
+/** The changes that one run of `cg apply` sends. */
+interface ApplyPlan {
+  readonly directory: string;
+  /** The keys from the command line. Empty means all keys. */
+  readonly keys: readonly string[];
+  readonly comparison: Comparison;
+  readonly steps: readonly Step[];
+  /** The steps in the format of the API, in the same order. */
+  readonly items: readonly ChangesetItem[];
+  /** The steps as diffs, for output. */
+  readonly differences: readonly Difference[];
+}
+
+export const applyCommand = (): Command =>
+  withChangeOptions(
+    defineCommand('apply', 'Apply changes in local files to the server atomically', [
+      'cg apply configs --dry-run',
+      'cg apply configs --note "Raise the checkout timeout"',
+      '# In CI: open a change request for the last commit',
+      'cg apply configs --base HEAD~1 --prune --request',
+      '# Roll out in stages, and fail if the rollout halts',
+      'cg apply configs --stages',
+      '# Send an import that is too large for one changeset',
+      'cg apply configs --in-parts',
+    ]),
+  )
+    .argument('<dir>', 'Directory with one file per config, as written by cg pull', parseDirectory)
+    .argument('[keys...]', 'Config keys to apply; defaults to all')
+    .option('--base <commit>', 'Compare against this commit instead of the last pull, for CI pipelines')
+    .option('--dry-run', 'Show and validate the changes without applying them')
+    .option('--prune', 'Delete configs whose files were removed')
+    .option('--in-parts', 'If one changeset cannot hold the changes, apply them as several. Each is atomic on its own')
+    .action(withContext(applyDirectory));
+
+async function applyDirectory(
+  context: Context,
+  directory: string,
+  keys: readonly string[],
+  options: Options,
+): Promise<void> {
+  const createdSchemas: CreatedSchema[] = [];
+  try {
+    const plan = await planApply(context, directory, keys, options, (schema) => createdSchemas.push(schema));
+    await applyPlan(context, plan, options);
+  } catch (error) {
+    await deleteUnusedSchemas(context, createdSchemas);
+    throw error;
+  }
+}
+
+async function applyPlan(context: Context, plan: ApplyPlan, options: Options): Promise<void> {
+  if (plan.items.length === 0) return reportNoChanges(context, plan, options);
+  const parts = options.inParts ? splitIntoParts(plan) : [];
+  if (parts.length > 1) return applyInParts(context, plan, parts, options);
+  requireOnePart(plan.items);
+  if (options.dryRun) return previewApply(context, plan, options);
+  if (opensChangeRequest(options) && (await isAlreadyRequested(context, plan.comparison.merge, options))) return;
+  const pending = await listPendingIfPossible(context, plan.comparison.project.id);
+  const previews = pending.length === 0 ? [] : await previewItems(context, plan.items);
+  warnAboutPending(context, previews, options, pending);
+  const changeset = await submitApply(context, plan, options);
+  if (changeset) {
+    context.out.differences(changeset, describeDifferences(plan.differences));
+    recordApplied(plan.comparison, plan.steps, changeset, context.out);
+    await reportApplied(context, plan);
+    await reportStoppedSchedules(context, previews);
+  }
+  await reportEarlierApplies(context, earlierAppliesIn(pending));
+}
+
+/** Validates all parts, and then applies one after another. A later run skips the configs that are already applied. */
+async function applyInParts(
+  context: Context,
+  plan: ApplyPlan,
+  parts: readonly Part[],
+  options: Options,
+): Promise<void> {
+  const { api, out, targetFlags } = context;
+  const { comparison, differences } = plan;
+  const send = ({ steps, items }: Part, changes: Partial<ApiSchemas['CreateChangesetDto']>): Promise<Changeset> =>
+    withFileLocations(steps, targetFlags, () =>
+      sendChangeset(api, { ...toChangesetBody({ ...plan, items }, options), ...changes }),
+    );
+  const previews = await validateParts(comparison.project, parts, options, (part) => send(part, { dryRun: true }));
+  warnAboutAffectedRequests(context, previews);
+  warnAboutExpiries(context, previews, options);
+  if (options.dryRun) {
+    out.differences(differences, describeDifferences(differences));
+    return out.message(`Dry run: the changes are valid for ${comparison.project.name}, in ${parts.length} parts.`);
+  }
+  const pending = await listPendingIfPossible(context, comparison.project.id);
+  const changesets = await sendParts(out, parts, async (part) => {
+    recordSent(comparison, part.steps);
+    const changeset = await send(part, { emergency: options.emergency });
+    recordApplied(comparison, part.steps, changeset, out);
+    return changeset;
+  });
+  out.differences({ items: changesets.flatMap(({ items }) => items), changesets }, describeDifferences(differences));
+  await reportApplied(context, plan);
+  await reportStoppedSchedules(context, previews);
+  await reportEarlierApplies(context, earlierAppliesIn(pending));
+}
+
+function warnAboutPending(
+  context: Context,
+  previews: readonly ApiSchemas['DryRunItemDto'][],
+  options: Options,
+  pending: readonly ChangeRequest[],
+): void {
+  // A new change request may replace an earlier one of cg apply, so those are reported afterwards.
+  const replaceableIds = opensChangeRequest(options) ? earlierAppliesIn(pending).map(({ id }) => id) : [];
+  warnAboutAffectedRequests(context, previews, replaceableIds);
+  warnAboutExpiries(context, previews, options);
+}
+
+/** Compares the files with the server and decides what to send. Fails on a conflict or an unsafe `--prune`. */
+async function planApply(
+  context: Context,
+  directory: string,
+  keys: readonly string[],
+  options: Options,
+  onSchemaCreated: (schema: CreatedSchema) => void,
+): Promise<ApplyPlan> {
+  const { api, out } = context;
+  const { base, dryRun, prune = false } = options;
+  const isRequest = opensChangeRequest(options);
+  const hasExplicitKeys = keys.length > 0;
+  if (!hasExplicitKeys) await reportUnmappedFiles(out, directory, base === undefined && !dryRun);
+  const files = readDirectory(directory, keys);
+  const comparison = await compareDirectory(context, directory, files, {
+    keys,
+    base,
+    isDryRun: dryRun === true,
+    isRequest,
+  });
+  const schemas = new SchemasFile(directory);
+  if (prune) await requireSafePrune(comparison, hasExplicitKeys);
+  const temporaryDeletions = await findTemporaryDeletions(api, comparison).catch(
+    warnAboutFailedCheck(context, 'temporary deletions'),
+  );
+  requireNoConflict(comparison, directory, prune, temporaryDeletions);
+  warnAboutTemporaryMatches(out, comparison, temporaryDeletions);
+  const selectedSteps = selectSteps(comparison, prune, out);
+  warnAboutFiles(out, selectedSteps);
+  await warnAboutDeletionsInUse(context, comparison, selectedSteps);
+  const { project } = comparison;
+  const target = { project, directory, schemas, isDryRun: dryRun === true, onCreated: onSchemaCreated };
+  await createProposedSchemas(context, target, selectedSteps);
+  const steps = await convertUntypedValues(api, selectedSteps, schemas);
+  const items = await toChangesetItems(api, comparison.project.id, steps, schemas);
+  const differences = listDifferences({
+    ...comparison,
+    plan: { ...comparison.plan, steps, outdatedKeys: [], conflicts: [] },
+  });
+  await warnAboutPlainReplacements(context, project, differences);
+  return { directory, keys, comparison, steps, items, differences };
+}
+
+async function reportNoChanges(context: Context, { comparison, items }: ApplyPlan, { dryRun }: Options): Promise<void> {
+  const { out } = context;
+  if (!dryRun) recordApplied(comparison, [], { items: [] }, out);
+  out.object({ items }, '');
+  out.message(`Nothing to change in ${comparison.project.name}.`);
+  if (!dryRun) await withdrawEarlierRequest(context, comparison.merge);
+  const pending = await listPendingIfPossible(context, comparison.project.id);
+  await reportEarlierApplies(context, earlierAppliesIn(pending));
+  reportRunningChanges(context, pending);
+}
+
+/** Implements `--dry-run`: the server validates the changes, and nothing is written. */
+async function previewApply({ api, out, targetFlags }: Context, plan: ApplyPlan, options: Options): Promise<void> {
+  const body = toChangesetBody(plan, options);
+  const result = await withFileLocations(plan.steps, targetFlags, () => sendChangeset(api, body));
+  out.differences(plan.differences, describeDifferences(plan.differences));
+  warnAboutAffectedRequests({ out }, result.items);
+  warnAboutExpiries({ out, targetFlags }, result.items, options);
+  out.message(
+    `Dry run: the changes are valid for ${plan.comparison.project.name}.${approvalHint(result.items, options)}`,
+  );
+}
+
+/** Sends the changes. Returns the applied changeset, or undefined if the changes are in a change request instead. */
+async function submitApply(context: Context, plan: ApplyPlan, options: Options): Promise<Changeset | undefined> {
+  const { directory, keys, comparison, steps, items } = plan;
+  const { merge } = comparison;
+  const { note, emergency } = options;
+  const body = toChangesetBody(plan, options);
+  const buildDraft = async (): Promise<RequestDraft> => {
+    const patches = steps.map((step) => toPatch(comparison.project.id, step));
+    return {
+      title: body.title,
+      items,
+      patches: patches.map(({ item }) => item),
+      note: merge ? formatMergeNote(merge, note) : note,
+      onOpened: ({ id, state }) => {
+        recordRequested(comparison, steps, id, context.out);
+        if (options.until !== undefined && comparison.pulledVersions && typeof comparison.folder !== 'string')
+          context.out.message(
+            'Warning: Do not commit this temporary change. A cg apply in another checkout or branch can make it permanent.',
+          );
+        if (state !== 'open' && state !== 'approved') return;
+        for (const path of patches.flatMap(({ replacedPaths = [] }) => replacedPaths))
+          context.out.message(
+            `To keep the position of a new field, the change request replaces ${path} as a whole. ` +
+              'Any other change there, including an expiry, outdates it.',
+          );
+      },
+      ...(await describeOrigin(comparison, directory, keys)),
+    };
+  };
+  return withFileLocations(steps, context.targetFlags, () =>
+    applyOrOpenRequest(context, options, buildDraft, () => {
+      recordSent(comparison, steps);
+      return sendChangeset(context.api, { ...body, emergency });
+    }),
+  );
+}
+
+/** Returns the step's patch, if it has one, and the objects that it replaces only to keep their field order. */
+function toPatch(
+  projectId: string,
+  step: Step,
+): { readonly item?: ChangesetItem | undefined; readonly replacedPaths?: readonly string[] } {
+  if (step.kind !== 'update') return {};
+  const { key, content, permanentContent = content, version: expectedVersion } = step.stored;
+  const { value } = step.local;
+  const item = patchForEdit(content, { projectId, key, content: value, expectedVersion });
+  const paths = findInsertions(item?.patch ?? [], value);
+  if (!item?.patch || paths.length === 0) return { item };
+  // A patch would take over the temporary values in the objects that it replaces. A whole update leaves them alone.
+  const hasTemporaryValue = (path: string): boolean => {
+    const [live = null, permanent = null] = [content, permanentContent].map((side) =>
+      valueAt(side, tokensOf(path) ?? []),
+    );
+    return !isSameJsonValue(live, permanent);
+  };
+  if (paths.includes('') || paths.some(hasTemporaryValue)) return { replacedPaths: [key] };
+  return {
+    item: { ...item, patch: replaceObjects(item.patch, paths, value) },
+    replacedPaths: paths.map((path) => `${key}#${path}`),
+  };
+}
+
+async function reportApplied(
+  context: Context,
+  { comparison: { project }, steps, items, differences }: ApplyPlan,
+): Promise<void> {
+  const { out, targetFlags } = context;
+  for (const { key, changes } of differences) warnAboutExposedValues(context, key, changes);
+  out.message(`Changed ${formatCount(items.length, 'config')} in ${project.name}.`);
+  for (const key of deletedKeys(steps))
+    out.message(`Deleted ${key} from ${project.name}. To restore it, run: cg restore ${key}${targetFlags}`);
+  const changedKeys = items.map(({ key }) => key);
+  await remindToPromote(context, project, changedKeys);
+}
+
+function toChangesetBody(
+  { comparison: { merge }, items }: ApplyPlan,
+  { note, dryRun, confirm }: Options,
+): ApiSchemas['CreateChangesetDto'] {
+  const title = `${applyTitlePrefix}${items.map(({ key }) => key).join(', ')}`.slice(0, 200);
+  return { title, note: merge ? formatCommitNote(merge.folder.head, note) : note, dryRun, confirm, items };
+}
+
+async function warnAboutDeletionsInUse(
+  { api, out }: Context,
+  { project }: Comparison,
+  steps: readonly Step[],
+): Promise<void> {
+  for (const key of deletedKeys(steps)) {
+    const preview = await previewDeletion(api, configUrlPath(project, key));
+    const instanceCount = preview ? countBaseInstances(preview) : 0;
+    if (instanceCount > 0)
+      out.message(`${key} will be deleted from ${project.name}, but is in use by ${describeInstances(instanceCount)}.`);
+  }
+}
+
+const deletedKeys = (steps: readonly Step[]): readonly string[] =>
+  steps.flatMap((step) => (step.kind === 'delete' ? [step.stored.key] : []));
+
+/** Returns the steps to send, and reports those that are skipped. */
+function selectSteps(comparison: Comparison, prune: boolean, out: Output): readonly Step[] {
+  const { plan, serverConfigs } = comparison;
+  for (const key of plan.outdatedKeys)
+    out.message(`Skipped ${key}: it was only ${serverConfigs.has(key) ? 'changed' : 'deleted'} on the server.`);
+  if (prune) return plan.steps;
+  for (const key of deletedKeys(plan.steps))
+    out.message(
+      describeLostMapping(comparison, key) ?? `The file for ${key} was removed. Use --prune to delete the config.`,
+    );
+  return plan.steps.filter(({ kind }) => kind !== 'delete');
+}

@@ -1,0 +1,19 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { makeFolder } from '../../files/make-folder';
+import { replaceFile } from '../../files/replace-file';
+
+/** The git-ignored directory where `pull --force` keeps copies of the files that it replaces. */
+export const backupDirectory = (directory: string): string => join(directory, '.cg', 'replaced');
+
+/** Backs up a file without overwriting earlier backups, and returns the path of the copy. */
+export function backUpFile(directory: string, path: string): string {
+  const folder = backupDirectory(directory);
+  makeFolder(folder);
+  for (let copyNumber = 1; ; copyNumber += 1) {
+    const copy = join(folder, copyNumber === 1 ? basename(path) : `${basename(path).slice(0, 240)}.${copyNumber}`);
+    if (existsSync(copy)) continue;
+    replaceFile(copy, readFileSync(path));
+    return copy;
+  }
+}

@@ -1,0 +1,128 @@
+import { jsonText } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
+import { errorMessage, isDirectWriteError } from '../../api/policy-errors';
+import type { ChangeOptions } from '../change-requests/change-options';
+import { opensChangeRequest } from '../change-requests/change-options';
+import type { ChangesetItem } from '../change-requests/open-request';
+import { isApprovalError } from '../change-requests/open-request';
+import { abortCommand, CommandError } from '../../terminal/command-error';
+import type { Output } from '../shared/output';
+import { formatCount } from '../shared/output';
+import { toLines } from '../../terminal/terminal-text';
+import type { Project } from '../../api/find-project';
+import type { Step } from './plan';
+import type { Changeset } from './send-changeset';
+import { nothingChanged } from './send-changeset';
+
+/** Steps that are sent as one changeset. */
+export interface Part {
+  readonly steps: readonly Step[];
+  /** The steps in the format of the API, in the same order. */
+  readonly items: readonly ChangesetItem[];
+}
+
+/** The server's limits for one changeset (docs/guides/changesets.md). */
+const limits = { items: 200, bytes: 4_500_000 };
+
+/** The server's upper bound on the size of an item without its content. */
+const itemOverheadBytes = 1_500;
+
+/** Fails if the items clearly do not fit in one changeset. The server decides borderline cases. */
+export function requireOnePart(items: readonly ChangesetItem[]): void {
+  const bytes = items.reduce((sum, item) => sum + Buffer.byteLength(jsonText(item)), 0);
+  if (items.length > limits.items || bytes > limits.bytes)
+    abortCommand(
+      'failed',
+      `Cannot apply ${items.length} configs (${bytes} bytes) atomically: the limit is ${limits.items} configs and ` +
+        `${limits.bytes} bytes. Nothing was sent. Add --in-parts to apply them as several changesets.`,
+    );
+}
+
+/**
+ * Splits the changes into parts that each fit in a changeset. Deletions come last, so that a config that is renamed is
+ * never missing under both keys.
+ */
+export function splitIntoParts({ steps, items }: Part): readonly Part[] {
+  const changes = steps.flatMap((step, index) => items.slice(index, index + 1).map((item) => ({ step, item })));
+  changes.sort((a, b) => Number(a.step.kind === 'delete') - Number(b.step.kind === 'delete'));
+  const parts: { steps: Step[]; items: ChangesetItem[]; bytes: number }[] = [];
+  for (const { step, item } of changes) {
+    const bytes = maxSizeOf(step);
+    let part = parts.at(-1);
+    if (!part || part.items.length === limits.items || part.bytes + bytes > limits.bytes)
+      parts.push((part = { steps: [], items: [], bytes: 0 }));
+    part.steps.push(step);
+    part.items.push(item);
+    part.bytes += bytes;
+  }
+  return parts;
+}
+
+/** The server counts the new content or the one that an undo would restore, whichever is larger, as a JSON string. */
+function maxSizeOf(step: Step): number {
+  const sizeOf = (content: JsonValue): number => Buffer.byteLength(JSON.stringify(jsonText(content)));
+  const newBytes = step.kind === 'delete' ? 0 : sizeOf(step.local.value);
+  return Math.max(newBytes, step.kind === 'create' ? 0 : sizeOf(step.stored.content)) + itemOverheadBytes;
+}
+
+/** Runs a dry run of every part, and fails unless all of them can be applied. Returns the items of the dry runs. */
+export async function validateParts(
+  project: Project,
+  parts: readonly Part[],
+  options: ChangeOptions,
+  dryRun: (part: Part) => Promise<Changeset>,
+): Promise<Changeset['items']> {
+  const requestAdvice = `To open change requests, list up to ${limits.items} keys for each: cg apply DIR KEY... --request`;
+  if (opensChangeRequest(options))
+    abortCommand('failed', [
+      `${nothingChanged} The changes need ${parts.length} parts, and a change request holds only one.`,
+      requestAdvice,
+    ]);
+  const previews: Changeset['items'][number][] = [];
+  const failures: CommandError[] = [];
+  for (const part of parts) {
+    try {
+      previews.push(...(await dryRun(part)).items);
+    } catch (error) {
+      if (!(error instanceof CommandError)) throw error;
+      failures.push(error);
+    }
+  }
+  if (failures[0]) abortCommand(failures[0].reason, [...failures.flatMap(reasonsOf), nothingChanged]);
+  const obstacle = previews.flatMap(({ errors = [] }) => errors).find(isDirectWriteError);
+  if (!obstacle || options.emergency !== undefined) return previews;
+  if (!isApprovalError(obstacle)) return abortCommand('failed', `${nothingChanged} ${errorMessage(obstacle)}`);
+  return abortCommand('failed', [
+    `${nothingChanged} Changes in ${project.name} require approval, and --in-parts does not open change requests.`,
+    requestAdvice,
+    `To bypass approval for all ${parts.length} parts, add --emergency "REASON".`,
+  ]);
+}
+
+/** Sends the parts in order. If one fails, the command fails and reports which parts were applied. */
+export async function sendParts(
+  out: Output,
+  parts: readonly Part[],
+  send: (part: Part) => Promise<Changeset>,
+): Promise<readonly Changeset[]> {
+  const changesets: Changeset[] = [];
+  for (const [index, part] of parts.entries()) {
+    const label = `part ${index + 1} of ${parts.length}`;
+    try {
+      changesets.push(await send(part));
+    } catch (error) {
+      const appliedCount = changesets.flatMap(({ items }) => items).length;
+      out.message(
+        `Incomplete: ${label} failed, after ${formatCount(appliedCount, 'config')} had been changed. ` +
+          'Fix the cause below, and run the same command again to apply the rest.',
+      );
+      throw error instanceof CommandError ? new CommandError(error.reason, reasonsOf(error)) : error;
+    }
+    out.message(`Applied ${label} (${formatCount(part.items.length, 'config')}).`);
+  }
+  return changesets;
+}
+
+/** The errors of one part, without the conclusion that holds only for that part. */
+const reasonsOf = ({ lines }: CommandError): readonly string[] =>
+  toLines(lines).filter((line) => line !== nothingChanged);

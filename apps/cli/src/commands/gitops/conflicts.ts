@@ -1,0 +1,97 @@
+import { jsonText, textOf } from '@config-guardian/values';
+import { formatShortValue, formatShortValuePair } from '../shared/output';
+import { quoteForShell } from '../../terminal/shell-quoting';
+import { abortCommand } from '../../terminal/command-error';
+import type { Comparison } from './compare-directory';
+import { formatSetCommand } from './local-configs';
+import type { Conflict } from './plan';
+import { backupDirectory } from './backups';
+
+/** Fails if there are conflicts, describing each one and how to resolve it. */
+export function requireNoConflict(
+  { plan, pulledVersions, project, targetFlags }: Comparison,
+  directory: string,
+  prune: boolean,
+  temporaryDeletions: ReadonlySet<string> | undefined,
+): void {
+  // Without --prune, configs without a file are left alone, so they cannot conflict.
+  const conflicts = plan.conflicts.filter(({ local }) => prune || local);
+  if (conflicts.length === 0) return;
+  const keys = conflicts.map(({ key }) => key).join(' ');
+  const reason = pulledVersions
+    ? `changed in ${project.name} since the last pull, or never pulled.`
+    : `the content in ${project.name} matches neither the base nor the files.`;
+  const locationHint = pulledVersions ? '' : 'in a local clone ';
+  abortCommand('differs', [
+    `Nothing was changed. Conflict in ${keys.replaceAll(' ', ', ')}: ${reason} Run \`cg diff ${directory}${targetFlags}\` ` +
+      `for details. To take the server's version and keep a copy of yours in ${backupDirectory(directory)}, run${locationHint}: cg pull ` +
+      `${directory} ${keys} --force${targetFlags}`,
+    ...conflicts.flatMap((conflict) =>
+      temporaryDeletions?.has(conflict.key)
+        ? `${conflict.key} is only temporarily deleted on the server. Apply its file after the deletion expires.`
+        : describeConflict(conflict, targetFlags),
+    ),
+    ...(pulledVersions ? [] : ['Then commit the resolution. The next run continues from that commit.']),
+  ]);
+}
+
+/** Describes both sides of a conflict, and how to keep the local one. */
+export const describeConflict = (conflict: Conflict, targetFlags: string): readonly string[] => [
+  ...describeRemovedBase(conflict),
+  ...describeSides(conflict, targetFlags),
+];
+
+export const describeRemovedBase = ({ baseRemoval }: Conflict): readonly string[] =>
+  baseRemoval === undefined
+    ? []
+    : [
+        `${baseRemoval} The last pull was of that version, so cg cannot merge. Pull with --force, then repeat your edit.`,
+      ];
+
+function describeSides(
+  { key, local, stored, conflictingPaths, conflictingLines }: Conflict,
+  targetFlags: string,
+): readonly string[] {
+  if (!local)
+    return [
+      `The file for ${key} was removed, but the config has since changed on the server. To delete it anyway, ` +
+        `run: cg delete ${key} --yes${targetFlags}`,
+    ];
+  const setCommand = formatSetCommand(local);
+  if (!stored)
+    return [`${key} was deleted on the server. To recreate it, run: ${setCommand} --schema NAME${targetFlags}`];
+  const overwriteHint = `To replace the server's whole text with yours: ${setCommand}${targetFlags}`;
+  if (conflictingLines)
+    return [
+      ...conflictingLines.map(({ line, ours, theirs }) => {
+        const [localText, serverText] = formatShortValuePair(ours, theirs);
+        return `${local.path}:${line}: ${localText} in the file, but ${serverText} on the server.`;
+      }),
+      overwriteHint,
+    ];
+  if (!conflictingPaths)
+    return [`Cannot tell which version of ${key} is newer. To keep yours: ${setCommand}${targetFlags}`];
+  if (local.format === 'text') {
+    const isOneLine = typeof local.value === typeof stored.content && textOf(stored.content)?.includes('\n') === false;
+    const reason = isOneLine
+      ? 'both sides changed its only line'
+      : `one side changed whether ${key} is plain text, a template or another value`;
+    return [`${local.path} cannot be merged by lines, because ${reason}.`, overwriteHint];
+  }
+  return conflictingPaths.map(({ pointer, value, parentValue }) => {
+    const [localText, serverText] =
+      value === undefined || parentValue === undefined
+        ? [value, parentValue].map((side) => (side === undefined ? 'nothing' : formatShortValue(side)))
+        : formatShortValuePair(value, parentValue);
+    const path = pointer === '' ? key : `${key}#${pointer}`;
+    const text = value === undefined ? undefined : jsonText(value);
+    const keepHint =
+      text === undefined
+        ? ''
+        : ` To keep yours: cg set ${quoteForShell(path)} ${text.length > maxInlineValueLength ? 'VALUE' : quoteForShell(text)}${targetFlags}`;
+    return `${path} is ${localText} in the file, but ${serverText} on the server.${keepHint}`;
+  });
+}
+
+/** Longer values are not included in a suggested command. */
+const maxInlineValueLength = 120;

@@ -1,0 +1,256 @@
+import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { dirname } from 'node:path/posix';
+import { FormatError } from '../../files/file-format';
+import type { FileMapping } from './file-mappings';
+import { FileMappings, mappingsFileName } from './file-mappings';
+import type { FileContent } from './local-configs';
+import { parseConfigFile } from './local-configs';
+
+/** A config as stored in a commit. */
+export interface CommittedConfig extends FileMapping, FileContent {}
+
+interface GitResult {
+  readonly code: number;
+  readonly stdout: Buffer;
+  readonly stderr: string;
+}
+
+/**
+ * Removes the variables that git sets for hooks. With `GIT_DIR` set, git would treat the current directory as the root
+ * of the work tree.
+ */
+function gitEnvironment(): NodeJS.ProcessEnv {
+  const { GIT_DIR: _directory, GIT_INDEX_FILE: _index, GIT_PREFIX: _prefix, ...remainingVariables } = process.env;
+  return remainingVariables['GIT_WORK_TREE'] ? process.env : remainingVariables;
+}
+
+/** Runs git. Resolves with exit code 127 if git is not installed. */
+const runGit = (directory: string, args: readonly string[], input = ''): Promise<GitResult> =>
+  new Promise((resolve) => {
+    const options = { cwd: directory, env: gitEnvironment(), encoding: 'buffer', maxBuffer: 1024 ** 3 } as const;
+    // `execFile` throws synchronously for some invalid working directories.
+    if (!existsSync(directory))
+      return resolve({ code: 128, stdout: Buffer.alloc(0), stderr: `${directory} does not exist` });
+    const child = execFile('git', args, options, (error, stdout, stderr) =>
+      resolve({
+        code: error ? (typeof error.code === 'number' ? error.code : 127) : 0,
+        stdout,
+        stderr: stderr.toString(),
+      }),
+    );
+    // git may exit before it has read all input.
+    child.stdin?.on('error', () => undefined);
+    child.stdin?.end(input);
+  });
+
+/** A directory inside a git checkout, with access to its contents at any commit. */
+export class GitFolder {
+  readonly #cache = new Map<string, Promise<ReadonlyMap<string, CommittedConfig>>>();
+
+  private constructor(
+    private readonly directory: string,
+    /** Relative to the repository root; empty for the root itself. */
+    private readonly path: string,
+    /** The checked-out commit. */
+    readonly head: string,
+    /** The commit time of `head`, as Unix time in milliseconds. */
+    readonly headTime: number,
+  ) {}
+
+  /**
+   * Opens the checkout that contains the directory. Returns an error message instead if git is not installed, or if
+   * there is no repository or commit.
+   */
+  static async open(directory: string): Promise<GitFolder | string> {
+    const [prefix, head] = await Promise.all([
+      runGit(directory, ['rev-parse', '--show-prefix']),
+      runGit(directory, ['show', '--no-patch', '--format=%H %ct', 'HEAD']),
+    ]);
+    if (prefix.code === 127) return 'git is not installed';
+    const [, hash, seconds] = /^(\w+) (\d+)\n$/.exec(head.stdout.toString()) ?? [];
+    if (hash === undefined) return `git failed: ${(prefix.stderr || head.stderr).trim().replace(/\s+/g, ' ')}`;
+    const path = prefix.stdout.toString().replace(/\/?\n$/, '');
+    return new GitFolder(directory, path, hash, Number(seconds) * 1_000);
+  }
+
+  /** Resolves a revision to a commit hash, or to undefined if it is not in this clone. */
+  async resolveCommit(commit: string): Promise<string | undefined> {
+    const { code, stdout } = await runGit(this.directory, ['rev-parse', '--verify', '--quiet', `${commit}^{commit}`]);
+    return code === 0 ? stdout.toString().trim() : undefined;
+  }
+
+  /** Whether `commit` is an ancestor of `later`, or the same commit. Undefined if either is not in this clone. */
+  async isAncestor(commit: string, descendant: string): Promise<boolean | undefined> {
+    const { code } = await runGit(this.directory, ['merge-base', '--is-ancestor', commit, descendant]);
+    return code === 0 ? true : code === 1 ? false : undefined;
+  }
+
+  async isShallow(): Promise<boolean> {
+    return (await runGit(this.directory, ['rev-parse', '--is-shallow-repository'])).stdout.toString().trim() === 'true';
+  }
+
+  /** Identifies the repository, branch and directory in a way that is the same for every clone. */
+  async source(): Promise<string> {
+    const [remote, root, head] = await Promise.all([
+      runGit(this.directory, ['remote', 'get-url', 'origin']),
+      runGit(this.directory, ['rev-parse', '--show-toplevel']),
+      runGit(this.directory, ['symbolic-ref', '--quiet', '--short', 'HEAD']),
+    ]);
+    const remoteUrl = (remote.stdout.toString() || root.stdout.toString()).trim();
+    // Normalize, so that `https://name:token@example.com/shop/configs.git` equals `git@example.com:shop/configs`.
+    const repository = remoteUrl
+      .replace(/^\w+:\/\/|\.git$/g, '')
+      .replace(/^[^@/]*@/, '')
+      .replace(':', '/');
+    const { GITHUB_REF_NAME, CI_COMMIT_REF_NAME, BRANCH_NAME } = process.env;
+    // Some CI systems check out a detached HEAD.
+    const branch = head.stdout.toString().trim() || GITHUB_REF_NAME || CI_COMMIT_REF_NAME || BRANCH_NAME || '';
+    return [repository, branch, this.path].filter((part) => part !== '').join(' ');
+  }
+
+  /** Returns the email addresses of everyone who changed this directory after `commit`, or ever if it is undefined. */
+  async authorsSince(commit: string | undefined): Promise<readonly string[]> {
+    const range = commit === undefined ? this.head : `${commit}..${this.head}`;
+    const format = '--format=<%aE>%n%(trailers:key=Co-authored-by,valueonly)';
+    const { stdout } = await runGit(this.directory, ['log', format, range, '--', '.']);
+    return [
+      ...new Set(Array.from(stdout.toString().matchAll(/<([^<>\s]+)>/g), ([, address = '']) => address.toLowerCase())),
+    ];
+  }
+
+  /** Returns the directory's configs at a commit, by key. Skips unreadable files, which cannot have been applied. */
+  configsAt(commit: string): Promise<ReadonlyMap<string, CommittedConfig>> {
+    const cached = this.#cache.get(commit) ?? this.#configsAt(commit);
+    this.#cache.set(commit, cached);
+    return cached;
+  }
+
+  async #configsAt(commit: string): Promise<ReadonlyMap<string, CommittedConfig>> {
+    const path = (await this.#namesAt(commit, this.path)) ? this.path : await this.#formerPath(commit);
+    const names = (await this.#namesAt(commit, path)) ?? [];
+    // Each commit is read with its own mappings, because files and keys may have been renamed since.
+    const [mappingsBlob] = names.includes(mappingsFileName)
+      ? await this.#readBlobs(commit, path, [mappingsFileName])
+      : [];
+    const files = FileMappings.parse(mappingsBlob).configFiles(names);
+    const blobs = await this.#readBlobs(
+      commit,
+      path,
+      files.map(({ name }) => name),
+    );
+    const configs = new Map<string, CommittedConfig>();
+    for (const [index, file] of files.entries()) {
+      const blob = blobs[index];
+      if (!blob) continue;
+      try {
+        configs.set(file.key, { ...file, ...parseConfigFile(file, blob) });
+      } catch (error) {
+        if (!(error instanceof FormatError)) throw error;
+      }
+    }
+    return configs;
+  }
+
+  /** Returns a file of the directory as it is in the checked-out commit, or undefined if it is not committed. */
+  async readAtHead(name: string): Promise<Buffer | undefined> {
+    return (await this.#readBlobs(this.head, this.path, [name]))[0];
+  }
+
+  async #readBlobs(commit: string, path: string, names: readonly string[]): Promise<readonly (Buffer | undefined)[]> {
+    const objectNames = names.map((name) => `${commit}:${path === '' ? '' : `${path}/`}${name}\n`).join('');
+    const { stdout } = await runGit(this.directory, ['cat-file', '--batch', '--follow-symlinks'], objectNames);
+    return [...parseBlobs(stdout)];
+  }
+
+  /** Returns undefined if the directory does not exist in the commit. */
+  async #namesAt(commit: string, path: string): Promise<readonly string[] | undefined> {
+    const { code, stdout } = await runGit(this.directory, [
+      'ls-tree',
+      '--full-tree',
+      '-z',
+      '--name-only',
+      `${commit}:${path}`,
+    ]);
+    return code === 0 ? splitOnNul(stdout) : undefined;
+  }
+
+  /**
+   * Finds the directory's path at `commit` if it has been renamed since: the directory that most of its files were
+   * moved from.
+   */
+  async #formerPath(commit: string): Promise<string> {
+    const { stdout } = await runGit(this.directory, [
+      'diff',
+      '--name-status',
+      '-z',
+      '-M',
+      '--diff-filter=R',
+      commit,
+      'HEAD',
+    ]);
+    const [counts, fields] = [new Map<string, number>(), stdout.toString().split('\0')];
+    for (let index = 0; index + 2 < fields.length; index += 3) {
+      const [before = '', after = ''] = fields.slice(index + 1);
+      if (folderOf(after) === this.path) counts.set(folderOf(before), (counts.get(folderOf(before)) ?? 0) + 1);
+    }
+    return [...counts].sort(([, a], [, b]) => b - a)[0]?.[0] ?? this.path;
+  }
+
+  /**
+   * Returns the files that are missing only because git ignores them or the checkout is sparse. They may still exist
+   * in other checkouts, so their configs must not be pruned.
+   */
+  async findExcludedFiles(names: readonly string[]): Promise<ReadonlySet<string>> {
+    const options = ['--no-renames', '--diff-filter=D', '--name-only', '--relative', '-z', '--format='];
+    const removed = await runGit(this.directory, [
+      'log',
+      ...options,
+      '--',
+      ...names.map((name) => `:(literal)${name}`),
+    ]);
+    const [ignored, tracked] = await Promise.all([
+      runGit(this.directory, ['check-ignore', '-z', '--stdin'], removed.stdout.toString()),
+      runGit(this.directory, ['ls-files', '-t', '-z', '.']),
+    ]);
+    const sparse = splitOnNul(tracked.stdout).flatMap((line) => (line.startsWith('S ') ? [line.slice(2)] : []));
+    return new Set([...splitOnNul(ignored.stdout), ...sparse]);
+  }
+
+  /** Returns the CRLF files among `names` that git has committed, or would commit, with LF line endings. */
+  async findConvertedFiles(names: readonly string[]): Promise<readonly string[]> {
+    const paths = names.map((name) => `:(literal)${name}`);
+    const [listing, setting] = await Promise.all([
+      runGit(this.directory, ['ls-files', '--eol', '-z', '--cached', '--others', '--exclude-standard', '--', ...paths]),
+      runGit(this.directory, ['config', '--get', 'core.autocrlf']),
+    ]);
+    const isAutomatic = /^(?:true|yes|on|1|input)$/i.test(setting.stdout.toString().trim());
+    return splitOnNul(listing.stdout).flatMap((line) => {
+      const [, inIndex = '', attribute = '', name = ''] = /^i\/(\S*) +w\/\S* +attr\/(.*?) *\t(.*)$/.exec(line) ?? [];
+      // Unless a file is declared as text, git leaves it alone once it has been committed with CRLF.
+      const isDetected = attribute === '' ? isAutomatic : attribute.startsWith('text=auto');
+      const isConverted = /^text(?: |$)/.test(attribute) || (isDetected && ['', 'lf', 'none'].includes(inIndex));
+      return isConverted ? [name] : [];
+    });
+  }
+}
+
+const splitOnNul = (stdout: Buffer): readonly string[] =>
+  stdout
+    .toString()
+    .split('\0')
+    .filter((name) => name !== '');
+
+/** Parses the output of `git cat-file --batch`. Yields undefined for objects that are not files. */
+function* parseBlobs(stdout: Buffer): Generator<Buffer | undefined> {
+  for (let offset = 0; offset < stdout.length;) {
+    const end = stdout.indexOf('\n', offset);
+    const header = stdout.toString('utf8', offset, end);
+    // The header is `HASH blob SIZE`, or `dangling SIZE` for a broken symlink. A missing object has no size.
+    const size = / (\d+)$/.exec(header)?.[1];
+    offset = end + 1 + (size === undefined ? 0 : Number(size) + 1);
+    yield / blob \d+$/.test(header) ? stdout.subarray(end + 1, offset - 1) : undefined;
+  }
+}
+
+const folderOf = (path: string): string => dirname(path).replace(/^\.$/, '');

@@ -1,0 +1,56 @@
+import { valueAt } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
+import type { Context } from '../shared/command';
+import { quoteForShell } from '../../terminal/shell-quoting';
+import { fetchSchemaNames } from '../configs/find-schema';
+import { FormatError } from '../../files/file-format';
+import { decodeFile } from '../../files/file-text';
+import { yamlFile } from '../../files/yaml-file';
+import type { Comparison } from './compare-directory';
+import { formatSetCommand } from './local-configs';
+import type { SchemasFile } from './schemas-file';
+import { schemasFileName } from './schemas-file';
+
+/**
+ * Updates `.schemas.yaml` to the server's schema names, and returns those names. An entry that was edited since the last
+ * pull is kept. If no pull is recorded, as in a new clone, that applies to entries that differ from the last commit.
+ */
+export async function mergeSchemaNames(
+  { api, out, targetFlags }: Context,
+  { serverConfigs, pulledVersions, folder, files }: Comparison,
+  schemas: SchemasFile,
+): Promise<ReadonlyMap<string, string>> {
+  const configs = [...serverConfigs.values()];
+  const namesById = await fetchSchemaNames(
+    api,
+    configs.map(({ schemaId }) => schemaId),
+  );
+  const serverNames = new Map(configs.map(({ key, schemaId }) => [key, namesById.get(schemaId) ?? '']));
+  let committedNames: JsonValue | undefined;
+  for (const [key, serverName] of serverNames) {
+    const localName = schemas.get(key) ?? serverName;
+    let baseName: JsonValue | undefined = pulledVersions?.schemaNames.get(key);
+    if (localName !== serverName && baseName === undefined) {
+      committedNames ??= await readCommittedNames(folder);
+      baseName = valueAt(committedNames, [key]);
+    }
+    const file = files.get(key);
+    if (localName === serverName || localName === baseName) schemas.set(key, serverName);
+    else
+      out.message(
+        `Kept the schema ${localName} for ${key} in ${schemas.path}, but the server uses ${serverName}. cg apply does not ` +
+          `change schemas. To change it, run: ${file ? formatSetCommand(file) : `cg set ${key} -f FILE`} --schema ${quoteForShell(localName)}${targetFlags}`,
+      );
+  }
+  return serverNames;
+}
+
+async function readCommittedNames(folder: Comparison['folder']): Promise<JsonValue> {
+  const bytes = typeof folder === 'string' ? undefined : await folder.readAtHead(schemasFileName);
+  try {
+    return bytes ? yamlFile.read(decodeFile(bytes).text) : {};
+  } catch (error) {
+    if (error instanceof FormatError) return {};
+    throw error;
+  }
+}

@@ -1,0 +1,109 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { isSameJsonValue } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
+import { ApiError } from '../../api/api-error';
+import type { ApiSchemas } from '../../api/api-schemas';
+import type { Context } from '../shared/command';
+import { abortCommand } from '../../terminal/command-error';
+import { formatCount } from '../shared/output';
+import { FormatError } from '../../files/file-format';
+import { readConfigFile } from '../../files/file-formats';
+import type { Project } from '../../api/find-project';
+import type { CreatedSchema } from '../configs/inferred-schema';
+import { deleteUnusedSchema, findSchemaOwner } from '../configs/inferred-schema';
+import { describeBadTarget } from './local-configs';
+import type { Step } from './plan';
+import type { SchemasFile } from './schemas-file';
+
+type Schema = ApiSchemas['SchemaDto'];
+
+/** Holds what `cg import` writes besides configs. Config keys never start with a dot. */
+export const importFolderName = '.import';
+
+/** The file with the schema that `cg apply` creates for a new config that has no entry in `.schemas.yaml`. */
+export const proposedSchemaName = (key: string): string => `${importFolderName}/schemas/${key}.json`;
+
+interface Target {
+  readonly project: Project;
+  readonly directory: string;
+  readonly schemas: SchemasFile;
+  readonly isDryRun: boolean;
+  readonly onCreated: (schema: CreatedSchema) => void;
+}
+
+/**
+ * Gives each new config that has only a proposed schema the schema `PROJECT.KEY`, and creates it unless another
+ * environment or an earlier attempt has. The choice is recorded in `schemas`, in memory.
+ */
+export async function createProposedSchemas(context: Context, target: Target, steps: readonly Step[]): Promise<void> {
+  const { api, out, targetFlags } = context;
+  const { project, directory, schemas, isDryRun, onCreated } = target;
+  const proposals = steps
+    .flatMap((step) => (step.kind === 'create' && schemas.get(step.local.key) === undefined ? [step.local.key] : []))
+    .map((key) => ({ key, path: join(directory, proposedSchemaName(key)) }))
+    .filter(({ path }) => existsSync(path))
+    .map(({ key, path }) => ({ key, path, content: readProposal(directory, path) }));
+  if (proposals.length === 0) return;
+  const owner = await findSchemaOwner(api, project);
+  const nameOf = (key: string): string => `${owner.name}.${key}`;
+  const owned = await api.list<Schema>('/v1/schemas', { projectId: owner.id });
+  const idsByName = new Map(owned.map(({ name, id }) => [name, id]));
+  const missingCount = proposals.filter(({ key }) => !idsByName.has(nameOf(key))).length;
+  if (isDryRun && missingCount > 0)
+    abortCommand('failed', [
+      `A dry run cannot validate these configs yet, because cg apply has to create ${formatCount(missingCount, 'schema')} first.`,
+      `To see the changes, run: cg diff ${directory}${targetFlags}`,
+    ]);
+  for (const { key, path, content } of proposals) {
+    const name = nameOf(key);
+    const existingId = idsByName.get(name);
+    if (existingId !== undefined) {
+      schemas.set(key, existingId);
+      if (!isSameJsonValue((await api.get<Schema>(`/v1/schemas/${existingId}`)).content, content))
+        out.message(`Using the existing schema ${name}. To replace it, run: cg schema change ${name} -f ${path}`);
+      continue;
+    }
+    const body = { name, projectId: owner.id, content, note: 'Proposed by cg import' };
+    const created = await api.change<Schema>('POST', '/v1/schemas', body).catch((error: unknown) => {
+      if (error instanceof ApiError)
+        out.message(
+          `No config was changed, because the schema ${name} cannot be created from ${path}. That needs the role ` +
+            `admin in ${owner.name}. To use another schema, add "${key}: NAME" to ${schemas.path}.`,
+        );
+      throw error;
+    });
+    schemas.set(key, created.id);
+    onCreated({ id: created.id, version: created.version, projectId: project.id, key });
+  }
+  if (missingCount > 0) out.message(`Created ${formatCount(missingCount, 'schema')}, named ${nameOf('KEY')}.`);
+}
+
+/** Cleans up after a failed apply. Otherwise, the next attempt would ignore corrections to the proposals. */
+export async function deleteUnusedSchemas(context: Context, created: readonly CreatedSchema[]): Promise<void> {
+  const { out } = context;
+  let deletedCount = 0;
+  for (const [index, schema] of created.entries()) {
+    try {
+      if (await deleteUnusedSchema(context, schema)) deletedCount++;
+    } catch {
+      out.message(
+        `Could not delete ${formatCount(created.length - index, 'new schema')}, which the next attempt will reuse.`,
+      );
+      break;
+    }
+  }
+  if (deletedCount > 0)
+    out.message(`Deleted ${formatCount(deletedCount, 'new schema')} again, because the apply failed.`);
+}
+
+function readProposal(directory: string, path: string): JsonValue {
+  const problem = describeBadTarget(directory, path);
+  if (problem !== undefined) abortCommand('differs', `${path} ${problem}`);
+  try {
+    return readConfigFile(path, readFileSync(path), 'json').value;
+  } catch (error) {
+    if (!(error instanceof FormatError)) throw error;
+    return abortCommand('differs', `${path}${error.line ? `:${error.line}` : ''}: ${error.message}`);
+  }
+}

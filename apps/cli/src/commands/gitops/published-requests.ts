@@ -1,0 +1,43 @@
+import type { Api } from '../../api/api';
+import { ApiError } from '../../api/api-error';
+import type { ApiSchemas } from '../../api/api-schemas';
+import type { ChangeRequest } from '../change-requests/change-request';
+import type { PulledVersions } from './pulled-versions';
+
+type PublishedItems = readonly ApiSchemas['ChangesetItemDto'][];
+
+/**
+ * Advances the merge base over the directory's change requests that have been published since the last run. Otherwise
+ * their edits would look like changes that someone else made on the server.
+ */
+export async function catchUpWithRequests(
+  api: Api,
+  projectId: string,
+  pulledVersions: PulledVersions,
+  branch: string,
+): Promise<void> {
+  for (const id of pulledVersions.requestIdsOf(branch)) {
+    const items = await fetchOutcome(api, id).catch((error: unknown) => {
+      // The change request was lost in a restore from a backup.
+      if (error instanceof ApiError && error.status === 404) return [];
+      throw error;
+    });
+    if (items === 'pending') continue;
+    pulledVersions.closeRequest(
+      id,
+      items.filter((item) => item.projectId === projectId),
+    );
+  }
+}
+
+/** Returns what a change request has changed, even if that has expired since, or `pending` if it can still be published. */
+async function fetchOutcome(api: Api, id: string): Promise<PublishedItems | 'pending'> {
+  const { state, isLive, problem } = await api.get<ChangeRequest>(`/v1/requests/${id}`);
+  if (state === 'withdrawn') {
+    // Only this note links to the copy. It is part of the server's state hash, so its wording never changes.
+    const copyId = /^Reopened as the change request ([0-9a-f-]{36})\.$/.exec(problem ?? '')?.[1];
+    return copyId === undefined ? [] : fetchOutcome(api, copyId);
+  }
+  if (state !== 'published' && state !== 'ended' && !isLive) return 'pending';
+  return (await api.get<ApiSchemas['ChangesetDto']>(`/v1/changesets/${id}`)).items;
+}

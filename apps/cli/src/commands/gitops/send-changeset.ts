@@ -1,0 +1,124 @@
+import { existsSync } from 'node:fs';
+import { referencedSecretName, tokensOf, valueAt } from '@config-guardian/values';
+import type { Api } from '../../api/api';
+import { ApiError } from '../../api/api-error';
+import type { InputError } from '../../api/api-error';
+import type { ApiSchemas } from '../../api/api-schemas';
+import { errorMessage, isDirectWriteError } from '../../api/policy-errors';
+import type { ChangesetItem } from '../change-requests/open-request';
+import { abortCommand } from '../../terminal/command-error';
+import { formatCount } from '../shared/output';
+import { findSchema } from '../configs/find-schema';
+import { decodeConfigFile, fileFormats } from '../../files/file-formats';
+import { yamlFile } from '../../files/yaml-file';
+import { inferredTypeHint, isTypeError } from '../shared/type-hint';
+import { missingSecretHint, missingSecretHints } from '../shared/missing-secrets';
+import type { LocalConfig } from './local-configs';
+import type { Step } from './plan';
+import { proposedSchemaName } from './proposed-schemas';
+import type { SchemasFile } from './schemas-file';
+
+/** The response to a changeset. Only the items of a dry run have `errors`. */
+export interface Changeset {
+  readonly items: readonly ChangesetResultItem[];
+}
+
+type ChangesetResultItem = ApiSchemas['ChangesetItemDto'] &
+  Partial<Pick<ApiSchemas['DryRunItemDto'], 'errors' | 'affectedRequests' | 'expiryWarnings'>>;
+
+export const nothingChanged = 'Nothing was changed.';
+
+export async function toChangesetItems(
+  api: Api,
+  projectId: string,
+  steps: readonly Step[],
+  schemas: SchemasFile,
+): Promise<readonly ChangesetItem[]> {
+  requireSchemas(steps, schemas);
+  const items: ChangesetItem[] = [];
+  const schemaIds = new Map<string, string>();
+  for (const step of steps) {
+    if (step.kind === 'delete') {
+      const { key, version: expectedVersion } = step.stored;
+      items.push({ projectId, key, operation: 'delete', expectedVersion });
+      continue;
+    }
+    const { key, value: content } = step.local;
+    const stored = step.kind === 'update' ? step.stored : undefined;
+    const schema = stored ? '' : (schemas.get(key) ?? '');
+    const schemaId = stored?.schemaId ?? schemaIds.get(schema) ?? (await findSchema(api, schema));
+    if (!stored) schemaIds.set(schema, schemaId);
+    const change = { projectId, key, content };
+    if (stored) items.push({ ...change, operation: 'update', expectedVersion: stored.version });
+    else items.push({ ...change, operation: 'create', schemaId });
+  }
+  return items;
+}
+
+/** Fails if a new config has no schema, and prints the lines to add to the schemas file. */
+function requireSchemas(steps: readonly Step[], schemas: SchemasFile): void {
+  const created = steps.flatMap((step) => (step.kind === 'create' ? [step.local] : []));
+  const withoutSchema = created.filter(({ key }) => schemas.get(key) === undefined);
+  const [first] = withoutSchema;
+  if (!first) return;
+  const [subject, pronoun] =
+    withoutSchema.length === 1
+      ? [`${first.path} is a new config`, 'it']
+      : [`${first.path} and ${formatCount(withoutSchema.length - 1, 'other file')} are new configs`, 'them'];
+  abortCommand('differs', [
+    `${subject}. Specify the schema for ${pronoun} in ${schemas.path}:`,
+    ...yamlFile
+      .write(Object.fromEntries(withoutSchema.map(({ key }) => [key, 'NAME'])))
+      .trimEnd()
+      .split('\n'),
+    'Run `cg schema list` to see the schemas. To skip files, list only the keys to apply: cg apply DIR KEY...',
+  ]);
+}
+
+export const sendChangeset = (api: Api, request: ApiSchemas['CreateChangesetDto']): Promise<Changeset> =>
+  api.change('POST', '/v1/changesets', request);
+
+/**
+ * Runs `send`, which sends the steps as a changeset or change request. If the server rejects the steps, nothing was
+ * changed, and the command fails with the file and line of every error.
+ */
+export async function withFileLocations<Result extends Changeset | undefined>(
+  steps: readonly Step[],
+  targetFlags: string,
+  send: () => Promise<Result>,
+): Promise<Result> {
+  const result = await send().catch((error: unknown) => {
+    if (!(error instanceof ApiError) || error.errors.length === 0) throw error;
+    return abortCommand(error.isContentError ? 'differs' : 'failed', describeErrors(error.errors, steps, targetFlags));
+  });
+  // Only a dry run returns errors in its items.
+  const errors = result?.items.flatMap((item) => item.errors ?? []).filter((error) => !isDirectWriteError(error)) ?? [];
+  return errors.length === 0 ? result : abortCommand('differs', describeErrors(errors, steps, targetFlags));
+}
+
+const hasProposedSchema = ({ path, name, key }: LocalConfig): boolean =>
+  existsSync(path.slice(0, -name.length) + proposedSchemaName(key));
+
+function describeErrors(errors: readonly InputError[], steps: readonly Step[], targetFlags: string): readonly string[] {
+  const typeHints = new Set<string>();
+  const lines = errors.map((error) => {
+    const [pointer, message] = [error.pointer ?? '', errorMessage(error)];
+    const [, index = '', field, ...tokens] = tokensOf(pointer) ?? [];
+    const step = steps[Number(index)];
+    if (step === undefined || step.kind === 'delete') return `${step?.stored.key ?? pointer} ${message}`;
+    const { path, format, bytes, value } = step.local;
+    if (field !== 'content') return `${path}: ${message}`;
+    // In a project without any secret, the server validates a reference as an ordinary object.
+    const secret = message.endsWith('is object') ? referencedSecretName(valueAt(value, tokens)) : undefined;
+    const hint =
+      secret === undefined ? '' : `, because its secret is missing. ${missingSecretHint(secret, targetFlags)}`;
+    if (secret === undefined && isTypeError(error) && hasProposedSchema(step.local))
+      typeHints.add(inferredTypeHint('PROJECT.KEY'));
+    // An error in a text concerns no particular line.
+    if (format === 'text') return `${path}: The text ${message}`;
+    const location = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;
+    const line = fileFormats[format].lineOf(decodeConfigFile(format, bytes).text, tokens);
+    return `${path}:${line}: ${location} ${message}${hint}`;
+  });
+  return [...lines, ...typeHints, ...missingSecretHints(errors, targetFlags), nothingChanged];
+}

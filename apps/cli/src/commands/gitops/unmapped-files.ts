@@ -1,0 +1,74 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { formatOfFileName } from '@config-guardian/values';
+import { confirm } from '../../terminal/prompt';
+import type { Output } from '../shared/output';
+import type { FileMapping } from './file-mappings';
+import {
+  addMapping,
+  defaultKeyOf,
+  formatMappings,
+  isAllowedPath,
+  mappingsFileName,
+  readMappings,
+} from './file-mappings';
+import { keepLineEndings } from './line-endings';
+import { describeBadTarget, listDirectory } from './local-configs';
+import { configFileRule, findSkippedFiles } from './skipped-files';
+
+/** Files that are obviously not configs. */
+const nonConfigFiles = /^(?:\.(?!env\.)|readme|license|codeowners|makefile)|\.md$/i;
+
+const maxListed = 10;
+
+/**
+ * Names the files that are not read although the user may have intended them as configs, and offers to map those of
+ * known formats: with a prompt if `mayPrompt` is set and there is a terminal, and otherwise by printing the entries.
+ */
+export async function reportUnmappedFiles(out: Output, directory: string, mayPrompt: boolean): Promise<void> {
+  const mappings = readMappings(directory);
+  const keys = new Set(mappings.configFiles(listDirectory(directory)).map(({ key }) => key));
+  let names = findSkippedFiles(directory, { ignoresErrors: true }).filter(
+    (name) => !mappings.has(name) && !nonConfigFiles.test(basename(name)),
+  );
+  const proposals = names.slice(0, maxListed).flatMap((name) => {
+    const file = proposeMapping(directory, name, keys);
+    if (file) keys.add(file.key);
+    return file ?? [];
+  });
+  const mappingsPath = join(directory, mappingsFileName);
+  // Some CI systems provide a terminal, where a prompt would block the job.
+  const isInteractive = process.stdin.isTTY && process.stdout.isTTY && out.format === undefined && !process.env['CI'];
+  if (mayPrompt && isInteractive && names.length <= maxListed)
+    for (const file of proposals) {
+      const path = join(directory, file.name);
+      if (!(await confirm(`Map ${path} to the config ${file.key} as ${file.format}, in ${mappingsPath}?`))) continue;
+      addMapping(directory, file);
+      // CRLF may be the result of git's conversion, which must not be made permanent.
+      if (file.format === 'text' && !readFileSync(path).includes('\r\n')) keepLineEndings(directory, file.name);
+      names = names.filter((name) => name !== file.name);
+    }
+  if (names.length === 0) return;
+  const paths = names.slice(0, maxListed).map((name) => join(directory, name));
+  const moreSuffix = names.length > maxListed ? ` and ${names.length - maxListed} more` : '';
+  out.message(`Skipped ${paths.join(', ')}${moreSuffix}. ${configFileRule}`);
+  const remaining = proposals.filter(({ name }) => names.includes(name));
+  if (remaining.length > 0)
+    out.message([
+      `To read them as configs, add these lines to ${mappingsPath}. To skip a file silently, add "FILE: ignore".`,
+      ...formatMappings(remaining).trimEnd().split('\n'),
+    ]);
+}
+
+/** Returns undefined for a file of unknown format, and for what looks like a copy of another config's file. */
+function proposeMapping(directory: string, name: string, usedKeys: ReadonlySet<string>): FileMapping | undefined {
+  const format = formatOfFileName(name);
+  const key = defaultKeyOf(name)
+    .replace(/[^\w.-]+/g, '-')
+    .replace(/^[^A-Za-z0-9]+/, '');
+  const isMisnamed = format === 'text' && /\.(?:jsonc?|ya?ml|env)\.txt$/i.test(name);
+  if (format === undefined || key === '' || usedKeys.has(key) || isMisnamed || !isAllowedPath(name)) return undefined;
+  const path = join(directory, name);
+  if (!existsSync(path) || describeBadTarget(directory, path) !== undefined) return undefined;
+  return { name, key, format, isTemplate: false, isMapped: true };
+}

@@ -1,0 +1,18 @@
+import type { Api } from '../../api/api';
+import type { Project } from '../../api/find-project';
+
+/** Returns a lookup of qualified project names, or undefined if all items belong to one project and need no label. */
+export async function loadProjectLabels(
+  api: Api,
+  items: readonly { readonly projectId: string }[],
+): Promise<((projectId: string) => string) | undefined> {
+  if (new Set(items.map(({ projectId }) => projectId)).size < 2) return undefined;
+  const projectList = await api.list<Project>('/v1/projects', { include: 'environments' });
+  const projects = new Map(projectList.map((project) => [project.id, project]));
+  return (projectId) => {
+    const { name = projectId, parentId = null, parentName } = projects.get(projectId) ?? {};
+    // Older servers do not send `parentName`.
+    const prefix = parentName ?? (parentId === null ? undefined : projects.get(parentId)?.name);
+    return prefix === undefined ? name : `${prefix}/${name}`;
+  };
+}

@@ -1,0 +1,197 @@
+import type { Command } from 'commander';
+import type { ApiSchemas } from '../../api/api-schemas';
+import type { Api } from '../../api/api';
+import { defineCommand, defineGroup, parseDurationMs, withContext } from '../shared/command';
+import { abortCommand } from '../../terminal/command-error';
+import { hangingIndent } from '../../terminal/terminal-text';
+import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-resources';
+import { describeRestore, findDeleted, listDeleted, restoreAs } from '../deletions/deleted-resources';
+import { describeInstances, describeUnreachableNode, confirmDeletion } from '../deletions/deletion-preview';
+import type { Instances } from '../configs/wait-for-version.command';
+import { formatProtected, warnIfUnprotected } from '../shared/sibling-environments';
+import type { Project } from '../../api/find-project';
+import {
+  qualifiedName,
+  findProject,
+  labelOf,
+  listVisibleProjects,
+  withoutNestedEnvironments,
+} from '../../api/find-project';
+import { requireProjectName, resolveNewName } from './project-names';
+import { showKey } from './show-key';
+
+const deletedProjects = (api: Api): DeletedResourceType<Project & DeletedResource> => ({
+  noun: 'project',
+  path: '/v1/projects',
+  nameOf: (project) => qualifiedName(api, project),
+});
+
+export const projectCommand = (): Command =>
+  defineGroup('project', 'Manage projects and their API keys', [
+    listCommand(),
+    createCommand(),
+    renameCommand(),
+    newKeyCommand(),
+    deleteCommand(),
+    restoreCommand(),
+  ]);
+
+const listCommand = (): Command =>
+  defineCommand('list', 'List the projects in which you have a role', ['cg project list', 'cg project list --deleted'])
+    .option('--deleted', 'List deleted projects that can be restored')
+    .action(
+      withContext(async ({ api, out }, { deleted }: { readonly deleted?: true }) => {
+        if (deleted) return listDeleted(api, out, deletedProjects(api));
+        const projects = await listVisibleProjects(api);
+        const items = withoutNestedEnvironments(projects);
+        if (items.length === 0) out.message('You are not a member of any project.');
+        out.list(items, {
+          NAME: labelOf,
+          'MY ROLE': ({ myRole }) => myRole,
+          'API KEY': ({ apiKeyHint }) => `…${apiKeyHint}`,
+          DESCRIPTION: ({ description }) => description,
+          PROTECTED: (project) => describeProtection(project, projects),
+        });
+      }),
+    );
+
+/** Names the environments whose protection differs from the project's: `yes (not staging)`, `no (only production)`. */
+function describeProtection(project: Project, projects: readonly Project[]): string | null {
+  const { id, isProtected } = project;
+  const names = projects
+    .filter((other) => other.parentId === id && other.isProtected !== isProtected)
+    .map(({ name }) => name);
+  if (names.length === 0) return formatProtected(project);
+  return `${formatProtected(project)} (${isProtected ? 'not' : 'only'} ${names.sort().join(', ')})`;
+}
+
+const createCommand = (): Command =>
+  defineCommand('create', 'Create a project and print its API key, which is shown only once', [
+    'cg project create shop --description "Online shop"',
+  ])
+    .argument('<name>', 'Project name')
+    .option('--description <text>', 'Description of the project')
+    .action(
+      withContext(async ({ api, out }, name: string, { description }: { readonly description?: string }) => {
+        await requireProjectName(api, name);
+        const created = await api.change<ApiSchemas['CreatedProjectDto']>('POST', '/v1/projects', {
+          name,
+          description,
+        });
+        await showKey(out, created, { id: created.id, projectLabel: name });
+        out.message(`Created project ${name}. Services use the API key to read its configs.`);
+      }),
+    );
+
+const renameCommand = (): Command =>
+  defineCommand('rename', 'Rename a project or environment', [
+    'cg project rename shop store',
+    'cg project rename shop/prod production',
+  ])
+    .argument('<project>', 'Project name, or PROJECT/ENVIRONMENT')
+    .argument('<name>', 'New name')
+    .action(
+      withContext(async ({ api, out }, projectName: string, name: string) => {
+        const project = await findProject(api, projectName);
+        const newName = await resolveNewName(api, project, name);
+        out.object(await api.change<Project>('PATCH', projectPath(project), { name: newName }), '');
+        out.message(`Renamed ${projectName} to ${name}.`);
+      }),
+    );
+
+const newKeyCommand = (): Command =>
+  defineCommand('new-key', 'Rotate the API key of a project or environment and print the new key', [
+    '# Give services a day to switch to the new key',
+    'cg project new-key shop/production --grace 24h',
+    '# Revoke a leaked key immediately',
+    'cg project new-key shop/production --yes',
+  ])
+    .argument('<project>', 'Project name, or PROJECT/ENVIRONMENT')
+    .option('--grace <duration>', 'Keep the old key valid for this long, up to 168h', parseDurationMs)
+    .option('--yes', 'Without --grace, revoke the old key even if it is in use')
+    .addHelpText(
+      'after',
+      '\nWithout --grace, the old key is revoked immediately, and services that use it stop receiving changes.',
+    )
+    .action(
+      withContext(
+        async (
+          { api, out },
+          projectName: string,
+          { grace: graceMs, yes }: { readonly grace?: number; readonly yes?: true },
+        ) => {
+          const project = await findProject(api, projectName);
+          if (graceMs === undefined && !yes) await requireUnused(api, project, projectName);
+          const graceSeconds = graceMs === undefined ? undefined : Math.ceil(graceMs / 1_000);
+          const path = `${projectPath(project)}/api-key/regenerate`;
+          const rotated = await api.change<ApiSchemas['RegeneratedApiKeyDto']>('POST', path, {
+            gracePeriodSeconds: graceSeconds,
+          });
+          await showKey(out, rotated, { id: project.id, projectLabel: projectName, graceSeconds, yes });
+          const until = rotated.previousKeyExpiresAt;
+          out.message(
+            `Rotated the API key of ${projectName}. The old key ${until === null ? 'is revoked' : `is valid until ${until}`}.`,
+          );
+        },
+      ),
+    );
+
+async function requireUnused(api: Api, project: Project, projectName: string): Promise<void> {
+  const { items, unreachableNodes } = await api.get<Instances>(`${projectPath(project)}/instances`);
+  if (items.length === 0 && unreachableNodes.length === 0) return;
+  const lines = [
+    `This would revoke the API key of ${projectName} immediately.`,
+    `In use by ${describeInstances(items.length)}.`,
+    ...unreachableNodes.map(describeUnreachableNode),
+    'Use --grace 24h to keep it valid for a day, or --yes to revoke it now.',
+  ];
+  abortCommand('failed', hangingIndent(lines));
+}
+
+const deleteCommand = (): Command =>
+  defineCommand('delete', 'Delete a project and its environments, or a single environment', [
+    '# See what would be deleted',
+    'cg project delete shop',
+    'cg project delete shop/staging --yes',
+  ])
+    .argument('<project>', 'Project name, or PROJECT/ENVIRONMENT')
+    .option('--yes', 'Confirm the deletion')
+    .action(
+      withContext(async ({ api, out, targetFlags }, projectName: string, { yes }: { readonly yes?: true }) => {
+        const project = await findProject(api, projectName);
+        const description = project.parentId === null ? `project ${projectName}` : `environment ${projectName}`;
+        const preview = await confirmDeletion(api, { path: projectPath(project), description, kind: 'project', yes });
+        // Older nodes do not know `include`, and reject deleting a project with environments anyway.
+        const query = preview && project.parentId === null ? { include: 'environments' } : {};
+        await api.change('DELETE', projectPath(project), undefined, query);
+        out.message(
+          `Deleted ${description}.${describeRestore(preview, `project restore ${project.id}${targetFlags}`)}`,
+        );
+        out.message(
+          'Its history stays in the database and in backups. To erase or prune it, restore the project first.',
+        );
+      }),
+    );
+
+const restoreCommand = (): Command =>
+  defineCommand('restore', 'Restore a project that was deleted in the last 24 hours', [
+    'cg project restore shop',
+    'cg project restore shop --name shop-old',
+  ])
+    .argument('<project>', 'Name or ID, as shown by cg project list --deleted')
+    .option('--name <name>', 'New name, if the old one is now in use')
+    .action(
+      withContext(async ({ api, out }, projectName: string, { name }: { readonly name?: string }) => {
+        const deleted = await findDeleted(api, projectName, deletedProjects(api));
+        const newName = name && (await resolveNewName(api, deleted, name));
+        const restored = await restoreAs<Project>(api, projectPath(deleted), 'name', newName);
+        out.object(restored, '');
+        out.message(`Restored ${restored.name}.`);
+        // The admin of an environment may have no role in its base project.
+        const projects = restored.parentId ? await api.list<Project>('/v1/projects') : [];
+        const base = projects.find(({ id }) => id === restored.parentId);
+        if (base) warnIfUnprotected({ out }, base, restored);
+      }),
+    );
+
+const projectPath = ({ id }: Pick<Project, 'id'>): string => `/v1/projects/${id}`;

@@ -1,0 +1,122 @@
+import type { Command } from 'commander';
+import type { Api } from '../../api/api';
+import { ApiError } from '../../api/api-error';
+import type { ApiSchemas } from '../../api/api-schemas';
+import { shortId } from '../change-requests/change-request';
+import { defineCommand, withContext } from '../shared/command';
+import { abortCommand } from '../../terminal/command-error';
+import { formatCount } from '../shared/output';
+import type { Output } from '../shared/output';
+import { allEnvironmentsOption, changeEach, environmentsBelow } from '../shared/sibling-environments';
+import { findProject } from '../../api/find-project';
+import type { Project } from '../../api/find-project';
+import { addStagesOption, checkOption } from '../change-requests/stages/rollout-options';
+import { formatCheck, formatStages } from '../change-requests/stages/stages';
+import type { Check, Stage } from '../change-requests/stages/stages';
+import { fetchSafeguards } from '../change-requests/stages/start-rollout';
+import type { Safeguards } from '../change-requests/stages/start-rollout';
+
+interface Changes {
+  /** `true` selects the default stages, and `false` makes stages optional. */
+  readonly stages?: boolean | readonly Stage[];
+  readonly check?: readonly Check[];
+  readonly removeCheck?: readonly string[];
+  readonly sizeGuard?: boolean;
+}
+
+interface Options extends Changes {
+  readonly allEnvironments?: true;
+}
+
+type Result = Safeguards & Partial<ApiSchemas['UpdatedSafeguardsDto']>;
+
+export function safeguardsCommand(): Command {
+  const command = defineCommand('safeguards', "Show or change a project's required stages, checks and size guard", [
+    'cg safeguards shop/production',
+    'cg safeguards shop/production --stages 10%/10m,50%/10m,100%/30m',
+    `cg safeguards shop/production --check 'errors: sum(rate(http_errors_total{pod=~"$holders"}[1m])) <= 0.05'`,
+    'cg safeguards shop --size-guard --all-environments',
+    'cg safeguards shop/production --no-stages --remove-check errors',
+  ]).argument('<project>', 'Project name, or PROJECT/ENVIRONMENT');
+  addStagesOption(command, 'Require a rollout for updates, at least as cautious as these stages or the default ones');
+  return command
+    .option('--no-stages', 'Do not require a rollout')
+    .addOption(checkOption('Add or replace a Prometheus check that every rollout runs'))
+    .option('--remove-check <name>', 'Remove a check. Repeatable', (name: string, earlier: readonly string[] = []) => [
+      ...earlier,
+      name,
+    ])
+    .option('--size-guard', 'Require --confirm if a list or object of ten or more entries halves or doubles')
+    .option('--no-size-guard', 'Turn off the size guard')
+    .addOption(allEnvironmentsOption("Do the same in each of the project's environments"))
+    .addHelpText('after', '\nOmitted settings keep their values. Only system administrators can weaken safeguards.')
+    .action(
+      withContext(async (context, projectName: string, { allEnvironments, ...changes }: Options) => {
+        const { api, out } = context;
+        const project = await findProject(api, projectName);
+        const environments = await environmentsBelow(context, project, { allEnvironments });
+        const labelOf = ({ name }: Project): string => `${project.name}/${name}`;
+        const current = await fetchSafeguards(api, project.id);
+        const unknown = changes.removeCheck?.find((name) => !current.checks.some((check) => check.name === name));
+        if (unknown !== undefined && !allEnvironments)
+          abortCommand('failed', `Nothing was changed: ${projectName} has no check "${unknown}".`);
+        const updated = await applyChanges(api, project, current, changes);
+        out.object(updated, describeSafeguards(projectName, updated));
+        warnAboutSchedules(out, updated);
+        if (allEnvironments)
+          return changeEach(environments, async (environment) => {
+            const result = await applyChanges(api, environment, await fetchSafeguards(api, environment.id), changes);
+            out.message(describeSafeguards(labelOf(environment), result));
+            warnAboutSchedules(out, result);
+          });
+        for (const environment of environments)
+          out.message(await describeUntouched(api, environment, labelOf(environment)));
+        if (environments.length > 0 && hasChanges(changes))
+          out.message('To change the environments too, add --all-environments.');
+      }),
+    );
+}
+
+const hasChanges = (changes: Changes): boolean => Object.keys(changes).length > 0;
+
+/** The API replaces all safeguards at once, so the unchanged ones are sent back. */
+async function applyChanges(api: Api, { id }: Project, current: Safeguards, changes: Changes): Promise<Result> {
+  if (!hasChanges(changes)) return current;
+  const { stages = current.stages, check: added = [], removeCheck = [], sizeGuard = current.sizeGuard } = changes;
+  const dropped = new Set([...removeCheck, ...added.map(({ name }) => name)]);
+  return api.change('PUT', `/v1/projects/${id}/safeguards`, {
+    stages: stages === true ? current.defaultStages : stages || null,
+    checks: [...current.checks.filter(({ name }) => !dropped.has(name)), ...added],
+    sizeGuard,
+  });
+}
+
+function warnAboutSchedules(out: Output, { blockedSchedules = [] }: Result): void {
+  for (const request of blockedSchedules)
+    out.message(
+      `Warning: the scheduled change request "${request.title}" will fail under these safeguards. ` +
+        `For details, run: cg requests show ${shortId(request)}`,
+    );
+}
+
+const describeSafeguards = (projectLabel: string, { stages, checks, sizeGuard }: Safeguards): readonly string[] => [
+  `Safeguards of ${projectLabel}:`,
+  `  Required stages: ${stages ? formatStages(stages) : 'none'}`,
+  `  Size guard: ${sizeGuard ? 'on' : 'off'}`,
+  `  Checks:${checks.length === 0 ? ' none' : ''}`,
+  ...checks.map((check) => `    ${formatCheck(check)}`),
+];
+
+async function describeUntouched(api: Api, { id }: Project, label: string): Promise<string> {
+  const safeguards = await fetchSafeguards(api, id).catch((error: unknown) => {
+    if (!(error instanceof ApiError) || error.code !== 'project-not-found') throw error;
+  });
+  if (!safeguards) return `${label} keeps its own safeguards, which you cannot see.`;
+  const { stages, checks, sizeGuard } = safeguards;
+  const parts = [
+    ...(stages ? [`stages ${formatStages(stages)}`] : []),
+    ...(checks.length > 0 ? [formatCount(checks.length, 'check')] : []),
+    ...(sizeGuard ? ['size guard'] : []),
+  ];
+  return parts.length === 0 ? `${label} has NO safeguards.` : `${label} keeps its own safeguards: ${parts.join(', ')}.`;
+}

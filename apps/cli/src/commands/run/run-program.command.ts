@@ -1,0 +1,220 @@
+import { closeSync, openSync, rmSync, writeFileSync } from 'node:fs';
+import { jsonText, setOwnField, type JsonValue, tokensOf } from '@config-guardian/values';
+import type { Command } from 'commander';
+import { defineCommand, withContext } from '../shared/command';
+import { abortCommand } from '../../terminal/command-error';
+import type { Output } from '../shared/output';
+import { dieBySignal, withSignalHandler, isStopSignal, toShellExitCode } from '../../terminal/signals';
+import { hangingIndent } from '../../terminal/terminal-text';
+import { requireKey } from '../../api/config-path';
+import { type StoredConfig, readConfigs } from '../shared/stored-config';
+import { isEnvFormat, outputFormats, outputPathSyntax, parseOutputPath } from '../../files/output-formats';
+import { systemErrorReason } from '../../files/system-error';
+import type { Project } from '../../api/find-project';
+import { type SecretReference, formatReferencePath, findActiveSecretReferences } from '../shared/secrets';
+import { waitForExitCode, startProgram } from '../../processes/child-program';
+import { toConfigVariables } from '../../processes/config-variables';
+import { initWarning } from '../../processes/init-process';
+import type { ProcessTree } from '../../processes/process-tree';
+import { describeUnsafeVariables, withoutUnsafeVariables } from '../../processes/unsafe-variables';
+
+/**
+ * Fails if the program would get an unresolved secret reference, because users cannot read secret values. A variable
+ * that the user has already set replaces the field of the same name.
+ */
+function requireSecretValues(secrets: readonly SecretReference[], { name }: Project, hasMountFile: boolean): void {
+  const variableOf = ({ pointer }: SecretReference): string | undefined => tokensOf(pointer)?.[0];
+  const missing = secrets.filter((secret) => {
+    if (hasMountFile) return true;
+    // Nested values do not become variables.
+    return (tokensOf(secret.pointer)?.length ?? 0) < 2 && process.env[variableOf(secret) ?? ''] === undefined;
+  });
+  const [first] = missing;
+  if (!first) return;
+  const variable = variableOf(first);
+  const [predicate, valuePhrase] =
+    missing.length === 1 ? ['is a secret', 'its value'] : ['are secrets', 'their values'];
+  abortCommand(
+    'failed',
+    hangingIndent([
+      `${missing.map(formatReferencePath).join(', ')} ${predicate}. Only services can read ${valuePhrase}, using the API key of ${name}.`,
+      'To run a program with secrets resolved, use the agent: cg agent --safe-env --restart',
+      ...(variable === undefined || hasMountFile
+        ? ['Or select only configs without secrets.']
+        : [`To use your own value, set the variable ${variable} before running cg run.`]),
+    ]),
+  );
+}
+
+interface Options {
+  readonly mount?: string;
+  readonly safeEnv?: true;
+}
+
+/** How long the remaining processes may take to exit after a signal has terminated the command. */
+const stopTimeoutMs = 30_000;
+const tooManyVariablesHint = 'Select only the configs that it needs: cg run KEY --safe-env -- ...';
+
+export const runCommand = (): Command =>
+  defineCommand('run', 'Run a command with configs as environment variables, and exit with its exit code', [
+    'cg run checkout --safe-env -- npm start',
+    '# Pass nested values in a file',
+    'cg run checkout --safe-env --mount checkout.json -- node server.js',
+  ])
+    .usage('[KEY...] [--safe-env] [--mount FILE] -- COMMAND [ARGUMENT...]')
+    .argument('[words...]', 'Config keys (defaults to all), then -- and the command')
+    .option('--safe-env', 'Omit variables that control how programs start, such as PATH and NODE_OPTIONS')
+    .option(
+      '--mount <file>',
+      'Also write the configs to a file, which is removed when the command exits. Its name or FILE:FORMAT sets the format',
+    )
+    .addHelpText('after', '\nEach top-level field becomes a variable of the same name. Use --mount for nested values.')
+
+    .action(
+      withContext(async ({ api, out, currentProject }, words: readonly string[], options: Options) => {
+        const { mount, safeEnv } = options;
+        const argv = process.argv.slice(2);
+        const commandLine = argv.includes('--') ? argv.slice(argv.indexOf('--') + 1) : [];
+        const [name, ...args] = commandLine;
+        if (name === undefined)
+          abortCommand(
+            'failed',
+            'Specify the command after --, for example: cg run checkout --safe-env -- node server.js',
+          );
+        const keys = words.slice(0, words.length - commandLine.length).map(requireKey);
+        const project = await currentProject();
+        const configs = await readConfigs(api, project, keys);
+        const secrets = await findActiveSecretReferences(api, project, configs);
+        requireSecretValues(secrets, project, mount !== undefined);
+        const variables = { ...process.env, ...buildVariables(configs, secrets, out, options) };
+        const mountPath =
+          mount === undefined ? undefined : await writeMount(mount, configs, keys.length === 1, safeEnv === true, out);
+        const warning = initWarning();
+        if (warning !== undefined) out.message(warning);
+        let result: ProgramResult;
+        try {
+          result = await supervise(startProgram(name, args, variables, tooManyVariablesHint), name, out);
+        } finally {
+          if (mountPath !== undefined) rmSync(mountPath, { force: true });
+        }
+        process.exitCode = result.code;
+        // A shell reports the same exit code either way, but dying from the signal lets systemd count it as a clean
+        // stop, and stops a calling script too.
+        if (result.signal === 'SIGTERM' || result.signal === 'SIGINT') dieBySignal(result.signal);
+      }),
+    );
+
+function buildVariables(
+  configs: readonly StoredConfig[],
+  secrets: readonly SecretReference[],
+  out: Output,
+  { mount, safeEnv }: Options,
+): Readonly<Record<string, string>> {
+  const hasMountFile = mount !== undefined;
+  const { variables, nested, invalidNames, tooLong, fieldsWithNul, unsafe, clashes } = toConfigVariables(
+    configs,
+    safeEnv === true,
+  );
+  const [clash] = clashes;
+  if (clash)
+    abortCommand(
+      'failed',
+      `${clash.firstKey} and ${clash.secondKey} define ${clash.name} with different values. Select one of them: cg run ` +
+        `${clash.secondKey} --safe-env -- ...`,
+    );
+  if (tooLong.length > 0 && !hasMountFile)
+    abortCommand(
+      'failed',
+      `Too long for an environment variable: ${tooLong.join(', ')}. Use --mount FILE to pass them in a file.`,
+    );
+  if (tooLong.length > 0)
+    out.message(`Written only to the file because they are too long for variables: ${tooLong.join(', ')}.`);
+  if (fieldsWithNul.length > 0 && !hasMountFile)
+    abortCommand(
+      'failed',
+      `A variable cannot contain a NUL character: ${fieldsWithNul.join(', ')}. Correct the value, or use --mount FILE.`,
+    );
+  if (fieldsWithNul.length > 0)
+    out.message(`Written only to the file because they contain a NUL character: ${fieldsWithNul.join(', ')}.`);
+  if (unsafe.length > 0) out.message(describeUnsafeVariables(unsafe, safeEnv === true));
+  if (hasMountFile) return variables;
+  const reportSkipped = (reason: string, paths: readonly string[]): void => {
+    if (paths.length > 0)
+      out.message(
+        `Skipped environment variables because ${reason}: ${paths.join(', ')}. Use --mount FILE to pass them in a file.`,
+      );
+  };
+  // Do not report secret references: the user has already set those variables.
+  const secretPaths = new Set(secrets.map(formatReferencePath));
+  reportSkipped(
+    'they are nested',
+    nested.filter((path) => !secretPaths.has(path)),
+  );
+  reportSkipped('their names are invalid', invalidNames);
+  return variables;
+}
+
+/** Writes the configs to a file that only this user can read, and returns its path. Never replaces an existing file. */
+async function writeMount(
+  mount: string,
+  configs: readonly StoredConfig[],
+  isSingleConfig: boolean,
+  safeEnv: boolean,
+  out: Output,
+): Promise<string> {
+  const { path: file, format } =
+    parseOutputPath(mount) ?? abortCommand('failed', `--mount must be ${outputPathSyntax}, not "${mount}".`);
+  const contentByKey: Record<string, JsonValue> = {};
+  for (const { key, content } of configs) setOwnField(contentByKey, key, content);
+  const value = isSingleConfig ? (configs[0]?.content ?? null) : contentByKey;
+  let descriptor: number | undefined;
+  try {
+    const json = jsonText(safeEnv && isEnvFormat(format) ? withoutUnsafeVariables(value) : value);
+    const text = await outputFormats[format](json, (warning) => out.message(`${file}: ${warning}`));
+    descriptor = openSync(file, 'wx', 0o600);
+    writeFileSync(descriptor, text);
+    return file;
+  } catch (error) {
+    // A full disk may leave a partial file.
+    if (descriptor !== undefined) rmSync(file);
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === 'EEXIST') abortCommand('failed', `${file} already exists and will not be overwritten.`);
+    const reason = systemErrorReason(error as Error);
+    return abortCommand('failed', code === undefined ? `${file}: ${reason}` : `Cannot write ${file}: ${reason}.`);
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor);
+  }
+}
+
+interface ProgramResult {
+  /** The exit code that a shell would report. */
+  readonly code: number;
+  /** The forwarded signal that killed the command, if any. */
+  readonly signal: NodeJS.Signals | undefined;
+}
+
+/**
+ * Forwards signals until the command exits. If a signal terminated the command, the processes that it started are
+ * stopped too. If the command exits by itself, they are left running, as a shell would do: `cg run -- pg_ctl start`
+ * depends on that.
+ */
+function supervise(tree: ProcessTree, name: string, out: Output): Promise<ProgramResult> {
+  const receivedSignals = new Set<NodeJS.Signals>();
+  return withSignalHandler(
+    (signal) => {
+      receivedSignals.add(signal);
+      tree.forward(signal);
+    },
+    async () => {
+      const code = await waitForExitCode(tree, name);
+      const signal = [...receivedSignals].find((candidate) => toShellExitCode(null, candidate) === code);
+      if (signal !== undefined || [...receivedSignals].some(isStopSignal)) {
+        // Ctrl-C must not close a browser or a build daemon that the command has launched.
+        const survivors = await tree.stop({ timeoutMs: stopTimeoutMs, sparesDaemons: !receivedSignals.has('SIGTERM') });
+        if (survivors.length > 0) out.message(`Cannot kill these processes of ${name}: ${survivors.join(', ')}.`);
+      }
+      await tree.release();
+      return { code, signal };
+    },
+  );
+}

@@ -1,0 +1,17 @@
+import type { Project } from '../../api/find-project';
+import { reportSecretUsage } from './describe-secret';
+import type { Secret } from '../shared/secrets';
+
+it.each([
+  [['app'], 'run: cg wait app -p shop'],
+  [['app', 'nginx.conf'], 'run for each of these configs: cg wait KEY -p shop'],
+])('a rotation that changes %j says how to wait for all of them', async (usedBy, hint) => {
+  const messages: string[] = [];
+  const context = {
+    api: { get: () => Promise.resolve({ items: [{ lost: false }] }) },
+    out: { message: (text: string) => messages.push(text) },
+    targetFlags: ' -p shop',
+  } as unknown as Parameters<typeof reportSecretUsage>[0];
+  await reportSecretUsage(context, { id: 'shop' } as Project, { name: 'db', usedBy } as unknown as Secret);
+  expect(messages.at(-1)).toContain(hint);
+});

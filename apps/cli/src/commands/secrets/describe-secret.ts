@@ -1,0 +1,89 @@
+import { findSecretReferences } from '@config-guardian/values';
+import type { ApiSchemas } from '../../api/api-schemas';
+import { findRequest } from '../change-requests/find-request';
+import { describeTiming, listPendingIfPossible, nameRequest } from '../change-requests/remaining-requests';
+import type { Context } from '../shared/command';
+import { quoteForShell } from '../../terminal/shell-quoting';
+import { requireConfig } from '../shared/stored-config';
+import { describeInstances } from '../deletions/deletion-preview';
+import type { Project } from '../../api/find-project';
+import type { Secret } from '../shared/secrets';
+import { formatReferencePath } from '../shared/secrets';
+
+const maxListed = 10;
+
+const formatKeys = (keys: readonly string[]): string =>
+  keys.slice(0, maxListed).join(', ') + (keys.length > maxListed ? ` and ${keys.length - maxListed} more` : '');
+
+type SecretContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
+
+/** Reports which configs and instances get the new value, or how to reference the secret if no config uses it. */
+export async function reportSecretUsage(
+  { api, out, targetFlags }: SecretContext,
+  project: Project,
+  secret: Secret,
+): Promise<void> {
+  const { name, usedBy } = secret;
+  const [first] = usedBy;
+  if (first === undefined) {
+    if (secret.namedBy.length === 0)
+      out.message(
+        `No config references it yet. To use it, run: cg set 'KEY#/PATH' --secret ${quoteForShell(name)}${targetFlags}`,
+      );
+    return;
+  }
+  out.message(
+    'Published a new version of ' +
+      `${usedBy.length === 1 ? 'the config that references' : 'the configs that reference'} it: ${formatKeys(usedBy)}.`,
+  );
+  const { items } = await api.get<ApiSchemas['InstancesDto']>(`/v1/projects/${project.id}/instances`, {
+    key: usedBy.length === 1 ? first : undefined,
+  });
+  const runningCount = items.filter(({ lost }) => !lost).length;
+  // An instance may watch only some of the configs, so waiting for one of them is not enough.
+  const command = usedBy.length === 1 ? `run: cg wait ${first}` : 'run for each of these configs: cg wait KEY';
+  if (runningCount > 0)
+    out.message(
+      `In use by ${describeInstances(runningCount)}. To wait until all have the new value, ${command}${targetFlags}`,
+    );
+}
+
+/** Warns about configs whose reference to the secret is not resolved, and shows how to republish them. */
+export async function warnAboutUnresolvedReferences(
+  { api, out, targetFlags }: SecretContext,
+  project: Project,
+  secret: Secret,
+): Promise<void> {
+  const { name, namedBy } = secret;
+  for (const key of namedBy.slice(0, maxListed)) {
+    const { content } = await requireConfig(api, project, key);
+    const reference = [...findSecretReferences(content)].find((site) => site.name === name && !site.isInTemplate);
+    if (!reference) continue;
+    const path = quoteForShell(formatReferencePath({ key, ...reference }));
+    out.message(
+      `${key} references ${name} but predates this project's first secret, so services get the unresolved ` +
+        `reference. To republish it, run: cg set ${path} --secret ${quoteForShell(name)}${targetFlags}`,
+    );
+  }
+  if (namedBy.length > maxListed) out.message(`The same applies to ${namedBy.length - maxListed} more configs.`);
+}
+
+/** Returns a warning for each unpublished change request that references the secret. */
+export async function describePendingUses(context: SecretContext, project: Project, name: string): Promise<string[]> {
+  const warnings: string[] = [];
+  for (const request of await listPendingIfPossible(context, project.id)) {
+    if (request.isLive || request.state === 'published') continue;
+    const { items } = await findRequest(context.api, request.id);
+    const keys = items
+      .filter(({ projectId }) => projectId === project.id)
+      .filter(({ content, isPlainData }) =>
+        [...findSecretReferences(content)].some((site) => site.name === name && !(site.isInTemplate && isPlainData)),
+      )
+      .map(({ key }) => key);
+    if (keys.length > 0)
+      warnings.push(
+        `Warning: change request ${nameRequest(request)} is ${describeTiming(request)}, and needs it for ${formatKeys(keys)}.`,
+      );
+  }
+  return warnings;
+}

@@ -1,0 +1,63 @@
+import { readFileSync } from 'node:fs';
+import { buffer } from 'node:stream/consumers';
+import { describeOuterWhitespace } from '@config-guardian/values';
+import { promptFor } from '../../terminal/prompt';
+import type { Output } from '../shared/output';
+import { abortCommand } from '../../terminal/command-error';
+import { systemErrorReason } from '../../files/system-error';
+
+/** Reads a secret's value from a file, from standard input, or from a hidden prompt. */
+export async function readSecret(name: string, file: string | undefined, out: Output): Promise<string> {
+  const value = await readValue(name, file, out);
+  const whitespace = describeOuterWhitespace(value);
+  // Most tools end a file with a line break, but most passwords do not contain one.
+  if (file !== undefined && /^[^\n]*\n$/.test(value))
+    out.message(`${whitespace} To drop the line break, use standard input: cg secret set ${name} < FILE`);
+  else if (whitespace !== undefined) out.message(whitespace);
+  if (/\r[^\n]|\r\n./.test(value))
+    out.message('The value contains carriage returns (CR), which some programs reject in a key.');
+  if (value.includes('\0'))
+    out.message('The value contains NUL characters. If it comes from a UTF-16 file, save that file as UTF-8.');
+  return value;
+}
+
+async function readValue(name: string, file: string | undefined, out: Output): Promise<string> {
+  if (file !== undefined) return requireNonEmpty(decodeText(readBytes(file), file, out), `${file} is empty.`);
+  if (process.stdin.isTTY === true) {
+    const enteredValue = await promptFor(`Value of ${name}`, { option: 'standard input or --file', isSecret: true });
+    return requireNonEmpty(enteredValue, 'No value was entered.');
+  }
+  const pipedValue = decodeText(await buffer(process.stdin), 'The piped value', out);
+  // Strip the line break that `echo` adds to a single line. Keep the final line break of a multi-line value, because
+  // an SSH key does not load without it.
+  return requireNonEmpty(pipedValue.replace(/^([^\n]*?)\r?\n$/, '$1'), 'Standard input is empty.');
+}
+
+const requireNonEmpty = (value: string, reason: string): string =>
+  value === '' ? abortCommand('failed', `${reason} Nothing was changed.`) : value;
+
+function readBytes(file: string): Buffer {
+  try {
+    return readFileSync(file);
+  } catch (error) {
+    return abortCommand('failed', `Cannot read ${file}: ${systemErrorReason(error as Error)}.`);
+  }
+}
+
+/** Windows PowerShell writes UTF-16 with one of these byte-order marks. */
+const utf16Marks: Readonly<Record<string, string>> = { fffe: 'utf-16le', feff: 'utf-16be' };
+
+/** Decodes UTF-8, or UTF-16 with a byte-order mark. `TextDecoder` removes the byte-order mark. */
+function decodeText(bytes: Buffer, source: string, out: Output): string {
+  const utf16 = utf16Marks[bytes.toString('hex', 0, 2)];
+  try {
+    const text = new TextDecoder(utf16 ?? 'utf-8', { fatal: true }).decode(bytes);
+    if (utf16 !== undefined) out.message(`${source} is UTF-16. Services receive the text in UTF-8.`);
+    return text;
+  } catch {
+    return abortCommand(
+      'differs',
+      `${source} is not valid UTF-8, which secrets must be. Encode it as Base64: base64 FILE | cg secret set NAME`,
+    );
+  }
+}

@@ -1,0 +1,165 @@
+import {
+  findPlainReplacements,
+  findRespelledReplacements,
+  referencedSecretName,
+  findSecretReferences,
+  templateText,
+  tokensOf,
+  valueAt,
+} from '@config-guardian/values';
+import type { Change, JsonValue } from '@config-guardian/values';
+import type { Context } from '../shared/command';
+import { quoteForShell } from '../../terminal/shell-quoting';
+import { abortCommand } from '../../terminal/command-error';
+import { hangingIndent } from '../../terminal/terminal-text';
+import { changesBetween } from '../shared/describe-changes';
+import type { StoredConfig } from '../shared/stored-config';
+import type { Project } from '../../api/find-project';
+import type { SecretReference } from '../shared/secrets';
+import {
+  formatReferencePath,
+  listSecrets,
+  findActiveSecretReferences,
+  selectActiveReferences,
+} from '../shared/secrets';
+import { placeholderNames } from '../shared/templates';
+
+type ApiContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
+type CurrentConfig = Pick<StoredConfig, 'key' | 'content'>;
+
+async function findReplacedReference(
+  api: Context['api'],
+  project: Project,
+  current: CurrentConfig,
+  newContent: JsonValue,
+) {
+  const becomesString = ({ pointer }: { readonly pointer: string }): boolean =>
+    typeof valueAt(newContent, tokensOf(pointer) ?? []) === 'string';
+  if (![...findSecretReferences(current.content)].some(becomesString)) return undefined;
+  return (await findActiveSecretReferences(api, project, [current])).find(becomesString);
+}
+
+/** Finds a placeholder in plain text that replaces a template, which need not have used any secret so far. */
+function findInactivePlaceholder({ key, content }: CurrentConfig, newContent: JsonValue): SecretReference | undefined {
+  for (const { pointer, before, after } of changesBetween(content, newContent)) {
+    const [name] = templateText(before) !== undefined && typeof after === 'string' ? placeholderNames(after) : [];
+    if (name !== undefined) return { key, pointer, name, isInTemplate: true };
+  }
+  return undefined;
+}
+
+/** A rollback only warns, because it must stay usable in an incident. */
+export async function warnAboutReplacedReference(
+  { api, out }: Pick<Context, 'api' | 'out'>,
+  project: Project,
+  current: CurrentConfig,
+  newContent: JsonValue,
+): Promise<void> {
+  const reference = await findReplacedReference(api, project, current, newContent);
+  if (reference?.isInTemplate)
+    out.message(
+      `Warning: ${formatReferencePath(reference)} returns to plain text, instead of a template with the secret ${reference.name}.`,
+    );
+  else if (reference)
+    out.message(
+      `Warning: ${formatReferencePath(reference)} returns to plain text that all project members can read, instead of the secret ${reference.name}.`,
+    );
+  else await warnAboutOtherReplacements({ api, out }, project, current, newContent);
+}
+
+/** Covers plain values that are not strings, or that have another spelling of the reference's name. */
+async function warnAboutOtherReplacements(
+  context: Pick<Context, 'api' | 'out'>,
+  project: Project,
+  { key, content }: CurrentConfig,
+  newContent: JsonValue,
+): Promise<void> {
+  if (findSecretReferences(content).next().done) return;
+  await warnAboutPlainReplacements(context, project, [{ key, changes: changesBetween(content, newContent) }]);
+}
+
+/** Warns about each secret that the changes replace with a plain value. Pipelines may rely on that, so it is no error. */
+export async function warnAboutPlainReplacements(
+  { api, out }: Pick<Context, 'api' | 'out'>,
+  project: Project,
+  configs: readonly { readonly key: string; readonly changes?: readonly Change[] }[],
+): Promise<void> {
+  const replaced = configs.flatMap(({ key, changes = [] }) => [
+    ...findRespelledReplacements(changes).map(({ name, pointer }) => ({ key, name, pointer })),
+    ...changes.flatMap(({ pointer, before = null, after = null }) =>
+      findPlainReplacements(before, after).map((site) => ({ key, name: site.name, pointer: pointer + site.pointer })),
+    ),
+  ]);
+  const warnings = (await selectActiveReferences(api, project, replaced)).map(
+    (reference) =>
+      `Warning: This change replaces the secret ${reference.name} in ${formatReferencePath(reference)} with plain ` +
+      'text, which all project members can read and the history keeps. Rotating the secret will not update it.',
+  );
+  out.message([...new Set(warnings)]);
+}
+
+/**
+ * Fails if a plain string would replace a secret reference. A user who types a new password there most likely means to
+ * rotate the secret. A user who uploads a template again most likely forgot `--template`.
+ */
+export async function requireReferencesKept(
+  { api, out, targetFlags }: ApiContext,
+  project: Project,
+  current: CurrentConfig,
+  newContent: JsonValue,
+): Promise<void> {
+  const replacedReference =
+    (await findReplacedReference(api, project, current, newContent)) ?? findInactivePlaceholder(current, newContent);
+  // Release 0.3.0 accepts all other replacements without --plain, so scripts may rely on them.
+  if (!replacedReference) return warnAboutOtherReplacements({ api, out }, project, current, newContent);
+  const { name, isInTemplate } = replacedReference;
+  if (isInTemplate)
+    abortCommand(
+      'failed',
+      hangingIndent([
+        `${formatReferencePath(replacedReference)} is a template, and as plain text it would not get the secret ${name}. Nothing was changed.`,
+        'To keep it a template, add --template. Inside a file of values, write {"$template": "..."}.',
+        'To replace it with plain text, in which services get any placeholders as they are written, add --plain.',
+      ]),
+    );
+  abortCommand(
+    'failed',
+    hangingIndent([
+      `${formatReferencePath(replacedReference)} references the secret ${name}. Nothing was changed.`,
+      `To rotate the secret, run: cg secret set ${quoteForShell(name)}${targetFlags}`,
+      'To replace the reference with plain text that all project members can read, add --plain.',
+    ]),
+  );
+}
+
+/** Whether the config has unresolved references, which republishing the same content would activate. */
+export async function hasUnresolvedReferences(
+  { api }: Pick<Context, 'api'>,
+  project: Project,
+  current: CurrentConfig,
+): Promise<boolean> {
+  if (findSecretReferences(current.content).next().done) return false;
+  return (await listSecrets(api, project)).some(({ namedBy }) => namedBy.includes(current.key));
+}
+
+/** Warns when a reference or a template replaces a plain string, because the old value remains in the history. */
+export function warnAboutExposedValues(
+  { out, targetFlags }: Pick<Context, 'out' | 'targetFlags'>,
+  key: string,
+  changes: readonly Change[],
+): void {
+  for (const { pointer, before, after } of changes) {
+    if (typeof before !== 'string' || before === '') continue;
+    // A placeholder that the plain text already had exposed nothing.
+    const earlierNames = placeholderNames(before);
+    const name =
+      referencedSecretName(after) ??
+      placeholderNames(templateText(after) ?? '').find((used) => !earlierNames.includes(used));
+    if (name === undefined) continue;
+    const path = formatReferencePath({ key, pointer, name });
+    out.message(
+      `The previous value of ${path} is still visible in the history. Change that password or key, then run: cg ` +
+        `secret set ${quoteForShell(name)}${targetFlags}`,
+    );
+  }
+}

@@ -1,0 +1,161 @@
+import type { Command } from 'commander';
+import { Option } from 'commander';
+import type { Api } from '../../api/api';
+import { ApiError } from '../../api/api-error';
+import type { Context } from '../shared/command';
+import { warnAboutBlockedRequests } from '../change-requests/remaining-requests';
+import { defineCommand, defineGroup, withContext, parsePositiveInteger } from '../shared/command';
+import { quoteForShell } from '../../terminal/shell-quoting';
+import { abortCommand } from '../../terminal/command-error';
+import { hangingIndent } from '../../terminal/terminal-text';
+import type { Project } from '../../api/find-project';
+import { loadUserNames } from '../shared/user-names';
+import { describePendingUses, warnAboutUnresolvedReferences, reportSecretUsage } from './describe-secret';
+import { readSecret } from './read-secret';
+import type { Secret } from '../shared/secrets';
+import { secretsPath, listSecrets } from '../shared/secrets';
+
+export const secretCommand = (): Command =>
+  defineGroup('secret', 'Manage secrets, whose values only services can read', [
+    listCommand(),
+    setCommand(),
+    deleteCommand(),
+  ]);
+
+const listCommand = (): Command =>
+  defineCommand('list', "List a project's secrets and the configs that reference them. Values are never shown", [
+    'cg secret list -p shop/production',
+  ]).action(
+    withContext(async (context) => {
+      const { api, out } = context;
+      const project = await context.currentProject();
+      const items = await api.list<Secret>(secretsPath(project));
+      if (items.length === 0)
+        out.message(`${project.name} has no secrets. To create one, run: cg secret set NAME${context.targetFlags}`);
+      out.list(items, {
+        NAME: ({ name }) => name,
+        VERSION: ({ version }) => version,
+        CHANGED: ({ updatedAt }) => updatedAt,
+        BY: await loadUserNames(api, items, (item) => [item.updatedBy, item.updatedByName]),
+        'USED BY': ({ usedBy }) => usedBy.join(' '),
+      });
+      for (const secret of items) await warnAboutUnresolvedReferences(context, project, secret);
+      await reportMissingSecrets(context, project, items);
+    }),
+  );
+
+/** Reports the base project's secrets that this environment lacks, because promoted configs may reference them. */
+async function reportMissingSecrets(
+  { api, out, targetFlags }: Context,
+  project: Project,
+  items: readonly Secret[],
+): Promise<void> {
+  if (project.parentId === null) return;
+  const missingNames = (await listBaseSecrets(api, project.parentId))
+    .map(({ name }) => name)
+    .filter((name) => items.every((secret) => secret.name !== name));
+  if (missingNames.length > 0)
+    out.message(
+      `${project.name} is missing these secrets of its base project: ${missingNames.join(', ')}. To create one, run: ` +
+        `cg secret set NAME${targetFlags}`,
+    );
+}
+
+/** Returns an empty list if the user only has a role in the environment. */
+const listBaseSecrets = (api: Api, id: string): Promise<readonly Secret[]> =>
+  listSecrets(api, { id }).catch((error: unknown) => {
+    if (error instanceof ApiError && error.status === 403) return [];
+    throw error;
+  });
+
+interface SetOptions {
+  readonly file?: string;
+  readonly create?: true;
+  readonly expectedVersion?: number;
+}
+
+const valueAsArgumentError =
+  'Do not pass the value as an argument: it would be saved in your shell history and be visible to other users ' +
+  'of this machine. Enter it at the prompt, or use standard input or --file.';
+
+const setHelp = `
+Configs that reference the secret get a new version immediately, without approval.
+A piped single line loses its final line break; a multi-line value is stored unchanged.`;
+
+const setCommand = (): Command =>
+  defineCommand('set', 'Create or rotate a secret, reading its value from a prompt, standard input or a file', [
+    '# Enter the value at a hidden prompt',
+    'cg secret set db-password',
+    'openssl rand -hex 32 | cg secret set session-key',
+    'cg secret set deploy-key --file id_ed25519',
+  ])
+    .argument('<name>', 'Secret name')
+    .option('-f, --file <file>', 'Read the value verbatim from a file')
+    .option('--create', 'Fail if the secret already exists')
+    .addOption(
+      new Option('--expected-version <n>', 'Fail unless the secret is at this version')
+        .argParser(parsePositiveInteger)
+        .conflicts('create'),
+    )
+    .addHelpText('after', setHelp)
+    // Reject extra arguments here, because commander's error would echo the secret.
+    .allowExcessArguments()
+    .hook('preAction', (_, { args }) => void (args.length > 1 && abortCommand('failed', valueAsArgumentError)))
+    .action(
+      withContext(async (context, name: string, { file, create, expectedVersion }: SetOptions) => {
+        const { api, out, targetFlags } = context;
+        const project = await context.currentProject();
+        const value = await readSecret(name, file, out);
+        const path = `${secretsPath(project)}/${encodeURIComponent(name)}`;
+        const body = { value, expectedVersion: create ? 0 : expectedVersion };
+        const secret = await api.change<Secret>('PUT', path, body).catch((error: unknown) => {
+          if (!create || !(error instanceof ApiError) || error.code !== 'version-conflict') throw error;
+          return abortCommand(
+            'differs',
+            `Secret ${name} already exists in ${project.name}. To rotate it, omit --create.`,
+          );
+        });
+        out.object(secret, `Set secret ${name} in ${project.name} (version ${secret.version}).`);
+        await reportSecretUsage(context, project, secret);
+        await warnAboutUnresolvedReferences({ api, out, targetFlags }, project, secret);
+      }),
+    );
+
+const deleteCommand = (): Command =>
+  defineCommand('delete', 'Delete a secret that no config references', ['cg secret delete old-password --yes'])
+    .argument('<name>', 'Secret name')
+    .option('--yes', 'Confirm the deletion')
+    .action(
+      withContext(async (context, name: string, { yes }: { readonly yes?: true }) => {
+        const { api, out } = context;
+        const project = await context.currentProject();
+        const existingSecret = (await api.list<Secret>(secretsPath(project))).find((secret) => secret.name === name);
+        if (!existingSecret)
+          return abortCommand(
+            'failed',
+            `${project.name} has no secret ${name}. Run \`cg secret list\` to see its secrets.`,
+          );
+        const { usedBy, version: expectedVersion } = existingSecret;
+        if (usedBy.length > 0)
+          abortCommand(
+            'failed',
+            `${name} is referenced by ${usedBy.join(', ')}. Remove the references in ${project.name} first.`,
+          );
+        if (!yes)
+          abortCommand(
+            'failed',
+            hangingIndent([
+              `This would delete secret ${quoteForShell(name)} from ${project.name}.`,
+              ...(await describePendingUses(context, project, name)),
+              'No published config references it. Its value cannot be restored.',
+              'Add --yes to confirm.',
+            ]),
+          );
+        await warnAboutBlockedRequests({ api, out }, project.id, () =>
+          api.change('DELETE', `${secretsPath(project)}/${encodeURIComponent(name)}`, undefined, {
+            expectedVersion,
+          }),
+        );
+        out.message(`Deleted secret ${name} from ${project.name}.`);
+      }),
+    );

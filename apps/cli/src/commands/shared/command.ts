@@ -1,0 +1,101 @@
+import type { Command } from 'commander';
+import { Option } from 'commander';
+import { resolveAccess } from '../../api/access';
+import { SessionStore } from '../../api/session-store';
+import { Api } from '../../api/api';
+import type { LookupOptions, Project } from '../../api/find-project';
+import { findProject } from '../../api/find-project';
+import { parsePastTime } from '../../terminal/time-arguments';
+import { defineCommand } from '../../terminal/define-command';
+import { getExamples, isComment } from '../../terminal/examples';
+import type { Format } from './output';
+import { Output } from './output';
+import { Progress } from '../../terminal/progress';
+import { quoteForShell } from '../../terminal/shell-quoting';
+
+export * from '../../terminal/define-command';
+
+interface GlobalOptions {
+  readonly output?: Format;
+  readonly profile?: string;
+  readonly project?: string;
+}
+
+/** The dependencies that are passed to every command. */
+export interface Context {
+  readonly out: Output;
+  readonly progress: Progress;
+  readonly env: NodeJS.ProcessEnv;
+  readonly sessions: SessionStore;
+  readonly profile: string;
+  /** The value of `--project`. */
+  readonly projectFlag: string | undefined;
+  /**
+   * The `-p` and `--profile` flags that the user passed, such as ` -p shop --profile work`. Append them to any
+   * suggested command, or it could act on another project.
+   */
+  readonly targetFlags: string;
+  /** The API client, authenticated with the user's session or token. Fails with `login-needed` if there is neither. */
+  readonly api: Api;
+  /**
+   * Resolves the project from `--project`, `CG_PROJECT` or the session. Falls back to the only project that the user
+   * can see.
+   */
+  readonly currentProject: (options?: LookupOptions) => Promise<Project>;
+}
+
+/** Defines a command with subcommands, such as `cg role`. Its help shows the first example of each subcommand. */
+export function defineGroup(name: string, summary: string, commands: readonly Command[]): Command {
+  const examples = commands.flatMap((command) => getExamples(command).find((line) => !isComment(line)) ?? []);
+  const group = defineCommand(name, summary, examples).helpCommand('help [command]', 'Show help for a command');
+  for (const command of commands) group.addCommand(asSubcommand(name, command));
+  return group;
+}
+
+export const asSubcommand = (groupName: string, command: Command): Command =>
+  command.showHelpAfterError(`Run \`cg ${groupName} ${command.name()} --help\` for usage.`);
+
+/** Wraps a command's action to pass it a `Context`, followed by commander's arguments and options. */
+export const withContext =
+  <Args extends unknown[]>(action: (context: Context, ...args: Args) => Promise<void>) =>
+  async (...args: [...Args, Command]): Promise<void> => {
+    const command = args.at(-1) as Command;
+    await action(createContext(command.optsWithGlobals()), ...(args.slice(0, -1) as Args));
+  };
+
+export function createContext({ output, profile: profileFlag, project }: GlobalOptions): Context {
+  const env = process.env;
+  const sessions = new SessionStore(env);
+  const profile = profileFlag ?? (env['CG_PROFILE'] || 'default');
+  const progress = new Progress();
+  let cachedApi: Api | undefined;
+  const api = (): Api => (cachedApi ??= new Api(resolveAccess(env, sessions, profile), progress));
+  return {
+    out: new Output(output),
+    progress,
+    env,
+    sessions,
+    profile,
+    projectFlag: project,
+    targetFlags: [
+      project === undefined ? '' : ` -p ${quoteForShell(project)}`,
+      profileFlag ? ` --profile ${quoteForShell(profileFlag)}` : '',
+    ].join(''),
+    get api() {
+      return api();
+    },
+    currentProject(options) {
+      const sessionProject = env['CG_TOKEN'] ? undefined : sessions.get(profile)?.project;
+      return findProject(api(), project ?? (env['CG_PROJECT'] || sessionProject), options);
+    },
+  };
+}
+
+/** The option for commands that support point-in-time reads. */
+export const asOfOption = (): Option =>
+  new Option('--as-of <time>', 'Point in time: 2h, "yesterday 18:00" or 2026-12-24T18:00').argParser((text: string) =>
+    parsePastTime(text, { option: '--as-of', now: new Date() }).toISOString(),
+  );
+
+/** The reason for a change, which is stored in the history and the audit log. */
+export const noteOption = (): Option => new Option('--note <text>', 'Reason for the change, shown in the history');

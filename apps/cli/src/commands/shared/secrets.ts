@@ -1,0 +1,56 @@
+import { findSecretReferences } from '@config-guardian/values';
+import type { SecretReferenceSite } from '@config-guardian/values';
+import type { ApiSchemas } from '../../api/api-schemas';
+import type { Api } from '../../api/api';
+import { ApiError } from '../../api/api-error';
+import type { StoredConfig } from './stored-config';
+import type { Project } from '../../api/find-project';
+
+/**
+ * A secret's metadata, without its value. `usedBy` has the keys of the configs that reference it. `namedBy` has the
+ * keys of configs that name it but predate the project's first secret, so services get their references unresolved.
+ */
+export type Secret = ApiSchemas['SecretDto'];
+
+export const secretsPath = ({ id }: Pick<Project, 'id'>): string => `/v1/projects/${id}/secrets`;
+
+/** Returns an empty list on nodes that do not support secrets yet. */
+export async function listSecrets(api: Api, project: Pick<Project, 'id'>): Promise<readonly Secret[]> {
+  try {
+    return await api.list<Secret>(secretsPath(project));
+  } catch (error) {
+    if (error instanceof ApiError && error.status === 404) return [];
+    throw error;
+  }
+}
+
+export interface SecretReference extends SecretReferenceSite {
+  readonly key: string;
+}
+
+/** Lists the active secret references in the configs. Content that only looks like a reference is omitted. */
+export async function findActiveSecretReferences(
+  api: Api,
+  project: Pick<Project, 'id'>,
+  configs: readonly Pick<StoredConfig, 'key' | 'content'>[],
+): Promise<readonly SecretReference[]> {
+  const candidates = configs.flatMap(({ key, content }) =>
+    [...findSecretReferences(content)].map((reference) => ({ key, ...reference })),
+  );
+  return selectActiveReferences(api, project, candidates);
+}
+
+/** Returns the candidates that the server resolves in the current version of their config. */
+export async function selectActiveReferences(
+  api: Api,
+  project: Pick<Project, 'id'>,
+  candidates: readonly SecretReference[],
+): Promise<readonly SecretReference[]> {
+  if (candidates.length === 0) return [];
+  const keysBySecret = new Map((await listSecrets(api, project)).map(({ name, usedBy }) => [name, new Set(usedBy)]));
+  return candidates.filter(({ key, name }) => keysBySecret.get(name)?.has(key) === true);
+}
+
+/** Formats a reference's path, such as `checkout#/password`. */
+export const formatReferencePath = ({ key, pointer }: SecretReference): string =>
+  pointer === '' ? key : `${key}#${pointer}`;

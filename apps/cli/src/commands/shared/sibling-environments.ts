@@ -1,0 +1,103 @@
+import { isProductionName } from '@config-guardian/values';
+import { Option } from 'commander';
+import { ApiError } from '../../api/api-error';
+import type { Context } from './command';
+import { abortCommand } from '../../terminal/command-error';
+import { quoteForShell } from '../../terminal/shell-quoting';
+import type { Project } from '../../api/find-project';
+
+/** Environments have no stored order, so hints assume the order of creation, with production last. */
+export const inPromotionOrder = (environments: readonly Project[]): readonly Project[] =>
+  environments.toSorted(
+    (a, b) =>
+      Number(isProductionName(a.name)) - Number(isProductionName(b.name)) ||
+      Date.parse(a.createdAt) - Date.parse(b.createdAt),
+  );
+
+/** Lists the project's environments in which the user has a role. */
+export async function listEnvironments(
+  { api }: Pick<Context, 'api'>,
+  { id }: Pick<Project, 'id'>,
+): Promise<readonly Project[]> {
+  const projects = await api.list<Project>('/v1/projects', { include: 'environments' });
+  return projects.filter(({ parentId }) => parentId === id);
+}
+
+/** Lists all environments for an admin of the project. Other users see only those in which they have a role. */
+export async function listAllEnvironments(
+  context: Pick<Context, 'api'>,
+  project: Pick<Project, 'id'>,
+): Promise<readonly Project[]> {
+  return context.api.list<Project>(`/v1/projects/${project.id}/environments`).catch((error: unknown) => {
+    const isUnavailable =
+      error instanceof ApiError && (error.status === 403 || error.status === 404 || error.code === 'cluster-upgrading');
+    if (!isUnavailable) throw error;
+    return listEnvironments(context, project);
+  });
+}
+
+/** Older servers do not report protection in lists. */
+export const formatProtected = ({ isProtected }: Project): string | null =>
+  isProtected === undefined ? null : isProtected ? 'yes' : 'no';
+
+export const allEnvironmentsOption = (description: string): Option => new Option('--all-environments', description);
+
+/** Returns the environments that a change to the project leaves untouched without `--all-environments`, by name. */
+export async function environmentsBelow(
+  context: Pick<Context, 'api'>,
+  project: Project,
+  { allEnvironments }: { readonly allEnvironments?: true | undefined },
+): Promise<readonly Project[]> {
+  if (project.parentId === null)
+    return (await listAllEnvironments(context, project)).toSorted((a, b) => (a.name < b.name ? -1 : 1));
+  if (allEnvironments)
+    abortCommand('failed', `--all-environments needs a base project, but ${project.name} is an environment.`);
+  return [];
+}
+
+/** Changes as many of the environments as possible, then fails if any was rejected. */
+export async function changeEach(
+  environments: readonly Project[],
+  change: (environment: Project) => Promise<void>,
+): Promise<void> {
+  const failures: string[] = [];
+  for (const environment of environments)
+    await change(environment).catch((error: unknown) => {
+      if (!(error instanceof ApiError)) throw error;
+      const reason = error.code === 'project-not-found' ? 'You have no role there.' : error.message;
+      failures.push(`Could not change ${environment.name}: ${reason}`);
+    });
+  if (failures.length > 0) abortCommand('failed', failures);
+}
+
+const maxListedKeys = 3;
+
+/** Reminds the user that a change to the base project does not reach any environment until it is promoted. */
+export async function remindToPromote(
+  context: Pick<Context, 'api' | 'out'>,
+  project: Project,
+  keys: readonly string[],
+): Promise<void> {
+  const [first, ...others] =
+    project.parentId === null ? inPromotionOrder(await listEnvironments(context, project)) : [];
+  if (!first) return;
+  const names = [first, ...others].map(({ name }) => name).join(', ');
+  const keyArguments = keys.length > maxListedKeys ? '' : ` ${keys.join(' ')}`;
+  context.out.message(
+    `Not yet promoted to any environment (${names}). To promote it, run: cg promote ${quoteForShell(first.name)}${keyArguments} ` +
+      `-p ${quoteForShell(project.name)}`,
+  );
+}
+
+/** An environment does not inherit the protection of its base project. */
+export function warnIfUnprotected(
+  { out }: Pick<Context, 'out'>,
+  base: Project,
+  environment: Pick<Project, 'name' | 'isProtected'>,
+): void {
+  const label = `${base.name}/${environment.name}`;
+  if (base.isProtected && !environment.isProtected)
+    out.message(
+      `${label} is NOT protected, although ${base.name} is. To protect it, run: cg protect ${quoteForShell(label)}`,
+    );
+}

@@ -1,0 +1,76 @@
+import { jsonText } from '@config-guardian/values';
+import type { ApiSchemas, Page, WithOptional } from '../../api/api-schemas';
+import type { Api } from '../../api/api';
+import { ApiError } from '../../api/api-error';
+import { quoteForShell } from '../../terminal/shell-quoting';
+import { abortCommand } from '../../terminal/command-error';
+import type { Project } from '../../api/find-project';
+import { qualifiedName } from '../../api/find-project';
+import { loadUserNames } from './user-names';
+
+/** A config as returned in lists. Older servers do not send `updatedByName`. */
+export type ConfigItem = WithOptional<ApiSchemas['ConfigItemDto'], 'updatedByName'>;
+
+/** A config on the server, with its content. */
+export type StoredConfig = WithOptional<ApiSchemas['ConfigDto'], 'updatedByName'> &
+  Pick<ConfigItem, 'permanentContent' | 'isTemporary'>;
+
+/** Whether the config has `$template` values that services receive unchanged. */
+export const holdsPlainData = (config: StoredConfig | undefined): boolean =>
+  config !== undefined && !config.hasTemplates && jsonText(config.content).includes('"$template":');
+
+export const configUrlPath = (project: Pick<Project, 'id'>, key: string): string =>
+  `/v1/projects/${project.id}/configs/${encodeURIComponent(key)}`;
+
+export async function findConfig(api: Api, project: Project, key: string): Promise<StoredConfig | undefined> {
+  try {
+    return await api.get<StoredConfig>(configUrlPath(project, key));
+  } catch (error) {
+    if (error instanceof ApiError && error.code === 'config-not-found') return undefined;
+    throw error;
+  }
+}
+
+export async function requireConfig(api: Api, project: Project, key: string): Promise<StoredConfig> {
+  const config = await findConfig(api, project, key);
+  if (config) return config;
+  const deletionHint = await describeDeletion(api, project, key);
+  return abortCommand(
+    'failed',
+    `${project.name} has no config "${key}". ${deletionHint ?? 'Run `cg list` to see its configs.'}`,
+  );
+}
+
+/** Describes who deleted a config and how to restore it. Returns undefined if it never existed. */
+export async function describeDeletion(api: Api, project: Project, key: string): Promise<string | undefined> {
+  const query = { content: false, limit: 1 };
+  try {
+    const { items } = await api.get<Page<WithOptional<ApiSchemas['RevisionItemDto'], 'createdByName'>>>(
+      `${configUrlPath(project, key)}/revisions`,
+      query,
+    );
+    const authorOf = await loadUserNames(api, items, (item) => [item.createdBy, item.createdByName]);
+    const projectLabel = quoteForShell(await qualifiedName(api, project));
+    return (
+      items[0] &&
+      `It was deleted by ${authorOf(items[0]) ?? 'an unknown user'}. To restore it, run: cg restore ${key} -p ${projectLabel}`
+    );
+  } catch (error) {
+    if (error instanceof ApiError && error.code === 'config-not-found') return undefined;
+    throw error;
+  }
+}
+
+/** Reads the given configs with their content, or all configs if `keys` is empty. Fails if a key does not exist. */
+export async function readConfigs(
+  api: Api,
+  project: Project,
+  keys: readonly string[],
+): Promise<readonly StoredConfig[]> {
+  if (keys.length > 0 && keys.length <= 20) return Promise.all(keys.map((key) => requireConfig(api, project, key)));
+  const configs = await api.list<StoredConfig>(`/v1/projects/${project.id}/configs`, { include: 'content' });
+  const missing = keys.find((key) => configs.every((config) => config.key !== key));
+  // Called only for its error message, which says whether the config was deleted.
+  if (missing !== undefined) await requireConfig(api, project, missing);
+  return keys.length === 0 ? configs : configs.filter(({ key }) => keys.includes(key));
+}

@@ -1,0 +1,170 @@
+import { Argument } from 'commander';
+import type { Command } from 'commander';
+import type { ApiSchemas } from '../../api/api-schemas';
+import type { Api } from '../../api/api';
+import { ApiError } from '../../api/api-error';
+import type { Context } from '../shared/command';
+import { defineCommand, defineGroup, withContext } from '../shared/command';
+import { quoteForShell } from '../../terminal/shell-quoting';
+import { abortCommand } from '../../terminal/command-error';
+import { allEnvironmentsOption, changeEach, environmentsBelow } from '../shared/sibling-environments';
+import type { Project } from '../../api/find-project';
+
+export const roleNames = ['viewer', 'editor', 'admin'] as const;
+
+type Role = ApiSchemas['RoleDto'];
+
+export const roleCommand = (): Command =>
+  defineGroup('role', 'Manage project members and their roles', [listCommand(), giveCommand(), takeCommand()]);
+
+const rolesPath = ({ id }: Project): string => `/v1/projects/${id}/roles`;
+
+const listCommand = (): Command =>
+  defineCommand('list', "List a project's members and their roles", ['cg role list -p shop']).action(
+    withContext(async ({ api, out, currentProject }) => {
+      const project = await currentProject();
+      const items = await api.list<Role>(rolesPath(project));
+      if (items.length === 0) out.message(`${project.name} has no members. Only system administrators can access it.`);
+      out.list(items, { EMAIL: ({ email }) => email, ROLE: ({ role }) => role });
+    }),
+  );
+
+const giveCommand = (): Command =>
+  defineCommand('give', 'Grant a user a role in a project, or change their role', [
+    'cg role give ada@example.com editor -p shop',
+    'cg role give ada@example.com viewer -p shop/production',
+    'cg role give ada@example.com viewer -p shop --all-environments',
+  ])
+    .argument('<email>', "User's email address")
+    .addArgument(new Argument('<role>', 'Role to grant').choices(roleNames))
+    .addOption(allEnvironmentsOption("Grant the same role in each of the project's environments"))
+    .action(
+      withContext(
+        async (context: Context, email: string, role: string, options: { readonly allEnvironments?: true }) => {
+          const { api, out } = context;
+          const project = await context.currentProject();
+          const current = await findRole(api, project, email);
+          // List them first, because admins who demote themselves no longer can.
+          const environments = await environmentsBelow(context, project, options);
+          const labelOf = ({ name }: Project): string => `${project.name}/${name}`;
+          const grant = async (target: Project, label: string, previous: Role | undefined): Promise<Role> => {
+            const granted = previous
+              ? await api.change<Role>('PATCH', `${rolesPath(target)}/${previous.userId}`, { role })
+              : await api.change<Role>('POST', rolesPath(target), { email, role });
+            out.message(`${email} is now ${role} of ${label}${previous ? ` (was ${previous.role})` : ''}.`);
+            if (previous?.higher && roleNames.indexOf(previous.higher.role) > roleNames.indexOf(granted.role))
+              out.message(
+                `${email} is still ${previous.higher.role} of ${label} through the group ${previous.higher.group}.`,
+              );
+            return granted;
+          };
+          out.object(await grant(project, project.name, current), '');
+          if (options.allEnvironments)
+            return changeEach(environments, async (environment) => {
+              await grant(environment, labelOf(environment), await fetchRole(api, environment, email));
+            });
+          const untouched = await Promise.all(
+            environments.map((environment) =>
+              describeOtherRole(api, environment, { email, role, label: labelOf(environment) }),
+            ),
+          );
+          if (untouched.some(Boolean))
+            out.message([
+              ...untouched.filter((line) => line !== undefined),
+              'To change the environments too, add --all-environments.',
+            ]);
+        },
+      ),
+    );
+
+/** Describes the user's role in an environment, unless it is `role`. */
+async function describeOtherRole(
+  api: Api,
+  environment: Project,
+  { email, role, label }: { readonly email: string; readonly role: string; readonly label: string },
+): Promise<string | undefined> {
+  try {
+    const current = await fetchRole(api, environment, email);
+    if (!current) return `${email} was not added to ${label}.`;
+    const effectiveRole = current.higher?.role ?? current.role;
+    return effectiveRole === role ? undefined : `${email} is still ${effectiveRole} of ${label}.`;
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+    return `Any role of ${email} in ${label} is unchanged. You cannot see its members.`;
+  }
+}
+
+const takeCommand = (): Command =>
+  defineCommand('take', 'Remove a user from a project', ['cg role take ada@example.com -p shop'])
+    .argument('<email>', "User's email address")
+    .action(
+      withContext(async ({ api, out, currentProject }, email: string) => {
+        const project = await currentProject();
+        const current = await findRole(api, project, email);
+        if (!current)
+          return abortCommand(
+            'failed',
+            `${email} has no role in ${project.name}. Run \`cg role list\` to see its members.`,
+          );
+        const environmentRoles = await listEnvironmentRoles(api, project, email);
+        await api.change('DELETE', `${rolesPath(project)}/${current.userId}`);
+        const roles = environmentRoles.flatMap(({ name, role }) =>
+          role === undefined ? [] : { projectLabel: `${project.name}/${name}`, role },
+        );
+        const removedRoles = [{ projectLabel: project.name, role: current.role }, ...roles];
+        const hiddenEnvironments = environmentRoles.flatMap(({ name, role }) => (role === undefined ? name : []));
+        const undoCommands = removedRoles
+          .map(
+            ({ projectLabel, role }) =>
+              `cg role give ${quoteForShell(email)} ${role} -p ${quoteForShell(projectLabel)}`,
+          )
+          .join('; ');
+        out.message(
+          `${email} is no longer ${removedRoles.map(({ projectLabel, role }) => `${role} of ${projectLabel}`).join(', ')}.` +
+            (hiddenEnvironments.length > 0
+              ? ` Any roles in ${hiddenEnvironments.join(', ')} were removed too, but only administrators there can see them.`
+              : '') +
+            ` To undo this, run: ${undoCommands}`,
+        );
+      }),
+    );
+
+/**
+ * Lists the environment roles that are removed together with the project role. `role` is undefined where the caller
+ * cannot see it.
+ */
+async function listEnvironmentRoles(
+  api: Api,
+  project: Project,
+  email: string,
+): Promise<readonly { readonly name: string; readonly role: string | undefined }[]> {
+  const projects = await api.list<Project>('/v1/projects', { include: 'environments' });
+  const lookups = projects
+    .filter(({ parentId }) => parentId === project.id)
+    .map(async (environment) => {
+      const { name } = environment;
+      try {
+        const current = await fetchRole(api, environment, email);
+        return current ? [{ name, role: current.role }] : [];
+      } catch (error) {
+        if (error instanceof ApiError && error.status === 403) return [{ name, role: undefined }];
+        throw error;
+      }
+    });
+  return (await Promise.all(lookups)).flat();
+}
+
+async function fetchRole(api: Api, project: Project, email: string): Promise<Role | undefined> {
+  const members = await api.list<Role>(rolesPath(project));
+  return members.find((member) => member.email.toLowerCase() === email.toLowerCase());
+}
+
+async function findRole(api: Api, project: Project, email: string): Promise<Role | undefined> {
+  try {
+    return await fetchRole(api, project, email);
+  } catch (error) {
+    if (error instanceof ApiError && error.status === 403)
+      abortCommand('failed', `Only administrators of ${project.name} can manage its roles.`);
+    throw error;
+  }
+}

@@ -1,0 +1,172 @@
+import type { Command } from 'commander';
+import type { Api } from '../../api/api';
+import { ApiError } from '../../api/api-error';
+import type { ApiSchemas } from '../../api/api-schemas';
+import { promptFor, readLine } from '../../terminal/prompt';
+import type { ChangeRequest } from '../change-requests/change-request';
+import { shortId } from '../change-requests/change-request';
+import { warnAboutBlockedRequests } from '../change-requests/remaining-requests';
+import { defineCommand, defineGroup, withContext } from '../shared/command';
+import { quoteForShell } from '../../terminal/shell-quoting';
+import { abortCommand } from '../../terminal/command-error';
+import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-resources';
+import { describeRestore, findDeleted, listDeleted, restoreAs } from '../deletions/deleted-resources';
+import { confirmDeletion } from '../deletions/deletion-preview';
+import type { User } from './find-user';
+import { findUser } from './find-user';
+
+interface Options {
+  readonly name?: string;
+  readonly admin?: true;
+  readonly passwordStdin?: true;
+}
+
+export const userCommand = (): Command =>
+  defineGroup('user', 'Manage user accounts', [
+    listCommand(),
+    createCommand(),
+    passwordCommand(),
+    deleteCommand(),
+    restoreCommand(),
+    eraseCommand(),
+  ]);
+
+const deletedUsers: DeletedResourceType<User & DeletedResource> = {
+  noun: 'user',
+  path: '/v1/users',
+  nameOf: ({ email }) => email,
+};
+
+const listCommand = (): Command =>
+  defineCommand('list', 'List all users', ['cg user list', 'cg user list --deleted'])
+    .option('--deleted', 'List deleted users who can be restored')
+    .action(
+      withContext(async ({ api, out }, { deleted }: { readonly deleted?: true }) => {
+        if (deleted) return listDeleted(api, out, deletedUsers);
+        out.list(await api.list<User>('/v1/users'), {
+          EMAIL: ({ email }) => email,
+          NAME: ({ name }) => name,
+          ADMINISTRATOR: ({ isAdmin }) => (isAdmin ? 'yes' : null),
+        });
+      }),
+    );
+
+const createCommand = (): Command =>
+  defineCommand('create', 'Create a user', [
+    'cg user create ada@example.com --name "Ada Lovelace"',
+    'cg user create ops@example.com --admin --password-stdin < password.txt',
+  ])
+    .argument('<email>', "User's email address")
+    .option('--name <name>', 'Display name')
+    .option('--admin', 'Make the user a system administrator, with full access')
+    .option('--password-stdin', 'Read the password from standard input instead of prompting')
+    .action(
+      withContext(async ({ api, out }, email: string, { name, admin, passwordStdin }: Options) => {
+        const password = await readNewPassword(passwordStdin);
+        const created = await api.change<User>('POST', '/v1/users', { email, password, name, isAdmin: admin });
+        out.object(created, '');
+        out.message(
+          `Created ${email}${admin ? ' as a system administrator.' : `. To grant them access to a project, run: cg role give ${quoteForShell(email)} viewer`}`,
+        );
+      }),
+    );
+
+const passwordCommand = (): Command =>
+  defineCommand('password', "Reset another user's password and revoke their sessions", [
+    'cg user password ada@example.com',
+  ])
+    .argument('<email>', "User's email address")
+    .option('--password-stdin', 'Read the password from standard input instead of prompting')
+    .addHelpText('after', '\nA suspended SSO user is also unlinked from SSO, and their API tokens are deleted.')
+    .action(
+      withContext(async ({ api, out }, email: string, { passwordStdin }: Options) => {
+        const { id } = await findUser(api, email);
+        await api.change('PATCH', `/v1/users/${id}`, { password: await readNewPassword(passwordStdin) });
+        out.message(
+          `Reset the password of ${email}, who must log in again. Existing access tokens stay valid until they expire.`,
+        );
+      }),
+    );
+
+const deleteCommand = (): Command =>
+  defineCommand('delete', 'Delete a user, including their roles and API tokens', [
+    'cg user delete ada@example.com --yes',
+  ])
+    .argument('<email>', "User's email address")
+    .option('--yes', 'Confirm the deletion')
+    .action(
+      withContext(async ({ api, out, targetFlags }, email: string, { yes }: { readonly yes?: true }) => {
+        const { id } = await findUser(api, email);
+        const tokens = yes ? [] : await api.list<ApiSchemas['TokenDto']>(`/v1/users/${id}/tokens`);
+        const names = tokens.map(({ name }) => name).join(', ');
+        const description = `user ${email}${names && ` and permanently revoke their API tokens: ${names}`}`;
+        for (const line of await describePendingRequests(api, id)) out.message(line);
+        const preview = await confirmDeletion(api, { path: `/v1/users/${id}`, description, kind: 'other', yes });
+        await warnAboutBlockedRequests({ api, out }, undefined, () => api.change('DELETE', `/v1/users/${id}`));
+        out.message(`Deleted user ${email}.${describeRestore(preview, `user restore ${id}${targetFlags}`)}`);
+      }),
+    );
+
+/** Lists the user's unpublished change requests, and what happens to them once the user is deleted. */
+async function describePendingRequests(api: Api, createdBy: string): Promise<readonly string[]> {
+  const active = await api.list<ChangeRequest>('/v1/requests', { createdBy }).catch((error: unknown) => {
+    // Older servers do not have this filter.
+    if (error instanceof ApiError && (!error.isTemporary || error.code === 'cluster-upgrading')) return [];
+    throw error;
+  });
+  const pending = active.filter(({ state, isLive }) => !isLive && state !== 'published' && state !== 'ended');
+  const rollingOut = pending.filter(({ rollout }) => rollout?.state === 'running' || rollout?.state === 'paused');
+  const list = (heading: string, requests: readonly ChangeRequest[]): readonly string[] =>
+    requests.length === 0 ? [] : [heading, ...requests.map((request) => `  ${shortId(request)}  ${request.title}`)];
+  return [
+    ...list(
+      'Without their author, these change requests are not published. An editor can take one over with cg requests reopen ID:',
+      pending.filter((request) => !rollingOut.includes(request)),
+    ),
+    ...list('These rollouts continue without their author. To stop one, run cg rollout halt ID:', rollingOut),
+  ];
+}
+
+const restoreCommand = (): Command =>
+  defineCommand('restore', 'Restore a user who was deleted in the last 24 hours, with their password and roles', [
+    'cg user restore ada@example.com',
+  ])
+    .argument('<user>', 'Email address or ID, as shown by cg user list --deleted')
+    .option('--email <email>', 'New email address, if the old one is now in use')
+    .addHelpText('after', "\nThe user's sessions and API tokens are not restored.")
+    .action(
+      withContext(async ({ api, out }, emailOrId: string, { email }: { readonly email?: string }) => {
+        const { id } = await findDeleted(api, emailOrId, deletedUsers);
+        const restored = await restoreAs<User>(api, `/v1/users/${id}`, 'email', email);
+        out.object(restored, '');
+        out.message(`Restored ${restored.email}. They can log in again, but need new API tokens.`);
+      }),
+    );
+
+const eraseCommand = (): Command =>
+  defineCommand('erase', "Permanently remove a deleted user's name from history", [
+    'cg user erase ada@example.com --yes',
+  ])
+    .argument('<email>', 'Email address that the user had')
+    .option('--yes', 'Confirm the erasure')
+    .action(
+      withContext(async ({ api, out }, email: string, { yes }: { readonly yes?: true }) => {
+        const { items } = await api.get<ApiSchemas['DeletedUserNamesDto']>('/v1/deleted-users', { email });
+        if (items.length === 0)
+          abortCommand('failed', `No deleted user has the address ${email}. Delete the user first.`);
+        if (!yes)
+          abortCommand('failed', `After this, ${email} cannot be restored or named in history. To confirm, add --yes.`);
+        for (const { id } of items) await api.change('DELETE', `/v1/deleted-users/${id}`);
+        out.message(`Erased ${email}. History now shows "a deleted user".`);
+      }),
+    );
+
+async function readNewPassword(isPiped: true | undefined): Promise<string> {
+  const option = '--password-stdin';
+  if (isPiped) return readLine();
+  const password = await promptFor('New password', { option, isSecret: true });
+  const confirmation = await promptFor('Confirm password', { option, isSecret: true });
+  return confirmation === password
+    ? password
+    : abortCommand('failed', 'The passwords do not match. Nothing was changed.');
+}

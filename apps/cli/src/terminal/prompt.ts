@@ -1,0 +1,75 @@
+import { createInterface } from 'node:readline/promises';
+import { Writable } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import { setTimeout as wait } from 'node:timers/promises';
+import { abortCommand } from './command-error';
+import { escapeControls, printMessage } from './terminal-text';
+
+interface PromptOptions {
+  /** The flag that supplies the value when there is no terminal. */
+  readonly option: string;
+  /** Hides the input. */
+  readonly isSecret?: true;
+}
+
+/** Lines that are pasted together arrive within this interval. */
+const pasteWindowMs = 50;
+
+/** Prompts for one line on the terminal. */
+export async function promptFor(label: string, { option, isSecret }: PromptOptions): Promise<string> {
+  if (process.stdin.isTTY !== true)
+    abortCommand('failed', `Cannot prompt without a terminal. Pass the ${label.toLowerCase()} with ${option}.`);
+  const output = new Writable({
+    write(chunk, _encoding, done) {
+      if (!isSecret) process.stderr.write(chunk);
+      done();
+    },
+  });
+  const readline = createInterface({ input: process.stdin, output, terminal: true });
+  // The terminal echoes input until readline takes over, so print the prompt only after that.
+  const prompt = `${escapeControls(label)}: `;
+  if (isSecret) process.stderr.write(prompt);
+  const cancellation = new AbortController();
+  readline.once('SIGINT', () => cancellation.abort('interrupted'));
+  // Ctrl-D.
+  readline.once('close', () => cancellation.abort('failed'));
+  const extraLines: string[] = [];
+  readline.on('line', (line) => void extraLines.push(line));
+  try {
+    const answer = await readline.question(isSecret ? '' : prompt, { signal: cancellation.signal });
+    if (!isSecret) return answer;
+    // The input is hidden, so the user would not notice if a pasted multi-line key were cut after its first line.
+    await wait(pasteWindowMs);
+    if (extraLines.length === 0 && readline.line === '') return answer;
+  } catch {
+    return abortCommand(cancellation.signal.reason === 'interrupted' ? 'interrupted' : 'failed', [
+      '',
+      'Nothing was changed.',
+    ]);
+  } finally {
+    if (isSecret) process.stderr.write('\n');
+    readline.close();
+  }
+  return abortCommand(
+    'failed',
+    `This prompt accepts only one line, so nothing was changed. Use ${option} for multi-line input.`,
+  );
+}
+
+/** Asks a yes/no question. Returns false if there is no terminal. */
+export async function confirm(label: string): Promise<boolean> {
+  if (process.stdin.isTTY !== true) return false;
+  return /^y(?:es)?$/i.test((await promptFor(`${label} (y/n)`, { option: '--yes' })).trim());
+}
+
+/** Describes an irreversible step and asks for confirmation. Without a terminal, fails and points to `--yes`. */
+export async function requireConfirmation(question: string, description: readonly string[]): Promise<void> {
+  if (process.stdin.isTTY !== true) abortCommand('failed', [...description, 'Add --yes to confirm.']);
+  printMessage(description);
+  if (!(await confirm(question))) abortCommand('failed', 'Nothing was changed.');
+}
+
+/** Reads the first line of standard input. */
+export async function readLine(): Promise<string> {
+  return (await text(process.stdin)).replace(/^\ufeff/, '').split(/\r?\n/)[0] ?? '';
+}

@@ -1,0 +1,56 @@
+import { JwtService } from '@nestjs/jwt';
+import { aConsensus, aContext } from '../../../../../test/support/consensus';
+import { aMachineWithUsers, asRoot } from '../../../../../test/support/members';
+import type { ContextRequest } from '../../common/http/request-context';
+import { createUser } from '../users/commands/create-user.command';
+import { AccessTokens } from './access-tokens';
+import { AdminAuthentication } from './admin-authentication';
+import type { AccessTokenSecrets } from './access-token-secrets';
+import { createSecretKey } from 'node:crypto';
+import { JwtStrategy } from './jwt.strategy';
+
+const secret = 's'.repeat(32);
+const secrets = {
+  signing: { kid: 'k', secret },
+  find: () => createSecretKey(Buffer.from(secret)),
+} as unknown as AccessTokenSecrets;
+
+function setUp() {
+  const machine = aMachineWithUsers();
+  const { consensus } = aConsensus(machine);
+  const barrier = jest.spyOn(consensus, 'barrier');
+  const authentication = new AdminAuthentication(new JwtStrategy(secrets), consensus, { authRules: 'standard' });
+  const tokens = new AccessTokens(new JwtService({}), secrets, { accessTokenTtlMs: 60_000 });
+  const requestOf = (userId: string) => {
+    const authorization = `Bearer ${tokens.issue(userId).accessToken}`;
+    return { headers: { authorization }, context: aContext() } as unknown as ContextRequest;
+  };
+  return { machine, barrier, authentication, requestOf };
+}
+
+describe('a request with a body', () => {
+  it('is admitted without a barrier when its user is known', async () => {
+    const { authentication, barrier, requestOf } = setUp();
+    await expect(authentication.admit(requestOf('adam'))).resolves.toBeUndefined();
+    expect(barrier).not.toHaveBeenCalled();
+  });
+
+  it('is admitted if its user was just created on another node', async () => {
+    const { authentication, barrier, machine, requestOf } = setUp();
+    barrier.mockImplementation(() => {
+      const user = { userId: 'eve', email: 'eve@example.com', name: null, passwordHash: 'x', isAdmin: false };
+      machine.run(createUser, user, asRoot);
+      return Promise.resolve(machine.index);
+    });
+    await expect(authentication.admit(requestOf('eve'))).resolves.toBeUndefined();
+  });
+
+  it('is rejected if its token is invalid or its user does not exist', async () => {
+    const { authentication, barrier, requestOf } = setUp();
+    const forged = { headers: { authorization: 'Bearer a.b.c' }, context: aContext() } as unknown as ContextRequest;
+    await expect(authentication.admit(forged)).rejects.toMatchObject({ code: 'unauthenticated' });
+    expect(barrier).not.toHaveBeenCalled();
+    await expect(authentication.admit(requestOf('nobody'))).rejects.toMatchObject({ code: 'unauthenticated' });
+    expect(barrier).toHaveBeenCalledTimes(1);
+  });
+});

@@ -1,0 +1,61 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { randomUUID } from 'node:crypto';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import type { Page, PageQuery } from '../../common/http/pagination/page';
+import { decodeCursor, toPage } from '../../common/http/pagination/page';
+import type { RequestContext } from '../../common/http/request-context';
+import { reject, Rejected } from '../../common/problems/rejected';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { encodeKey } from '../../storage/consensus/state/table-definition';
+import { CredentialCheck } from '../users/credential-check';
+import { hasSsoAccount } from '../users/accounts.table';
+import { refreshFamilies } from '../users/refresh-families.table';
+import { requireActor } from '../users/users.permissions';
+import { endSession } from './commands/end-session.command';
+import type { EndSessionsDto, SessionDto } from './sessions.dto';
+
+/** Lists and ends the caller's sessions. */
+@Injectable()
+export class SessionsService {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly credentials: CredentialCheck,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
+  ) {}
+
+  list({ limit, cursor }: PageQuery, context: RequestContext): Page<SessionDto> {
+    const { state } = this.consensus;
+    const user = requireActor(state, context);
+    const after = cursor === undefined ? undefined : encodeKey([...decodeCursor(cursor, 1)]);
+    return toPage(
+      state.of(refreshFamilies).list('byUser', [user.id], { after }),
+      { limit, maxBytes: this.settings.maxResponseBytes },
+      ({ id, createdAt, expiresAt }) => ({ id, isCurrent: id === context.sessionId, createdAt, expiresAt }),
+      ({ id }) => [id],
+    );
+  }
+
+  /** Does nothing if the session does not exist or belongs to another user. */
+  async end({ currentPassword, sessionId }: EndSessionsDto, context: RequestContext): Promise<void> {
+    const user = requireActor(this.consensus.state, context);
+    // SSO users have no password to confirm.
+    if (currentPassword !== undefined)
+      await this.credentials.check(user.email, currentPassword, context).catch(rethrowAsFieldError);
+    else if (!hasSsoAccount(this.consensus.state, user.id))
+      reject('validation-failed', { errors: [{ pointer: '/currentPassword', message: 'is required' }] });
+    const sessionIds = Array.from(this.consensus.state.of(refreshFamilies).list('byUser', [user.id]), ({ id }) => id);
+    const idsToEnd = sessionId === undefined ? sessionIds : sessionIds.filter((id) => id === sessionId);
+    // Send one command per session, each with its own command ID.
+    await Promise.all(
+      idsToEnd.map((familyId) =>
+        this.consensus.execute(endSession, { familyId }, { ...context, commandId: randomUUID() }),
+      ),
+    );
+  }
+}
+
+function rethrowAsFieldError(error: unknown): never {
+  if (!(error instanceof Rejected) || error.code !== 'invalid-credentials') throw error;
+  throw new Rejected(error.code, { errors: [{ pointer: '/currentPassword', message: 'is incorrect' }] });
+}

@@ -1,0 +1,22 @@
+import type { ReferenceDefinition } from '../../storage/consensus/state/table-definition';
+import { defineTable } from '../../storage/consensus/state/table-definition';
+import type { UserEntity } from '../users/user.entity';
+import { users } from '../users/users.table';
+import { LoginGrantEntity } from './login-grant.entity';
+
+export const loginGrants = defineTable<LoginGrantEntity>()({
+  name: 'login_grants',
+  entity: LoginGrantEntity,
+  originalColumns: ['code', 'userId', 'answerHash', 'expiresAt', 'modIndex'],
+  key: ['code'],
+  indexes: { byUser: ['userId'] },
+});
+
+/** Deleting a user also deletes the user's login grants. */
+export const grantOfUser: ReferenceDefinition<LoginGrantEntity, UserEntity> = {
+  from: loginGrants,
+  index: 'byUser',
+  to: users,
+  onDelete: 'cascade',
+  deletesImmediately: true,
+};

@@ -1,0 +1,56 @@
+import type { Precondition } from '../../../common/http/precondition';
+import { checkIfMatch } from '../../../common/http/precondition';
+import type { ApplyContext } from '../../../storage/consensus/command';
+import { defineCommand } from '../../../storage/consensus/command';
+import { stampChange } from '../../../storage/consensus/stamp';
+import type { WritableState } from '../../../storage/consensus/state/transaction';
+import { targetProjectAdmin } from '../../roles/roles.permissions';
+import { environmentOf, toStoredEnvironmentName, requireFreeEnvironmentName } from '../environment.rules';
+import { projectUpdated } from '../project.events';
+import type { ProjectRow } from '../project.rules';
+import { requireFreeProjectName, requireProject } from '../project.rules';
+import { environments, projects } from '../projects.table';
+
+/** Omitted fields are left unchanged. */
+export interface UpdateProject {
+  readonly projectId: string;
+  readonly name?: string;
+  readonly description?: string | null;
+  readonly ifMatch: Precondition['ifMatch'];
+}
+
+export const updateProject = defineCommand<UpdateProject, ProjectRow>({
+  type: 'project.update',
+  version: 1,
+  requires: targetProjectAdmin,
+  allowsApiTokens: true,
+  apply(state, { projectId, name, description, ifMatch }, context) {
+    const project = requireProject(state, projectId);
+    checkIfMatch(project, ifMatch);
+    const updated = state.of(projects).put({
+      ...project,
+      ...(name !== undefined && { name: claimName(state, projectId, name, context) }),
+      ...(description !== undefined && { description }),
+      ...stampChange(context),
+    });
+    state.emit(projectUpdated({ project: updated }));
+    return updated;
+  },
+  audit: ({ projectId, name, description }) => ({
+    subject: { type: 'project', id: projectId, projectId },
+    summary: `change ${[name !== undefined && 'name', description !== undefined && 'description'].filter(Boolean).join(', ') || 'nothing'} of project`,
+  }),
+});
+
+/** Checks that the name is available and returns the value to store in the project row. */
+function claimName(state: WritableState, projectId: string, name: string, { index }: ApplyContext): string {
+  const environment = environmentOf(state, projectId);
+  if (!environment) {
+    requireFreeProjectName(state, name, projectId);
+    return name;
+  }
+  const { parentId } = environment;
+  requireFreeEnvironmentName(state, parentId, name, projectId);
+  state.of(environments).put({ ...environment, name, modIndex: index });
+  return toStoredEnvironmentName(parentId, name);
+}

@@ -1,0 +1,121 @@
+import { Body, Controller, Get, Header, HttpCode, Param, Patch, Post, Query } from '@nestjs/common';
+import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
+import { Created, WithEtag } from '../../common/http/response.interceptor';
+import { PageOf, Reads, Writes } from '../../common/http/api-docs';
+import { Ctx } from '../../common/http/decorators';
+import type { RequestContext } from '../../common/http/request-context';
+import { Executes, AllowApiTokens, Requires } from '../../storage/consensus/access.decorators';
+import { projectRole } from '../roles/roles.permissions';
+import { anyUser } from '../users/users.permissions';
+import { createProject } from './commands/create-project.command';
+import { regenerateApiKey } from './commands/regenerate-api-key.command';
+import { updateProject } from './commands/update-project.command';
+import { OptionalBody, ApiOptionalBody } from '../../common/http/validation/optional-body';
+import { projectEtag } from './project.rules';
+import {
+  CreatedProjectDto,
+  CreateProjectDto,
+  ListProjectsQuery,
+  ProjectDto,
+  ProjectPermissionsDto,
+  RegenerateApiKeyDto,
+  RegeneratedApiKeyDto,
+  UpdateProjectDto,
+} from './projects.dto';
+import { ProjectsService } from './projects.service';
+
+@ApiTags('Projects')
+@ApiBearerAuth()
+@Controller('v1/projects')
+export class ProjectsController {
+  constructor(private readonly projects: ProjectsService) {}
+
+  @Get()
+  @Requires(anyUser)
+  @AllowApiTokens()
+  @ApiOperation({
+    operationId: 'listProjects',
+    summary: 'List projects',
+    description:
+      'Returns the projects where you have a role, or all projects for a system administrator. Environments are ' +
+      'included only with `include=environments`. `q` searches names and descriptions. Use `deleted=true` to ' +
+      'list the projects and environments that you can restore instead.',
+  })
+  @Reads(PageOf(ProjectDto), { list: true })
+  list(@Query() query: ListProjectsQuery, @Ctx() context: RequestContext) {
+    return this.projects.list(query, context);
+  }
+
+  @Post()
+  @Executes(createProject)
+  @Created(({ id }: ProjectDto) => `/v1/projects/${id}`, projectEtag)
+  @Header('Cache-Control', 'no-store')
+  @ApiOperation({
+    operationId: 'createProject',
+    summary: 'Create a project',
+    description:
+      "The response includes the project's API key, which is returned only once. Available only to system administrators.",
+  })
+  @Writes(CreatedProjectDto, { status: 201, problems: ['name-taken'] })
+  create(@Body() dto: CreateProjectDto, @Ctx() context: RequestContext) {
+    return this.projects.create(dto, context);
+  }
+
+  @Get(':projectId')
+  @Requires(projectRole('viewer'))
+  @AllowApiTokens()
+  @ApiOperation({ operationId: 'getProject', summary: 'Get a project', description: 'Requires the `viewer` role.' })
+  @WithEtag(projectEtag)
+  @Reads(ProjectDto, { tagged: true, problems: ['project-not-found'] })
+  get(@Param('projectId') projectId: string, @Ctx() context: RequestContext) {
+    return this.projects.get(projectId, context);
+  }
+
+  @Patch(':projectId')
+  @Executes(updateProject)
+  @AllowApiTokens()
+  @WithEtag(projectEtag)
+  @ApiOperation({
+    operationId: 'updateProject',
+    summary: 'Update a project',
+    description: 'Omitted fields are left unchanged. Requires the `admin` role.',
+  })
+  @Writes(ProjectDto, { problems: ['project-not-found', 'name-taken', 'version-conflict'] })
+  update(@Param('projectId') projectId: string, @Body() dto: UpdateProjectDto, @Ctx() context: RequestContext) {
+    return this.projects.update(projectId, dto, context);
+  }
+
+  @Post(':projectId/api-key/regenerate')
+  @HttpCode(200)
+  @Executes(regenerateApiKey)
+  @Header('Cache-Control', 'no-store')
+  @ApiOperation({
+    operationId: 'regenerateApiKey',
+    summary: 'Regenerate the API key of a project',
+    description:
+      'The old key stays valid for `gracePeriodSeconds`. With the default of 0, all previous keys are revoked ' +
+      'immediately. Requires the `admin` role.',
+  })
+  @ApiOptionalBody(RegenerateApiKeyDto)
+  @Writes(RegeneratedApiKeyDto, { problems: ['project-not-found', 'version-conflict'] })
+  regenerateApiKey(
+    @Param('projectId') projectId: string,
+    @OptionalBody(RegenerateApiKeyDto) dto: object,
+    @Ctx() context: RequestContext,
+  ) {
+    return this.projects.regenerateApiKey(projectId, dto, context);
+  }
+
+  @Get(':projectId/permissions')
+  @Requires(projectRole('viewer'))
+  @AllowApiTokens()
+  @ApiOperation({
+    operationId: 'getProjectPermissions',
+    summary: 'Get your permissions in a project',
+    description: 'Lets clients hide the actions that you cannot perform. Requires the `viewer` role.',
+  })
+  @Reads(ProjectPermissionsDto, { problems: ['project-not-found'] })
+  permissions(@Param('projectId') projectId: string, @Ctx() context: RequestContext) {
+    return this.projects.permissions(projectId, context);
+  }
+}

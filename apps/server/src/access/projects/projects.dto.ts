@@ -1,0 +1,213 @@
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { IsIn, IsInt, IsOptional, IsString, Matches, Max, MaxLength, Min, ValidateIf } from 'class-validator';
+import { RestorableDto, DeletedFlag } from '../../common/http/deleted-items';
+import { DryRunQuery } from '../../common/http/deletion-preview';
+import { IsName, nameSchema } from '../../common/http/validation/is-name';
+import { SearchQuery } from '../../common/http/pagination/page';
+import type { RoleName } from '../roles/role.entity';
+import { roleNames } from '../roles/role.rules';
+import { UserDto } from '../users/users.dto';
+import type { Ability } from './project-abilities';
+import { abilities } from './project-abilities';
+
+const exampleProjectId = '7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22';
+const nameProperty = {
+  ...nameSchema,
+  example: 'checkout',
+  description: 'Must be unique. Leading and trailing whitespace is trimmed.',
+};
+const descriptionProperty = {
+  type: String,
+  nullable: true,
+  maxLength: 2000,
+  example: 'Settings of the checkout service',
+};
+const apiKeyProperty = {
+  pattern: '^cfg_[A-Za-z0-9_-]{43}$',
+  example: 'cfg_3Jb0f8sKq2Vw7xYzA1BcD4EfG5hI6jK8lM9nO0pQrSt',
+  description: 'The API key. It is returned only once, and not on a retry with the same Idempotency-Key.',
+};
+const myRoleProperty = {
+  type: String,
+  enum: [...roleNames, null],
+  nullable: true,
+  example: 'admin',
+  description: 'Your role in the project. Null for a system administrator without one.',
+};
+
+export class CreateProjectDto {
+  @ApiProperty(nameProperty)
+  @IsName()
+  readonly name: string;
+
+  @ApiPropertyOptional(descriptionProperty)
+  @IsOptional()
+  @IsString()
+  @MaxLength(2000)
+  readonly description?: string | null;
+}
+
+export class UpdateProjectDto {
+  @ApiPropertyOptional(nameProperty)
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsName()
+  readonly name?: string;
+
+  @ApiPropertyOptional(descriptionProperty)
+  @IsOptional()
+  @IsString()
+  @MaxLength(2000)
+  readonly description?: string | null;
+}
+
+const listedEnvironments = ['environments', 'environments-without-base'] as const;
+
+export class SearchProjectsQuery extends SearchQuery {
+  @ApiPropertyOptional({ description: 'Return only the items with these IDs: a comma-separated list of up to 200.' })
+  @IsOptional()
+  @Matches(/^[^,]{1,200}(,[^,]{1,200}){0,199}$/, { message: 'must be a comma-separated list of 1 to 200 IDs' })
+  readonly ids?: string;
+}
+
+export class ListProjectsQuery extends SearchProjectsQuery {
+  @ApiPropertyOptional({
+    enum: listedEnvironments,
+    description:
+      'Includes all environments in the list, or only those whose base project you cannot see. The latter are ' +
+      'sorted and searched as `PROJECT/ENVIRONMENT`.',
+  })
+  @IsOptional()
+  @IsIn(listedEnvironments)
+  readonly include?: (typeof listedEnvironments)[number];
+
+  @DeletedFlag('Lists only the deleted projects and environments that you can restore.')
+  readonly deleted?: boolean;
+}
+
+export class DeleteProjectQuery extends DryRunQuery {
+  @IsOptional()
+  @IsIn(['environments'])
+  readonly include?: 'environments';
+}
+
+export class RestoreProjectDto {
+  @ApiPropertyOptional({ ...nameProperty, description: 'A new name, in case the old one has been reused.' })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsName()
+  readonly name?: string;
+}
+
+export class ProjectDto extends RestorableDto {
+  @ApiProperty({ example: exampleProjectId })
+  readonly id: string;
+
+  @ApiProperty({ example: 'checkout' })
+  readonly name: string;
+
+  @ApiProperty(descriptionProperty)
+  readonly description: string | null;
+
+  @ApiProperty({ example: 'QrSt', description: 'The last characters of the current API key.' })
+  readonly apiKeyHint: string;
+
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: null,
+    description: 'For an environment, the ID of its base project.',
+  })
+  readonly parentId: string | null;
+
+  @ApiProperty({ type: String, nullable: true, example: null, description: 'For an environment, its name.' })
+  readonly environment: string | null;
+
+  @ApiProperty(myRoleProperty)
+  readonly myRole: RoleName | null;
+
+  @ApiPropertyOptional({
+    type: String,
+    nullable: true,
+    example: null,
+    description: 'For an environment, the name of its base project. Present only in lists.',
+  })
+  readonly parentName?: string | null;
+
+  @ApiPropertyOptional({ example: false, description: 'Whether changes require approval. Present only in lists.' })
+  readonly isProtected?: boolean;
+}
+
+export class CreatedProjectDto extends ProjectDto {
+  @ApiPropertyOptional(apiKeyProperty)
+  readonly apiKey?: string;
+}
+
+export class RegenerateApiKeyDto {
+  @ApiPropertyOptional({
+    type: 'integer',
+    minimum: 0,
+    maximum: 604_800,
+    default: 0,
+    example: 3600,
+    description: 'The number of seconds for which the old key stays valid.',
+  })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsInt({ message: 'gracePeriodSeconds must be an integer from 0 to 604800' })
+  @Min(0, { message: 'gracePeriodSeconds must be an integer from 0 to 604800' })
+  @Max(604_800, { message: 'gracePeriodSeconds must be an integer from 0 to 604800' })
+  readonly gracePeriodSeconds?: number;
+}
+
+export class RegeneratedApiKeyDto {
+  @ApiPropertyOptional(apiKeyProperty)
+  readonly apiKey?: string;
+
+  @ApiProperty({ example: 'QrSt' })
+  readonly apiKeyHint: string;
+
+  @ApiProperty({
+    type: String,
+    format: 'date-time',
+    nullable: true,
+    example: '2026-01-31T13:00:00.000Z',
+    description: 'When the old key expires, or null if all previous keys were revoked.',
+  })
+  readonly previousKeyExpiresAt: string | null;
+}
+
+export class ProjectPermissionsDto {
+  @ApiProperty(myRoleProperty)
+  readonly role: RoleName | null;
+
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: 'shop-developers',
+    description: 'The SSO group that grants you this role, or null if it was granted to you directly.',
+  })
+  readonly group: string | null;
+
+  @ApiProperty({ description: 'Whether you are a system administrator.', example: false })
+  readonly isAdmin: boolean;
+
+  @ApiProperty({ enum: abilities, enumName: 'Ability', isArray: true, example: ['project.read', 'config.read'] })
+  readonly permissions: readonly Ability[];
+}
+
+export class ProjectRoleDto {
+  @ApiProperty({ example: exampleProjectId })
+  readonly projectId: string;
+
+  @ApiProperty({ example: 'checkout' })
+  readonly projectName: string;
+
+  @ApiPropertyOptional({ example: exampleProjectId, description: 'For an environment, the ID of its base project.' })
+  readonly parentId?: string;
+
+  @ApiProperty({ enum: roleNames, enumName: 'RoleName', example: 'editor' })
+  readonly role: RoleName;
+}
+
+export class MeDto extends UserDto {
+  @ApiProperty({ type: [ProjectRoleDto] })
+  readonly roles: readonly ProjectRoleDto[];
+}

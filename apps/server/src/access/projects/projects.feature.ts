@@ -1,0 +1,64 @@
+import type { Feature } from '../../storage/consensus/command.registry';
+import { createProject } from './commands/create-project.command';
+import { deleteProject } from './commands/delete-project.command';
+import { hardDeleteProject } from './commands/hard-delete-project.command';
+import { expireApiKeys } from './commands/expire-api-keys.command';
+import { regenerateApiKey } from './commands/regenerate-api-key.command';
+import { purgeProjectRows } from './commands/purge-project-rows.command';
+import { removeProject } from './commands/remove-project.command';
+import { restoreProject } from './commands/restore-project.command';
+import { revokeGroupRole } from './commands/revoke-group-role.command';
+import { revokeRoleEverywhere } from './commands/revoke-role-everywhere.command';
+import { updateProject } from './commands/update-project.command';
+import { environmentsOf } from './environment.rules';
+import { findProjectLabel } from './project.rules';
+import { projectPermissions } from './projects.permissions';
+import {
+  apiKeyProjectRef,
+  apiKeys,
+  environmentProjectRef,
+  environments,
+  groupRoleProjectRef,
+  environmentParentRef,
+  projects,
+  protectionProjectRef,
+  protections,
+  roleProjectRef,
+} from './projects.table';
+
+export const projectsFeature: Feature = {
+  tables: [projects, apiKeys, environments, protections],
+  commands: [
+    createProject,
+    updateProject,
+    hardDeleteProject,
+    deleteProject,
+    restoreProject,
+    purgeProjectRows,
+    removeProject,
+    regenerateApiKey,
+    expireApiKeys,
+    revokeRoleEverywhere,
+    revokeGroupRole,
+  ],
+  references: [
+    apiKeyProjectRef,
+    roleProjectRef,
+    environmentProjectRef,
+    environmentParentRef,
+    protectionProjectRef,
+    groupRoleProjectRef,
+  ],
+  permissions: projectPermissions,
+  subjects: {
+    project: (state, projectId) => {
+      const label = findProjectLabel(state, projectId);
+      return label && (label.environment ?? label.projectName);
+    },
+  },
+  scopeOfProject: findProjectLabel,
+  environmentIdsOf: (state, projectId) =>
+    Array.from(environmentsOf(state, projectId), (environment) => environment.projectId),
+  tags: { Projects: 'A project is a set of configs with its own API key and roles.' },
+  module: async () => (await import('./projects.module.js')).ProjectsModule,
+};

@@ -1,0 +1,191 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { randomUUID } from 'node:crypto';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import { namedPage } from '../../common/http/pagination/named-page';
+import type { Page } from '../../common/http/pagination/page';
+import { ifMatchOf, withEtagInRejection } from '../../common/http/precondition';
+import type { RequestContext } from '../../common/http/request-context';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { toDeletionView } from '../../storage/consensus/deletions/deletion.rules';
+import { actorName } from '../roles/actor-name.rules';
+import { highestRole } from '../roles/role.rules';
+import { requireMember, roleOf, visibleProjectIds } from '../roles/roles.permissions';
+import { generateApiKey } from './api-key';
+import { createProject } from './commands/create-project.command';
+import { deleteProject } from './commands/delete-project.command';
+import { restoreProject } from './commands/restore-project.command';
+import { regenerateApiKey } from './commands/regenerate-api-key.command';
+import { updateProject } from './commands/update-project.command';
+import { deletedProjects } from './deleted-project.rules';
+import { abilitiesOf, abilitiesOfApiToken } from './project-abilities';
+import { environmentOf, parseProjectName } from './environment.rules';
+import type { ProjectEntity } from './project.entity';
+import type { ProjectView } from './project.rules';
+import { parentNameOf, projectEtag, requireProject, toListedProject, toProjectView } from './project.rules';
+import type {
+  CreatedProjectDto,
+  CreateProjectDto,
+  ListProjectsQuery,
+  ProjectPermissionsDto,
+  RegenerateApiKeyDto,
+  RegeneratedApiKeyDto,
+  UpdateProjectDto,
+} from './projects.dto';
+import { isAdminOfBaseProject, mayRestore } from './projects.permissions';
+import { projects } from './projects.table';
+import { visibleProjects } from './visible-projects.rules';
+
+@Injectable()
+export class ProjectsService {
+  constructor(
+    private readonly consensus: ConsensusService,
+    @Inject(SETTINGS) private readonly settings: Settings,
+  ) {}
+
+  list(query: ListProjectsQuery, context: RequestContext): Page<ProjectView> {
+    const ids = query.ids === undefined ? undefined : new Set(query.ids.split(','));
+    if (query.deleted) return this.#listDeleted(query, ids, context);
+    const { state } = this.consensus;
+    const seesAll = visibleProjectIds(state, context) === null;
+    const listsByBase = query.include === 'environments-without-base';
+    const isListed = (project: ProjectEntity): boolean => {
+      if (ids?.has(project.id) === false) return false;
+      const { parentId } = parseProjectName(project);
+      if (parentId === null || query.include === 'environments') return true;
+      return listsByBase && !seesAll && roleOf(state, context, parentId) === null;
+    };
+    const nameOf = (project: ProjectEntity): string => {
+      const parentName = listsByBase ? parentNameOf(state, project) : null;
+      return `${parentName === null ? '' : `${parentName}/`}${parseProjectName(project).name}`;
+    };
+    return namedPage(query, this.settings.maxResponseBytes, {
+      *rowsAfter(after) {
+        for (const project of visibleProjects(state, context, after)) if (isListed(project)) yield project;
+      },
+      nameOf,
+      searchableTexts: (project: ProjectEntity) => [nameOf(project), project.description],
+      present: (project) => toListedProject(state, context, project),
+    });
+  }
+
+  #listDeleted(
+    query: ListProjectsQuery,
+    ids: ReadonlySet<string> | undefined,
+    context: RequestContext,
+  ): Page<ProjectView> {
+    const { state } = this.consensus;
+    const restorableProjects = function* (after?: string) {
+      for (const deleted of deletedProjects(state, after))
+        if (ids?.has(deleted.project.id) !== false && mayRestore(state, context, deleted))
+          yield { ...deleted, id: deleted.project.id };
+    };
+    return namedPage(query, this.settings.maxResponseBytes, {
+      rowsAfter: restorableProjects,
+      nameOf: ({ name }) => name,
+      searchableTexts: ({ name, project }) => [name, project.description],
+      present: ({ project, deletion }) => ({
+        ...toProjectView(state, context, project),
+        ...toDeletionView(state, deletion, actorName(state, context, deletion.deletedBy, [])),
+      }),
+    });
+  }
+
+  get(projectId: string, context: RequestContext): ProjectView {
+    const { state } = this.consensus;
+    return toProjectView(state, context, requireProject(state, projectId));
+  }
+
+  permissions(projectId: string, context: RequestContext): ProjectPermissionsDto {
+    const { state } = this.consensus;
+    const { actor, role } = requireMember(state, context, projectId);
+    const abilities = abilitiesOf(role, actor.isAdmin, isAdminOfBaseProject(state, context, projectId));
+    return {
+      role,
+      group: (context.token ? null : highestRole(state, projectId, actor.id)?.group) ?? null,
+      isAdmin: actor.isAdmin,
+      permissions: context.token
+        ? abilitiesOfApiToken(abilities, environmentOf(state, projectId) !== undefined)
+        : abilities,
+    };
+  }
+
+  async create({ name, description }: CreateProjectDto, context: RequestContext): Promise<CreatedProjectDto> {
+    const projectId = randomUUID();
+    const { apiKey, hash: apiKeyHash, hint: apiKeyHint } = generateApiKey(projectId);
+    const payload = {
+      projectId,
+      name: name.trim(),
+      description: description ?? null,
+      apiKeyHash,
+      apiKeyHint,
+    };
+    const { result, repeated } = await this.consensus.execute(createProject, payload, context);
+    return { ...toProjectView(this.consensus.state, context, result), ...(!repeated && { apiKey }) };
+  }
+
+  async update(projectId: string, dto: UpdateProjectDto, context: RequestContext): Promise<ProjectView> {
+    const { name, description } = dto;
+    const payload = {
+      projectId,
+      name: name?.trim(),
+      description,
+      ifMatch: ifMatchOf(context, this.#etag(projectId, context)),
+    };
+    const { result } = await this.#withEtagInRejection(
+      projectId,
+      context,
+      this.consensus.execute(updateProject, payload, context),
+    );
+    return toProjectView(this.consensus.state, context, result);
+  }
+
+  /** Newer versions of `command` also update change requests, so a higher layer defines them. */
+  async delete(
+    projectId: string,
+    context: RequestContext,
+    include?: 'environments',
+    command = deleteProject,
+  ): Promise<void> {
+    const payload = {
+      projectId,
+      ifMatch: ifMatchOf(context, this.#etag(projectId, context)),
+      ...(include === undefined && { refusesEnvironments: true }),
+    };
+    await this.#withEtagInRejection(projectId, context, this.consensus.execute(command, payload, context));
+  }
+
+  async restore(
+    projectId: string,
+    name: string | undefined,
+    context: RequestContext,
+    command = restoreProject,
+  ): Promise<ProjectView> {
+    const payload = { projectId, ...(name !== undefined && { name: name.trim() }) };
+    const { result } = await this.consensus.execute(command, payload, context);
+    return toProjectView(this.consensus.state, context, result);
+  }
+
+  async regenerateApiKey(
+    projectId: string,
+    { gracePeriodSeconds = 0 }: RegenerateApiKeyDto,
+    context: RequestContext,
+  ): Promise<RegeneratedApiKeyDto> {
+    const { apiKey, hash: apiKeyHash, hint: apiKeyHint } = generateApiKey(projectId);
+    const ifMatch = ifMatchOf(context, this.#etag(projectId, context));
+    const payload = { projectId, apiKeyHash, apiKeyHint, graceMs: gracePeriodSeconds * 1000, ifMatch };
+    const write = this.consensus.execute(regenerateApiKey, payload, context);
+    const { result, repeated } = await this.#withEtagInRejection(projectId, context, write);
+    return { ...(!repeated && { apiKey }), ...result };
+  }
+
+  #withEtagInRejection<T>(projectId: string, context: RequestContext, write: Promise<T>): Promise<T> {
+    return withEtagInRejection(context, () => this.#etag(projectId, context), write);
+  }
+
+  #etag(projectId: string, context: RequestContext): string | undefined {
+    const { state } = this.consensus;
+    const project = state.of(projects).get(projectId);
+    return project && projectEtag(toProjectView(state, context, project));
+  }
+}

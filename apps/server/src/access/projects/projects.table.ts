@@ -1,0 +1,86 @@
+import type { ReferenceDefinition } from '../../storage/consensus/state/table-definition';
+import { defineTable, stamps } from '../../storage/consensus/state/table-definition';
+import type { RoleEntity } from '../roles/role.entity';
+import type { GroupRoleEntity } from '../roles/group-role.entity';
+import { groupRoles, roles } from '../roles/roles.table';
+import { ApiKeyEntity } from './api-key.entity';
+import { EnvironmentEntity } from './environment.entity';
+import { ProjectEntity } from './project.entity';
+import { ProtectionEntity } from './protection.entity';
+
+export const projects = defineTable<ProjectEntity>()({
+  name: 'projects',
+  entity: ProjectEntity,
+  originalColumns: ['id', 'name', 'description', 'apiKeyHint', ...stamps],
+  key: ['id'],
+  unique: { name: ['name'] },
+  isRestorable: true,
+});
+
+export const apiKeys = defineTable<ApiKeyEntity>()({
+  name: 'api_keys',
+  entity: ApiKeyEntity,
+  originalColumns: ['hash', 'projectId', 'hint', 'expiresAt', 'createdAt', 'modIndex'],
+  key: ['hash'],
+  indexes: { byProject: ['projectId'] },
+});
+
+export const environments = defineTable<EnvironmentEntity>()({
+  name: 'environments',
+  entity: EnvironmentEntity,
+  originalColumns: ['projectId', 'parentId', 'name', 'modIndex'],
+  key: ['projectId'],
+  unique: { name: ['parentId', 'name'] },
+  indexes: { byProject: ['projectId'], byParent: ['parentId'] },
+});
+
+export const protections = defineTable<ProtectionEntity>()({
+  name: 'protections',
+  entity: ProtectionEntity,
+  originalColumns: ['projectId', 'approvals', 'undoHours', 'emergency', ...stamps],
+  key: ['projectId'],
+  indexes: { byProject: ['projectId'] },
+});
+
+export const apiKeyProjectRef: ReferenceDefinition<ApiKeyEntity, ProjectEntity> = {
+  from: apiKeys,
+  index: 'byProject',
+  to: projects,
+  onDelete: 'cascade',
+};
+
+export const protectionProjectRef: ReferenceDefinition<ProtectionEntity, ProjectEntity> = {
+  from: protections,
+  index: 'byProject',
+  to: projects,
+  onDelete: 'cascade',
+};
+
+export const environmentProjectRef: ReferenceDefinition<EnvironmentEntity, ProjectEntity> = {
+  from: environments,
+  index: 'byProject',
+  to: projects,
+  onDelete: 'cascade',
+};
+
+export const environmentParentRef: ReferenceDefinition<EnvironmentEntity, ProjectEntity> = {
+  from: environments,
+  index: 'byParent',
+  to: projects,
+  onDelete: 'restrict',
+};
+
+export const groupRoleProjectRef: ReferenceDefinition<GroupRoleEntity, ProjectEntity> = {
+  from: groupRoles,
+  index: 'byProject',
+  to: projects,
+  onDelete: 'cascade',
+};
+
+/** Declared here because `roles/` must not depend on `projects/`. */
+export const roleProjectRef: ReferenceDefinition<RoleEntity, ProjectEntity> = {
+  from: roles,
+  index: 'byProject',
+  to: projects,
+  onDelete: 'cascade',
+};

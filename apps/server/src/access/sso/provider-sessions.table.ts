@@ -1,0 +1,23 @@
+import type { ReferenceDefinition } from '../../storage/consensus/state/table-definition';
+import { defineTable } from '../../storage/consensus/state/table-definition';
+import type { UserEntity } from '../users/user.entity';
+import { users } from '../users/users.table';
+import { ProviderSessionEntity } from './provider-session.entity';
+
+/** Specific to one cluster: a copy of the cluster must not use the same refresh tokens. */
+export const providerSessions = defineTable<ProviderSessionEntity>()({
+  name: 'provider_sessions',
+  entity: ProviderSessionEntity,
+  originalColumns: ['userId', 'token', 'askedAt', 'refusedAt', 'modIndex'],
+  key: ['userId'],
+  indexes: { byUser: ['userId'] },
+  isHashed: false,
+});
+
+export const providerSessionOfUser: ReferenceDefinition<ProviderSessionEntity, UserEntity> = {
+  from: providerSessions,
+  index: 'byUser',
+  to: users,
+  onDelete: 'cascade',
+  deletesImmediately: true,
+};

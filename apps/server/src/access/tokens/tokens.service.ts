@@ -1,0 +1,63 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { randomUUID } from 'node:crypto';
+import { hashApiToken, mintApiToken, mintBackupToken } from '../auth/api-token';
+import type { Page, PageQuery } from '../../common/http/pagination/page';
+import { decodeCursor, toPage } from '../../common/http/pagination/page';
+import type { RequestContext } from '../../common/http/request-context';
+import { reject } from '../../common/problems/rejected';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { requireUser } from '../users/user.rules';
+import { createBackupToken } from './commands/create-backup-token.command';
+import { createToken } from './commands/create-token.command';
+import { revokeToken } from './commands/revoke-token.command';
+import type { TokenView } from './token.rules';
+import { toTokenView } from './token.rules';
+import type { CreatedTokenDto, CreateTokenDto, TokenDto } from './tokens.dto';
+import { defaultExpiryDays } from './tokens.dto';
+import { tokens } from './tokens.table';
+
+const dayMs = 24 * 3_600_000;
+
+const toTokenDto = (token: TokenView): TokenDto => ({ ...token, scope: token.scope ?? null });
+
+@Injectable()
+export class TokensService {
+  constructor(
+    private readonly consensus: ConsensusService,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
+  ) {}
+
+  list(userId: string, { limit, cursor }: PageQuery): Page<TokenDto> {
+    this.consensus.requireSupported(createToken);
+    const { state } = this.consensus;
+    requireUser(state, userId);
+    const after = cursor === undefined ? undefined : decodeCursor(cursor, 1)[0];
+    return toPage(
+      state.withDeleted(tokens).list('byUser', [userId], { after }),
+      { limit, maxBytes: this.settings.maxResponseBytes },
+      (token) => toTokenDto(toTokenView(token)),
+      ({ id }) => [id],
+    );
+  }
+
+  async create(userId: string, dto: CreateTokenDto, context: RequestContext): Promise<CreatedTokenDto> {
+    const { name, expiresInDays = defaultExpiryDays, projectId = null, role = null, scope } = dto;
+    if (scope && (projectId !== null || role !== null))
+      reject('validation-failed', {
+        errors: [{ pointer: '/scope', message: 'cannot be combined with projectId or role' }],
+      });
+    const token = scope ? mintBackupToken() : mintApiToken();
+    const secret = { tokenId: randomUUID(), tokenHash: hashApiToken(token) };
+    const payload = { userId, ...secret, name: name.trim(), ttlMs: expiresInDays * dayMs };
+    const { result, repeated } = await (scope
+      ? this.consensus.execute(createBackupToken, payload, context)
+      : this.consensus.execute(createToken, { ...payload, projectId, role }, context));
+    return { ...toTokenDto(result), ...(!repeated && { token }) };
+  }
+
+  async revoke(userId: string, tokenId: string, context: RequestContext): Promise<void> {
+    await this.consensus.execute(revokeToken, { userId, tokenId }, context);
+  }
+}

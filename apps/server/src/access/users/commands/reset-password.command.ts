@@ -1,0 +1,39 @@
+import { defineCommand, theSystem } from '../../../storage/consensus/command';
+import { stampChange } from '../../../storage/consensus/stamp';
+import { revokeSessions } from '../session.rules';
+import { userUpdated } from '../user.events';
+import type { PublicUser } from '../user.rules';
+import { publicUser, requireUser } from '../user.rules';
+import { users } from '../users.table';
+import { updateUser } from './update-user.command';
+
+export interface ResetPassword {
+  readonly userId: string;
+  readonly passwordHash: string;
+  /** The node on whose machine the reset was requested. */
+  readonly nodeId: string;
+}
+
+/**
+ * Resets a password on an operator's request. The command has no actor, because the request comes from a node's
+ * machine rather than from a logged-in user.
+ */
+export const resetPassword = defineCommand<ResetPassword, PublicUser>({
+  type: 'user.reset-password',
+  version: 1,
+  since: 2,
+  // The older command requires an actor, so the service passes the affected user.
+  before: { command: updateUser, payload: ({ userId, passwordHash }) => ({ userId, passwordHash, ifMatch: null }) },
+  requires: theSystem,
+  apply(state, { userId, passwordHash }, context) {
+    const user = requireUser(state, userId);
+    const updated = publicUser(state.of(users).put({ ...user, passwordHash, ...stampChange(context) }));
+    revokeSessions(state, userId);
+    state.emit(userUpdated({ user: updated }));
+    return updated;
+  },
+  audit: ({ userId, nodeId }) => ({
+    subject: { type: 'user', id: userId },
+    summary: `reset the password of user on the machine of ${nodeId}`,
+  }),
+});

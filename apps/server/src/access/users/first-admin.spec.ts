@@ -1,0 +1,110 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setImmediate as turn } from 'node:timers/promises';
+import { ProposingNode } from '../../../../../test/support/proposing-node';
+import { AccessTokenSecrets } from '../auth/access-token-secrets';
+import type { Settings } from '../../common/settings/settings';
+import type { ConsensusService } from '../../storage/consensus/consensus.service';
+import type { LeaderTasks } from '../../storage/consensus/leader-tasks';
+import { FirstAdmin } from './first-admin';
+import { PasswordRules } from './password-rules';
+import { passwordMatches } from './password';
+import { users } from './users.table';
+
+const tasks = { register: () => undefined } as unknown as LeaderTasks;
+const firstAdminOf = (consensus: ConsensusService, settings: Settings) =>
+  new FirstAdmin(consensus, tasks, new PasswordRules(settings), settings);
+
+describe('ADMIN_PASSWORD with AUTH_RULES=strict', () => {
+  const start = (adminPassword: string, authRules: 'standard' | 'strict' = 'strict') =>
+    firstAdminOf({} as ConsensusService, { adminPassword, authRules } as Settings).onModuleInit();
+
+  it.each(['too short', 'qwertyuiop123', 'Password 2026!'])(
+    'fails startup for %j, without echoing the password',
+    async (password) => {
+      const message = await start(password).catch((error: Error) => error.message);
+      expect(message).toMatch(/^ADMIN_PASSWORD: got a password that .*; expected 12 to 128 characters/);
+      expect(message).not.toContain(password);
+      await start(password, 'standard');
+    },
+  );
+
+  it('is required and not generated', async () => {
+    const settings = { adminPassword: null, authRules: 'strict', dataDir: '/nowhere' } as Settings;
+    const { service } = new ProposingNode();
+    await expect(firstAdminOf(service, settings).perform()).rejects.toThrow(/^ADMIN_PASSWORD: got no value; expected/);
+  });
+
+  it('accepts a long password', () => start('nine purple lanterns'));
+});
+
+describe('a node with empty or truncated secret files', () => {
+  const dataDir = mkdtempSync(join(tmpdir(), 'first-admin-'));
+  afterAll(() => rmSync(dataDir, { recursive: true }));
+
+  const aFirstAdmin = (adminPassword: string | null) =>
+    firstAdminOf({} as ConsensusService, { dataDir, adminPassword } as Settings);
+
+  it('fails to start and names the file', () => {
+    expect(() => aFirstAdmin(null)).not.toThrow();
+    writeFileSync(join(dataDir, 'admin-password'), '\n');
+    expect(() => aFirstAdmin(null)).toThrow(join(dataDir, 'admin-password'));
+    expect(() => aFirstAdmin('given in a variable')).not.toThrow();
+    writeFileSync(join(dataDir, 'jwt-secret'), 'short\n');
+    const readSecrets = () => new AccessTokenSecrets({ jwtSecrets: null, clusterSecrets: null, dataDir });
+    expect(readSecrets).toThrow(join(dataDir, 'jwt-secret'));
+  });
+});
+
+describe("the first administrator's password", () => {
+  const { isTTY } = process.stdout;
+  const dataDir = mkdtempSync(join(tmpdir(), 'first-admin-'));
+  afterEach(() => {
+    process.stdout.isTTY = isTTY;
+    jest.restoreAllMocks();
+    rmSync(join(dataDir, 'admin-password'), { force: true });
+  });
+  afterAll(() => rmSync(dataDir, { recursive: true }));
+
+  /** Runs the task twice, as happens after every start and election, and returns what it printed. */
+  async function runAndCapture(isTerminal: boolean, adminPassword: string | null = null) {
+    process.stdout.isTTY = isTerminal;
+    const written: string[] = [];
+    for (const stream of [process.stdout, process.stderr])
+      jest.spyOn(stream, 'write').mockImplementation((text) => (written.push(String(text)), true));
+    const node = new ProposingNode();
+    const settings = { dataDir, adminPassword, adminEmail: 'Admin@example.com' } as Settings;
+    const task = firstAdminOf(node.service, settings);
+    for (let round = 0; round < 2; round += 1) {
+      let isDone = false;
+      const performed = task.perform().finally(() => (isDone = true));
+      for (; !isDone; await turn()) node.commit();
+      await performed;
+    }
+    const [admin] = node.machine.state.of(users).all();
+    return { text: written.join(''), passwordHash: admin?.passwordHash ?? null };
+  }
+  const storedPassword = (): string => readFileSync(join(dataDir, 'admin-password'), 'utf8').trim();
+
+  it('is printed once on a terminal if it was generated', async () => {
+    const { text, passwordHash } = await runAndCapture(true);
+    expect(text).toBe(
+      `\n  First administrator: Admin@example.com\n  Password (shown only once): ${storedPassword()}\n\n`,
+    );
+    expect(await passwordMatches(storedPassword(), passwordHash)).toBe(true);
+  });
+
+  it('is never printed to a pipe', async () => {
+    const { text, passwordHash } = await runAndCapture(false);
+    expect(text).toBe('');
+    expect(await passwordMatches(storedPassword(), passwordHash)).toBe(true);
+  });
+
+  it('is neither printed nor stored if it was configured', async () => {
+    const { text, passwordHash } = await runAndCapture(true, 'given in a variable');
+    expect(text).toBe('');
+    expect(storedPassword).toThrow('ENOENT');
+    expect(await passwordMatches('given in a variable', passwordHash)).toBe(true);
+  });
+});

@@ -1,0 +1,112 @@
+import { Body, Controller, Delete, Get, HttpCode, Param, Patch, Post, Query } from '@nestjs/common';
+import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
+import { PageOf, Reads, Writes } from '../../common/http/api-docs';
+import { Ctx } from '../../common/http/decorators';
+import { DryRunQuery, ApiDeletionPreview } from '../../common/http/deletion-preview';
+import { OptionalBody, ApiOptionalBody } from '../../common/http/validation/optional-body';
+import type { RequestContext } from '../../common/http/request-context';
+import { Created, WithEtag } from '../../common/http/response.interceptor';
+import { Executes, Requires } from '../../storage/consensus/access.decorators';
+import { createUser } from './commands/create-user.command';
+import { deleteUser } from './commands/delete-user.command';
+import { restoreUser } from './commands/restore-user.command';
+import { updateUser } from './commands/update-user.command';
+import { CreateUserDto, ListUsersQuery, RestoreUserDto, UpdateUserDto, UserDto } from './users.dto';
+import { selfOrSystemAdmin, systemAdmin } from './users.permissions';
+import { UsersService } from './users.service';
+
+@ApiTags('Users')
+@ApiBearerAuth()
+@Controller('v1/users')
+export class UsersController {
+  constructor(private readonly users: UsersService) {}
+
+  @Get()
+  @Requires(systemAdmin)
+  @ApiOperation({
+    operationId: 'listUsers',
+    summary: 'List users',
+    description:
+      'Use `q` to search by email address and name. With `deleted=true`, lists restorable deleted users instead. ' +
+      'System administrators only.',
+  })
+  @Reads(PageOf(UserDto), { list: true, problems: ['forbidden'] })
+  list(@Query() query: ListUsersQuery) {
+    return this.users.list(query);
+  }
+
+  @Post()
+  @Executes(createUser)
+  @Created((user: UserDto) => `/v1/users/${user.id}`)
+  @ApiOperation({ operationId: 'createUser', summary: 'Create a user', description: 'System administrators only.' })
+  @Writes(UserDto, { status: 201, problems: ['email-taken'] })
+  create(@Body() dto: CreateUserDto, @Ctx() context: RequestContext) {
+    return this.users.create(dto, context);
+  }
+
+  @Get(':userId')
+  @Requires(selfOrSystemAdmin)
+  @WithEtag()
+  @ApiOperation({
+    operationId: 'getUser',
+    summary: 'Get a user',
+    description: 'Users can get their own account. System administrators can get any user.',
+  })
+  @Reads(UserDto, { tagged: true, problems: ['forbidden', 'user-not-found'] })
+  get(@Param('userId') userId: string) {
+    return this.users.get(userId);
+  }
+
+  @Patch(':userId')
+  @Executes(updateUser)
+  @WithEtag()
+  @ApiOperation({
+    operationId: 'updateUser',
+    summary: 'Update a user',
+    description: 'Omitted fields are left unchanged.',
+  })
+  @Writes(UserDto, {
+    problems: ['email-taken', 'user-not-found', 'last-admin', 'invalid-credentials', 'version-conflict'],
+  })
+  update(@Param('userId') userId: string, @Body() dto: UpdateUserDto, @Ctx() context: RequestContext) {
+    return this.users.update(userId, dto, context);
+  }
+
+  @Delete(':userId')
+  @HttpCode(204)
+  @Executes(deleteUser)
+  @ApiOperation({
+    operationId: 'deleteUser',
+    summary: 'Delete a user',
+    description:
+      "Revokes the user's sessions and API tokens immediately. The user can be restored within 24 hours. The " +
+      'last system administrator cannot be deleted. History names the user until `DELETE /v1/deleted-users/{userId}`.',
+  })
+  @ApiDeletionPreview()
+  @Writes(null, { status: 204, problems: ['user-not-found', 'last-admin', 'version-conflict'] })
+  delete(@Param('userId') userId: string, @Query() { dryRun }: DryRunQuery, @Ctx() context: RequestContext) {
+    return dryRun ? this.users.previewDeletion(userId) : this.users.delete(userId, context);
+  }
+
+  @Post(':userId/restore')
+  @HttpCode(200)
+  @Executes(restoreUser)
+  @WithEtag()
+  @ApiOperation({
+    operationId: 'restoreUser',
+    summary: 'Restore a deleted user',
+    description:
+      'Restores a user within 24 hours of deletion, with their password and roles. Sessions and API tokens are ' +
+      'not restored, so the user must log in again. To find restorable users, use `GET /v1/users?deleted=true`. ' +
+      'System administrators only.',
+  })
+  @ApiOptionalBody(RestoreUserDto)
+  @Writes(UserDto, { problems: ['cluster-upgrading', 'user-not-found', 'email-taken'] })
+  restore(
+    @Param('userId') userId: string,
+    @OptionalBody(RestoreUserDto) { email }: { readonly email?: string },
+    @Ctx() context: RequestContext,
+  ) {
+    return this.users.restore(userId, email, context);
+  }
+}

@@ -1,6 +1,0 @@
-import { defineEvent } from '../../consensus/domain-event';
-
-export const commentDeleted = defineEvent('comment.deleted')<{
-  readonly commentIndex: number;
-  readonly erase: boolean;
-}>();

@@ -1,0 +1,91 @@
+import { projectsVisibleTo } from '../changesets/visible-projects';
+import type { Caller } from '../../common/caller';
+import { TimeSlicer } from '../../common/time-slicer';
+import type { StateView } from '../../storage/consensus/state/state';
+import { actorName } from '../../access/roles/actor-name.rules';
+import { groupRoles, roles } from '../../access/roles/roles.table';
+import { userGroups } from '../../access/users/user-groups.table';
+import { users } from '../../access/users/users.table';
+import { maxListedApprovers } from './approvers.dto';
+import type { ApproversDto, ProjectApproversDto } from './approvers.dto';
+import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
+import {
+  approvalsNeeded,
+  hasRequiredRoles,
+  missingApprovalsOf,
+  requiredRolesOf,
+  reviewableProjectsOf,
+} from '../../content/write-gate/change-request.rules';
+import type { ProjectApprovals, RequiredRole } from '../../content/write-gate/change-request.rules';
+
+interface Review {
+  readonly requiredRoles: readonly RequiredRole[];
+  readonly authors: ReadonlySet<string | null>;
+  /** The approvals given so far. */
+  readonly approvals: readonly ProjectApprovals[];
+}
+
+function* memberIdsOf(state: StateView, projectId: string): Generator<string> {
+  for (const { userId } of state.of(roles).list('byProject', [projectId])) yield userId;
+  for (const { group } of state.of(groupRoles).list('byProject', [projectId]))
+    for (const { userId } of state.of(userGroups).list('byGroup', [group])) yield userId;
+}
+
+function* administratorIdsOf(state: StateView): Generator<string> {
+  for (const { id } of state.of(users).list('byAdmin', ['true'])) yield id;
+  for (const { userId, isAdmin } of state.of(userGroups).all()) if (isAdmin) yield userId;
+}
+
+/** Returns whether only its author has the roles to review this emergency change, so that it cannot be acknowledged. */
+export function isUnreviewableEmergency(state: StateView, changeRequest: ChangeRequestEntity): boolean {
+  const { emergency, projectId, createdBy } = changeRequest;
+  if (emergency === null) return false;
+  const requiredRoles = requiredRolesOf(state, changeRequest);
+  const hasRoles = (actorId: string | null): boolean => hasRequiredRoles(state, { actorId }, requiredRoles);
+  // In a deleted project even the author has no roles, but its reviewers return if it is restored.
+  if (!hasRoles(createdBy)) return false;
+  return ![...memberIdsOf(state, projectId), ...administratorIdsOf(state)].some(
+    (userId) => userId !== createdBy && hasRoles(userId),
+  );
+}
+
+/** Finds the users whose approval would count, by applying the rule of the approve command to each candidate. */
+export async function findApprovers(
+  state: StateView,
+  caller: Caller,
+  { requiredRoles, authors, approvals }: Review,
+): Promise<ApproversDto> {
+  const visible = projectsVisibleTo(state, caller);
+  const administratorIds = [...administratorIdsOf(state)];
+  const reviewableByUser = new Map<string, readonly string[]>();
+  const slicer = new TimeSlicer();
+  const projects: ProjectApproversDto[] = [];
+  for (const { projectId, role } of requiredRoles) {
+    const given = approvals.find((entry) => entry.projectId === projectId);
+    const missing = given ? missingApprovalsOf(given) : approvalsNeeded(state, [{ projectId }]);
+    if (missing === 0 || visible?.has(projectId) === false) continue;
+    const memberIds = new Set(memberIdsOf(state, projectId));
+    const eligibleIds: string[] = [];
+    for (const actorId of new Set([...memberIds, ...administratorIds])) {
+      if (authors.has(actorId) || given?.approvers.includes(actorId)) continue;
+      const reviewable = reviewableByUser.get(actorId) ?? reviewableProjectsOf(state, { actorId }, requiredRoles);
+      reviewableByUser.set(actorId, reviewable);
+      if (reviewable.includes(projectId)) eligibleIds.push(actorId);
+      await slicer.next();
+    }
+    const members = eligibleIds
+      .filter((id) => memberIds.has(id))
+      .map((id) => ({ id, name: actorName(state, caller, id, [projectId]) }))
+      .sort((a, b) => ((a.name ?? '') < (b.name ?? '') ? -1 : 1));
+    projects.push({
+      projectId,
+      role,
+      missing,
+      members: members.slice(0, maxListedApprovers),
+      memberCount: members.length,
+      administratorCount: eligibleIds.length - members.length,
+      isSufficient: eligibleIds.length >= missing,
+    });
+  }
+  return { projects };
+}

@@ -1,0 +1,84 @@
+import { findAuthorProblem } from '../changesets/publication.rules';
+import { hasRestrictedToken } from '../../common/caller';
+import type { Caller } from '../../common/caller';
+import { reject } from '../../common/problems/rejected';
+import type { StateView } from '../../storage/consensus/state/state';
+import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
+import {
+  authorsOf,
+  hasRequiredRoles,
+  requiredRolesOf,
+  changeRequestsOf,
+  requireChangeRequest,
+  requireRoles,
+} from '../../content/write-gate/change-request.rules';
+import { requireAuthor, requireUnchangedHash } from './write-change-request.rules';
+
+// An API token may have less access than its user, so being the author of a change request is not enough to edit or
+// withdraw it. The released commands check only authorship and must not change, so the service applies these
+// additional rules before it proposes a command.
+
+const isAuthor = (changeRequest: ChangeRequestEntity, { actorId }: Caller): boolean =>
+  actorId !== null && authorsOf(changeRequest).has(actorId);
+
+/** An edit replaces all items, so it requires the roles for both the current and the new items. */
+export const mayEdit = (state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): boolean =>
+  isAuthor(changeRequest, caller) && hasRequiredRoles(state, caller, requiredRolesOf(state, changeRequest));
+
+/** Authors can withdraw even after losing their role, unless they use a restricted API token. */
+export function mayWithdraw(state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): boolean {
+  if (isAuthor(changeRequest, caller)) return !hasRestrictedToken(caller) || mayEdit(state, caller, changeRequest);
+  const adminRoles = requiredRolesOf(state, changeRequest).map(
+    ({ projectId }) => ({ projectId, role: 'admin' }) as const,
+  );
+  return hasRequiredRoles(state, caller, adminRoles);
+}
+
+/** A change request is published with its author's roles, so one whose author lacks them needs a new author. */
+export const mayReopen = (state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): boolean =>
+  findAuthorProblem(state, changeRequest) !== undefined &&
+  hasRequiredRoles(state, caller, requiredRolesOf(state, changeRequest));
+
+export function requireReopenable(state: StateView, caller: Caller, id: string, hash: string): ChangeRequestEntity {
+  const changeRequest = requireChangeRequest(state, caller, id);
+  requireRoles(state, caller, requiredRolesOf(state, changeRequest));
+  requireUnchangedHash(changeRequest, hash);
+  if (!mayReopen(state, caller, changeRequest))
+    reject('request-not-ready', 'Its author can still publish this change request, so it cannot be reopened.');
+  return changeRequest;
+}
+
+export function requireMayEdit(state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): void {
+  requireAuthor(changeRequest, caller);
+  if (!mayEdit(state, caller, changeRequest))
+    reject('forbidden', 'Editing a change request needs the roles to make all of its changes, in all of its projects.');
+}
+
+/**
+ * Rejects an author whose restricted API token may not withdraw the change request. Callers who are not authors are
+ * checked by the command itself.
+ */
+export function requireTokenMayWithdraw(state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): void {
+  if (isAuthor(changeRequest, caller) && !mayWithdraw(state, caller, changeRequest))
+    reject(
+      'forbidden',
+      `This API token cannot withdraw or replace the change request ${changeRequest.id}, because it could not make all of its changes. Log in, or use a token with more access.`,
+    );
+}
+
+/**
+ * Opening a change request withdraws the author's earlier ones from the same source, so the caller must be allowed to
+ * withdraw each of them.
+ */
+export function requireTokenMayReplace(
+  state: StateView,
+  caller: Caller,
+  source: string | null,
+  items: readonly { readonly projectId: string }[],
+): void {
+  if (source === null) return;
+  for (const projectId of new Set(items.map((item) => item.projectId)))
+    for (const changeRequest of changeRequestsOf(state, projectId))
+      if (changeRequest.source === source && changeRequest.state !== 'published')
+        requireTokenMayWithdraw(state, caller, changeRequest);
+}

@@ -1,0 +1,101 @@
+import { Injectable } from '@nestjs/common';
+import { randomUUID } from 'node:crypto';
+import { ChangesetWriter } from '../changesets/changeset-writer';
+import type { ChangesetInput } from '../changesets/changeset-writer';
+import { tryEach } from '../changesets/item-errors';
+import { UndoPlans } from '../undo/undo-plans';
+import { Deadline } from '../../common/deadline';
+import type { RequestContext } from '../../common/http/request-context';
+import { reject } from '../../common/problems/rejected';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { ChangeRequestContents, toChangeInput } from './change-request-contents';
+import { ChangeRequestReader } from './change-request-reader';
+import type { ChangeRequestResponse } from './change-request-reader';
+import { openChangeRequest } from './commands/open-change-request.command';
+import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
+import { requireChangeRequest } from '../../content/write-gate/change-request.rules';
+
+const scheduledPublishTimeoutMs = 30_000;
+
+type RolloutStarter = (
+  changeRequest: ChangeRequestEntity,
+  changeset: ChangesetInput,
+  context: RequestContext,
+) => Promise<unknown>;
+
+/** Applies a change request as a changeset. `apply` checks that it is ready to be published. */
+@Injectable()
+export class ChangeRequestPublisher {
+  #startRollout: RolloutStarter | undefined;
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly contents: ChangeRequestContents,
+    private readonly writer: ChangesetWriter,
+    private readonly undoPlans: UndoPlans,
+    private readonly reader: ChangeRequestReader,
+  ) {}
+
+  /** Rollouts depend on change requests, so they register the function that starts one. */
+  useRolloutStarter(start: RolloutStarter): void {
+    this.#startRollout = start;
+  }
+
+  /** Rejects a change request that has stages. */
+  async publish(id: string, hash: string, context: RequestContext): Promise<ChangeRequestResponse> {
+    this.consensus.requireSupported(openChangeRequest);
+    if (!this.consensus.findRepeated(context)) {
+      const changeRequest = requireChangeRequest(this.consensus.state, context, id);
+      if (changeRequest.hash !== hash) reject('request-changed');
+      await this.writer.write(await this.toChangeset(changeRequest, false, context), context);
+    }
+    return this.reader.get(id, context);
+  }
+
+  /** Publishes a scheduled change on behalf of its author, with the author's current roles. */
+  async publishDue(changeRequest: ChangeRequestEntity): Promise<void> {
+    const commandId = randomUUID();
+    const context: RequestContext = {
+      requestId: `request-${changeRequest.id}`,
+      trace: null,
+      deadline: Deadline.after(scheduledPublishTimeoutMs),
+      idempotencyKey: null,
+      ifMatch: null,
+      ifNoneMatch: null,
+      address: '',
+      apiKeyProjectId: null,
+      commandId,
+      fingerprint: commandId,
+      actorId: changeRequest.createdBy,
+    };
+    await this.publishOrStart(changeRequest, context, { isDue: true });
+  }
+
+  /** Publishes the change request, or starts its rollout if it has stages. */
+  async publishOrStart(
+    changeRequest: ChangeRequestEntity,
+    context: RequestContext,
+    { isDue = false } = {},
+  ): Promise<void> {
+    const changeset = await this.toChangeset(changeRequest, isDue, context);
+    if (changeRequest.stages && this.#startRollout) await this.#startRollout(changeRequest, changeset, context);
+    else await this.writer.write(changeset, context);
+  }
+
+  async toChangeset(
+    changeRequest: ChangeRequestEntity,
+    isDue: boolean,
+    context: RequestContext,
+  ): Promise<ChangesetInput> {
+    const { id, title, reverts, confirm } = changeRequest;
+    const { note, items } = await this.contents.read(changeRequest, context.deadline);
+    const inputs = items.map((item) => toChangeInput(item, changeRequest));
+    const changes = reverts ? await this.undoPlans.verify(reverts, inputs, context) : { items: inputs };
+    const verify = async (): Promise<void> => {
+      if (!items.some(({ patch }) => patch)) return;
+      const reasons = await this.contents.findOutdated(changeRequest, items, context.deadline, 'findVoidingWrite');
+      tryEach(reasons, (reason) => reason === undefined || reject('version-conflict', reason));
+    };
+    return { title, note, confirm: confirm === true, ...changes, request: { id, isDue, verify } };
+  }
+}

@@ -1,0 +1,176 @@
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit } from '@nestjs/common';
+import { PinoLogger } from 'nestjs-pino';
+import { Deadline } from '../../common/deadline';
+import { problems } from '../../common/problems/problems';
+import { describeErrors, Rejected, withoutAdvice } from '../../common/problems/rejected';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { LeaderTasks } from '../../storage/consensus/leader-tasks';
+import type { LeaderTask } from '../../storage/consensus/leader-tasks';
+import { rollouts } from '../../content/write-gate/tables/rollouts.table';
+import { tokens } from '../../access/tokens/tokens.table';
+import { ChangeRequestContents } from './change-request-contents';
+import { ChangeRequestPublisher } from './change-request-publisher';
+import { stopChangeRequest } from './commands/stop-change-request.command';
+import type { StopChangeRequest } from './commands/stop-change-request.command';
+import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
+import { changeRequests, changeRequestTimers } from '../../content/write-gate/tables/change-request.table';
+import { TemporaryChangeExpiry } from './temporary-change-expiry';
+
+const tokenCheckIntervalMs = 60_000;
+/** How often an expiry that failed is tried again, in case its schema or secret has been repaired. */
+const expiryRetryMs = 10_000;
+/** Long enough for a node to restart. A rollout that waits holds back the later schedules of its configs. */
+const maxRolloutDelayMs = 5 * 60_000;
+const itemsTimeoutMs = 30_000;
+
+/**
+ * Publishes scheduled changes and reverts expired temporary changes. Timers are part of the replicated state, so a new
+ * leader resumes where the previous one stopped, and `apply` ensures that each happens only once.
+ */
+@Injectable()
+export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
+  readonly name = 'publish and expire change requests';
+  #pass: Promise<void> | undefined;
+  #nextTokenCheckAt = 0;
+  /** When to retry each failed expiry. A change to the request's row makes it a new key, and so retries it at once. */
+  readonly #retryTimes = new WeakMap<ChangeRequestEntity, number>();
+  /** Since when each due step has been failing, and its last error. */
+  readonly #failures = new WeakMap<ChangeRequestEntity, { readonly sinceMs: number; readonly message: string }>();
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly tasks: LeaderTasks,
+    private readonly publisher: ChangeRequestPublisher,
+    private readonly contents: ChangeRequestContents,
+    private readonly expiry: TemporaryChangeExpiry,
+    private readonly logger: PinoLogger,
+  ) {}
+
+  onModuleInit(): void {
+    this.tasks.register(this);
+  }
+
+  /** Starts the work without awaiting it, because publishing large configs would delay the leader's other tasks. */
+  async perform(): Promise<void> {
+    void this.runPass();
+  }
+
+  /** Starts a pass over the due work unless one is running, and resolves when it ends. */
+  runPass(): Promise<void> {
+    this.#pass ??= this.#processDue()
+      .catch((error: unknown) => this.logger.warn({ err: error }, 'failed to process change requests; will retry'))
+      .finally(() => (this.#pass = undefined));
+    return this.#pass;
+  }
+
+  async #processDue(): Promise<void> {
+    // A step that must be retried holds back the later steps of its configs, and only those.
+    // An expiry would halt a running rollout, so it does not wait for one that cannot start.
+    const heldBack = { schedules: new Set<string>(), expiries: new Set<string>() };
+    for (const changeRequest of this.#findDue()) {
+      const { items } = await this.contents.read(changeRequest, Deadline.after(itemsTimeoutMs));
+      const configNames = items.map(({ projectId, key }) => `${projectId} ${key}`);
+      const blocked = changeRequest.state === 'published' ? heldBack.expiries : heldBack.schedules;
+      if (!configNames.some((name) => blocked.has(name)) && (await this.#process(changeRequest))) continue;
+      for (const name of configNames) {
+        heldBack.schedules.add(name);
+        if (!changeRequest.stages) heldBack.expiries.add(name);
+      }
+    }
+    await this.#withdrawRevoked();
+  }
+
+  /** Returns the due steps by time, expiries first, then in opening order. */
+  #findDue(): readonly ChangeRequestEntity[] {
+    const { state, now } = this.consensus;
+    const due: { readonly atMs: number; readonly changeRequest: ChangeRequestEntity }[] = [];
+    for (const { at, requestId } of state.of(changeRequestTimers).all()) {
+      if (Date.parse(at) > now) break;
+      const changeRequest = state.of(changeRequests).get(requestId);
+      if (
+        !changeRequest ||
+        (this.#retryTimes.get(changeRequest) ?? 0) > now ||
+        this.expiry.isWaitingForRestore(changeRequest)
+      )
+        continue;
+      due.push({ atMs: Date.parse(at), changeRequest });
+    }
+    const rank = ({ changeRequest }: (typeof due)[number]): number => (changeRequest.state === 'published' ? 0 : 1);
+    return due
+      .sort((a, b) => a.atMs - b.atMs || rank(a) - rank(b) || a.changeRequest.openedIndex - b.changeRequest.openedIndex)
+      .map(({ changeRequest }) => changeRequest);
+  }
+
+  /** Returns false if the step has to be retried. */
+  async #process(changeRequest: ChangeRequestEntity): Promise<boolean> {
+    // An earlier step may have taken a while. The next pass picks up whatever has changed.
+    if (this.consensus.state.of(changeRequests).get(changeRequest.id) !== changeRequest) return false;
+    try {
+      if (changeRequest.state !== 'published') await this.#publish(changeRequest);
+      else if (!(await this.expiry.expire(changeRequest)))
+        this.#retryTimes.set(changeRequest, this.consensus.now + expiryRetryMs);
+      return true;
+    } catch (error) {
+      const earlier = this.#failures.get(changeRequest);
+      const message = String(error);
+      this.#failures.set(changeRequest, { sinceMs: earlier?.sinceMs ?? this.consensus.now, message });
+      if (message !== earlier?.message)
+        this.logger.warn(
+          { err: error, request: changeRequest.id },
+          'failed to process a due change request; will retry',
+        );
+      return false;
+    }
+  }
+
+  async #publish(changeRequest: ChangeRequestEntity): Promise<void> {
+    try {
+      await this.publisher.publishDue(changeRequest);
+    } catch (error) {
+      // The node that received the last approval may have published it, or started its rollout, first.
+      if ((this.consensus.state.of(changeRequests).get(changeRequest.id)?.state ?? 'published') === 'published') return;
+      if (this.consensus.state.of(rollouts).get(changeRequest.id)) return;
+      const problem = describePermanentFailure(error) ?? this.#describeStalledRollout(changeRequest, error);
+      if (problem === undefined) throw error;
+      await this.#stop(changeRequest, 'failed', problem);
+    }
+  }
+
+  #describeStalledRollout(changeRequest: ChangeRequestEntity, error: unknown): string | undefined {
+    const delayMs = this.consensus.now - (this.#failures.get(changeRequest)?.sinceMs ?? Infinity);
+    if (!changeRequest.stages || delayMs < maxRolloutDelayMs || !(error instanceof Rejected)) return undefined;
+    return `The rollout could not start for ${maxRolloutDelayMs / 60_000} minutes. ${error.detail.detail ?? error.code}`;
+  }
+
+  async #withdrawRevoked(): Promise<void> {
+    const { state, now } = this.consensus;
+    if (now < this.#nextTokenCheckAt) return;
+    this.#nextTokenCheckAt = now + tokenCheckIntervalMs;
+    const orphaned = [...state.of(changeRequests).all()].filter(
+      ({ tokenId, state: requestState }) =>
+        requestState !== 'published' && tokenId !== null && !state.of(tokens).get(tokenId),
+    );
+    for (const changeRequest of orphaned)
+      await this.#stop(changeRequest, 'withdrawn', 'The API token that opened this change request was revoked.');
+  }
+
+  async #stop(
+    { id: requestId, hash }: ChangeRequestEntity,
+    as: StopChangeRequest['as'],
+    problem: string,
+  ): Promise<void> {
+    await this.consensus.executeAsSystem(stopChangeRequest, { requestId, hash, as, problem });
+  }
+}
+
+/**
+ * Returns the message of a permanent failure, or undefined if a retry may succeed, for example if the cluster is busy
+ * or its clock is behind.
+ */
+export function describePermanentFailure(error: unknown): string | undefined {
+  if (!(error instanceof Rejected) || error.code === 'schema-changed') return undefined;
+  const { detail, errors, retryAfterSeconds } = error.detail;
+  if (problems[error.code].status >= 500 || retryAfterSeconds !== undefined) return undefined;
+  return withoutAdvice(detail ?? describeErrors(errors) ?? problems[error.code].title, error.detail);
+}

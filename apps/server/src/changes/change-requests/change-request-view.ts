@@ -1,0 +1,295 @@
+import { findAuthorProblem } from '../changesets/publication.rules';
+import type { VisibleProjects } from '../changesets/visible-projects';
+import type { Caller } from '../../common/caller';
+import { inCurrentWording } from '../../common/problems/released-messages';
+import type { StateView } from '../../storage/consensus/state/state';
+import { projects } from '../../access/projects/projects.table';
+import { actorName } from '../../access/roles/actor-name.rules';
+import { roleIn } from '../../access/roles/role.rules';
+import type { RolloutState } from '../../content/write-gate/tables/rollout.entity';
+import { activeRolloutOf, publicStateOf } from '../../content/write-gate/rollout.rules';
+import { rollouts } from '../../content/write-gate/tables/rollouts.table';
+import { checksOf, stagesOf } from '../../content/write-gate/stages.rules';
+import type { Check, Stage } from '../../content/write-gate/stages.rules';
+import { requireActor } from '../../access/users/users.permissions';
+import { mayEdit, mayReopen, mayWithdraw } from './author-access.rules';
+import type { ProjectApprovalsDto, PublicChangeRequestState, ReplacingChangeDto } from './change-request.dto';
+import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
+import {
+  approversOf,
+  approvalsNeeded,
+  authorsOf,
+  hasRequiredRoles,
+  requiredRolesOf,
+  joinIds,
+  hasApproved,
+  hasLostProject,
+  missingApprovalsOf,
+  projectApprovalsOf,
+  reviewableProjectsOf,
+  rolloutStartDelayMs,
+} from '../../content/write-gate/change-request.rules';
+import type { ClosedRequestEntity } from '../../content/write-gate/tables/closed-request.entity';
+import { configsOwnedBy } from '../../content/write-gate/temporary-values.rules';
+import { rewordProblem } from './event-notes';
+
+interface Person {
+  readonly id: string;
+  readonly name: string | null;
+}
+
+/** `update` rebases the change request, and `seen` acknowledges an emergency change. */
+export type ChangeRequestAction =
+  | 'approve'
+  | 'reject'
+  | 'edit'
+  | 'withdraw'
+  | 'update'
+  | 'publish'
+  | 'start'
+  | 'seen'
+  | 'expire'
+  | 'reopen';
+
+/** A change request as returned in API lists. */
+export interface ChangeRequestView {
+  readonly id: string;
+  readonly title: string;
+  readonly state: PublicChangeRequestState;
+  /** Whether it is a temporary change that still owns values. */
+  readonly isLive: boolean;
+  readonly hash: string;
+  readonly projectIds: readonly string[];
+  readonly authors: readonly Person[];
+  readonly approvals: readonly Person[];
+  readonly rejectedBy?: Person;
+  readonly withdrawnBy?: Person;
+  readonly replacedBy?: ReplacingChangeDto;
+  readonly commentCount?: number;
+  readonly approvalsNeeded: number;
+  readonly projectApprovals: readonly ProjectApprovalsDto[];
+  readonly publishAt: string | null;
+  /** When a temporary change expires. */
+  readonly until: string | null;
+  readonly timeZone: string | null;
+  readonly publishOnApproval: boolean;
+  readonly confirm?: boolean;
+  readonly stages?: readonly Stage[];
+  readonly checks?: readonly Check[];
+  readonly rollout?: { readonly state: Exclude<RolloutState, 'finishing'>; readonly reason: string | null };
+  readonly reverts: number | null;
+  readonly emergency: string | null;
+  /** Why the change request cannot be published now, or why it was closed. */
+  readonly problem: string | null;
+  readonly isBehind: boolean;
+  readonly isInvalid?: true;
+  readonly needsAuthor?: true;
+  /** False for an emergency change that has not been acknowledged yet. */
+  readonly isSeen: boolean;
+  readonly createdAt: string;
+  readonly createdBy: string | null;
+  readonly createdByName: string | null;
+  readonly actions: readonly ChangeRequestAction[];
+}
+
+type StoredChangeRequest = ChangeRequestEntity | ClosedRequestEntity;
+
+function commonFields(
+  state: StateView,
+  caller: Caller,
+  changeRequest: StoredChangeRequest,
+  projectIds: readonly string[],
+) {
+  const { id, title, hash, publishAt, until, timeZone, emergency, createdAt, createdBy } = changeRequest;
+  const toPerson = (userId: string): Person => ({ id: userId, name: actorName(state, caller, userId, projectIds) });
+  // Hide co-authors who have no role in the projects. The API accepts any email address as a co-author, so listing
+  // them would reveal which addresses have accounts.
+  const isListed = (userId: string): boolean =>
+    userId === createdBy ||
+    userId === caller.actorId ||
+    projectIds.some((projectId) => roleIn(state, projectId, userId) !== null) ||
+    requireActor(state, caller).isAdmin;
+  const people = {
+    authors: [...authorsOf(changeRequest)].filter(isListed).map(toPerson),
+    approvals: approversOf(changeRequest).map(toPerson),
+  };
+  const creation = { createdAt, createdBy, createdByName: actorName(state, caller, createdBy, projectIds) };
+  const [stages, rollout] = [stagesOf(changeRequest), state.of(rollouts).get(id)];
+  const options = {
+    publishOnApproval: changeRequest.publishOnApproval ?? false,
+    reverts: changeRequest.reverts ?? null,
+    ...(changeRequest.confirm && { confirm: true }),
+    ...(stages && { stages, checks: checksOf(changeRequest) }),
+    ...(rollout && { rollout: { state: publicStateOf(rollout), reason: rollout.reason } }),
+  };
+  return { id, title, hash, projectIds, ...people, publishAt, until, timeZone, ...options, emergency, ...creation };
+}
+
+export function toClosedView(
+  state: StateView,
+  caller: Caller,
+  changeRequest: ClosedRequestEntity,
+  projectIds: readonly string[],
+): ChangeRequestView {
+  const closedState = changeRequest.state;
+  const problem = rewordProblem(changeRequest);
+  const closedFields = {
+    state: closedState,
+    isLive: false,
+    approvalsNeeded: 0,
+    projectApprovals: [],
+    problem,
+    isBehind: false,
+    isSeen: true,
+    actions: [],
+  };
+  const existingIds = projectIds.filter((projectId) => state.of(projects).get(projectId));
+  return {
+    ...commonFields(state, caller, changeRequest, existingIds.length > 0 ? existingIds : projectIds),
+    ...closedFields,
+  };
+}
+
+export interface ViewContext {
+  readonly now: string;
+  /** Why an item is outdated, if any is. */
+  readonly outdatedReason: string | undefined;
+  /** Whether an item fails validation. A single change request reports that in the `errors` of its items instead. */
+  readonly isInvalid?: boolean;
+  /** The projects that the caller can see. */
+  readonly visible: VisibleProjects;
+}
+
+export function toActiveView(
+  state: StateView,
+  caller: Caller,
+  changeRequest: ChangeRequestEntity,
+  { now, outdatedReason, isInvalid, visible: visibleProjects }: ViewContext,
+): ChangeRequestView {
+  const requiredRoles = requiredRolesOf(state, changeRequest);
+  const projectIds = requiredRoles.flatMap(({ projectId }) =>
+    (visibleProjects?.has(projectId) ?? true) ? projectId : [],
+  );
+  const byProject = projectApprovalsOf(state, changeRequest);
+  // Approvers who have lost their role do not count.
+  const approvers = approversOf(changeRequest).filter((id) => byProject.some((entry) => entry.approvers.includes(id)));
+  const missingApprovals = Math.max(...byProject.map(missingApprovalsOf));
+  const isApproved = changeRequest.state === 'open' && missingApprovals === 0;
+  const isBehind = outdatedReason !== undefined;
+  const blocker = findBlocker(state, changeRequest, { now, outdatedReason, isInvalid }, missingApprovals);
+  const status = {
+    state: isApproved ? ('approved' as const) : changeRequest.state,
+    isLive: false,
+    problem: blocker === null ? describeOverdueRollout(state, changeRequest, now) : inCurrentWording(blocker),
+    // Released clients subtract the approvals from this number to tell whether any are missing.
+    approvalsNeeded: missingApprovals > 0 ? approvers.length + missingApprovals : approvalsNeeded(state, requiredRoles),
+    projectApprovals: byProject
+      .filter(({ projectId }) => projectIds.includes(projectId))
+      .map((entry) => ({
+        projectId: entry.projectId,
+        needed: entry.needed,
+        missing: missingApprovalsOf(entry),
+        approvals: entry.approvers.map((id) => ({ id, name: actorName(state, caller, id, projectIds) })),
+      })),
+    ...temporaryStatus(state, changeRequest, projectIds.length === requiredRoles.length),
+  };
+  const needsAuthor = changeRequest.state !== 'published' && findAuthorProblem(state, changeRequest) !== undefined;
+  const actions = availableActions(state, caller, changeRequest, {
+    isBehind,
+    isReady: blocker === null,
+    isLive: status.isLive,
+  });
+  return {
+    ...commonFields(state, caller, { ...changeRequest, approvals: joinIds(approvers) }, projectIds),
+    ...status,
+    isBehind,
+    ...(isInvalid && { isInvalid }),
+    ...(needsAuthor && { needsAuthor }),
+    isSeen: changeRequest.emergency === null,
+    actions,
+  };
+}
+
+/** The leader starts a due rollout well within this time, unless it has to retry. */
+const overdueAfterMs = 10_000;
+
+const describeOverdueRollout = (state: StateView, { id }: ChangeRequestEntity, now: string): string | null =>
+  rolloutStartDelayMs(state, id, Date.parse(now)) > overdueAfterMs
+    ? 'The rollout is overdue. It cannot start while a node is unreachable, so check the cluster.'
+    : null;
+
+/** A published temporary change stays stored until its time, even without values: undoing a takeover gives them back. */
+function temporaryStatus(
+  state: StateView,
+  { id, state: storedState, until, problem }: ChangeRequestEntity,
+  seesAllProjects: boolean,
+): Partial<Pick<ChangeRequestView, 'state' | 'isLive' | 'problem'>> {
+  if (storedState !== 'published' || until === null) return {};
+  if (configsOwnedBy(state, id).length === 0)
+    return { state: 'ended', problem: 'None of its values is left to expire.' };
+  if (problem === null) return { isLive: true };
+  return {
+    state: 'failed',
+    isLive: true,
+    problem: seesAllProjects ? problem : 'Some of its values could not be restored.',
+  };
+}
+
+/** Returns the reason why the change request cannot be published now, or null. */
+function findBlocker(
+  stateView: StateView,
+  changeRequest: ChangeRequestEntity,
+  { now, outdatedReason, isInvalid }: Omit<ViewContext, 'visible'>,
+  missingApprovals: number,
+): string | null {
+  const { state, problem, publishAt, until } = changeRequest;
+  if (state === 'published') return null;
+  if (state === 'rejected') return problem === null ? 'This change request was rejected.' : `Rejected: ${problem}`;
+  if (hasLostProject(changeRequest)) return problem;
+  if (activeRolloutOf(stateView, changeRequest.id)) return 'Its rollout is in progress.';
+  const authorProblem = findAuthorProblem(stateView, changeRequest);
+  if (authorProblem !== undefined) return authorProblem;
+  if (outdatedReason !== undefined) return outdatedReason;
+  if (isInvalid) return 'It no longer passes validation, because a schema or secret has changed.';
+  if (missingApprovals > 0)
+    return missingApprovals === 1 ? 'One more approval is needed.' : `${missingApprovals} more approvals are needed.`;
+  if (until !== null && until <= now) return 'The expiry time has passed. Choose a new one.';
+  return publishAt !== null && publishAt > now ? `Scheduled for ${publishAt}.` : null;
+}
+
+function availableActions(
+  state: StateView,
+  caller: Caller,
+  changeRequest: ChangeRequestEntity,
+  { isBehind, isReady, isLive }: Readonly<Record<'isBehind' | 'isReady' | 'isLive', boolean>>,
+): readonly ChangeRequestAction[] {
+  const { actorId, token } = caller;
+  if (actorId === null) return [];
+  const requiredRoles = requiredRolesOf(state, changeRequest);
+  const hasRoles = hasRequiredRoles(state, caller, requiredRoles);
+  const isAuthor = authorsOf(changeRequest).has(actorId);
+  if (isLive) return hasRoles ? ['expire'] : [];
+  if (changeRequest.state === 'published')
+    return changeRequest.emergency !== null && hasRoles && !isAuthor && !token ? ['seen'] : [];
+  const isEditable = mayEdit(state, caller, changeRequest);
+  const reviewable = reviewableProjectsOf(state, caller, requiredRoles);
+  const mayReject = reviewable.length > 0 && !token && changeRequest.state !== 'rejected';
+  const mayApprove = mayReject && !isAuthor && !isBehind && !hasLostProject(changeRequest);
+  const actions: readonly (readonly [ChangeRequestAction, boolean])[] = [
+    ['approve', mayApprove && !hasApproved(projectApprovalsOf(state, changeRequest), actorId, reviewable)],
+    ['reject', mayReject],
+    ['edit', isEditable],
+    ['update', isEditable && isBehind],
+    ['withdraw', mayWithdraw(state, caller, changeRequest)],
+    [changeRequest.stages ? 'start' : 'publish', hasRoles && isReady],
+    ['reopen', mayReopen(state, caller, changeRequest)],
+  ];
+  return actions.flatMap(([action, isPossible]) => (isPossible ? action : []));
+}
+
+/** Returns whether the change request is waiting for an action by the caller. */
+export const needsActionFrom = (caller: Caller, { actions, state, createdBy }: ChangeRequestView): boolean =>
+  actions.some((action) => action === 'approve' || action === 'seen') ||
+  (createdBy === caller.actorId &&
+    (['rejected', 'failed'].includes(state) ||
+      actions.some((action) => ['publish', 'start', 'update'].includes(action))));

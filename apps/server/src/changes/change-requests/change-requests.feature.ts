@@ -1,0 +1,41 @@
+import type { Feature } from '../../storage/consensus/command.registry';
+import { changeRequestItems } from './change-request-items.table';
+import { acknowledgeEmergency } from './commands/acknowledge-emergency.command';
+import { addComment } from './commands/add-comment.command';
+import { approveChangeRequest } from './commands/approve-change-request.command';
+import { deleteComment } from './commands/delete-comment.command';
+import { deleteProjectV3 } from './commands/delete-project.command';
+import { editChangeRequest, editChangeRequestV2 } from './commands/edit-change-request.command';
+import { openChangeRequest, openChangeRequestV2 } from './commands/open-change-request.command';
+import { rejectChangeRequest } from './commands/reject-change-request.command';
+import { removeProtection } from './commands/remove-protection.command';
+import { restoreProjectV2 } from './commands/restore-project.command';
+import { setProtection } from './commands/set-protection.command';
+import { stopChangeRequest } from './commands/stop-change-request.command';
+import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
+import { commentRemovals, comments } from './comments/comments.table';
+import { changeRequests } from '../../content/write-gate/tables/change-request.table';
+
+export const changeRequestsFeature: Feature = {
+  tables: [changeRequestItems, comments, commentRemovals],
+  commands: [
+    openChangeRequest,
+    openChangeRequestV2,
+    editChangeRequest,
+    editChangeRequestV2,
+    approveChangeRequest,
+    rejectChangeRequest,
+    withdrawChangeRequest,
+    stopChangeRequest,
+    acknowledgeEmergency,
+    addComment,
+    deleteComment,
+    setProtection,
+    removeProtection,
+    deleteProjectV3,
+    restoreProjectV2,
+  ],
+  subjects: { request: (state, id) => state.of(changeRequests).get(id)?.title },
+  tags: { Requests: 'Change requests: changes that need approval, are scheduled, or are temporary.' },
+  module: async () => (await import('./change-requests.module.js')).ChangeRequestsModule,
+};

@@ -1,0 +1,41 @@
+import { Module } from '@nestjs/common';
+import { ChangesetsModule } from '../changeset-api/changesets.module';
+import { ConfigsModule } from '../../content/configs/configs.module';
+import { EnvironmentsModule } from '../environments/environments.module';
+import { ApproversController } from './approvers.controller';
+import { ChangeRequestContents } from './change-request-contents';
+import { ChangeRequestList } from './change-request-list';
+import { ChangeRequestPublisher } from './change-request-publisher';
+import { ChangeRequestReader } from './change-request-reader';
+import { ChangeRequestRebaser } from './change-request-rebaser';
+import { ChangeRequestScheduler } from './change-request-scheduler';
+import { ChangeRequestsController } from './change-requests.controller';
+import { ChangeRequestsService } from './change-requests.service';
+import { CommentsController } from './comments/comments.controller';
+import { CommentsService } from './comments/comments.service';
+import { InvalidItems } from './invalid-items';
+import { OutdatedItems } from './outdated-items';
+import { ProtectionsController } from './protections.controller';
+import { StoppedSchedules } from './stopped-schedules';
+import { TemporaryChangeExpiry } from './temporary-change-expiry';
+
+@Module({
+  imports: [ConfigsModule, ChangesetsModule, EnvironmentsModule],
+  controllers: [ProtectionsController, ChangeRequestsController, CommentsController, ApproversController],
+  providers: [
+    ChangeRequestContents,
+    TemporaryChangeExpiry,
+    ChangeRequestList,
+    ChangeRequestPublisher,
+    ChangeRequestReader,
+    ChangeRequestScheduler,
+    ChangeRequestRebaser,
+    ChangeRequestsService,
+    CommentsService,
+    InvalidItems,
+    OutdatedItems,
+    StoppedSchedules,
+  ],
+  exports: [ChangeRequestPublisher, ChangeRequestReader, ChangeRequestsService, StoppedSchedules],
+})
+export class ChangeRequestsModule {}

@@ -1,0 +1,335 @@
+import { Injectable } from '@nestjs/common';
+import { hash, randomUUID } from 'node:crypto';
+import { parseChangeInputs } from '../changesets/change-input';
+import type { ChangeInput } from '../changesets/change-input';
+import { ChangesetSeries } from '../changeset-api/changeset-series';
+import { ChangesetWriter } from '../changesets/changeset-writer';
+import { lastVersionOf } from '../changesets/changeset.rules';
+import { UndoPlans } from '../undo/undo-plans';
+import type { RequestContext } from '../../common/http/request-context';
+import { reject, Rejected, withoutAdvice } from '../../common/problems/rejected';
+import type { ConfigName } from '../../content/configs/change-validator';
+import type { CommandDefinition } from '../../storage/consensus/command';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { PromotionsService } from '../environments/promotions.service';
+import { validateAndPropose } from '../../storage/consensus/validate-and-propose';
+import {
+  requireMayEdit,
+  requireReopenable,
+  requireTokenMayReplace,
+  requireTokenMayWithdraw,
+} from './author-access.rules';
+import { carryOverBaseVersions, ChangeRequestContents } from './change-request-contents';
+import type { ChangeRequestContent } from './change-request-contents';
+import type { CreateRequestDto, DecideRequestDto } from './change-request-input.dto';
+import { ChangeRequestPublisher } from './change-request-publisher';
+import { ChangeRequestReader } from './change-request-reader';
+import type { ChangeRequestResponse } from './change-request-reader';
+import { ChangeRequestRebaser } from './change-request-rebaser';
+import { approveChangeRequest } from './commands/approve-change-request.command';
+import { editChangeRequest, editChangeRequestV2 } from './commands/edit-change-request.command';
+import { openChangeRequest, openChangeRequestV2 } from './commands/open-change-request.command';
+import type { Reopening } from './commands/open-change-request.command';
+import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
+import { intentOf } from '../../content/write-gate/change-intent';
+import { optionsOf } from '../../content/write-gate/change-intent.rules';
+import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
+import {
+  approvalsNeeded,
+  authorsOf,
+  requiredRolesOf,
+  requireChangeRequest,
+  isDueOnApproval,
+} from '../../content/write-gate/change-request.rules';
+import { changeRequests } from '../../content/write-gate/tables/change-request.table';
+import { parseMetadata, parsePromotion } from './parse-change-request';
+import type { ChangeRequestMetadata } from './parse-change-request';
+import { precheckAccess } from './precheck-access';
+import { requireUnchangedHash } from './write-change-request.rules';
+import type { ChangeRequestResult, ChangeRequestInput } from './write-change-request.rules';
+
+const maxEdits = 100;
+
+function ignoreRejection(error: unknown): void {
+  if (!(error instanceof Rejected)) throw error;
+}
+
+/** Opens, edits, rebases, reviews and withdraws change requests. */
+@Injectable()
+export class ChangeRequestsService {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly writer: ChangesetWriter,
+    private readonly series: ChangesetSeries,
+    private readonly promotions: PromotionsService,
+    private readonly contents: ChangeRequestContents,
+    private readonly undoPlans: UndoPlans,
+    private readonly rebaser: ChangeRequestRebaser,
+    private readonly publisher: ChangeRequestPublisher,
+    private readonly reader: ChangeRequestReader,
+  ) {}
+
+  async open(dto: CreateRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
+    this.consensus.requireSupported(openChangeRequest);
+    const repeated = this.consensus.findRepeated<ChangeRequestResult>(context);
+    if (repeated) return this.reader.get(repeated.result.id, context);
+    const metadata = parseMetadata(this.consensus.state, dto);
+    if (dto.items) {
+      const items = await parseChangeInputs(dto.items);
+      const undo = await this.#verifyUndo(dto.reverts, items, context);
+      return this.#toResponse(await this.openAll({ ...metadata, ...undo }, [items], context), context);
+    }
+    const promotion = await parsePromotion(dto);
+    const { skipped, ...changes } = await this.promotions.plannedChanges(promotion.projectId, promotion, context);
+    const batches = this.series.toBatches({ title: dto.title, ...intentOf(dto), ...changes }, context);
+    const ids = await this.openAll(metadata, batches, context);
+    if (ids.length === 0 && skipped[0])
+      reject(
+        'request-not-ready',
+        `There is nothing to promote. ${skipped[0].key} is skipped while it holds a temporary value.`,
+      );
+    return { ...(await this.#toResponse(ids, context)), ...(skipped.length > 0 && { skipped }) };
+  }
+
+  /** The items are verified again when they are published, and only then get the planner's fields. */
+  async #verifyUndo(
+    reference: number | string | undefined,
+    items: readonly ChangeInput[],
+    context: RequestContext,
+  ): Promise<Pick<ChangeRequestMetadata, 'reverts'>> {
+    return reference === undefined
+      ? {}
+      : { reverts: (await this.undoPlans.verify(reference, items, context)).undo.index };
+  }
+
+  /** Opens one change request per batch, because each is limited to the size of a changeset. Returns their IDs. */
+  async openAll(
+    metadata: ChangeRequestMetadata,
+    batches: Iterable<readonly ChangeInput[]> | AsyncIterable<readonly ChangeInput[]>,
+    context: RequestContext,
+  ): Promise<readonly string[]> {
+    const ids: string[] = [];
+    for await (const items of metadata.stages ? await requireOneBatch(batches) : batches) {
+      const commandContext = deriveContext(context, ids.length);
+      const requestId = randomUUID();
+      const { result } = await this.#propose(openChangeRequest, { requestId, ...metadata }, items, commandContext);
+      ids.push(result.id);
+      const publishContext = deriveContext(context, `publish ${ids.length}`);
+      await this.#publishIfReady(result.id, publishContext).catch(async (error: unknown) => {
+        // The caller expected it to be published immediately, so do not leave it open.
+        if (error instanceof Rejected) await this.#withdrawOwn(result.id, error, publishContext);
+        throw error;
+      });
+    }
+    return ids;
+  }
+
+  async #toResponse([first, ...others]: readonly string[], context: RequestContext): Promise<ChangeRequestResponse> {
+    if (first === undefined) return reject('request-not-ready', 'There are no changes to request.');
+    return { ...(await this.reader.get(first, context)), ...(others.length > 0 && { others }) };
+  }
+
+  async edit(id: string, dto: CreateRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
+    if (!this.#isRepeated(context)) {
+      const changeRequest = requireChangeRequest(this.consensus.state, context, id);
+      requireMayEdit(this.consensus.state, context, changeRequest);
+      await this.#enforceEditLimit(id, context);
+      const metadata = parseMetadata(this.consensus.state, { source: changeRequest.source ?? undefined, ...dto });
+      if (!dto.items)
+        reject('validation-failed', {
+          errors: [{ pointer: '/items', message: 'is required to edit a change request' }],
+        });
+      const { items: previousItems } = await this.contents.read(changeRequest, context.deadline);
+      const items = carryOverBaseVersions(this.consensus.state, previousItems, await parseChangeInputs(dto.items));
+      const undo = await this.#verifyUndo(dto.reverts, items, context);
+      await this.#propose(editChangeRequest, { requestId: id, ...metadata, ...undo }, items, context);
+    }
+    return this.reader.get(id, context);
+  }
+
+  /** Rebases the change request onto the current versions of its configs. */
+  async rebase(id: string, dto: DecideRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
+    if (!this.#isRepeated(context)) {
+      const changeRequest = requireChangeRequest(this.consensus.state, context, id);
+      requireMayEdit(this.consensus.state, context, changeRequest);
+      requireUnchangedHash(changeRequest, dto.hash);
+      const content = await this.contents.read(changeRequest, context.deadline);
+      const reasons = await this.contents.findOutdated(changeRequest, content.items, context.deadline);
+      // Nothing to rebase, so keep the approvals.
+      if (!reasons.some(Boolean)) return this.reader.get(id, context);
+      await this.#enforceEditLimit(id, context);
+      const { metadata, items } = await this.#toRebased(changeRequest, content, context);
+      await this.#propose(editChangeRequest, { requestId: id, ...metadata }, items, context);
+    }
+    return this.reader.get(id, context);
+  }
+
+  /** Replaces a change request that its author can no longer publish by a copy of the caller's, without approvals. */
+  async reopen(id: string, dto: DecideRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
+    this.consensus.requireSupported(openChangeRequestV2);
+    const repeated = this.consensus.findRepeated<ChangeRequestResult>(context);
+    if (repeated) return this.reader.get(repeated.result.id, context);
+    const original = requireReopenable(this.consensus.state, context, id, dto.hash);
+    const content = await this.contents.read(original, context.deadline);
+    const { metadata, items } = await this.#toRebased(original, content, context);
+    // The earlier authors stay co-authors, so that they cannot approve their own change if they return.
+    const copy = { requestId: randomUUID(), ...metadata, source: null, authors: [...authorsOf(original)] };
+    const reopens = { requestId: id, hash: dto.hash };
+    const { result } = await this.#propose(openChangeRequest, { ...copy, reopens }, items, context);
+    // A change that has missed its time must be published by hand. A copy that cannot be published yet stays open,
+    // because the original is already withdrawn.
+    if (original.publishAt === null)
+      await this.#publishIfReady(result.id, deriveContext(context, 'publish')).catch(ignoreRejection);
+    return this.reader.get(result.id, context);
+  }
+
+  async #toRebased(
+    changeRequest: ChangeRequestEntity,
+    { note, items }: ChangeRequestContent,
+    context: RequestContext,
+  ): Promise<{ readonly metadata: ChangeRequestMetadata; readonly items: readonly ChangeInput[] }> {
+    const { title, until, timeZone, source, authors, reverts } = changeRequest;
+    // If the scheduled time has passed, drop it: the change must then be published manually.
+    const isLate =
+      changeRequest.publishAt !== null && changeRequest.publishAt <= new Date(this.consensus.now).toISOString();
+    const publishAt = isLate ? null : changeRequest.publishAt;
+    const origin = { source, authors: authors === '' ? [] : authors.split(',') };
+    const options = optionsOf(isLate ? { ...changeRequest, publishOnApproval: false } : changeRequest);
+    return {
+      metadata: { title, note, publishAt, until, timeZone, ...origin, ...options },
+      items: reverts
+        ? await this.#replan(reverts, items, context)
+        : await this.rebaser.rebase(changeRequest, items, context),
+    };
+  }
+
+  /** Plans an undo again, for the same configs. */
+  async #replan(
+    reverts: number,
+    items: readonly ConfigName[],
+    context: RequestContext,
+  ): Promise<readonly ChangeInput[]> {
+    const plan = await this.undoPlans.plan(await this.undoPlans.load(reverts, context), context, items);
+    const planned = plan.items.filter((item) =>
+      items.some(({ projectId, key }) => projectId === item.projectId && key === item.key),
+    );
+    if (planned.length === 0) reject('request-not-ready', 'Nothing is left to undo. Withdraw the change request.');
+    return planned.map(({ planned: _planned, ...item }) => item);
+  }
+
+  /** Approves a change request, and publishes it if it asks for that and has all of its approvals. */
+  async approve(id: string, dto: DecideRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
+    const response = await this.review(approveChangeRequest, id, dto, context);
+    const changeRequest = this.consensus.state.of(changeRequests).get(id);
+    if (!response.publishOnApproval) return response;
+    // The scheduler may have published it since the response was read. If publishing fails here, the approval stands,
+    // and the scheduler retries or records why.
+    if (changeRequest?.state === 'open' && isDueOnApproval(this.consensus.state, changeRequest))
+      await this.publisher.publishDue(changeRequest).catch(ignoreRejection);
+    return this.reader.get(id, context);
+  }
+
+  async withdraw(id: string, dto: Partial<DecideRequestDto>, context: RequestContext): Promise<ChangeRequestResponse> {
+    const { state } = this.consensus;
+    if (!this.#isRepeated(context)) requireTokenMayWithdraw(state, context, requireChangeRequest(state, context, id));
+    return this.review(withdrawChangeRequest, id, dto, context);
+  }
+
+  /** Executes an approval, rejection, withdrawal or acknowledgement. */
+  async review<Payload extends object>(
+    command: CommandDefinition<Payload, ChangeRequestResult>,
+    requestId: string,
+    { note, ...dto }: Partial<DecideRequestDto>,
+    context: RequestContext,
+  ): Promise<ChangeRequestResponse> {
+    const payload = { requestId, ...dto, note: note || null } as never;
+    precheckAccess(this.consensus, command, payload, context);
+    await this.consensus.execute(command, payload, context);
+    return this.reader.get(requestId, context);
+  }
+
+  /** Edits are limited because each one stores all items again, and the event history is not paginated. */
+  async #enforceEditLimit(id: string, { deadline }: RequestContext): Promise<void> {
+    if ((await this.contents.countEdits(id, deadline)) >= maxEdits)
+      reject(
+        'too-many-edits',
+        `A change request can be edited at most ${maxEdits} times. Withdraw it and open a new one.`,
+      );
+  }
+
+  #isRepeated(context: RequestContext): boolean {
+    this.consensus.requireSupported(openChangeRequest);
+    return this.consensus.findRepeated(context) !== undefined;
+  }
+
+  async #propose(
+    command: CommandDefinition<ChangeRequestInput, ChangeRequestResult>,
+    metadata: ChangeRequestMetadata & Reopening & { readonly requestId: string },
+    items: readonly ChangeInput[],
+    context: RequestContext,
+  ) {
+    const guards = { isScheduled: metadata.publishAt !== null };
+    const validateItems = await this.writer.prepare(
+      items.map((item) => (item.operation === 'patch' ? { ...item, guards } : this.#pinVersion(item))),
+      context,
+    );
+    const prepare = async () => {
+      const validated = await validateItems();
+      // Checked last, because the change requests may have been edited while the contents were validated.
+      const { state } = this.consensus;
+      if (command === openChangeRequest) requireTokenMayReplace(state, context, metadata.source, items);
+      else requireMayEdit(state, context, requireChangeRequest(state, context, metadata.requestId));
+      return { ...metadata, items: validated.map((item) => Object.assign({}, item, { closure: undefined })) };
+    };
+    const needsV2 =
+      Object.keys(optionsOf(metadata)).length > 0 ||
+      metadata.reopens ||
+      items.some(({ operation }) => operation === 'patch');
+    const v2 = command === openChangeRequest ? openChangeRequestV2 : editChangeRequestV2;
+    return validateAndPropose(this.consensus, needsV2 ? v2 : command, prepare, context);
+  }
+
+  /**
+   * `expectedVersion` is optional when deleting or recreating a config, but an approval must refer to a specific
+   * version.
+   */
+  #pinVersion(item: ChangeInput): ChangeInput {
+    const expectedVersion = lastVersionOf(this.consensus.state, item);
+    const isVersionOptional = item.operation === 'delete' || (item.operation === 'create' && expectedVersion > 0);
+    return isVersionOptional && item.expectedVersion === undefined ? { ...item, expectedVersion } : item;
+  }
+
+  async #publishIfReady(id: string, context: RequestContext): Promise<void> {
+    const { state } = this.consensus;
+    const changeRequest = state.of(changeRequests).get(id);
+    if (
+      !changeRequest ||
+      changeRequest.publishAt !== null ||
+      (changeRequest.stages && !changeRequest.publishOnApproval) ||
+      approvalsNeeded(state, requiredRolesOf(state, changeRequest)) > 0
+    )
+      return;
+    await this.publisher.publishOrStart(changeRequest, context);
+  }
+
+  /** Withdraws a change request that this HTTP request has just opened. */
+  async #withdrawOwn(requestId: string, { message, detail }: Rejected, context: RequestContext): Promise<void> {
+    const note = withoutAdvice(message, detail);
+    await this.consensus.execute(withdrawChangeRequest, { requestId, note }, deriveContext(context, 'back'));
+  }
+}
+
+/** Separate rollouts would try the parts of one change on different instances. */
+async function requireOneBatch<Batch>(batches: Iterable<Batch> | AsyncIterable<Batch>): Promise<readonly Batch[]> {
+  const all: Batch[] = [];
+  for await (const batch of batches)
+    if (all.push(batch) > 1)
+      reject('payload-too-large', 'These changes do not fit in one rollout. Select fewer configs with "keys".');
+  return all;
+}
+
+/** Derives the context for an additional command of the same HTTP request. */
+function deriveContext(context: RequestContext, step: number | string): RequestContext {
+  if (step === 0) return context;
+  return { ...context, commandId: hash('sha256', JSON.stringify([context.commandId, step]), 'base64url') };
+}

@@ -1,0 +1,59 @@
+import { reject } from '../../../common/problems/rejected';
+import { defineCommand } from '../../../storage/consensus/command';
+import { anyUser } from '../../../access/users/users.permissions';
+import {
+  approversOf,
+  authorsOf,
+  recordEvent,
+  requiredRolesOf,
+  requireReviewer,
+  approvalsByProject,
+  approvalScopesOf,
+  hasApproved,
+  projectApprovalsOf,
+  requireChangeRequest,
+  joinIds,
+  isDueOnApproval,
+  setTimer,
+} from '../../../content/write-gate/change-request.rules';
+import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import { changeRequestAuditNote, requireUnchangedHash, resultOf } from '../write-change-request.rules';
+import type { ChangeRequestResult } from '../write-change-request.rules';
+
+export interface ReviewChangeRequest {
+  readonly requestId: string;
+  /** The hash of the version that the caller reviewed. */
+  readonly hash: string;
+  readonly note: string | null;
+}
+
+/** Approves the changes in the projects where the user could make them. Authors and API tokens cannot approve. */
+export const approveChangeRequest = defineCommand<ReviewChangeRequest, ChangeRequestResult>({
+  type: 'request.approve',
+  version: 1,
+  since: 3,
+  requires: anyUser,
+  apply(state, { requestId, hash, note }, context) {
+    const { actorId, index: modIndex } = context;
+    const changeRequest = requireChangeRequest(state, context, requestId);
+    requireUnchangedHash(changeRequest, hash);
+    if (changeRequest.state === 'rejected') reject('request-not-ready', 'It was rejected: its author can edit it.');
+    if (actorId === null || authorsOf(changeRequest).has(actorId))
+      reject('forbidden', 'Nobody approves their own request, administrators neither.');
+    const requiredRoles = requiredRolesOf(state, changeRequest);
+    const projectIds = requireReviewer(state, context, requiredRoles);
+    // Approving the same projects twice has no further effect.
+    if (hasApproved(projectApprovalsOf(state, changeRequest), actorId, projectIds))
+      return resultOf(state, changeRequest);
+    const approvals = joinIds([...approversOf(changeRequest), actorId]);
+    const scopes = state.clusterVersion >= approvalsByProject.since && {
+      approvalScopes: JSON.stringify({ ...approvalScopesOf(changeRequest), [actorId]: projectIds }),
+    };
+    const approved = state.of(changeRequests).put({ ...changeRequest, approvals, ...scopes, modIndex });
+    recordEvent(state, approved, requiredRoles, { type: 'approved', note }, context);
+    // The leader publishes it even if the approver's node stops before doing so.
+    if (isDueOnApproval(state, approved)) setTimer(state, requestId, context.at, context);
+    return resultOf(state, approved);
+  },
+  audit: ({ requestId }, result) => changeRequestAuditNote('approve', requestId, result),
+});

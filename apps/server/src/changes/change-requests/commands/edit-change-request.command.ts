@@ -1,0 +1,34 @@
+import { reject } from '../../../common/problems/rejected';
+import { defineCommand } from '../../../storage/consensus/command';
+import { anyUser } from '../../../access/users/users.permissions';
+import { recordEvent, requiredRolesOf, requireChangeRequest } from '../../../content/write-gate/change-request.rules';
+import { valueChanges } from '../../../content/write-gate/temporary-values.rules';
+import { changeRequestAuditNote, requireAuthor, resultOf, writeChangeRequest } from '../write-change-request.rules';
+import type { ChangeRequestResult, ChangeRequestInput } from '../write-change-request.rules';
+
+/** Replaces the items, schedule or title of a change request, which clears its approvals. */
+export const editChangeRequest = defineCommand<ChangeRequestInput, ChangeRequestResult>({
+  type: 'request.edit',
+  version: 1,
+  since: 3,
+  requires: anyUser,
+  allowsApiTokens: true,
+  apply(state, payload, context) {
+    const current = requireChangeRequest(state, context, payload.requestId);
+    if (current.state === 'published') reject('request-closed', 'It is published.');
+    requireAuthor(current, context);
+    const changeRequest = writeChangeRequest(state, payload, current, context);
+    recordEvent(
+      state,
+      changeRequest,
+      requiredRolesOf(state, changeRequest),
+      { type: 'edited', note: payload.note },
+      context,
+    );
+    return resultOf(state, changeRequest);
+  },
+  audit: ({ requestId }, result) => changeRequestAuditNote('edit', requestId, result),
+});
+
+/** Like version 1, but the payload may have patches, `reverts` and `publishOnApproval`. */
+export const editChangeRequestV2 = defineCommand({ ...editChangeRequest, version: 2, ...valueChanges });

@@ -1,0 +1,78 @@
+import { defineCommand } from '../../../storage/consensus/command';
+import type { ApplyContext } from '../../../storage/consensus/command';
+import type { WritableState } from '../../../storage/consensus/state/transaction';
+import { anyUser } from '../../../access/users/users.permissions';
+import { requireReopenable } from '../author-access.rules';
+import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import {
+  authorsOf,
+  closeChangeRequest,
+  recordEvent,
+  requiredRolesOf,
+  changeRequestsOf,
+} from '../../../content/write-gate/change-request.rules';
+import { valueChanges } from '../../../content/write-gate/temporary-values.rules';
+import { changeRequestAuditNote, resultOf, writeChangeRequest } from '../write-change-request.rules';
+import type { ChangeRequestResult, ChangeRequestInput } from '../write-change-request.rules';
+
+/** Opens a change request. Its items are stored in a history table; the in-memory state keeps only their hash. */
+export const openChangeRequest = defineCommand<ChangeRequestInput, ChangeRequestResult>({
+  type: 'request.open',
+  version: 1,
+  since: 3,
+  requires: anyUser,
+  allowsApiTokens: true,
+  apply(state, payload, context) {
+    withdrawSuperseded(state, payload, context);
+    const changeRequest = writeChangeRequest(state, payload, undefined, context);
+    recordEvent(
+      state,
+      changeRequest,
+      requiredRolesOf(state, changeRequest),
+      { type: 'opened', note: payload.note },
+      context,
+    );
+    return resultOf(state, changeRequest);
+  },
+  audit: ({ requestId, title }, result) =>
+    changeRequestAuditNote('open', requestId, result ?? { id: requestId, title, projectId: null }),
+});
+
+export interface Reopening {
+  /** The change request that the new one replaces, because its author can no longer publish it. */
+  readonly reopens?: { readonly requestId: string; readonly hash: string };
+}
+
+/** Like version 1, but the payload may have patches, `reverts`, `publishOnApproval` and `reopens`. */
+export const openChangeRequestV2 = defineCommand<ChangeRequestInput & Reopening, ChangeRequestResult>({
+  ...openChangeRequest,
+  version: 2,
+  ...valueChanges,
+  apply(state, { reopens, ...payload }, context) {
+    if (reopens) {
+      const original = requireReopenable(state, context, reopens.requestId, reopens.hash);
+      withdraw(state, original, `Reopened as the change request ${payload.requestId}.`, context);
+    }
+    return openChangeRequest.apply(state, payload, context);
+  },
+});
+
+function withdraw(state: WritableState, changeRequest: ChangeRequestEntity, note: string, context: ApplyContext): void {
+  recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), { type: 'withdrawn', note }, context);
+  closeChangeRequest(state, { ...changeRequest, problem: note }, 'withdrawn', context);
+}
+
+/**
+ * Withdraws the author's earlier change requests from the same source, such as a Git branch, because the new one
+ * includes their changes.
+ */
+function withdrawSuperseded(state: WritableState, { source, items }: ChangeRequestInput, context: ApplyContext): void {
+  if (source === null) return;
+  const projectIds = new Set(items.map(({ projectId }) => projectId));
+  const earlier = [...projectIds].flatMap((projectId) => [...changeRequestsOf(state, projectId)]);
+  for (const changeRequest of new Set(earlier)) {
+    const isAuthor = context.actorId !== null && authorsOf(changeRequest).has(context.actorId);
+    if (changeRequest.source !== source || changeRequest.state === 'published' || !isAuthor) continue;
+    withdraw(state, changeRequest, 'A newer request from the same source takes its place.', context);
+  }
+}

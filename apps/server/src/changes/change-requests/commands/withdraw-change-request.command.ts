@@ -1,0 +1,43 @@
+import {
+  authorsOf,
+  closeChangeRequest,
+  hasRequiredRoles,
+  recordEvent,
+  requiredRolesOf,
+  requireChangeRequest,
+} from '../../../content/write-gate/change-request.rules';
+import { reject } from '../../../common/problems/rejected';
+import { defineCommand } from '../../../storage/consensus/command';
+import { anyUser } from '../../../access/users/users.permissions';
+import type { ChangeRequestResult } from '../write-change-request.rules';
+import { changeRequestAuditNote, requireUnchangedHash, resultOf } from '../write-change-request.rules';
+
+export interface WithdrawChangeRequest {
+  readonly requestId: string;
+  /** The hash of the version that the caller saw. If omitted, any version is withdrawn. */
+  readonly hash?: string;
+  readonly note: string | null;
+}
+
+/** Withdraws a change request. Allowed for its authors and, because they may have left, for admins of all its projects. */
+export const withdrawChangeRequest = defineCommand<WithdrawChangeRequest, ChangeRequestResult>({
+  type: 'request.withdraw',
+  version: 1,
+  since: 3,
+  requires: anyUser,
+  allowsApiTokens: true,
+  apply(state, { requestId, hash, note }, context) {
+    const changeRequest = requireChangeRequest(state, context, requestId);
+    requireUnchangedHash(changeRequest, hash ?? changeRequest.hash);
+    const requiredRoles = requiredRolesOf(state, changeRequest);
+    const isAuthor = context.actorId !== null && authorsOf(changeRequest).has(context.actorId);
+    const adminRoles = requiredRoles.map(({ projectId }) => ({ projectId, role: 'admin' }) as const);
+    if (!isAuthor && !hasRequiredRoles(state, context, adminRoles))
+      reject('forbidden', 'This needs its author, or the role admin in all of its projects.');
+    const result = resultOf(state, changeRequest);
+    recordEvent(state, changeRequest, requiredRoles, { type: 'withdrawn', note }, context);
+    closeChangeRequest(state, { ...changeRequest, problem: note }, 'withdrawn', context);
+    return result;
+  },
+  audit: ({ requestId }, result) => changeRequestAuditNote('withdraw', requestId, result),
+});

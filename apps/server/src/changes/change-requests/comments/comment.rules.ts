@@ -1,0 +1,42 @@
+import type { Caller } from '../../../common/caller';
+import { reject } from '../../../common/problems/rejected';
+import type { AuditSubject } from '../../../storage/consensus/command';
+import type { StateView } from '../../../storage/consensus/state/state';
+import { roleOf } from '../../../access/roles/roles.permissions';
+import { requireActor } from '../../../access/users/users.permissions';
+
+/** Closed change requests and comments are not in the state, so the proposer looks up their projects. */
+export interface CommentScope {
+  readonly requestId: string;
+  readonly projectIds: readonly string[];
+}
+
+/** Viewers can comment, but a token that is restricted to reading must not speak for its user. */
+const hasReadOnlyToken = ({ token }: Caller): boolean => token?.role === 'viewer';
+
+/** Returns the user's ID. */
+export function requireCommenter(state: StateView, caller: Caller, projectIds: readonly string[]): string {
+  const { id, isAdmin } = requireActor(state, caller);
+  if (!isAdmin && projectIds.every((projectId) => roleOf(state, caller, projectId) === null))
+    reject('request-not-found');
+  if (hasReadOnlyToken(caller))
+    reject('forbidden', 'An API token with the viewer role can only read comments. Log in, or use another token.');
+  return id;
+}
+
+export const mayDeleteComment = (
+  state: StateView,
+  caller: Caller,
+  authorId: string,
+  projectIds: readonly string[],
+): boolean =>
+  !hasReadOnlyToken(caller) &&
+  (caller.actorId === authorId ||
+    requireActor(state, caller).isAdmin ||
+    projectIds.every((projectId) => roleOf(state, caller, projectId) === 'admin'));
+
+export const commentSubject = ({ requestId, projectIds: [first, second] }: CommentScope): AuditSubject => ({
+  type: 'request',
+  id: requestId,
+  projectId: second === undefined ? (first ?? null) : null,
+});

@@ -1,0 +1,80 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { JsonText } from '@config-guardian/values';
+import type { EntityManager } from 'typeorm';
+import { ContentWorker } from '../changesets/content-worker';
+import { Rejected } from '../../common/problems/rejected';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import { ChangeValidator } from '../../content/configs/change-validator';
+import { configs } from '../../content/configs/tables/configs.table';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { schemas } from '../../content/schemas/schemas.table';
+import { secrets } from '../../content/secret-values/secrets.table';
+import { guardsOf } from './change-request-contents';
+import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
+import { requiredRolesOf } from '../../content/write-gate/change-request.rules';
+import { RequestItemEntity } from '../../content/write-gate/tables/request-item.entity';
+
+/** With `$2` false, selects only the items that a change of a secret can make invalid. */
+const itemsSql = `SELECT place FROM request_items
+  WHERE index = $1 AND content IS NOT NULL AND ($2 OR has_templates OR strpos(content, '"$secret"') > 0) ORDER BY place`;
+
+/** Detects pending change requests that a later change of a schema or secret has made invalid. */
+@Injectable()
+export class InvalidItems {
+  /** Lists are polled, so a valid change request is checked again only after a schema or secret has changed. */
+  readonly #validAt = new WeakMap<ChangeRequestEntity, string>();
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly validator: ChangeValidator,
+    private readonly worker: ContentWorker,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxDepth'>,
+  ) {}
+
+  async hasAny(transaction: EntityManager, changeRequest: ChangeRequestEntity): Promise<boolean> {
+    if (changeRequest.state !== 'open') return false;
+    const { state } = this.consensus;
+    const { contentIndex: index } = changeRequest;
+    const allSecrets = requiredRolesOf(state, changeRequest).flatMap(({ projectId }) => [
+      ...state.of(secrets).list('byProject', [projectId]),
+    ]);
+    const schemaIndex = lastIndexIn(state.of(schemas).all());
+    const stamp = [schemaIndex, lastIndexIn(allSecrets), allSecrets.length].join();
+    if (this.#validAt.get(changeRequest) === stamp) return false;
+    // One item at a time, because the contents can be large.
+    for (const { place } of await transaction.query<{ place: number }[]>(itemsSql, [index, schemaIndex > index]))
+      if (await this.#isInvalid(await transaction.findOneByOrFail(RequestItemEntity, { index, place }), changeRequest))
+        return true;
+    this.#validAt.set(changeRequest, stamp);
+    return false;
+  }
+
+  async #isInvalid(item: RequestItemEntity, changeRequest: ChangeRequestEntity): Promise<boolean> {
+    const { patch, schemaId } = item;
+    const current = this.consensus.state.of(configs).get(item.projectId, item.key);
+    const input = patch &&
+      current && {
+        content: current.content,
+        patch,
+        maxDepth: this.settings.maxDepth,
+        guards: guardsOf(item, changeRequest),
+      };
+    const result = input ? await this.worker.run('patchContent', input) : item;
+    // A patch that does not fit is reported as outdated.
+    if ('error' in result || result.content === null || schemaId === null) return false;
+    try {
+      await this.validator.prepareCreate(item, schemaId, { value: new JsonText(result.content), text: result.content });
+      return false;
+    } catch (error) {
+      if (!(error instanceof Rejected)) throw error;
+      return error.detail.errors !== undefined || error.code === 'schema-not-found';
+    }
+  }
+}
+
+function lastIndexIn(rows: Iterable<{ readonly modIndex: number }>): number {
+  let last = 0;
+  for (const { modIndex } of rows) last = Math.max(last, modIndex);
+  return last;
+}

@@ -1,0 +1,102 @@
+import { Inject, Injectable } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
+import { isUnchangedSince } from '../changesets/changeset.rules';
+import { ContentWorker } from '../changesets/content-worker';
+import { maxPublishDelayMs } from '../changesets/publication.rules';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import { configs } from '../../content/configs/tables/configs.table';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { activeRolloutOf } from '../../content/write-gate/rollout.rules';
+import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
+import type { RequestItemEntity } from '../../content/write-gate/tables/request-item.entity';
+
+const deletionSql = `SELECT 1 FROM config_revisions
+  WHERE project_id = $1 AND key = $2 AND mod_index > $3 AND operation = 'delete' LIMIT 1`;
+
+/** Selects the emergency writes to a config since a log index. The contents are null if one created no version. */
+const emergencyWritesSql = `SELECT previous.content AS before, revision.content AS after, emergency.paths
+  FROM emergency_writes AS emergency
+  LEFT JOIN config_revisions AS revision ON revision.project_id = $1 AND revision.key = $2 AND revision.mod_index = emergency.index
+  LEFT JOIN config_revisions AS previous ON previous.project_id = $1 AND previous.key = $2 AND previous.version = revision.version - 1
+  WHERE emergency.project_id = $1 AND emergency.key = $2 AND emergency.index > $3
+  ORDER BY emergency.index LIMIT 1 OFFSET $4`;
+
+interface EmergencyWrite {
+  readonly before: string | null;
+  readonly after: string | null;
+  readonly paths: string;
+}
+
+const updateHint = 'Update it before publishing.';
+
+/** Decides whether the approval of an item still holds for the current state of its config. */
+@Injectable()
+export class OutdatedItems {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly worker: ContentWorker,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxDepth'>,
+  ) {}
+
+  /** Returns why the item is outdated, or undefined if it is not. */
+  async findReason(
+    transaction: EntityManager,
+    changeRequest: ChangeRequestEntity,
+    item: RequestItemEntity,
+  ): Promise<string | undefined> {
+    const { state, now } = this.consensus;
+    const { projectId, key, patch, guards } = item;
+    // The item was checked when the rollout started, and any write since then would have halted it.
+    if (activeRolloutOf(state, changeRequest.id)) return undefined;
+    const isUnchanged = isUnchangedSince(state, item, item.expectedVersion);
+    if (!patch || !guards)
+      return isUnchanged ? undefined : `A config has changed since this change request was written. ${updateHint}`;
+    if (isLate(changeRequest, now))
+      return 'Its scheduled time passed more than 15 minutes ago. It needs a new time and a new approval.';
+    // An emergency patch of the current value stops a schedule without creating a version.
+    if (isUnchanged && changeRequest.publishAt === null) return undefined;
+    const reason = await this.findVoidingWrite(transaction, changeRequest, item);
+    const current = state.of(configs).get(projectId, key);
+    if (reason !== undefined || !current || isUnchanged) return reason;
+    const guarding = { isScheduled: changeRequest.publishAt !== null, expected: guards };
+    const result = await this.worker.run('patchContent', {
+      content: current.content,
+      patch,
+      maxDepth: this.settings.maxDepth,
+      guards: guarding,
+    });
+    return 'error' in result
+      ? `${key}: ${result.error.message}. Withdraw the change request and open a new one.`
+      : undefined;
+  }
+
+  /** Checks what the guards of a patch cannot see: a deletion, another schema, and an emergency write to a scheduled path. */
+  async findVoidingWrite(
+    transaction: EntityManager,
+    { publishAt }: ChangeRequestEntity,
+    { index, projectId, key, schemaId, patch, guards }: RequestItemEntity,
+  ): Promise<string | undefined> {
+    if (!patch) return undefined;
+    const current = this.consensus.state.of(configs).get(projectId, key);
+    if (!current || (await transaction.query<unknown[]>(deletionSql, [projectId, key, index])).length > 0)
+      return `${key} was deleted after this change request was written. ${updateHint}`;
+    if (current.schemaId !== schemaId) return `${key} has another schema now. ${updateHint}`;
+    // One write at a time, because the contents can be large.
+    for (let offset = 0; publishAt !== null; offset++) {
+      const [write] = await transaction.query<EmergencyWrite[]>(emergencyWritesSql, [projectId, key, index, offset]);
+      if (!write) break;
+      const [path] = await this.worker.run('findOverlaps', {
+        before: write.before ?? 'null',
+        after: write.after ?? 'null',
+        namedPaths: JSON.parse(write.paths) as readonly string[],
+        patches: [{ patch, guards }],
+      });
+      if (typeof path === 'string') return `${key}: ${path || 'The content'} was set in an emergency. ${updateHint}`;
+    }
+    return undefined;
+  }
+}
+
+export const isLate = ({ publishAt }: ChangeRequestEntity, now: number): boolean =>
+  publishAt !== null && now - Date.parse(publishAt) > maxPublishDelayMs;

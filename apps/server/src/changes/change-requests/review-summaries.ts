@@ -1,0 +1,62 @@
+import type { EntityManager } from 'typeorm';
+import type { VisibleProjects } from '../changesets/visible-projects';
+import type { Caller } from '../../common/caller';
+import type { StateView } from '../../storage/consensus/state/state';
+import { actorName } from '../../access/roles/actor-name.rules';
+import type { ChangeRequestView } from './change-request-view';
+import type { ReplacingChangeDto } from './change-request.dto';
+
+export interface ReviewSummary {
+  readonly id: string;
+  readonly commentCount: number;
+  /** The user who last rejected or withdrew the change request. */
+  readonly actorId: string | null;
+  readonly replacedBy: ReplacingChangeDto | null;
+}
+
+/** Selects the last takeover that was not undone, unless an expiry or undo has restored other values since. */
+const replacingChangeSql = `SELECT json_build_object('index', taken.index, 'at', record.at, 'title', changeset.title,
+    'requestId', (SELECT request_id FROM request_events WHERE index = taken.index AND type = 'published' LIMIT 1))
+  FROM takeovers AS taken JOIN audit_records AS record USING (index) LEFT JOIN changesets AS changeset USING (index)
+  WHERE taken.request_id = request.id AND ($2::text[] IS NULL OR taken.project_id = ANY ($2))
+    AND NOT EXISTS (SELECT FROM changesets WHERE undoes_index = taken.index AND completes_undo)
+    AND NOT EXISTS (SELECT FROM changesets AS published JOIN changesets AS undo ON undo.undoes_index = published.index
+      WHERE published.id = request.id AND undo.index >= taken.index)
+  ORDER BY taken.index DESC LIMIT 1`;
+
+const summariesSql = `SELECT id, (
+    SELECT count(*)::integer FROM request_comments WHERE request_id = request.id AND text IS NOT NULL
+      AND ($2::text[] IS NULL OR string_to_array(project_ids, ',') && $2)
+  ) AS "commentCount", (
+    SELECT actor_id FROM request_events WHERE request_id = request.id AND type IN ('rejected', 'withdrawn')
+    ORDER BY index DESC LIMIT 1
+  ) AS "actorId", (${replacingChangeSql}) AS "replacedBy" FROM unnest($1::text[]) AS request(id)`;
+
+export async function loadReviewSummaries(
+  transaction: EntityManager,
+  requestIds: readonly string[],
+  visible: VisibleProjects,
+): Promise<ReadonlyMap<string, ReviewSummary>> {
+  if (requestIds.length === 0) return new Map();
+  const rows = await transaction.query<ReviewSummary[]>(summariesSql, [requestIds, visible && [...visible]]);
+  return new Map(rows.map((row) => [row.id, row]));
+}
+
+/** Adds the fields that only the history knows. */
+export function withReviewSummary(
+  state: StateView,
+  caller: Caller,
+  view: ChangeRequestView,
+  summaries: ReadonlyMap<string, ReviewSummary>,
+): ChangeRequestView {
+  const { commentCount = 0, actorId, replacedBy } = summaries.get(view.id) ?? {};
+  const person = actorId ? { id: actorId, name: actorName(state, caller, actorId, view.projectIds) } : undefined;
+  return {
+    ...view,
+    ...(commentCount > 0 && { commentCount }),
+    ...(person && view.state === 'rejected' && { rejectedBy: person }),
+    ...(person && view.state === 'withdrawn' && { withdrawnBy: person }),
+    ...(replacedBy &&
+      view.state === 'ended' && { replacedBy: { ...replacedBy, at: new Date(replacedBy.at).toISOString() } }),
+  };
+}

@@ -1,0 +1,136 @@
+import { applyDecorators } from '@nestjs/common';
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import {
+  ArrayMaxSize,
+  ArrayMinSize,
+  IsArray,
+  IsInt,
+  IsNumber,
+  IsOptional,
+  IsString,
+  Length,
+  Max,
+  Min,
+} from 'class-validator';
+import { IsName, nameSchema } from '../../common/http/validation/is-name';
+import { StrictValidationPipe } from '../../common/http/validation/strict-validation.pipe';
+import { reject, Rejected } from '../../common/problems/rejected';
+import type { Check, Stage } from '../../content/write-gate/stages.rules';
+
+const [maxStages, maxChecks, maxQueryLength] = [10, 10, 2_000];
+const maxStageSeconds = 7 * 24 * 3_600;
+
+export class StageDto {
+  @ApiProperty({
+    type: 'integer',
+    minimum: 1,
+    maximum: 100,
+    example: 10,
+    description: "The share of each app's instances that use the candidates, rounded up.",
+  })
+  @IsInt({ message: 'must be an integer from 1 to 100' })
+  @Min(1)
+  @Max(100)
+  readonly percent: number;
+
+  @ApiProperty({
+    type: 'integer',
+    minimum: 1,
+    maximum: maxStageSeconds,
+    example: 600,
+    description: 'How long the instances must stay healthy.',
+  })
+  @IsInt({ message: 'must be a whole number of seconds' })
+  @Min(1)
+  @Max(maxStageSeconds)
+  readonly seconds: number;
+}
+
+export class PrometheusCheckDto {
+  @ApiProperty({ ...nameSchema, example: 'error rate' })
+  @IsName()
+  readonly name: string;
+
+  @ApiProperty({
+    maxLength: maxQueryLength,
+    example: 'sum(rate(http_errors_total{pod=~"$holders"}[1m]))',
+    description: 'A PromQL query. `$holders` becomes a regular expression of the instances that use the candidates.',
+  })
+  @IsString()
+  @Length(1, maxQueryLength)
+  readonly query: string;
+
+  @ApiPropertyOptional({ example: 0.05, description: 'The highest good value. Specify `max`, `min` or both.' })
+  @IsOptional()
+  @IsNumber({}, { message: 'must be a number' })
+  readonly max?: number;
+
+  @ApiPropertyOptional({ description: 'The lowest good value.' })
+  @IsOptional()
+  @IsNumber({}, { message: 'must be a number' })
+  readonly min?: number;
+}
+
+export const StagesProperty = (description: string) =>
+  applyDecorators(
+    ApiPropertyOptional({ type: [StageDto], nullable: true, minItems: 1, maxItems: maxStages, description }),
+    IsOptional(),
+    IsArray(),
+    ArrayMinSize(1),
+    ArrayMaxSize(maxStages),
+  );
+
+export const ChecksProperty = (description: string) =>
+  applyDecorators(
+    ApiPropertyOptional({ type: [PrometheusCheckDto], maxItems: maxChecks, description }),
+    IsOptional(),
+    IsArray(),
+    ArrayMaxSize(maxChecks),
+  );
+
+const pipe = new StrictValidationPipe();
+
+const rejectAt = (pointer: string, message: string): never =>
+  reject('validation-failed', { errors: [{ pointer, message }] });
+
+function parseEntry<Entry>(entry: unknown, metatype: new () => Entry, pointer: string): Entry {
+  try {
+    return pipe.transform(entry, { type: 'body', metatype }) as Entry;
+  } catch (error) {
+    if (!(error instanceof Rejected)) throw error;
+    const errors = error.detail.errors?.map((cause) => ({ ...cause, pointer: pointer + (cause.pointer ?? '') }));
+    throw new Rejected(error.code, { errors });
+  }
+}
+
+/** Validates the `stages` of a request body, and returns them as they are stored and hashed. */
+export function serializeStages(input: readonly unknown[] | null | undefined): string | null {
+  if (!input) return null;
+  const stages = input.map((entry, position): Stage => {
+    const { percent, seconds } = parseEntry(entry, StageDto, `/stages/${position}`);
+    return { percent, seconds };
+  });
+  for (const [position, { percent }] of stages.entries()) {
+    const pointer = `/stages/${position}/percent`;
+    if (percent <= (stages[position - 1]?.percent ?? 0)) rejectAt(pointer, 'must be higher than in the stage before');
+    if (position === stages.length - 1 && percent !== 100)
+      rejectAt(pointer, 'must be 100 in the last stage, which is the bake time');
+  }
+  return JSON.stringify(stages);
+}
+
+/** Like `serializeStages`, for `checks`. */
+export function serializeChecks(input: readonly unknown[] | null | undefined): string | null {
+  if (!input || input.length === 0) return null;
+  const names = new Set<string>();
+  const checks = input.map((entry, position): Check => {
+    const pointer = `/checks/${position}`;
+    const { name, query, max = null, min = null } = parseEntry(entry, PrometheusCheckDto, pointer);
+    if (max === null && min === null) rejectAt(pointer, 'needs max or min');
+    if (max !== null && min !== null && min > max) rejectAt(`${pointer}/min`, 'must not be higher than max');
+    if (names.has(name)) rejectAt(`${pointer}/name`, 'is the name of another check');
+    names.add(name);
+    return { name, query, ...(max !== null && { max }), ...(min !== null && { min }) };
+  });
+  return JSON.stringify(checks);
+}

@@ -1,0 +1,46 @@
+import { Injectable } from '@nestjs/common';
+import { In } from 'typeorm';
+import type { Deadline } from '../../common/deadline';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { History } from '../../storage/consensus/history';
+import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
+import { changeRequestsOf } from '../../content/write-gate/change-request.rules';
+import { RequestItemEntity } from '../../content/write-gate/tables/request-item.entity';
+import { OutdatedItems } from './outdated-items';
+
+interface Write {
+  readonly index: number;
+  readonly projectId: string;
+  /** Empty for an emergency change that created no version, which may have stopped any schedule of the project. */
+  readonly keys: readonly string[];
+}
+
+/** A write stops a schedule by outdating it. The change request records no event until it fails at its time. */
+@Injectable()
+export class StoppedSchedules {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+    private readonly outdated: OutdatedItems,
+  ) {}
+
+  /** Returns the upcoming change requests from before a write whose items for its configs are outdated now. */
+  async findAfter({ index, projectId, keys }: Write, deadline: Deadline): Promise<readonly ChangeRequestEntity[]> {
+    const { now, appliedIndex } = this.consensus;
+    const schedules = [...changeRequestsOf(this.consensus.state, projectId)].filter(
+      ({ state, publishAt, contentIndex }) =>
+        state === 'open' && publishAt !== null && Date.parse(publishAt) > now && contentIndex < index,
+    );
+    if (schedules.length === 0) return [];
+    const byIndex = new Map(schedules.map((schedule) => [schedule.contentIndex, schedule]));
+    return this.history.at(appliedIndex, deadline, async (transaction) => {
+      const where = { index: In([...byIndex.keys()]), projectId, ...(keys.length > 0 && { key: In(keys) }) };
+      const stopped = new Set<ChangeRequestEntity>();
+      for (const item of await transaction.find(RequestItemEntity, { where, order: { index: 'ASC' } })) {
+        const schedule = byIndex.get(item.index);
+        if (schedule && (await this.outdated.findReason(transaction, schedule, item))) stopped.add(schedule);
+      }
+      return [...stopped];
+    });
+  }
+}

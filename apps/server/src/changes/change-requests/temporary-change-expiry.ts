@@ -1,0 +1,195 @@
+import { Injectable } from '@nestjs/common';
+import { randomUUID } from 'node:crypto';
+import { shorten } from '@config-guardian/values';
+import type { ChangeInput } from '../changesets/change-input';
+import { ChangesetHistory } from '../changesets/changeset-history';
+import type { UndoneChange } from '../changesets/changeset-payload';
+import type { ChangesetItem } from '../changesets/changeset.rules';
+import { ChangesetsService } from '../changeset-api/changesets.service';
+import { expireChanges } from '../changesets/commands/apply-changeset.command';
+import { ItemValidator } from '../changesets/item-validator';
+import { asItemRejection } from '../changesets/map-items';
+import { UndoPlans } from '../undo/undo-plans';
+import { Deadline } from '../../common/deadline';
+import type { RequestContext } from '../../common/http/request-context';
+import { problems } from '../../common/problems/problems';
+import { describeErrors, reject, Rejected } from '../../common/problems/rejected';
+import { inCurrentWording } from '../../common/problems/released-messages';
+import type { ConfigName } from '../../content/configs/change-validator';
+import { configs } from '../../content/configs/tables/configs.table';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { History } from '../../storage/consensus/history';
+import type { ExpireRequestDto } from './change-request-input.dto';
+import { intentOf } from '../../content/write-gate/change-intent';
+import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
+import { requireChangeRequest } from '../../content/write-gate/change-request.rules';
+import { temporaryChanges, temporaryValues } from '../../content/write-gate/tables/change-request.table';
+import type { TemporaryValuesEntity } from '../../content/write-gate/tables/temporary-values.entity';
+import { configsOwnedBy, valueChanges } from '../../content/write-gate/temporary-values.rules';
+
+const timeoutMs = 30_000;
+const maxTitleLength = 200;
+/** The expiry has no author, so this note explains it in the config's history. */
+const expiryNote = 'The previous change was temporary and has expired.';
+/** If a config cannot be restored as a whole, this many of its values are tried one by one. */
+const maxSingleValues = 50;
+
+/** Selects the writes that took values over from the change. An empty inverse means that the config did not exist. */
+const takeoversSql = `SELECT DISTINCT project_id AS "projectId", key, (inverse = '{}') IS TRUE AS "isCreation",
+    EXISTS (SELECT FROM changesets WHERE undoes_index = takeovers.index AND completes_undo) AS "isUndone"
+  FROM takeovers WHERE request_id = $1`;
+
+interface TakeoverRow extends ConfigName {
+  readonly isCreation: boolean;
+  readonly isUndone: boolean;
+}
+
+interface ExpiryPlan {
+  readonly undo: UndoneChange;
+  /** `owned` is missing if the change holds the config as a whole, as below cluster version 4. */
+  readonly steps: readonly { readonly change: ChangeInput; readonly owned?: TemporaryValuesEntity }[];
+  /** The configs held as a whole that need no write. */
+  readonly released: readonly ConfigName[];
+  /** The keys of the configs in which later writes replaced a value. */
+  readonly kept: readonly string[];
+}
+
+/** Restores the values that a temporary change still owns. */
+@Injectable()
+export class TemporaryChangeExpiry {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+    private readonly changesetHistory: ChangesetHistory,
+    private readonly changesets: ChangesetsService,
+    private readonly plans: UndoPlans,
+    private readonly validator: ItemValidator,
+  ) {}
+
+  /** Expires a change that is due, as the system. Returns false if some values could not be restored. */
+  async expire(changeRequest: ChangeRequestEntity): Promise<boolean> {
+    const { id, title } = changeRequest;
+    const { undo, steps, released, kept } = await this.#plan(changeRequest, Deadline.after(timeoutMs));
+    const items: ChangesetItem[] = [];
+    const failures: { readonly key: string; readonly reason: string }[] = [];
+    for (const { change, owned } of steps) {
+      const result = await this.#validate(change);
+      if (result instanceof Rejected) failures.push({ key: change.key, reason: describeRejection(result) });
+      const item = result instanceof Rejected ? owned && (await this.#restoreValidValues(owned)) : result;
+      if (item) items.push(item);
+    }
+    const [first, ...others] = failures;
+    const more = others.length === 0 ? '' : ` ${others.length} more configs also keep their temporary values.`;
+    const failure = first ? `Could not restore ${first.key}. ${first.reason}${more}` : null;
+    // A retry that changes nothing must not add to the log, or notify again.
+    if (failure !== null && failure === changeRequest.problem && items.length === 0) return false;
+    // A change that only wrote the original values of another one has nothing to restore, and so is not undone.
+    const isComplete = undo.isComplete && failure === null && steps.length + released.length > 0;
+    await this.consensus.executeAsSystem(expireChanges, {
+      changesetId: randomUUID(),
+      title: shorten(`Expired: ${title}`, maxTitleLength),
+      note: expiryNote,
+      reverts: isComplete ? id : null,
+      ...(items.length > 0 && { undo: { ...undo, isComplete } }),
+      items,
+      ends: id,
+      kept: [...new Set([...kept, ...failures.map(({ key }) => key)])],
+      failure,
+      released,
+    });
+    return failure === null;
+  }
+
+  /** Expires a change early, as the caller and under the rules of undo. */
+  async expireNow(id: string, dto: ExpireRequestDto, context: RequestContext): Promise<void> {
+    this.consensus.requireSupported(valueChanges);
+    if (this.consensus.findRepeated(context)) return;
+    const changeRequest = requireChangeRequest(this.consensus.state, context, id);
+    if (changeRequest.until === null)
+      reject('request-not-ready', 'This is not a temporary change. Undo or withdraw it instead.');
+    if (changeRequest.state !== 'published')
+      reject('request-not-ready', 'This temporary change is not published yet. Withdraw it instead.');
+    // This rejects callers who cannot see all of its projects.
+    const { hasDeletedProject } = await this.plans.load(id, context);
+    const { undo: planned, steps } = await this.#plan(changeRequest, context.deadline);
+    const undo = { ...planned, isComplete: planned.isComplete && !hasDeletedProject };
+    if (steps.length === 0)
+      reject('request-closed', 'Later changes have replaced all of its values, so nothing is left to expire.');
+    const title = shorten(`Expired: ${changeRequest.title}`, maxTitleLength);
+    const items = steps.map(({ change }) => change);
+    await this.changesets.applyOrDryRun({ title, ...intentOf(dto), undo, items }, {}, context);
+  }
+
+  /** Returns whether all that the change still owns is in deleted projects, which may be restored. */
+  isWaitingForRestore({ id }: ChangeRequestEntity): boolean {
+    const { state } = this.consensus;
+    return configsOwnedBy(state, id).length === 0 && configsOwnedBy(state, id, { withDeleted: true }).length > 0;
+  }
+
+  async #plan({ id }: ChangeRequestEntity, deadline: Deadline): Promise<ExpiryPlan> {
+    const { state } = this.consensus;
+    const { index, items } = await this.changesetHistory.findUnfiltered(id, deadline);
+    const wholeConfigs = items.filter(
+      ({ projectId, key }) => state.of(temporaryChanges).get(projectId, key)?.requestId === id,
+    );
+    const plan = await this.plans.plan({ index, changesetId: id, items: wholeConfigs }, { deadline });
+    const steps: ExpiryPlan['steps'][number][] = plan.items.map((change) => ({ change }));
+    const released = wholeConfigs
+      .map(({ projectId, key }) => ({ projectId, key }))
+      .filter(({ projectId, key }) => !plan.items.some((item) => item.projectId === projectId && item.key === key));
+    for (const { projectId, key } of items) {
+      // Read each row just before planning, because a write in the meantime rebases it.
+      const owned = state.of(temporaryValues).get(projectId, key, id);
+      if (owned) steps.push({ owned, change: (await this.plans.planExpiry(owned)).change });
+    }
+    const takeovers = await this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
+      transaction.query<TakeoverRow[]>(takeoversSql, [id]),
+    );
+    // Undoing a takeover does not give a created config back while other edits of it remain.
+    const isLeftBehind = ({ projectId, key }: ConfigName): boolean =>
+      state.of(configs).get(projectId, key) !== undefined && !state.of(temporaryValues).get(projectId, key, id);
+    const takenOver = takeovers.filter((row) => !row.isUndone || (row.isCreation && isLeftBehind(row)));
+    const keptKeys = new Set([...plan.leftAlone, ...takenOver].map(({ key }) => key));
+    const kept = items.flatMap(({ key }) => (keptKeys.has(key) ? key : []));
+    return { undo: { index, changesetId: id, isComplete: kept.length === 0 }, steps, released, kept };
+  }
+
+  /** Returns the item that restores as many of the values as are still valid, or undefined if none is. */
+  async #restoreValidValues(owned: TemporaryValuesEntity): Promise<ChangesetItem | undefined> {
+    const restorable: number[] = [];
+    let item: ChangesetItem | undefined;
+    for (
+      let [position, count] = [0, owned.inverse === null ? 0 : 1];
+      position < Math.min(count, maxSingleValues);
+      position++
+    ) {
+      if (this.consensus.state.of(temporaryValues).get(owned.projectId, owned.key, owned.requestId) !== owned)
+        reject('schema-changed');
+      const { change, valueCount } = await this.plans.planExpiry(owned, [...restorable, position]);
+      count = valueCount;
+      const result = await this.#validate(change);
+      const current = this.consensus.state.of(configs).get(owned.projectId, owned.key);
+      if (result instanceof Rejected || ('content' in result && result.content === current?.content)) continue;
+      restorable.push(position);
+      item = result;
+    }
+    return item;
+  }
+
+  /** Returns a rejection that a retry would not cure, and throws any other. */
+  async #validate(change: ChangeInput): Promise<ChangesetItem | Rejected> {
+    try {
+      return await this.validator.validateAsSystem(change);
+    } catch (error) {
+      const rejection = asItemRejection(error);
+      if (rejection.code === 'schema-changed' || rejection.code === 'config-not-found') throw rejection;
+      return rejection;
+    }
+  }
+}
+
+/** Describes a rejection in one or two sentences. */
+function describeRejection({ code, detail: { detail, errors } }: Rejected): string {
+  const text = describeErrors(errors) ?? detail ?? (code === 'schema-changed' ? code : problems[code].title);
+  return inCurrentWording(text).replace(/\.?$/, '.');
+}

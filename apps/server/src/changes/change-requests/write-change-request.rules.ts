@@ -1,0 +1,178 @@
+import { commandByOperation, requireExpectedVersion } from '../changesets/changeset.rules';
+import { tryEach } from '../changesets/item-errors';
+import { hashChangeRequest } from '../changesets/publication.rules';
+import type { RequestedChange } from '../changesets/publication.rules';
+import type { Caller } from '../../common/caller';
+import { reject } from '../../common/problems/rejected';
+import { configs } from '../../content/configs/tables/configs.table';
+import type { ApplyContext, AuditNote } from '../../storage/consensus/command';
+import type { StateView } from '../../storage/consensus/state/state';
+import type { WritableState } from '../../storage/consensus/state/transaction';
+import { checkProjectRole } from '../../access/projects/projects.permissions';
+import type { RoleName } from '../../access/roles/role.entity';
+import { includesRole } from '../../access/roles/role.rules';
+import { removeRollout } from '../../content/write-gate/rollout.rules';
+import { templatesField } from '../../content/secret-values/secret.rules';
+import { changeRequestItems } from './change-request-items.table';
+import { optionsOf } from '../../content/write-gate/change-intent.rules';
+import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
+import {
+  approvalsByProject,
+  authorsOf,
+  maxChangeRequests,
+  requiredRolesOf,
+  changeRequestsOf,
+  joinIds,
+  setTimer,
+} from '../../content/write-gate/change-request.rules';
+import type { RequiredRole } from '../../content/write-gate/change-request.rules';
+import { changeRequests, changeRequestProjects } from '../../content/write-gate/tables/change-request.table';
+import { requireStageable, requireSafeguards } from './staged-request.rules';
+
+export interface ChangeRequestInput extends RequestedChange {
+  readonly requestId: string;
+  /** The time zone in which the times were entered, such as Europe/Berlin. */
+  readonly timeZone: string | null;
+  /** The user IDs of co-authors, in addition to the user who opens the change request. */
+  readonly authors: readonly string[];
+  /** The origin, such as a Git branch. A new change request replaces the author's open one from the same source. */
+  readonly source: string | null;
+}
+
+/** Stored with the command's outcome for retries, so it holds only what the audit record needs. */
+export interface ChangeRequestResult {
+  readonly id: string;
+  readonly title: string;
+  /** Null if the change request affects several projects. */
+  readonly projectId: string | null;
+}
+
+type RequestedItem = RequestedChange['items'][number];
+
+/** Returns the role needed to make this change directly. */
+function roleFor(state: StateView, item: RequestedItem): RoleName {
+  const current = state.of(configs).get(item.projectId, item.key);
+  const changesSchema = item.operation === 'update' && current !== undefined && current.schemaId !== item.schemaId;
+  return roleForOperation(item.operation, changesSchema);
+}
+
+export const roleForOperation = (operation: RequestedItem['operation'], changesSchema: boolean): RoleName =>
+  changesSchema || commandByOperation[operation].requires.argument === 'admin' ? 'admin' : 'editor';
+
+/** Keeps the highest role of each project. */
+export function highestRoles(requiredRoles: readonly RequiredRole[]): readonly RequiredRole[] {
+  const roles = new Map<string, RoleName>();
+  for (const { projectId, role } of requiredRoles) {
+    const current = roles.get(projectId);
+    roles.set(projectId, current && includesRole(current, role) ? current : role);
+  }
+  return Array.from(roles, ([projectId, role]) => ({ projectId, role }));
+}
+
+function requiredRolesFor(
+  state: StateView,
+  items: readonly RequestedItem[],
+): readonly [RequiredRole, ...RequiredRole[]] {
+  const [first, ...others] = highestRoles(
+    items.map((item) => ({ projectId: item.projectId, role: roleFor(state, item) })),
+  );
+  return first ? [first, ...others] : reject('validation-failed', 'A request changes at least one config.');
+}
+
+/** Validates and stores a change request. Shared by opening and editing. */
+export function writeChangeRequest(
+  state: WritableState,
+  { requestId: id, authors, source, ...input }: ChangeRequestInput,
+  current: ChangeRequestEntity | undefined,
+  context: ApplyContext,
+): ChangeRequestEntity {
+  const { title, publishAt, until, timeZone, items, reverts, stages } = input;
+  const options = optionsOf(input);
+  const { index, at } = context;
+  tryEach(items, (item) => checkProjectRole(state, context, { ...item }, roleFor(state, item)));
+  tryEach(items, (item) => requireExpectedVersion(state, item));
+  if (publishAt !== null && publishAt <= at) reject('validation-failed', '/publishAt: must be in the future.');
+  if (until !== null && until <= (publishAt ?? at))
+    reject('validation-failed', `/until: must be after ${publishAt === null ? 'now' : 'publishAt'}.`);
+  if (stages) requireStageable(items);
+  requireSafeguards(state, { ...options, items, isUndo: Boolean(reverts), isUrgent: true }, context);
+  removeRollout(state, id, 'The change request was edited.', context);
+  const [{ projectId, role }, ...others] = requiredRolesFor(state, items);
+  const previousProjectIds = new Set(current && requiredRolesOf(state, current).map((entry) => entry.projectId));
+  for (const entry of [{ projectId }, ...others])
+    if (!previousProjectIds.has(entry.projectId)) enforceChangeRequestLimit(state, entry.projectId);
+  const { openedIndex, createdAt, createdBy, tokenId } = current ?? {
+    openedIndex: index,
+    createdAt: at,
+    createdBy: context.actorId,
+    tokenId: context.token?.tokenId ?? null,
+  };
+  const identity = { id, projectId, role, title, hash: hashChangeRequest(input), state: 'open' } as const;
+  // Authors are never removed. Otherwise one of them could edit themselves out and then approve their own change.
+  const coAuthors = new Set([...authors, ...(current ? authorsOf(current) : [])]);
+  coAuthors.delete(createdBy ?? '');
+  const people = { approvals: '', authors: joinIds(coAuthors), tokenId, source, emergency: null, problem: null };
+  const stamp = { openedIndex, contentIndex: index, createdAt, createdBy, modIndex: index };
+  const changeRequest = state
+    .of(changeRequests)
+    .put({ ...identity, ...people, publishAt, until, timeZone, ...options, ...stamp });
+  // Otherwise restoring a deleted project would add it to the change request again.
+  const projectRows =
+    state.clusterVersion >= approvalsByProject.since
+      ? state.withDeleted(changeRequestProjects)
+      : state.of(changeRequestProjects);
+  for (const row of [...projectRows.list('byRequest', [id])]) state.of(changeRequestProjects).delete(row.projectId, id);
+  for (const entry of others) state.of(changeRequestProjects).put({ ...entry, requestId: id, modIndex: index });
+  setTimer(state, id, publishAt, context);
+  for (const [position, item] of items.entries())
+    state.append(changeRequestItems, { index, place: position, ...toItemRow(item) });
+  return changeRequest;
+}
+
+function toItemRow({ projectId, key, operation, expectedVersion, baseVersion, ...item }: RequestedItem) {
+  return {
+    projectId,
+    key,
+    operation,
+    expectedVersion: expectedVersion ?? 0,
+    baseVersion: baseVersion === undefined ? null : (baseVersion ?? 0),
+    content: 'content' in item ? item.content : null,
+    schemaId: 'schemaId' in item ? item.schemaId : null,
+    targetVersion: ('targetVersion' in item && item.targetVersion) || null,
+    ...('content' in item && templatesField(item)),
+    ...('patch' in item && { patch: item.patch, guards: item.guards }),
+  };
+}
+
+function enforceChangeRequestLimit(state: StateView, projectId: string): void {
+  let pendingCount = 0;
+  for (const { emergency } of changeRequestsOf(state, projectId)) if (emergency === null) pendingCount += 1;
+  if (pendingCount >= maxChangeRequests)
+    reject('too-many-requests', `At most ${maxChangeRequests} requests wait in a project.`);
+}
+
+/** Rejects if the change request is already published, or has been edited since the caller read it. */
+export function requireUnchangedHash(changeRequest: ChangeRequestEntity, hash: string): void {
+  if (changeRequest.state === 'published') reject('request-closed', 'It is published.');
+  if (changeRequest.hash !== hash) reject('request-changed');
+}
+
+export function requireAuthor(changeRequest: ChangeRequestEntity, { actorId }: Caller): void {
+  if (actorId === null || !authorsOf(changeRequest).has(actorId))
+    reject('forbidden', 'Only its author edits a request.');
+}
+
+export const resultOf = (state: StateView, changeRequest: ChangeRequestEntity): ChangeRequestResult => ({
+  id: changeRequest.id,
+  title: changeRequest.title,
+  projectId: requiredRolesOf(state, changeRequest).length === 1 ? changeRequest.projectId : null,
+});
+
+export const changeRequestAuditNote = (
+  verb: string,
+  requestId: string,
+  result: ChangeRequestResult | null,
+): AuditNote => ({
+  subject: { type: 'request', id: requestId, projectId: result?.projectId ?? null },
+  summary: result ? `${verb} request ${JSON.stringify(result.title)}` : `${verb} request`,
+});

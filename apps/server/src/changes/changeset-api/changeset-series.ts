@@ -1,0 +1,243 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { JsonText } from '@config-guardian/values';
+import { bypassesApproval, intentOf } from '../../content/write-gate/change-intent';
+import type { ChangeIntent } from '../../content/write-gate/change-intent.rules';
+import { enforceEmergencyLimit } from '../../content/write-gate/change-request.rules';
+import { Deadline } from '../../common/deadline';
+import type { RequestContext } from '../../common/http/request-context';
+import { ResponseBudget } from '../../common/http/pagination/response-budget';
+import { ErrorList } from '../../common/problems/input-errors';
+import { describeErrors, reject, Rejected } from '../../common/problems/rejected';
+import type { InputError } from '../../common/problems/rejected';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import { mapInSlices } from '../../common/time-slicer';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import type { ChangeInput } from '../changesets/change-input';
+import { toChangesetResponse, ChangesetHistory, withAuthor } from '../changesets/changeset-history';
+import type { ChangesetResponse } from '../changesets/changeset-history';
+import { ChangesetWriter } from '../changesets/changeset-writer';
+import type { ChangesetInput } from '../changesets/changeset-writer';
+import type { DryRunResponse } from './changesets.service';
+import { applyChangeset } from '../changesets/commands/apply-changeset.command';
+import type { SimulatedItem, DryRunItem } from '../changesets/dry-run-item';
+import { errorsAt } from '../changesets/item-errors';
+import { asItemRejection } from '../changesets/map-items';
+import { inBatches, withEventLoopBreaks, batchLengths } from '../changesets/series-batches';
+import type { ChangeInputs } from '../changesets/series-batches';
+import { SeriesCommands } from './series-commands';
+
+export interface SeriesInput extends ChangeIntent, Pick<ChangesetInput, 'title' | 'reads'> {
+  /** Any number of items, at most one per config. Iterated twice; both passes must yield the same items. */
+  readonly items: ChangeInputs;
+  /** The leading items, if some of them create the base versions of others. They must fit in one changeset. */
+  readonly linkedItems?: readonly ChangeInput[];
+  /** Returns the JSON Pointer of an item in the request body. Defaults to `/items/N`. */
+  readonly pointerOf?: (item: ChangeInput, position: number) => string;
+  /**
+   * Replaces the default validation for an item that depends on something that `prepare` has not created yet. Returns
+   * undefined for all other items.
+   */
+  readonly attempt?: (item: ChangeInput) => Promise<SimulatedItem> | undefined;
+  /** Called after all items pass validation and before the first one is written. */
+  readonly prepare?: () => Promise<void>;
+}
+
+/**
+ * Applies any number of config changes. Validates all of them first, then writes them as consecutive atomic changesets
+ * within the size limits, holding one changeset in memory at a time. Use only in routes that are exempt from the
+ * request timeout.
+ */
+@Injectable()
+export class ChangesetSeries {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly writer: ChangesetWriter,
+    private readonly history: ChangesetHistory,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes' | 'requestTimeoutMs'>,
+  ) {}
+
+  /**
+   * Returns the changesets of a completed earlier request with the same Idempotency-Key, if there is one. Call this
+   * before computing the items, which would conflict with what that request wrote.
+   */
+  async findFinished(context: RequestContext): Promise<readonly ChangesetResponse[] | undefined> {
+    const commands = new SeriesCommands(this.consensus, context);
+    return commands.isFinished ? this.#loadResponses(commands.writtenIds, context) : undefined;
+  }
+
+  /**
+   * Writes all changesets. If one fails, the error lists the IDs of those already written, and a retry resumes with the
+   * remaining items.
+   */
+  async write(input: SeriesInput, context: RequestContext): Promise<readonly ChangesetResponse[]> {
+    this.consensus.requireSupported(applyChangeset);
+    const commands = new SeriesCommands(this.consensus, context);
+    const responses = [...(await this.#loadResponses(commands.writtenIds, context))];
+    if (commands.isFinished) return responses;
+    const lengths = batchLengths(await this.#validateAll(input, context, { isChangeRequest: false }));
+    await input.prepare?.();
+    let [batchCount, offset] = [0, 0];
+    for await (const items of inBatches(input.items, lengths)) {
+      const identity = commands.next(++batchCount === lengths.length);
+      try {
+        // Unflushed changes are held in memory, so wait for the database to catch up.
+        if (batchCount > 1) await this.consensus.waitForFlush(this.#newDeadline());
+        context.deadline.markProposed();
+        responses.push(await this.#writeOne({ ...input, items }, { ...this.#withFreshDeadline(context), ...identity }));
+      } catch (error) {
+        throw toSeriesError(error, responses, toSeriesPointer(input, items, offset));
+      }
+      offset += items.length;
+    }
+    return responses;
+  }
+
+  /**
+   * Returns the changesets that `write` would create, with the errors of each item. Omits values that would make the
+   * response exceed MAX_RESPONSE_BYTES.
+   */
+  async dryRun(
+    input: SeriesInput,
+    context: RequestContext,
+    budget = new ResponseBudget(this.settings.maxResponseBytes),
+  ): Promise<readonly DryRunResponse[]> {
+    this.consensus.requireSupported(applyChangeset);
+    const results: DryRunItem[] = [];
+    const sizes: number[] = [];
+    for await (const [item, pointer] of withPointers(input)) {
+      const simulation = this.#simulate(input, item, context);
+      const result = await this.writer.dryRunOne(item, pointer, budget, this.#withFreshDeadline(context), simulation);
+      const hasNoChanges = result.item.changes.text === '[]';
+      results.push(hasNoChanges || budget.trySpend(result.item.changes) ? result.item : withoutValues(result.item));
+      sizes.push(result.bytes);
+    }
+    const { title, note } = input;
+    const createdAt = new Date(this.consensus.now).toISOString();
+    let offset = 0;
+    return mapInSlices(batchLengths(sizes), (length) => {
+      const items = results.slice(offset, (offset += length));
+      const valid = items.every(({ errors }) => errors.length === 0);
+      const metadata = { title, note, revertedBy: null, createdBy: context.actorId, createdAt };
+      return withAuthor(this.consensus.state, context, { valid, ...metadata, items });
+    });
+  }
+
+  /**
+   * Validates the changes and splits them into batches that each fit in one change request. Items that need approval
+   * are not errors here.
+   */
+  async *toBatches(input: SeriesInput, context: RequestContext): AsyncGenerator<readonly ChangeInput[], void> {
+    const lengths = batchLengths(await this.#validateAll(input, context, { isChangeRequest: true }));
+    yield* inBatches(input.items, lengths);
+  }
+
+  /** Validates all items and returns the size of each. Rejects with the errors of all invalid items. */
+  async #validateAll(
+    input: SeriesInput,
+    context: RequestContext,
+    { isChangeRequest }: { readonly isChangeRequest: boolean },
+  ): Promise<readonly number[]> {
+    const sizes: number[] = [];
+    const errors = new ErrorList();
+    let firstRejection: Rejected | undefined;
+    const projectIds = new Set<string>();
+    for await (const [item, pointer] of withPointers(input)) {
+      // Checked up front, so that the limit never interrupts a series halfway.
+      if (bypassesApproval(input) && !isChangeRequest && !projectIds.has(item.projectId))
+        enforceEmergencyLimit(this.consensus.state, context, item.projectId);
+      projectIds.add(item.projectId);
+      try {
+        const simulation = await this.#simulate(input, item, context);
+        if (simulation.sizeRejection) throw simulation.sizeRejection;
+        if (simulation.rejection && !isChangeRequest) throw simulation.rejection;
+        sizes.push(simulation.bytes);
+      } catch (error) {
+        const rejection = asItemRejection(error);
+        firstRejection ??= rejection;
+        errors.addAll(errorsAt(pointer, rejection));
+        if (errors.isFull) reject(firstRejection.code, { errors: errors.toTruncatedArray() });
+      }
+    }
+    if (firstRejection) reject(firstRejection.code, { errors: errors.toArray() });
+    return sizes;
+  }
+
+  #simulate(input: SeriesInput, item: ChangeInput, context: RequestContext): Promise<SimulatedItem> {
+    return (
+      input.attempt?.(item) ?? this.writer.simulate(item, this.#withFreshDeadline(context), input, input.linkedItems)
+    );
+  }
+
+  async #writeOne(
+    input: SeriesInput & { readonly items: readonly ChangeInput[] },
+    context: RequestContext,
+  ): Promise<ChangesetResponse> {
+    const { title, reads, items } = input;
+    const { result, repeated } = await this.writer.write(
+      { title, ...intentOf(input), ...(reads && { reads }), items },
+      context,
+    );
+    const response = repeated ? undefined : toChangesetResponse(this.consensus.state, input, result, context);
+    const detail = 'The same request is already in progress. Retry it to get the result.';
+    return response ?? reject('outcome-unknown', { detail, retryAfterSeconds: 1 });
+  }
+
+  async #loadResponses(ids: readonly string[], context: RequestContext): Promise<readonly ChangesetResponse[]> {
+    const responses: ChangesetResponse[] = [];
+    for (const id of ids) responses.push(await this.history.findOutcome(id, this.#withFreshDeadline(context)));
+    return responses;
+  }
+
+  /** Gives each step its own full request timeout. */
+  #withFreshDeadline(context: RequestContext): RequestContext {
+    return { ...context, deadline: this.#newDeadline() };
+  }
+
+  #newDeadline(): Deadline {
+    return Deadline.after(this.settings.requestTimeoutMs);
+  }
+}
+
+const defaultPointer = (_item: ChangeInput, position: number): string => `/items/${position}`;
+
+/** Pairs each item with its JSON Pointer. */
+async function* withPointers({
+  items,
+  pointerOf = defaultPointer,
+}: SeriesInput): AsyncGenerator<readonly [ChangeInput, string], void> {
+  let position = 0;
+  for await (const item of withEventLoopBreaks(items)) yield [item, pointerOf(item, position++)];
+}
+
+const changeKindByOperation = { create: 'added', update: 'changed', rollback: 'changed', delete: 'removed' } as const;
+
+const withoutValues = (item: DryRunItem): DryRunItem => ({
+  ...item,
+  changes: new JsonText(JSON.stringify([{ pointer: '', kind: changeKindByOperation[item.operation], isCut: true }])),
+});
+
+/** Rewrites error pointers from positions in one changeset to positions in the whole series. */
+const toSeriesPointer =
+  ({ pointerOf = defaultPointer }: SeriesInput, items: readonly ChangeInput[], offset: number) =>
+  ({ pointer, ...error }: InputError): InputError => {
+    const [, position, rest = ''] = /^\/items\/(\d+)(.*)$/s.exec(pointer ?? '') ?? [];
+    const item = items[Number(position)];
+    return item ? { pointer: `${pointerOf(item, offset + Number(position))}${rest}`, ...error } : error;
+  };
+
+function toSeriesError(
+  error: unknown,
+  written: readonly ChangesetResponse[],
+  mapError: (error: InputError) => InputError,
+): unknown {
+  if (!(error instanceof Rejected)) return error;
+  const errors = error.detail.errors?.map(mapError);
+  const errorDetail = { ...error.detail, ...(errors && { errors }) };
+  if (written.length === 0) return new Rejected(error.code, errorDetail);
+  const progressHint = `Changesets applied before the failure: ${written.length}. Retry the request to resume.`;
+  const detail = [errorDetail.detail ?? describeErrors(errors), progressHint]
+    .filter((part) => part !== undefined)
+    .join(' ');
+  return new Rejected(error.code, { ...errorDetail, detail, changesets: written.map(({ id }) => id) });
+}

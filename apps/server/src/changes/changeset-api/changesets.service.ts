@@ -1,0 +1,122 @@
+import { Injectable } from '@nestjs/common';
+import { shorten } from '@config-guardian/values';
+import { bypassesApproval, enforceIntentLimits, intentOf } from '../../content/write-gate/change-intent';
+import type { Page } from '../../common/http/pagination/page';
+import type { RequestContext } from '../../common/http/request-context';
+import { reject, Rejected } from '../../common/problems/rejected';
+import type { InputError } from '../../common/problems/rejected';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { parseChangeInputs } from '../changesets/change-input';
+import { ChangesetHistory, toChangesetResponse, withAuthor } from '../changesets/changeset-history';
+import type { ChangesetResponse } from '../changesets/changeset-history';
+import { ChangesetWriter } from '../changesets/changeset-writer';
+import type { ChangesetInput } from '../changesets/changeset-writer';
+import { projectsOf } from '../changesets/changeset.rules';
+import type { CreateChangesetDto, ListChangesetsQuery, RevertChangesetDto } from '../changesets/changesets.dto';
+import { applyChangeset } from '../changesets/commands/apply-changeset.command';
+import type { DryRunItem } from '../changesets/dry-run-item';
+import { PartialUndos } from '../undo/partial-undos';
+import { UndoPlans } from '../undo/undo-plans';
+
+/** The result of a dry run. It has no ID or index because nothing was written. */
+export type DryRunResponse = Omit<ChangesetResponse<DryRunItem>, 'id' | 'index'> & { readonly valid: boolean };
+
+const maxTitleLength = 200;
+const nothingToRevertMessage =
+  'There is nothing to revert: this changeset only deleted temporary configs, whose temporary changes have ended. Create them again if you need them.';
+
+/** Creates, reverts and reads changesets for the HTTP API. */
+@Injectable()
+export class ChangesetsService {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly writer: ChangesetWriter,
+    private readonly history: ChangesetHistory,
+    private readonly undoPlans: UndoPlans,
+    private readonly partialUndos: PartialUndos,
+  ) {}
+
+  list(query: ListChangesetsQuery, context: RequestContext): Promise<Page<ChangesetResponse>> {
+    this.consensus.requireSupported(applyChangeset);
+    return this.history.list(query, context);
+  }
+
+  get(id: string, context: RequestContext) {
+    this.consensus.requireSupported(applyChangeset);
+    return this.history.get(id, context);
+  }
+
+  async create(dto: CreateChangesetDto, context: RequestContext): Promise<ChangesetResponse | DryRunResponse> {
+    this.consensus.requireSupported(applyChangeset);
+    const items = await parseChangeInputs(dto.items);
+    // A retry must not be verified again, because the first attempt has changed the plan.
+    const isUndo = dto.reverts !== undefined && !this.consensus.findRepeated(context);
+    const changes = isUndo ? await this.undoPlans.verify(dto.reverts, items, context) : { items };
+    return this.applyOrDryRun({ title: dto.title, ...intentOf(dto), ...changes }, dto, context);
+  }
+
+  /** Applies the inverse of a changeset, provided that none of its configs has changed since. */
+  async revert(
+    id: string,
+    dto: RevertChangesetDto,
+    context: RequestContext,
+  ): Promise<ChangesetResponse | DryRunResponse> {
+    this.consensus.requireSupported(applyChangeset);
+    const repeated = this.consensus.findRepeated<{ readonly id: string }>(context);
+    if (repeated) return this.history.findOutcome(repeated.result.id, context);
+    const changeset = await this.history.find(id, context);
+    const { title, items, isPartial } = changeset;
+    if (isPartial) reject('forbidden', 'This changeset also affects projects that you do not have access to.');
+    const metadata = { title: shorten(`Revert: ${title}`, maxTitleLength), ...intentOf(dto) };
+    const plan = await this.undoPlans.planRevert({ index: changeset.index, changesetId: id, items }, context);
+    const isEmpty = plan.items.length === 0;
+    if (isEmpty && !dto.dryRun) reject('version-conflict', nothingToRevertMessage);
+    // A dry run reports errors per item. The skipped items fail it, because their configs do not exist.
+    const input = { ...metadata, items: isEmpty ? plan.skipped : plan.items, undo: plan.undo };
+    const explain = (errors: readonly InputError[]) => explainAlreadyReverted(errors, changeset.revertedBy, plan.items);
+    try {
+      const response = await this.applyOrDryRun(input, dto, context);
+      if (!('valid' in response)) return response;
+      const errorsOf = ({ errors }: DryRunItem) =>
+        isEmpty ? errors.map((error) => ({ ...error, message: nothingToRevertMessage })) : explain(errors);
+      return { ...response, items: response.items.map((item) => ({ ...item, errors: errorsOf(item) })) };
+    } catch (error) {
+      if (!(error instanceof Rejected) || !error.detail.errors) throw error;
+      throw new Rejected(error.code, { ...error.detail, errors: explain(error.detail.errors) });
+    }
+  }
+
+  async applyOrDryRun(
+    input: ChangesetInput,
+    { dryRun = false }: { readonly dryRun?: boolean },
+    context: RequestContext,
+  ): Promise<ChangesetResponse | DryRunResponse> {
+    const { title, note } = input;
+    const metadata = { title, note, revertedBy: null, createdBy: context.actorId };
+    enforceIntentLimits(this.consensus, input, projectsOf(input.items), context);
+    if (dryRun) {
+      const results = await this.writer.dryRun(input, context);
+      const items = bypassesApproval(input) ? results : await this.partialUndos.addWarnings(results, context);
+      const valid = items.every(({ errors }) => errors.length === 0);
+      const createdAt = new Date(this.consensus.now).toISOString();
+      return withAuthor(this.consensus.state, context, { valid, ...metadata, createdAt, items });
+    }
+    const { result, repeated } = await this.writer.write(input, context);
+    const written = repeated ? undefined : toChangesetResponse(this.consensus.state, input, result, context);
+    return written ?? this.history.findOutcome(result.id, context);
+  }
+}
+
+/** Rewords version conflicts that were caused by an earlier revert, so that they name that revert. */
+function explainAlreadyReverted(
+  errors: readonly InputError[],
+  revertedBy: string | null,
+  items: ChangesetInput['items'],
+): readonly InputError[] {
+  if (revertedBy === null) return errors;
+  const message = `The changeset was reverted already, by ${revertedBy}.`;
+  return errors.map((error) => {
+    const item = items[Number(error.pointer?.split('/')[2])];
+    return item && error.currentVersion === (item.expectedVersion ?? 0) + 1 ? { ...error, message } : error;
+  });
+}

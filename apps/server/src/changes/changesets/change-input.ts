@@ -1,0 +1,154 @@
+import type { JsonText, JsonValue } from '@config-guardian/values';
+import { StrictValidationPipe } from '../../common/http/validation/strict-validation.pipe';
+import { Rejected, reject } from '../../common/problems/rejected';
+import type { InputError } from '../../common/problems/rejected';
+import { TimeSlicer } from '../../common/time-slicer';
+import type { ConfigName } from '../../content/configs/change-validator';
+import type { BaseVersionField } from '../../content/configs/config-base.rules';
+import type { RevisionOperation } from '../../content/configs/tables/config-revision.entity';
+import type { WriteOptions } from '../../content/configs/config.rules';
+import type { TemplatesField } from '../../content/configs/template-activation';
+import { enforceChangesetLimits } from './changeset-size';
+import { ChangesetItemRequestDto } from './changesets.dto';
+import type { PatchInput } from './patches/patch-content';
+
+/** Content from the database or a file stays canonical JSON text and is parsed only during validation. */
+export type ContentInput = JsonValue | JsonText;
+
+/** Only the undo planner sets these fields. Requests that contain them are rejected. */
+export interface PlannedFields {
+  readonly planned?: Pick<WriteOptions, 'isExactUndo' | 'releases' | 'restores'> & {
+    /** The version that the undone change created. Only previews use it. */
+    readonly undoneVersion?: number;
+  };
+}
+
+/** A requested change to one config, before validation. */
+export type ChangeInput = ConfigName &
+  BaseVersionField &
+  PlannedFields &
+  TemplatesField &
+  (
+    | {
+        readonly operation: 'create';
+        readonly schemaId: string;
+        readonly content: ContentInput;
+        /** If set, the key must have been deleted at this version and not recreated since. */
+        readonly expectedVersion?: number;
+      }
+    | {
+        readonly operation: 'update';
+        readonly schemaId?: string;
+        readonly content: ContentInput;
+        readonly expectedVersion: number;
+        /** The base project's ID. `parseChangeInputs` replaces it with a `baseVersion`, or drops it. */
+        readonly follows?: string;
+      }
+    | {
+        readonly operation: 'patch';
+        readonly patch: ContentInput;
+        readonly expectedVersion?: number;
+        /** Set by the server for the items of a change request. */
+        readonly guards?: PatchInput['guards'];
+      }
+    | { readonly operation: 'rollback'; readonly targetVersion: number; readonly expectedVersion: number }
+    | { readonly operation: 'delete'; readonly expectedVersion?: number }
+  );
+
+export type ItemOperation = ChangeInput['operation'];
+
+/** A patch is stored and reported as an update. */
+export const storedOperationOf = ({ operation }: Pick<ChangeInput, 'operation'>): RevisionOperation =>
+  operation === 'patch' ? 'update' : operation;
+
+type ItemField = 'content' | 'patch' | 'schemaId' | 'targetVersion' | 'expectedVersion' | 'baseVersion' | 'follows';
+
+const fieldsByOperation: Readonly<
+  Record<ItemOperation, { readonly required: readonly ItemField[]; readonly optional: readonly ItemField[] }>
+> = {
+  create: { required: ['schemaId', 'content'], optional: ['expectedVersion', 'baseVersion'] },
+  update: { required: ['content', 'expectedVersion'], optional: ['schemaId', 'baseVersion', 'follows'] },
+  patch: { required: ['patch'], optional: ['expectedVersion'] },
+  rollback: { required: ['targetVersion', 'expectedVersion'], optional: [] },
+  delete: { required: [], optional: ['expectedVersion', 'baseVersion'] },
+};
+
+const allFields: readonly ItemField[] = [
+  'content',
+  'patch',
+  'schemaId',
+  'targetVersion',
+  'expectedVersion',
+  'baseVersion',
+  'follows',
+];
+
+const pipe = new StrictValidationPipe();
+
+/** Parses the items of a request. Rejects with all errors, including duplicate configs. */
+export async function parseChangeInputs(items: readonly unknown[]): Promise<readonly ChangeInput[]> {
+  enforceChangesetLimits(items.length, 0);
+  const errors: InputError[] = [];
+  const positionByConfig = new Map<string, number>();
+  const slicer = new TimeSlicer();
+  for (const [position, item] of items.entries()) {
+    const pointer = `/items/${position}`;
+    errors.push(...validateItem(item).map((error) => ({ ...error, pointer: `${pointer}${error.pointer ?? ''}` })));
+    const { projectId, key } = (item ?? {}) as Partial<ConfigName>;
+    const name = JSON.stringify([projectId, key]);
+    const firstPosition = positionByConfig.get(name);
+    const hasConfigName = typeof projectId === 'string' && typeof key === 'string';
+    if (hasConfigName && firstPosition === undefined) positionByConfig.set(name, position);
+    else if (hasConfigName && firstPosition !== undefined)
+      errors.push(
+        ...[firstPosition, position].map((at) => ({
+          pointer: `/items/${at}`,
+          message: duplicateMessage(firstPosition, position),
+        })),
+      );
+    await slicer.next();
+  }
+  const isVersionMissing = errors.every(
+    ({ pointer, keyword }) => keyword === 'required' && pointer?.endsWith('/expectedVersion'),
+  );
+  if (errors.length > 0) reject(isVersionMissing ? 'version-required' : 'validation-failed', { errors });
+  const inputs = items as readonly ChangeInput[];
+  return inputs.map((item) => resolveFollows(item, inputs));
+}
+
+/** Clients may send any subset of a proposal, so the base version is known only once the items are. */
+function resolveFollows(input: ChangeInput, items: readonly ChangeInput[]): ChangeInput {
+  if (input.operation !== 'update' || input.follows === undefined) return input;
+  const { follows, ...item } = input;
+  const baseItem = items.find(({ projectId, key }) => projectId === follows && key === item.key);
+  return baseItem?.operation === 'update' ? { ...item, baseVersion: baseItem.expectedVersion + 1 } : item;
+}
+
+const duplicateMessage = (one: number, other: number): string => `items ${one} and ${other} refer to the same config`;
+
+function validateItem(item: unknown): readonly InputError[] {
+  try {
+    const { operation, ...fields } = pipe.transform(item, {
+      type: 'body',
+      metatype: ChangesetItemRequestDto,
+    }) as ChangesetItemRequestDto;
+    const { required, optional } = fieldsByOperation[operation];
+    const isPresent = (name: ItemField): boolean =>
+      fields[name] !== undefined && (name === 'content' || fields[name] !== null);
+    return [
+      ...required
+        .filter((name) => !isPresent(name))
+        .map((name) => ({ pointer: `/${name}`, keyword: 'required', message: `is required to ${operation} a config` })),
+      ...allFields
+        .filter((name) => isPresent(name) && !required.includes(name) && !optional.includes(name))
+        .map((name) => ({
+          pointer: `/${name}`,
+          keyword: 'unknown',
+          message: `is not allowed for the ${operation} operation`,
+        })),
+    ];
+  } catch (error) {
+    if (error instanceof Rejected && error.detail.errors) return error.detail.errors;
+    throw error;
+  }
+}

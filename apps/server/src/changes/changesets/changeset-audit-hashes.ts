@@ -1,0 +1,91 @@
+import type { EntityManager } from 'typeorm';
+import { In } from 'typeorm';
+import type { IndexBounds } from '../../storage/consensus/record-lists';
+import type { HashedHistory } from '../../storage/consensus/hashes/hashed-history';
+import { ChangesetItemEntity } from './tables/changeset-item.entity';
+import { ChangesetEntity } from './tables/changeset.entity';
+import { hashProjectIds, hashChangeset, projectsOf, extractSummaryHash } from './changeset.rules';
+import { applyChangeset } from './commands/apply-changeset.command';
+import { RejectedChangesetEntity } from './tables/rejected-changeset.entity';
+import { projectsVisibleTo } from './visible-projects';
+
+/** Changesets hashed per batch, so that other requests are not blocked. */
+const batchSize = 20;
+
+const indexesSql = `SELECT index FROM changesets WHERE index > $1 AND index < $2
+  UNION SELECT index FROM changeset_items WHERE index > $1 AND index < $2
+  UNION SELECT index FROM refused_changesets WHERE index > $1 AND index < $2 ORDER BY index`;
+
+const projectsByIndexSql = `SELECT DISTINCT index, project_id AS "projectId" FROM changeset_items WHERE index = ANY ($1)
+  UNION SELECT index, project_id FROM refused_changesets WHERE index = ANY ($1) ORDER BY index, "projectId"`;
+
+const toNumbers = (rows: readonly { readonly index: string }[]): readonly number[] =>
+  rows.map(({ index }) => Number(index));
+
+async function addHashes(
+  transaction: EntityManager,
+  indexes: readonly number[],
+  hashes: Map<number, string>,
+): Promise<void> {
+  const where = { index: In(indexes) };
+  const changesets = await transaction.findBy(ChangesetEntity, where);
+  const items = await transaction.find(ChangesetItemEntity, { where, order: { place: 'ASC' } });
+  const rejected = await transaction.findBy(RejectedChangesetEntity, where);
+  for (const index of indexes) {
+    const hasIndex = (row: { readonly index: number }): boolean => row.index === index;
+    hashes.set(index, hashOf(changesets.find(hasIndex), items.filter(hasIndex), rejected.filter(hasIndex)));
+  }
+}
+
+function hashOf(
+  changeset: ChangesetEntity | undefined,
+  items: readonly ChangesetItemEntity[],
+  rejected: readonly RejectedChangesetEntity[],
+): string {
+  if (rejected.length === 0) return changeset ? hashChangeset(changeset, items) : 'items without a changeset';
+  return changeset || items.length > 0 ? 'both applied and refused' : hashProjectIds(projectsOf(rejected));
+}
+
+/** Links changesets to the audit log. One audit record holds the hash of all items, across projects. */
+export const changesetAuditHashes: HashedHistory = {
+  embeddedHashOf: ({ command, summary }) =>
+    command.startsWith(`${applyChangeset.type}@`) ? (extractSummaryHash(summary) ?? 'none') : undefined,
+
+  async readHashes(transaction, { after, below }: IndexBounds) {
+    const indexes = toNumbers(await transaction.query(indexesSql, [after, below]));
+    const hashes = new Map<number, string>();
+    for (let offset = 0; offset < indexes.length; offset += batchSize)
+      await addHashes(transaction, indexes.slice(offset, offset + batchSize), hashes);
+    return hashes;
+  },
+
+  async findAffectedProjects(transaction, state, actorId, indexes) {
+    const visibleProjects = projectsVisibleTo(state, { actorId });
+    const projectsByIndex = new Map<number, readonly string[]>();
+    const rows = await transaction.query<{ index: string; projectId: string }[]>(projectsByIndexSql, [indexes]);
+    for (const { index, projectId } of rows)
+      if (visibleProjects?.has(projectId) ?? true)
+        projectsByIndex.set(Number(index), [...(projectsByIndex.get(Number(index)) ?? []), projectId]);
+    return projectsByIndex;
+  },
+
+  recordListsFor(state, { projectId, actorId }) {
+    const visibleProjects = projectsVisibleTo(state, { actorId });
+    return [
+      { table: 'changeset_items', column: 'index', where: (bind) => `project_id = ${bind(projectId)}` },
+      // Show a rejected changeset only to callers who can see all of its projects. Otherwise it would reveal that other
+      // projects exist.
+      {
+        table: 'refused_changesets AS rejected',
+        column: 'index',
+        where: (bind) =>
+          `project_id = ${bind(projectId)}${
+            visibleProjects
+              ? ` AND NOT EXISTS (SELECT FROM refused_changesets other
+                    WHERE other.index = rejected.index AND other.project_id <> ALL (${bind([...visibleProjects])}))`
+              : ''
+          }`,
+      },
+    ];
+  },
+};

@@ -1,0 +1,190 @@
+import { hash } from 'node:crypto';
+import { changesOwnership, valueChanges } from '../../content/write-gate/temporary-values.rules';
+import { reject } from '../../common/problems/rejected';
+import type { ConfigName } from '../../content/configs/change-validator';
+import { createConfig } from '../../content/configs/commands/create-config.command';
+import type { CreateConfig } from '../../content/configs/commands/create-config.command';
+import { deleteConfig } from '../../content/configs/commands/delete-config.command';
+import type { DeleteConfig } from '../../content/configs/commands/delete-config.command';
+import { rollbackConfig } from '../../content/configs/commands/rollback-config.command';
+import type { RollbackConfig } from '../../content/configs/commands/rollback-config.command';
+import { updateConfig } from '../../content/configs/commands/update-config.command';
+import type { UpdateConfig } from '../../content/configs/commands/update-config.command';
+import { baseVersionOf } from '../../content/configs/config-base.rules';
+import type { BaseVersionField } from '../../content/configs/config-base.rules';
+import { hasSameContentAs } from '../../content/configs/config.rules';
+import { configs, configTombstones } from '../../content/configs/tables/configs.table';
+import type { StateView } from '../../storage/consensus/state/state';
+import { environmentOf } from '../../access/projects/environment.rules';
+import { hasTemplates } from '../../content/secret-values/secret.rules';
+import type { ChangesetItemEntity } from './tables/changeset-item.entity';
+import type { ChangesetEntity } from './tables/changeset.entity';
+
+/**
+ * A change to one config, carrying the payload of the matching single-config command. For `create`, `expectedVersion`
+ * is the version of the preceding deletion.
+ */
+export type ChangesetItem =
+  | (CreateConfig & { readonly operation: 'create'; readonly expectedVersion: number | null })
+  | (UpdateConfig & PatchFields & { readonly operation: 'update' })
+  | (RollbackConfig & { readonly operation: 'rollback' })
+  | (DeleteConfig & { readonly operation: 'delete' });
+
+/** Present on an update whose content is the result of a patch. */
+export interface PatchFields {
+  readonly isPatch?: true;
+  /** In a change request, the approval covers the patch and its guards instead of the content. Both are JSON text. */
+  readonly patch?: string;
+  readonly guards?: string;
+}
+
+/** Maps each operation to the command whose rules and permission apply to it. */
+export const commandByOperation = {
+  create: createConfig,
+  update: updateConfig,
+  rollback: rollbackConfig,
+  delete: deleteConfig,
+} as const;
+
+export const qualifiedKeyOf = ({ projectId, key }: ConfigName): string => `${projectId} ${key}`;
+
+/** Returns the key's latest version, counting deletions, or 0 if the key never existed. */
+export const lastVersionOf = (state: StateView, { projectId, key }: ConfigName): number =>
+  state.of(configs).get(projectId, key)?.version ?? state.of(configTombstones).get(projectId, key)?.lastVersion ?? 0;
+
+/**
+ * Returns whether the item is a no-op: the config already has this content and schema. An item with the same content
+ * still needs a new version if it changes `baseVersion` in an environment, takes over a temporary value, or activates a
+ * secret reference that was stored as plain JSON because the project had no secrets at the time, or turns a
+ * `$template` from plain data into a template or back.
+ */
+export function isNoOpItem(state: StateView, item: ChangesetItem): boolean {
+  if (item.operation !== 'update' && item.operation !== 'rollback') return false;
+  const current = state.of(configs).get(item.projectId, item.key);
+  const changesBaseVersion = item.baseVersion !== undefined && item.baseVersion !== baseVersionOf(state, item);
+  const activatesSecretRefs = item.secrets !== undefined && item.secrets !== '{}' && !current?.secrets;
+  return (
+    current?.content === item.content &&
+    current.schemaId === item.schemaId &&
+    !changesBaseVersion &&
+    !activatesSecretRefs &&
+    hasTemplates(item) === hasTemplates(current) &&
+    !changesOwnership(state, item)
+  );
+}
+
+/** Returns whether the config is unchanged since the given version. Version 0 means that the key never existed. */
+export function isUnchangedSince(state: StateView, item: ConfigName, version: number): boolean {
+  const current = state.of(configs).get(item.projectId, item.key);
+  return current ? hasSameContentAs(current, version) : lastVersionOf(state, item) === version;
+}
+
+/** The fields that tell which version an item creates. */
+export type PinnedItem = ConfigName & { readonly operation: string; readonly expectedVersion?: number | null };
+
+/** Finds the item that writes the base project's config, and so creates the version that `item` is based on. */
+export function findBaseItem<Item extends PinnedItem>(
+  state: StateView,
+  { projectId, key, baseVersion }: ConfigName & BaseVersionField,
+  items: readonly Item[],
+): Item | undefined {
+  const parentId = baseVersion ? environmentOf(state, projectId)?.parentId : undefined;
+  if (parentId === undefined) return undefined;
+  return items.find(
+    (other) =>
+      other.projectId === parentId &&
+      other.key === key &&
+      (other.operation === 'update' || other.operation === 'create') &&
+      (other.expectedVersion ?? 0) + 1 === baseVersion,
+  );
+}
+
+/**
+ * Rejects a `baseVersion` that neither exists in the base project nor is created by one of the changeset's `items`,
+ * because a later promotion would try to load it.
+ */
+export function requireValidBaseVersion(
+  state: StateView,
+  item: ConfigName & BaseVersionField,
+  items: readonly PinnedItem[],
+): void {
+  const { projectId, key, baseVersion } = item;
+  if (baseVersion === undefined || baseVersion === null) return;
+  const parentId = environmentOf(state, projectId)?.parentId;
+  const fail = (message: string): never =>
+    reject('validation-failed', { errors: [{ pointer: '/baseVersion', message }] });
+  if (parentId === undefined) return fail('is only taken in an environment');
+  const lastVersion = lastVersionOf(state, { projectId: parentId, key });
+  if (baseVersion > lastVersion + (findBaseItem(state, item, items) ? 1 : 0))
+    fail("is no version of the parent's config");
+}
+
+/**
+ * Rejects if the item that should create `baseVersion` would create none. Below cluster version 4, it must also create
+ * exactly that number, because the older commands do not call `renumberBaseVersion`.
+ */
+export function requirePinnedBaseVersion(state: StateView, item: ChangesetItem, items: readonly ChangesetItem[]): void {
+  const baseItem = findBaseItem(state, item, items);
+  if (baseItem?.operation !== 'update') return;
+  const isRenumbered = lastVersionOf(state, baseItem) !== baseItem.expectedVersion;
+  if ((isRenumbered && state.clusterVersion < valueChanges.since) || isNoOpItem(state, baseItem))
+    reject(
+      'version-conflict',
+      `This change would not create version ${item.baseVersion} of ${item.key} in the base project. Prepare it again.`,
+    );
+}
+
+/** A secret rotation in the base project does not outdate a changeset, but uses up the version number that it planned. */
+export function renumberBaseVersion(
+  state: StateView,
+  item: ChangesetItem,
+  items: readonly ChangesetItem[],
+): ChangesetItem {
+  const baseItem = findBaseItem(state, item, items);
+  return baseItem?.operation === 'update' ? { ...item, baseVersion: lastVersionOf(state, baseItem) + 1 } : item;
+}
+
+/** Rejects unless the key's latest version, counting deletions, is the expected one. */
+export function requireExpectedVersion(
+  state: StateView,
+  item: ConfigName & { readonly operation: string; readonly expectedVersion: number | null } & PatchFields,
+): void {
+  const { expectedVersion, operation, key } = item;
+  if (expectedVersion === null || isUnchangedSince(state, item, expectedVersion)) return;
+  // This code makes the proposer apply the patch to the new content and try again.
+  if (item.isPatch) reject('schema-changed');
+  const currentVersion = lastVersionOf(state, item);
+  if (currentVersion === 0 && operation !== 'create') return;
+  const detail = `Expected version ${expectedVersion} of ${key}, but the current version is ${currentVersion}.`;
+  reject('version-conflict', { detail, currentVersion });
+}
+
+/** Hashes a changeset and its items for the audit record. */
+export function hashChangeset(
+  { id, title, note, reverts }: Pick<ChangesetEntity, 'id' | 'title' | 'note' | 'reverts'>,
+  items: readonly Omit<ChangesetItemEntity, 'index' | 'place'>[],
+): string {
+  const rows = items.map(({ projectId, key, operation, version, previousVersion }) => [
+    projectId,
+    key,
+    operation,
+    version,
+    previousVersion,
+  ]);
+  return hash('sha256', JSON.stringify([id, title, note, reverts, rows]), 'hex');
+}
+
+/** Returns the distinct project IDs, sorted so that the order of the items does not matter. */
+export const projectsOf = (items: readonly Pick<ConfigName, 'projectId'>[]): readonly string[] =>
+  [...new Set(items.map(({ projectId }) => projectId))].sort();
+
+/** The hash stored in the audit record of a rejected changeset. */
+export const hashProjectIds = (projectIds: readonly string[]): string =>
+  hash('sha256', JSON.stringify(projectIds), 'hex');
+
+/** Appends the hash to an audit summary, so that the audit log's hash chain also covers the items. */
+export const appendSummaryHash = (summary: string, digest: string): string => `${summary} (sha256 ${digest})`;
+
+/** Extracts the hash that `appendSummaryHash` added. */
+export const extractSummaryHash = (summary: string): string | undefined =>
+  / \(sha256 ([0-9a-f]{64})\)$/.exec(summary)?.[1];

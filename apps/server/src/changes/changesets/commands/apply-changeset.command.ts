@@ -1,0 +1,227 @@
+import { itemFieldsOf } from '../../../content/write-gate/change-intent.rules';
+import type { IntentFields } from '../../../content/write-gate/change-intent.rules';
+import { recordEmergencyWrite } from '../../../content/write-gate/emergency-writes.rules';
+import type { AuthorizedContext } from '../../../content/write-gate/enforce-protection.rules';
+import { release, valueChanges } from '../../../content/write-gate/temporary-values.rules';
+import { configsChanged } from '../../../content/configs/config.events';
+import type { ConfigEvent } from '../../../content/configs/config.events';
+import { defineCommand, theSystem } from '../../../storage/consensus/command';
+import type { WritableState } from '../../../storage/consensus/state/transaction';
+import { checkProjectRole } from '../../../access/projects/projects.permissions';
+import { anyUser } from '../../../access/users/users.permissions';
+import type { AppliedChangeset, AppliedItem, ApplyChangeset } from '../changeset-payload';
+import {
+  isNoOpItem,
+  commandByOperation,
+  hashProjectIds,
+  hashChangeset,
+  renumberBaseVersion,
+  requireExpectedVersion,
+  requirePinnedBaseVersion,
+  lastVersionOf,
+  projectsOf,
+  qualifiedKeyOf,
+  appendSummaryHash,
+} from '../changeset.rules';
+import type { ChangesetItem } from '../changeset.rules';
+import { changesetItems, changesets, rejectedChangesets } from '../tables/changesets.table';
+import { tryEach } from '../item-errors';
+import {
+  authorizeChangeset,
+  closeExpired,
+  closeIfReverted,
+  requireExpired,
+  closeIfUndone,
+  recordExpiry,
+} from '../publication.rules';
+
+/**
+ * Applies all items atomically, each under the rules of its single-config command: role, precondition and schema
+ * versions. Every item creates a version, even a no-op.
+ */
+export const applyChangesetV1 = defineCommand<ApplyChangeset, AppliedChangeset>({
+  type: 'changeset.apply',
+  version: 1,
+  since: 2,
+  requires: anyUser,
+  allowsApiTokens: true,
+  apply: (state, payload, context) => applyAll(state, payload, context, applyItem),
+  /** The record has no project ID, because members of one project must not learn about the others. */
+  audit: ({ changesetId: id, title, note, reverts, items }, result) => {
+    const description = `apply changeset ${JSON.stringify(title)}${note === null ? '' : `: ${note}`}`;
+    const hash = result?.items
+      ? hashChangeset({ id, title, note, reverts }, result.items)
+      : hashProjectIds(projectsOf(items));
+    return { subject: { type: 'changeset', id }, summary: appendSummaryHash(description, hash) };
+  },
+  /** Stores one row per project, so that the rejection appears in each project's audit log. */
+  recordRejection(state, { items }, { index }) {
+    for (const projectId of projectsOf(items)) state.append(rejectedChangesets, { index, projectId });
+  },
+  trimResult: ({ id, index }) => ({ id, index }),
+});
+
+/**
+ * Like version 1, but no-op items keep their version. Also supports publishing change requests and emergency changes.
+ */
+export const applyChangesetV2 = defineCommand<ApplyChangeset, AppliedChangeset>({
+  ...applyChangesetV1,
+  version: 2,
+  since: 3,
+  before: { command: applyChangesetV1, payload: (payload) => payload },
+  apply(state, payload, context) {
+    const authorization = authorizeChangeset(state, payload, context, { ownsValues: false });
+    const applied = applyAll(state, payload, authorization.context, applyUnlessNoOp);
+    authorization.afterWrite?.(applied.items ?? []);
+    closeIfReverted(state, payload.reverts, context);
+    return applied;
+  },
+  audit(payload, result) {
+    const { request, emergency } = payload;
+    const record = applyChangesetV1.audit(payload, result);
+    const summary = request ? `publish request: ${record.summary}` : record.summary;
+    return { ...record, summary: emergency === undefined ? summary : `in an emergency (${emergency}): ${summary}` };
+  },
+});
+
+/** Nodes below cluster version 4 would ignore the planner's fields, and so compute another state. */
+const withoutPlannedFields = <Payload extends ApplyChangeset>({ undo: _undo, items, ...payload }: Payload) => ({
+  ...payload,
+  items: items.map(({ isExactUndo: _isExact, releases: _releases, ...item }) => item),
+});
+
+/** Like version 2, but with patches and undos, and a temporary change owns values instead of whole configs. */
+export const applyChangeset = defineCommand<ApplyChangeset, AppliedChangeset>({
+  ...applyChangesetV2,
+  version: 4,
+  ...valueChanges,
+  before: { command: applyChangesetV2, payload: withoutPlannedFields },
+  apply(state, payload, context) {
+    const authorization = authorizeChangeset(state, payload, context, { ownsValues: true });
+    tryEach(payload.items, (item) => requirePinnedBaseVersion(state, item, payload.items));
+    const items = payload.items.map((item) => renumberBaseVersion(state, item, payload.items));
+    const applied = applyAll(state, { ...payload, items }, authorization.context, applyUnlessNoOp);
+    authorization.afterWrite?.(applied.items ?? []);
+    // This includes no-op items, which do not pass the write gate.
+    if (payload.emergency !== undefined) for (const item of payload.items) recordEmergencyWrite(state, item, context);
+    if (payload.undo) closeIfUndone(state, payload.undo, context);
+    return applied;
+  },
+  contendsFor: ({ items }) => items.filter((item) => item.operation === 'update' && item.isPatch).map(qualifiedKeyOf),
+});
+
+export interface ExpireChanges extends ApplyChangeset {
+  /** The ID of the change request that has expired. */
+  readonly ends: string;
+  /** The keys of the configs that were not fully reverted, because they were modified after publishing. */
+  readonly kept: readonly string[];
+}
+
+/** Reverts an expired temporary change. Runs as the system, because the author may have left. */
+export const expireChangesV3 = defineCommand<ExpireChanges, AppliedChangeset>({
+  ...applyChangesetV1,
+  version: 3,
+  since: 3,
+  requires: theSystem,
+  apply(state, payload, context) {
+    const changeRequest = requireExpired(state, payload.ends, context);
+    const applied = applyAll(state, payload, { ...context, authorization: 'end' }, applyUnlessNoOp);
+    closeExpired(state, changeRequest, payload.kept, context);
+    return applied;
+  },
+});
+
+export interface ExpireValues extends ExpireChanges {
+  /** Why some values could not be restored. */
+  readonly failure: string | null;
+  /** Configs that the change holds as a whole, and in which nothing is left to restore. */
+  readonly released: readonly { readonly projectId: string; readonly key: string }[];
+}
+
+/** Like version 3, but the change request stays active while it has values that could not be restored. */
+export const expireChanges = defineCommand<ExpireValues, AppliedChangeset>({
+  ...applyChangesetV1,
+  version: 5,
+  ...valueChanges,
+  before: { command: expireChangesV3, payload: withoutPlannedFields },
+  requires: theSystem,
+  apply(state, payload, context) {
+    const changeRequest = requireExpired(state, payload.ends, context);
+    const applied = applyAll(state, payload, { ...context, authorization: 'end' }, applyUnlessNoOp);
+    for (const config of payload.released) release(state, config, changeRequest.id);
+    recordExpiry(state, changeRequest, payload, context);
+    return applied;
+  },
+});
+
+export const applyUnlessNoOp: typeof applyItem = (state, item, intent, context) => {
+  if (!isNoOpItem(state, item)) return applyItem(state, item, intent, context);
+  const { projectId, key, operation } = item;
+  const version = lastVersionOf(state, item);
+  return { projectId, key, operation, version, previousVersion: version };
+};
+
+export function applyAll(
+  state: WritableState,
+  changeset: ApplyChangeset,
+  context: AuthorizedContext,
+  apply: typeof applyItem,
+): AppliedChangeset {
+  const { changesetId, title, note, reverts, reads = [], items, undo } = changeset;
+  const { index, at, actorId } = context;
+  const intent = itemFieldsOf(changeset);
+  for (const projectId of reads) checkProjectRole(state, context, { projectId }, 'viewer');
+  if (context.authorization !== 'end' && context.authorization !== 'rollout')
+    tryEach(items, (item) =>
+      checkProjectRole(state, context, { ...item }, commandByOperation[item.operation].requires.argument),
+    );
+  tryEach(items, (item) => requireExpectedVersion(state, item));
+  const eventsByProject = new Map<string, ConfigEvent[]>();
+  const applied: AppliedItem[] = [];
+  tryEach(items, (item, position) => {
+    const events = eventsByProject.get(item.projectId) ?? [];
+    eventsByProject.set(item.projectId, events);
+    applied.push(apply(collectEvents(state, events), item, intent, context));
+    state.append(changesetItems, { index, place: position, ...(applied.at(-1) as AppliedItem) });
+  });
+  const undone = undo && { undoesIndex: undo.index, completesUndo: undo.isComplete };
+  state.append(changesets, {
+    index,
+    id: changesetId,
+    title,
+    note,
+    reverts,
+    ...undone,
+    createdAt: at,
+    createdBy: actorId,
+  });
+  for (const [projectId, events] of eventsByProject)
+    if (events.length > 0) state.emit(configsChanged({ projectId, changes: events }));
+  return { id: changesetId, index, at, items: applied };
+}
+
+function applyItem(
+  state: WritableState,
+  item: ChangesetItem,
+  intent: IntentFields,
+  context: AuthorizedContext,
+): AppliedItem {
+  const { projectId, key, operation } = item;
+  const lastVersion = lastVersionOf(state, item);
+  // With a spread followed by a property, V8 would create a new hidden class for every item.
+  const command = Object.assign({}, item, intent);
+  const { version } = commandByOperation[operation].apply(state, command as never, context);
+  return { projectId, key, operation, version, previousVersion: operation === 'create' ? null : lastVersion };
+}
+
+/** Wraps the state to collect the events of single-config commands, which are then emitted as one event. */
+const collectEvents = (state: WritableState, events: ConfigEvent[]): WritableState => ({
+  clusterVersion: state.clusterVersion,
+  of: (table) => state.of(table),
+  withDeleted: (table) => state.withDeleted(table),
+  deleteChildBatch: (table, ...key) => state.deleteChildBatch(table, ...key),
+  deleteDependents: (table, ...key) => state.deleteDependents(table, ...key),
+  append: (history, row) => state.append(history, row),
+  emit: (event) => (event.type.startsWith('config.') ? void events.push(event as ConfigEvent) : state.emit(event)),
+  raiseClusterVersion: (version) => state.raiseClusterVersion(version),
+});

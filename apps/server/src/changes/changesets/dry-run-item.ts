@@ -1,0 +1,59 @@
+import type { JsonText } from '@config-guardian/values';
+import type { PolicyPreview } from '../../content/write-gate/change-intent';
+import type { InputError } from '../../common/problems/rejected';
+import type { ConfigEntity } from '../../content/configs/tables/config.entity';
+import type { PlainDataMark } from '../../content/configs/plain-data-mark';
+import type { StateView } from '../../storage/consensus/state/state';
+import type { NamedSchemaDto } from '../../content/schemas/named-schema';
+import { schemas } from '../../content/schemas/schemas.table';
+import type { ChangeInput } from './change-input';
+import type { AppliedItem } from './changeset-payload';
+import type { AffectedRequestDto, PartlyUndoneDto } from './changesets.dto';
+import type { ExpiryWarningDto } from './warnings/expiry-warning.dto';
+
+export interface DryRunItem extends Omit<AppliedItem, 'version'>, PlainDataMark {
+  readonly version: number | null;
+  /** Present only if the change sets a base version. */
+  readonly baseVersion?: number | null;
+  readonly previousSchema: NamedSchemaDto | null;
+  readonly schema: NamedSchemaDto | null;
+  readonly changes: JsonText;
+  readonly errors: readonly InputError[];
+  readonly affectedRequests?: readonly AffectedRequestDto[];
+  readonly expiryWarnings?: readonly ExpiryWarningDto[];
+  readonly springWarnings?: readonly string[];
+  readonly partlyUndoes?: PartlyUndoneDto;
+}
+
+export interface SimulatedItem extends PolicyPreview {
+  /** The new content as canonical JSON, or null for a deletion. */
+  readonly content: string | null;
+  readonly hasTemplates: boolean;
+  /** The version that the config would have. */
+  readonly version: number;
+  /** The current content as canonical JSON. */
+  readonly currentContent: string | null;
+  /** The paths that a patch names, if the config holds temporary values. */
+  readonly writtenPaths?: readonly string[] | undefined;
+  /** How much the item counts toward `changesetLimits.bytes`. */
+  readonly bytes: number;
+  /** The schema used for validation, if it has not been stored yet. */
+  readonly newSchema?: NamedSchemaDto;
+}
+
+export interface SizedDryRunItem {
+  readonly item: DryRunItem;
+  readonly bytes: number;
+}
+
+/** Returns the current version of the schema that the item would be validated against. */
+export function targetSchema(
+  state: StateView,
+  item: ChangeInput,
+  current: ConfigEntity | undefined,
+): NamedSchemaDto | null {
+  if (item.operation === 'delete') return null;
+  const schemaId = ('schemaId' in item ? item.schemaId : undefined) ?? current?.schemaId;
+  const schema = schemaId === undefined ? undefined : state.of(schemas).get(schemaId);
+  return schema ? { id: schema.id, name: schema.name, version: schema.version } : null;
+}

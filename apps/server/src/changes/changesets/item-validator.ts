@@ -1,0 +1,146 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { jsonText, JsonText } from '@config-guardian/values';
+import { temporaryChanges } from '../../content/write-gate/tables/change-request.table';
+import { hasSchedules } from '../../content/write-gate/emergency-writes.rules';
+import { temporaryValuesOf, valueChanges } from '../../content/write-gate/temporary-values.rules';
+import type { RequestContext } from '../../common/http/request-context';
+import { reject } from '../../common/problems/rejected';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import { ChangeValidator } from '../../content/configs/change-validator';
+import type { SerializedContent } from '../../content/configs/change-validator';
+import type { BaseVersionField } from '../../content/configs/config-base.rules';
+import { requireConfig } from '../../content/configs/config.rules';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import type { ChangeInput } from './change-input';
+import { requireExpectedVersion, requireValidBaseVersion } from './changeset.rules';
+import type { ChangesetItem, PinnedItem } from './changeset.rules';
+import { ContentWorker } from './content-worker';
+
+/** Validates one requested change against the current state, and turns it into an item of a command. */
+@Injectable()
+export class ItemValidator {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly validator: ChangeValidator,
+    private readonly worker: ContentWorker,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxDepth'>,
+  ) {}
+
+  /** Rejects if the content is too large. Returns undefined for an item without content. */
+  serializeContent(item: ChangeInput): SerializedContent | undefined {
+    return 'content' in item && item.content !== undefined ? this.validator.serialize(item.content) : undefined;
+  }
+
+  requireExpectedVersion({ projectId, key, operation, expectedVersion }: ChangeInput): void {
+    requireExpectedVersion(this.consensus.state, {
+      projectId,
+      key,
+      operation,
+      expectedVersion: expectedVersion ?? null,
+    });
+  }
+
+  /** `content` is the result of `serializeContent`. `items` are those of the same changeset. */
+  async validate(
+    item: ChangeInput,
+    content: SerializedContent | undefined,
+    context: RequestContext,
+    items: readonly PinnedItem[],
+  ): Promise<ChangesetItem> {
+    const { operation } = item;
+    const planned = plannedWriteOptions(item);
+    requireValidBaseVersion(this.consensus.state, item, items);
+    const precondition = { expectedVersion: item.expectedVersion ?? null, ifMatch: null };
+    const options = { ...baseVersionField(item), ...planned };
+    switch (operation) {
+      case 'create': {
+        const creation = await this.validator.prepareCreate(item, item.schemaId, content ?? throwMissingContent());
+        return { operation, ...creation, expectedVersion: precondition.expectedVersion, ...options };
+      }
+      case 'update': {
+        const update = await this.validator.prepareUpdate(
+          item,
+          content ?? throwMissingContent(),
+          item.schemaId,
+          context,
+        );
+        return { operation, ...update, ...precondition, ...options };
+      }
+      case 'patch':
+        return this.#validatePatch(item, context);
+      case 'rollback':
+        return {
+          operation,
+          ...(await this.validator.prepareRollback(item, item.targetVersion, context)),
+          ...precondition,
+          ...planned,
+        };
+      case 'delete':
+        return { operation, projectId: item.projectId, key: item.key, ...precondition, ...options };
+    }
+  }
+
+  /** Validates a change of the undo planner without checking any role. */
+  async validateAsSystem(item: ChangeInput): Promise<ChangesetItem> {
+    const { projectId, key, expectedVersion = null } = item;
+    const common = { projectId, key, expectedVersion, ...baseVersionField(item), ...plannedWriteOptions(item) };
+    if (item.operation !== 'create' && item.operation !== 'update')
+      return { operation: 'delete', ...common, ifMatch: null };
+    const schemaId = item.schemaId ?? requireConfig(this.consensus.state, projectId, key).schemaId;
+    const validated = await this.validator.prepareCreate(item, schemaId, this.validator.serialize(item.content));
+    if (item.operation === 'create') return { operation: 'create', ...validated, ...common };
+    return { operation: 'update', ...validated, ...common, ifMatch: null, namesSchema: true };
+  }
+
+  /** Applies the patch to the current content. The resulting update is valid only for the current version. */
+  async #validatePatch(
+    item: Extract<ChangeInput, { operation: 'patch' }>,
+    context: RequestContext,
+  ): Promise<ChangesetItem> {
+    this.consensus.requireSupported(valueChanges);
+    const { state } = this.consensus;
+    this.requireExpectedVersion(item);
+    const current = requireConfig(state, item.projectId, item.key);
+    const patch = jsonText(item.patch);
+    const input = { content: current.content, patch, maxDepth: this.settings.maxDepth, guards: item.guards };
+    const result = await this.worker.run('patchContent', input);
+    if ('error' in result) return reject(result.code, { errors: [result.error] });
+    const earlier = state.of(temporaryChanges).get(item.projectId, item.key);
+    if (earlier && result.content === current.content && !item.guards?.isScheduled)
+      reject(
+        'request-not-ready',
+        `${item.key} holds the temporary change ${earlier.requestId} from before the upgrade, whose values cannot be taken over. Expire it, then make this change.`,
+      );
+    const update = await this.validator.prepareUpdate(
+      item,
+      this.validator.serialize(new JsonText(result.content)),
+      undefined,
+      context,
+    );
+    return {
+      operation: 'update',
+      ...update,
+      expectedVersion: current.version,
+      ifMatch: null,
+      isPatch: true,
+      ...((temporaryValuesOf(state, item).length > 0 || hasSchedules(state, item.projectId)) && {
+        writtenPaths: result.writtenPaths,
+      }),
+      ...(item.guards && { patch, guards: result.guards }),
+    };
+  }
+}
+
+/** If `baseVersion` is omitted, the config keeps its current one. */
+export const baseVersionField = ({ baseVersion }: BaseVersionField): BaseVersionField =>
+  baseVersion === undefined ? {} : { baseVersion };
+
+const throwMissingContent = (): never => {
+  throw new Error('a create or update item has no content');
+};
+
+function plannedWriteOptions({ planned = {} }: ChangeInput) {
+  const { undoneVersion: _undoneVersion, ...options } = planned;
+  return options;
+}

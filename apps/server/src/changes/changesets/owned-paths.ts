@@ -1,0 +1,57 @@
+import {
+  applyInverse,
+  diffJson,
+  isJsonArray,
+  leavesOf,
+  pointerOf,
+  rebaseInverse,
+  tokensOf,
+  valueAt,
+} from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
+import { parseContent, parseInverse } from '../../content/write-gate/temporary-values.rules';
+import { maxPatchOperations } from './patches/patch-content';
+
+export interface OwnedPathsInput {
+  /** The stored inverse of a temporary change. */
+  readonly inverse: string | null;
+  /** The config's current content, or null if the change deleted it. */
+  readonly content: string | null;
+  /** Whether other temporary changes own values of the same config. */
+  readonly isShared?: boolean;
+}
+
+/** Every path repeats the names of its parents, so the list could be far larger than the config. */
+const maxCharacters = 256 * 1024;
+
+/** Returns the paths that a patch must name to take over all values of a temporary change, or null if there are too many. */
+export function findOwnedPaths(input: OwnedPathsInput): readonly string[] | null {
+  const [inverse, current] = [parseInverse(input.inverse), parseContent(input.content)];
+  // A patch can name only a whole text, which would also take over the lines of the other changes.
+  if (input.isShared && inverse && 'lines' in inverse) return null;
+  const documents = [applyInverse(inverse, current) ?? null, current ?? null];
+  const paths: string[] = [];
+  let characters = 0;
+  for (const [pointer] of leavesOf(inverse)) {
+    const [original, value] = documents.map((document) => valueAt(document, tokensOf(pointer) ?? []));
+    for (const path of isJsonArray(original) && isJsonArray(value) ? findOwnedEntries(original, value) : ['']) {
+      characters += pointer.length + path.length;
+      if (paths.push(pointer + path) > maxPatchOperations || characters > maxCharacters) return null;
+    }
+  }
+  return paths;
+}
+
+/** An inverse stores a list as one value, but other temporary changes may own other entries of it. */
+function findOwnedEntries(original: readonly JsonValue[], list: readonly JsonValue[]): readonly string[] {
+  const paths = diffJson(original, list, { maxBytes: Infinity }).patch.map(({ op, path }) => {
+    const parent = (tokensOf(path) ?? []).slice(0, -1);
+    // A removed entry has no path, so it is represented by its list.
+    return op === 'remove' && isJsonArray(valueAt(list, parent)) ? pointerOf(parent) : path;
+  });
+  const isWholeList =
+    paths.includes('') ||
+    paths.length > maxPatchOperations ||
+    rebaseInverse({ value: original }, list, list, paths).remaining !== undefined;
+  return isWholeList ? [''] : [...new Set(paths)];
+}

@@ -1,0 +1,193 @@
+// Applies JSON Patches to stored contents. The functions are pure, and run on a worker thread if the input is large.
+import { hash } from 'node:crypto';
+import {
+  applyPatch,
+  isJsonArray,
+  isJsonObject,
+  isSameJsonValue,
+  jsonText,
+  maxQuotedLength,
+  mergesByLines,
+  mergeTextContents,
+  parseStored,
+  PatchMismatch,
+  shorten,
+  textOf,
+  tokensOf,
+  valueAt,
+} from '@config-guardian/values';
+import type { JsonValue, MaybeJson, PatchStep } from '@config-guardian/values';
+import type { InputError } from '../../../common/problems/rejected';
+
+export const maxPatchOperations = 1_000;
+
+export interface PatchInput {
+  /** Canonical JSON. */
+  readonly content: string;
+  /** The patch as JSON text, not yet validated. */
+  readonly patch: string;
+  readonly maxDepth: number;
+  /** Set for a change request. `expected` holds the guards that were recorded when it was opened. */
+  readonly guards?: { readonly isScheduled: boolean; readonly expected?: string };
+}
+
+export type PatchResult =
+  | { readonly content: string; readonly writtenPaths: readonly string[]; readonly guards: string }
+  | { readonly code: 'validation-failed' | 'version-conflict' | 'value-not-representable'; readonly error: InputError };
+
+export function patchContent({ content, patch, maxDepth, guards: guarding }: PatchInput): PatchResult {
+  const parsed = parseStored(patch);
+  const error = findPatchError(parsed);
+  if (error) return { code: 'validation-failed', error };
+  const steps = parsed as unknown as readonly PatchStep[];
+  if (isTextGuard(guarding?.expected)) return mergeTextEdit(content, steps, guarding.expected, guarding.isScheduled);
+  const expected = guarding?.expected === undefined ? undefined : (JSON.parse(guarding.expected) as readonly string[]);
+  const guards: string[] = [];
+  const checkGuard = (document: JsonValue, step: PatchStep): void => {
+    const position = guards.push(guardOf(document, step, guarding?.isScheduled ?? false)) - 1;
+    if (expected && expected[position] !== guards[position])
+      throw new PatchMismatch(position, 'has changed since the change request was opened');
+  };
+  try {
+    const { document, writtenPaths } = applyPatch(parseStored(content), steps, guarding && checkGuard);
+    // An edit of a text writes only the lines that it changes. Setting the same text again names all of them.
+    if (steps.length === 1 && isTextEdit(content, document))
+      return { content: jsonText(document), writtenPaths: [], guards: `${textGuardStart}${content}}` };
+    if (!isDeeperThan(document, maxDepth))
+      return { content: jsonText(document), writtenPaths, guards: JSON.stringify(guards) };
+    const message = `would nest the content more than ${maxDepth} levels deep`;
+    return { code: 'value-not-representable', error: { pointer: '/patch', message } };
+  } catch (mismatch) {
+    if (!(mismatch instanceof PatchMismatch)) throw mismatch;
+    const path = shorten(steps[mismatch.position]?.path || 'The content', maxQuotedLength);
+    return {
+      code: 'version-conflict',
+      error: { pointer: `/patch/${mismatch.position}/path`, message: `${path} ${mismatch.reason}` },
+    };
+  }
+}
+
+/** The guard of an edit of a text is the text that was edited, so that it can be merged with later edits. */
+const textGuardStart = '{"text":';
+
+export const isTextGuard = (guards: string | null | undefined): guards is string =>
+  guards?.startsWith(textGuardStart) ?? false;
+
+/** The patch that sets a whole content, which is given as JSON text. */
+export const replacementPatch = (content: string): string => `[{"op":"replace","path":"","value":${content}}]`;
+
+function isTextEdit(content: string, edited: JsonValue): boolean {
+  if (textOf(edited) === undefined) return false;
+  const original = parseStored(content);
+  return mergesByLines(original, edited) && !isSameJsonValue(original, edited);
+}
+
+/** Merges an edit into the content. The edit's lines win a conflict. Undefined if the content is another kind of value. */
+function mergeEdit(content: string, steps: readonly PatchStep[], guards: string, overwrites = false) {
+  const base = guards.slice(textGuardStart.length, -1);
+  return mergeTextContents(parseStored(base), applyPatch(parseStored(base), steps).document, parseStored(content), {
+    overwrites,
+  });
+}
+
+/** A scheduled edit replaces whatever its lines hold by then, as it does with a scalar. */
+function mergeTextEdit(
+  content: string,
+  steps: readonly PatchStep[],
+  guards: string,
+  isScheduled: boolean,
+): PatchResult {
+  const merged = mergeEdit(content, steps, guards, isScheduled);
+  const conflict = isScheduled ? undefined : merged?.conflicts[0];
+  // Lines that a temporary change has already set in the same way must be taken over, or its expiry would revert them.
+  if (merged && !conflict)
+    return { content: jsonText(merged.content), writtenPaths: merged.agreedPaths.slice(0, maxPatchOperations), guards };
+  const message = `${conflict ? `Line ${conflict.line}` : 'The content'} has changed since the change request was opened`;
+  return { code: 'version-conflict', error: { pointer: '/patch/0/path', message } };
+}
+
+function findPatchError(patch: JsonValue): InputError | undefined {
+  if (!isJsonArray(patch) || patch.length === 0 || patch.length > maxPatchOperations)
+    return { pointer: '/patch', message: `must be a list of 1 to ${maxPatchOperations} JSON Patch operations` };
+  for (const [position, step] of patch.entries()) {
+    const errorAt = (field: string, message: string): InputError => ({
+      pointer: `/patch/${position}${field}`,
+      message,
+    });
+    if (!isJsonObject(step)) return errorAt('', 'must be an object with op and path');
+    const { op, path } = step;
+    if (op !== 'add' && op !== 'replace' && op !== 'remove' && op !== 'test')
+      return errorAt('/op', 'must be add, replace, remove or test');
+    if (typeof path !== 'string' || !tokensOf(path))
+      return errorAt('/path', 'must be a JSON Pointer such as /limits/max');
+    if (op !== 'remove' && !Object.hasOwn(step, 'value')) return errorAt('/value', `is required for ${op}`);
+    if (op === 'remove' && path === '') return errorAt('/path', 'must not be empty; delete the config instead');
+  }
+  return undefined;
+}
+
+const isContainer = (value: MaybeJson): value is Extract<JsonValue, object> =>
+  isJsonArray(value) || isJsonObject(value);
+
+const isDeeperThan = (value: JsonValue, depth: number): boolean =>
+  isContainer(value) &&
+  (depth === 0 || Object.values(value).some((child: JsonValue) => isDeeperThan(child, depth - 1)));
+
+/**
+ * Describes what an operation must find for an approval to hold. A list position is guarded by its whole entry, because
+ * entries move. A scheduled change replaces any scalar, so that several schedules can follow each other.
+ */
+function guardOf(document: JsonValue, { op, path }: PatchStep, isScheduled: boolean): string {
+  if (op === 'test') return '';
+  let value: MaybeJson = document;
+  for (const token of tokensOf(path) ?? []) {
+    if (isJsonArray(value)) return token === '-' ? 'list' : fingerprint(valueAt(value, [token]));
+    value = value === undefined ? undefined : valueAt(value, [token]);
+  }
+  return isScheduled && !isContainer(value) ? 'scalar' : fingerprint(value);
+}
+
+const fingerprint = (value: MaybeJson): string =>
+  value === undefined ? 'missing' : hash('sha256', sortedText(value), 'base64url');
+
+function sortedText(value: JsonValue): string {
+  if (isJsonArray(value)) return `[${value.map(sortedText).join()}]`;
+  if (!isJsonObject(value)) return jsonText(value);
+  const fields = Object.keys(value)
+    .sort()
+    .map((name) => `${JSON.stringify(name)}:${sortedText(value[name] ?? null)}`);
+  return `{${fields.join()}}`;
+}
+
+export interface OverlapInput {
+  /** The contents before and after a write. */
+  readonly before: string;
+  readonly after: string;
+  /** The paths that count as written even if their values stay the same. */
+  readonly namedPaths?: readonly string[];
+  /** Valid patches and their guards as JSON text. */
+  readonly patches: readonly { readonly patch: string; readonly guards?: string | null | undefined }[];
+}
+
+const isWithin = (path: string, parent: string): boolean => path === parent || path.startsWith(`${parent}/`);
+
+/** Returns for each patch the first path whose guarded value the write changes or names, or null. */
+export function findOverlaps({ before, after, namedPaths = [], patches }: OverlapInput): readonly (string | null)[] {
+  const documents = [parseStored(before), parseStored(after)] as const;
+  return patches.map(({ patch, guards }) => {
+    const steps = parseStored(patch) as unknown as readonly PatchStep[];
+    if (isTextGuard(guards)) {
+      const [one, other] = [before, after].map((content) =>
+        mergeEdit(content, steps, guards)?.conflicts.map(({ theirs }) => theirs),
+      );
+      return namedPaths.length > 0 || JSON.stringify(one) !== JSON.stringify(other) ? '' : null;
+    }
+    const step = steps.find(({ op, path }) => {
+      const isNamed = namedPaths.some((named) => isWithin(path, named) || isWithin(named, path));
+      if (isNamed && op !== 'test' && !path.endsWith('/-')) return true;
+      const [one, other] = documents.map((document) => guardOf(document, { op: 'remove', path }, false));
+      return one !== other;
+    });
+    return step ? shorten(step.path, maxQuotedLength) : null;
+  });
+}

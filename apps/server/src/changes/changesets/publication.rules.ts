@@ -1,0 +1,235 @@
+import { createHash } from 'node:crypto';
+import { optionsOf, optionsToHash, type RequestOptions } from '../../content/write-gate/change-intent.rules';
+import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
+import {
+  approvalShortfallOf,
+  closeChangeRequest,
+  deletedProjectProblem,
+  hasLostProject,
+  hasRequiredRoles,
+  recordEvent,
+  requiredRolesOf,
+  requireChangeRequest,
+  setTimer,
+} from '../../content/write-gate/change-request.rules';
+import { changeRequests, temporaryChanges } from '../../content/write-gate/tables/change-request.table';
+import { recordEmergency } from '../../content/write-gate/enforce-protection.rules';
+import type { AuthorizedContext } from '../../content/write-gate/enforce-protection.rules';
+import { configsOwnedBy, release } from '../../content/write-gate/temporary-values.rules';
+import { findEmergencyRejection, writeRulesOf } from '../../content/write-gate/write-policy.rules';
+import { reject } from '../../common/problems/rejected';
+import type { ApplyContext } from '../../storage/consensus/command';
+import type { StateView } from '../../storage/consensus/state/state';
+import type { WritableState } from '../../storage/consensus/state/transaction';
+import { tokens } from '../../access/tokens/tokens.table';
+import { isSuspended } from '../../access/users/suspension.rules';
+import type { AppliedItem, ApplyChangeset, UndoneChange } from './changeset-payload';
+import { projectsOf } from './changeset.rules';
+import type { ChangesetItem } from './changeset.rules';
+
+/**
+ * If the scheduler is more than this late for a scheduled change, it does not publish the change, and the author must
+ * reschedule it.
+ */
+export const maxPublishDelayMs = 15 * 60_000;
+
+/** An item without its schema versions, which may change while the change request is open. */
+type RequestedItem = ChangesetItem extends infer Item ? (Item extends unknown ? Omit<Item, 'closure'> : never) : never;
+
+export interface RequestedChange extends Pick<ApplyChangeset, 'title' | 'note'>, RequestOptions {
+  readonly publishAt: string | null;
+  readonly until: string | null;
+  readonly items: readonly RequestedItem[];
+}
+
+/** Hashes everything that an approval covers. Any edit changes the hash and so invalidates the approvals. */
+export function hashChangeRequest({ title, note, publishAt, until, items, ...options }: RequestedChange): string {
+  const hasher = createHash('sha256').update(JSON.stringify([title, note, publishAt, until]));
+  hasher.update(optionsToHash(options));
+  for (const item of items) {
+    if (item.operation === 'update' && item.patch !== undefined) {
+      hasher.update(JSON.stringify([item.projectId, item.key, 'patch', item.schemaId, item.patch, item.guards]));
+      continue;
+    }
+    const { projectId, key, operation, expectedVersion, baseVersion = 'kept' } = item;
+    const { schemaId = null, content = null } = 'content' in item ? item : {};
+    const targetVersion = ('targetVersion' in item && item.targetVersion) || null;
+    const fields = [projectId, key, operation, schemaId, expectedVersion ?? 0, targetVersion, baseVersion];
+    hasher.update(JSON.stringify([...fields, content?.length ?? null])).update(content ?? '');
+  }
+  return hasher.digest('hex');
+}
+
+interface Authorization {
+  readonly context: AuthorizedContext;
+  /** Called after all items are written. */
+  readonly afterWrite?: (applied: readonly AppliedItem[]) => void;
+}
+
+/** Determines whether a change request or an emergency authorizes the changeset in protected projects. */
+export function authorizeChangeset(
+  state: WritableState,
+  changeset: ApplyChangeset,
+  context: ApplyContext,
+  { ownsValues }: { readonly ownsValues: boolean },
+): Authorization {
+  const { changesetId: id, title, items, request, emergency: reason } = changeset;
+  const isUndo = changeset.undo !== undefined;
+  if (request) {
+    const changeRequest = requirePublishable(state, changeset, context);
+    if (changeRequest.stages)
+      reject('request-not-ready', 'It has stages. Start its rollout with POST /v1/rollouts (cg rollout start).');
+    return {
+      context: {
+        ...context,
+        authorization: 'request',
+        isUndo,
+        isUrgent: isDueSchedule(changeRequest, changeset),
+        ...(ownsValues && changeRequest.until !== null && { temporaryRequestId: id }),
+      },
+      afterWrite: (applied) => recordPublished(state, changeRequest, ownsValues ? [] : applied, context),
+    };
+  }
+  const protections = projectsOf(items).flatMap((projectId) => writeRulesOf(state, projectId) ?? []);
+  if (reason === undefined || protections.length === 0)
+    return { context: { ...context, isUndo, isUrgent: reason !== undefined } };
+  for (const protection of protections) {
+    const rejection = findEmergencyRejection(state, protection, context);
+    if (rejection) throw rejection;
+  }
+  const projectIds = protections.map(({ projectId }) => projectId);
+  return {
+    context: { ...context, authorization: 'emergency', isUndo, isUrgent: true },
+    afterWrite: () => recordEmergency(state, { id, reason, title, projectIds }, context),
+  };
+}
+
+export const isDueSchedule = ({ publishAt }: ChangeRequestEntity, { request }: ApplyChangeset): boolean =>
+  request === 'due' && publishAt !== null;
+
+/** Loads the change request of a changeset. Rejects unless it is unchanged, approved and due. */
+export function requirePublishable(
+  state: StateView,
+  { changesetId, title, note, items, request, undo, confirm }: ApplyChangeset,
+  context: ApplyContext,
+): ChangeRequestEntity {
+  const changeRequest = requireChangeRequest(state, context, changesetId);
+  const { publishAt, until } = changeRequest;
+  const options = { ...optionsOf(changeRequest), reverts: undo?.index, confirm };
+  if (changeRequest.state === 'published') reject('request-closed', 'It is published already.');
+  if (changeRequest.state === 'rejected') reject('request-not-ready', 'It was rejected: its author can edit it.');
+  if (hasLostProject(changeRequest)) reject('request-not-ready', deletedProjectProblem);
+  if (hashChangeRequest({ title, note, publishAt, until, items, ...options }) !== changeRequest.hash)
+    reject('request-changed');
+  if (publishAt !== null && publishAt > context.at)
+    reject('request-not-ready', { detail: `It waits until ${publishAt}.`, retryAfterSeconds: 1 });
+  // A scheduled patch replaces whatever it finds, so its approval holds only around its time.
+  const mustBeOnTime = request === 'due' || items.some((item) => item.operation === 'update' && item.isPatch);
+  if (mustBeOnTime && publishAt !== null && context.atMs - Date.parse(publishAt) > maxPublishDelayMs)
+    reject('request-not-ready', `It was to be published at ${publishAt}, and nothing could be done then.`);
+  if (until !== null && until <= context.at) reject('request-not-ready', `Its end, ${until}, has passed.`);
+  requireAuthorAndApprovals(state, changeRequest);
+  if (until !== null) for (const item of items) requireNoTemporaryChange(state, item);
+  return changeRequest;
+}
+
+/**
+ * Returns why the author can no longer make the change, which blocks publishing regardless of approvals. Returns
+ * undefined if the author still can.
+ */
+export function findAuthorProblem(state: StateView, changeRequest: ChangeRequestEntity): string | undefined {
+  const { tokenId, createdBy } = changeRequest;
+  if (tokenId !== null && !state.of(tokens).get(tokenId)) return 'The token that left it was revoked.';
+  if (createdBy !== null && isSuspended(state, createdBy))
+    return 'Its author is suspended until they sign in with SSO again.';
+  if (!hasRequiredRoles(state, { actorId: createdBy }, requiredRolesOf(state, changeRequest)))
+    return 'Its author may not change this any more.';
+  return undefined;
+}
+
+/** Checks the roles again at publish time, because the author or an approver may have lost a role in the meantime. */
+function requireAuthorAndApprovals(state: StateView, changeRequest: ChangeRequestEntity): void {
+  const problem = findAuthorProblem(state, changeRequest);
+  if (problem !== undefined) reject('request-not-ready', problem);
+  const shortfall = approvalShortfallOf(state, changeRequest);
+  if (shortfall) reject('approval-required', `It has ${shortfall.approvers.length} of ${shortfall.needed} approvals.`);
+}
+
+function requireNoTemporaryChange(state: StateView, { projectId, key }: ChangesetItem): void {
+  const temporaryChange = state.of(temporaryChanges).get(projectId, key);
+  if (temporaryChange)
+    reject('request-not-ready', `${key} has a value that ends already, by request ${temporaryChange.requestId}.`);
+}
+
+export function recordPublished(
+  state: WritableState,
+  changeRequest: ChangeRequestEntity,
+  wholeConfigs: readonly AppliedItem[],
+  context: ApplyContext,
+): void {
+  const { id: requestId, until } = changeRequest;
+  const { index: modIndex } = context;
+  recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), { type: 'published' }, context);
+  if (until === null) return closeChangeRequest(state, changeRequest, 'published', context);
+  for (const { projectId, key } of wholeConfigs)
+    state.of(temporaryChanges).put({ projectId, key, requestId, modIndex });
+  setTimer(state, requestId, until, context);
+  state.of(changeRequests).put({ ...changeRequest, state: 'published', problem: null, modIndex });
+}
+
+/** Loads a published change request whose expiry time has passed. */
+export function requireExpired(state: StateView, id: string, { at }: ApplyContext): ChangeRequestEntity {
+  const changeRequest = state.of(changeRequests).get(id) ?? reject('request-not-found');
+  if (changeRequest.state !== 'published' || changeRequest.until === null || changeRequest.until > at)
+    reject('request-not-ready', 'Its values do not end now.');
+  return changeRequest;
+}
+
+/** If a temporary change is reverted early, closes its change request: nothing is left to expire. */
+export function closeIfReverted(state: WritableState, reverts: string | null, context: ApplyContext): void {
+  const changeRequest = reverts === null ? undefined : state.of(changeRequests).get(reverts);
+  if (changeRequest?.until && changeRequest.state === 'published') closeExpired(state, changeRequest, [], context);
+}
+
+export function closeExpired(
+  state: WritableState,
+  changeRequest: ChangeRequestEntity,
+  unrevertedKeys: readonly string[],
+  context: ApplyContext,
+): void {
+  const problem = unrevertedKeys.length === 0 ? null : `Changed since, and left as it is: ${unrevertedKeys.join(', ')}`;
+  recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), { type: 'ended', note: problem }, context);
+  closeChangeRequest(state, { ...changeRequest, problem }, 'ended', context);
+}
+
+/** Closes a temporary change that an undo has left with nothing to expire. */
+export function closeIfUndone(
+  state: WritableState,
+  { changesetId, isComplete }: UndoneChange,
+  context: ApplyContext,
+): void {
+  const changeRequest = changesetId === null ? undefined : state.of(changeRequests).get(changesetId);
+  if (!changeRequest?.until || changeRequest.state !== 'published') return;
+  if (isComplete)
+    for (const config of [...state.of(temporaryChanges).list('byRequest', [changeRequest.id])])
+      release(state, config, changeRequest.id);
+  if (configsOwnedBy(state, changeRequest.id, { withDeleted: true }).length === 0)
+    closeExpired(state, changeRequest, [], context);
+}
+
+/**
+ * Records the outcome of an expiry. The change request stays active if some values could not be restored, or if it owns
+ * values in a deleted project, which may still be restored. Its timer stays due, so the leader keeps checking.
+ */
+export function recordExpiry(
+  state: WritableState,
+  changeRequest: ChangeRequestEntity,
+  { kept, failure }: { readonly kept: readonly string[]; readonly failure: string | null },
+  context: ApplyContext,
+): void {
+  if (configsOwnedBy(state, changeRequest.id, { withDeleted: true }).length === 0)
+    return closeExpired(state, changeRequest, kept, context);
+  const event = failure === null ? ({ type: 'ended' } as const) : ({ type: 'failed', note: failure } as const);
+  recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), event, context);
+  state.of(changeRequests).put({ ...changeRequest, problem: failure, modIndex: context.index });
+}

@@ -1,0 +1,153 @@
+import { Injectable } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
+import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import { temporaryValuesOf } from '../../../content/write-gate/temporary-values.rules';
+import type { RequestContext } from '../../../common/http/request-context';
+import type { ConfigName } from '../../../content/configs/change-validator';
+import { baseVersionOf } from '../../../content/configs/config-base.rules';
+import { lastChangeIndexOf } from '../../../content/configs/config.rules';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { History } from '../../../storage/consensus/history';
+import type { ChangeInput } from '../change-input';
+import { ContentWorker } from '../content-worker';
+import type { SimulatedItem } from '../dry-run-item';
+import type { ExpiryWarningDto } from './expiry-warning.dto';
+
+/** A value is created, ends and returns in three different versions. */
+const firstRevivingVersion = 3;
+/** Bounds the history that one dry run reads. */
+const maxVersionsBack = 1_000;
+
+/** Selects the writes that ended temporary values of a config: takeovers, expiries and undos whose contents are kept. */
+const endsSql = `SELECT revision.version, revision.mod_index AS index, ended.id AS "requestId", ended.title,
+    ended.index AS "publishedIndex", ended.is_takeover AS "isTakeover"
+  FROM config_revisions AS revision, LATERAL (
+    SELECT published.id, published.title, published.index, true AS is_takeover
+      FROM takeovers JOIN changesets AS published ON published.id = takeovers.request_id
+      WHERE takeovers.index = revision.mod_index AND takeovers.project_id = $1 AND takeovers.key = $2
+    UNION ALL
+    SELECT published.id, published.title, published.index, false
+      FROM changesets AS undo JOIN changesets AS published ON published.index = undo.undoes_index
+      WHERE undo.index = revision.mod_index AND (
+        EXISTS (SELECT FROM change_requests WHERE id = published.id AND until IS NOT NULL)
+        OR EXISTS (SELECT FROM closed_requests WHERE id = published.id AND until IS NOT NULL))
+  ) AS ended
+  WHERE revision.project_id = $1 AND revision.key = $2 AND revision.version > $3
+    AND NOT EXISTS (SELECT FROM config_revisions WHERE project_id = $1 AND key = $2
+      AND version IN (revision.version - 1, revision.version) AND content_removed IS NOT NULL)
+  ORDER BY revision.version DESC LIMIT 100`;
+const sameContentSql = `SELECT version, mod_index AS index FROM config_revisions
+  WHERE project_id = $1 AND key = $2 AND version >= $3 AND content = $4 ORDER BY version DESC LIMIT 1`;
+const revisionSql = `SELECT version, mod_index AS index FROM config_revisions
+  WHERE project_id = $1 AND key = $2 AND version = $3`;
+const contentSql = 'SELECT content FROM config_revisions WHERE project_id = $1 AND key = $2 AND version = $3';
+const takenSql = `SELECT inverse FROM takeovers
+  WHERE project_id = $1 AND key = $2 AND request_id = $3 AND index = $4 AND content_removed IS NULL`;
+
+interface Revision {
+  readonly version: number;
+  readonly index: string;
+}
+
+interface End extends Revision {
+  readonly requestId: string;
+  readonly title: string;
+  readonly publishedIndex: string;
+  readonly isTakeover: boolean;
+}
+
+const describeValue = ({ key }: ConfigName, path: string): string => (path === '' ? key : `${key}#${path}`);
+const describeChange = (id: string, title: string): string => `the temporary change ${id.slice(0, 8)} (${title})`;
+
+/** Warns when a write leaves a temporary value without its expiry. */
+@Injectable()
+export class ExpiryWarnings {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+    private readonly worker: ContentWorker,
+  ) {}
+
+  async find(
+    item: ChangeInput,
+    simulated: SimulatedItem,
+    { deadline }: RequestContext,
+  ): Promise<{ readonly expiryWarnings?: readonly ExpiryWarningDto[] }> {
+    const expiryWarnings = await this.#findTakeovers(item, simulated);
+    if (item.operation !== 'patch' && simulated.content !== null && simulated.version >= firstRevivingVersion) {
+      const index = lastChangeIndexOf(this.consensus.state, item.projectId, item.key);
+      const findRevivals = (transaction: EntityManager) => this.#findRevivals(transaction, item, simulated);
+      expiryWarnings.push(...(await this.history.at(index, deadline, findRevivals)));
+    }
+    return expiryWarnings.length === 0 ? {} : { expiryWarnings };
+  }
+
+  async #findTakeovers(item: ChangeInput, simulated: SimulatedItem): Promise<ExpiryWarningDto[]> {
+    const { state } = this.consensus;
+    const { currentContent: before, content: after, writtenPaths } = simulated;
+    const warnings: ExpiryWarningDto[] = [];
+    const baseVersion = baseVersionOf(state, item);
+    const isPromotion = !item.planned && item.baseVersion !== undefined && item.baseVersion !== baseVersion;
+    for (const { requestId, inverse, promotedVersion } of temporaryValuesOf(state, item)) {
+      if (requestId === item.planned?.releases) continue;
+      const path = await this.worker.run('findTakenPath', { inverse, before, after, writtenPaths });
+      const replacesPromotion = isPromotion && promotedVersion !== null && promotedVersion === baseVersion;
+      if (path === null && !replacesPromotion) continue;
+      const change = describeChange(requestId, state.of(changeRequests).get(requestId)?.title ?? '');
+      const message =
+        after === null
+          ? `Deleting ${item.key} ends ${change}. Restoring the config makes the temporary value permanent; undoing the deletion keeps its expiry.`
+          : path === null
+            ? `This also promotes the values that ${change} promoted to ${item.key}, so they will no longer expire.`
+            : `This ends the expiry of ${describeValue(item, path)}: ${change} will not restore it.`;
+      warnings.push({ requestId, kind: 'takes-over', message });
+    }
+    return warnings;
+  }
+
+  /** Checks the temporary changes that were running before the undone change, or else when the config last had the new content. */
+  async #findRevivals(
+    transaction: EntityManager,
+    item: ChangeInput,
+    { currentContent: before, content: after, version }: SimulatedItem,
+  ): Promise<readonly ExpiryWarningDto[]> {
+    const query = <Row>(sql: string, ...parameters: readonly unknown[]): Promise<Row[]> =>
+      transaction.query<Row[]>(sql, [item.projectId, item.key, ...parameters]);
+    const contentAt = async (at: number): Promise<string | null> =>
+      (await query<{ content: string | null }>(contentSql, at))[0]?.content ?? null;
+    const ends = await query<End>(endsSql, version - maxVersionsBack);
+    if (ends.length === 0) return [];
+    // An undo keeps later changes, so its content need not equal any earlier version.
+    const undoneVersion = item.planned?.undoneVersion;
+    const [target] = undoneVersion
+      ? await query<Revision>(revisionSql, undoneVersion - 1)
+      : await query<Revision>(sameContentSql, version - maxVersionsBack, after);
+    if (!target) return [];
+    const warnings = new Map<string, ExpiryWarningDto>();
+    for (const { requestId, title, index, isTakeover, ...ended } of ends) {
+      const wasRunning = Number(ended.publishedIndex) <= Number(target.index) && ended.version > target.version;
+      const regainsExpiry = item.planned?.restores?.some((restored) => restored.requestId === requestId);
+      if (!wasRunning || regainsExpiry || warnings.has(requestId)) continue;
+      const [taken] = isTakeover ? await query<{ inverse: string | null }>(takenSql, requestId, index) : [];
+      const end = taken ?? { content: await contentAt(ended.version) };
+      const temporary = await contentAt(ended.version - 1);
+      const path = await this.worker.run('findRevivedPath', { end, temporary, before, after });
+      if (path === null) continue;
+      const until = this.consensus.state.of(changeRequests).get(requestId)?.until;
+      const canRegainExpiry = taken !== undefined && Date.parse(until ?? '') > this.consensus.now;
+      // An erasure clears the record of a takeover, so any value that the write replaced may have been the temporary one.
+      const effect =
+        isTakeover && !taken
+          ? `may bring back a value of ${item.key}`
+          : `brings back the value of ${describeValue(item, path)}`;
+      const message = `This ${effect} from ${describeChange(requestId, title)}, without its expiry.`;
+      warnings.set(requestId, {
+        requestId,
+        kind: 'brings-back',
+        message,
+        ...(canRegainExpiry && { undoIndex: Number(index) }),
+      });
+    }
+    return [...warnings.values()];
+  }
+}

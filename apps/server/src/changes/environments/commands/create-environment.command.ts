@@ -1,0 +1,58 @@
+import { reject } from '../../../common/problems/rejected';
+import { defineCommand } from '../../../storage/consensus/command';
+import { stampCreation } from '../../../storage/consensus/stamp';
+import {
+  environmentOf,
+  environmentsOf,
+  maxEnvironments,
+  toStoredEnvironmentName,
+  requireFreeEnvironmentName,
+} from '../../../access/projects/environment.rules';
+import { projectCreated } from '../../../access/projects/project.events';
+import type { ProjectRow } from '../../../access/projects/project.rules';
+import { apiKeys, environments, projects } from '../../../access/projects/projects.table';
+import { projectRole } from '../../../access/roles/roles.permissions';
+import { groupRoles, roles } from '../../../access/roles/roles.table';
+
+export interface CreateEnvironment {
+  /** The base project. */
+  readonly projectId: string;
+  readonly environmentId: string;
+  readonly name: string;
+  readonly description: string | null;
+  readonly apiKeyHash: string;
+  readonly apiKeyHint: string;
+}
+
+/** Creates an empty project with its own API key and a copy of the base project's current roles. */
+export const createEnvironment = defineCommand<CreateEnvironment, ProjectRow>({
+  type: 'environment.create',
+  version: 1,
+  since: 2,
+  requires: projectRole('admin'),
+  allowsApiTokens: true,
+  apply(state, { projectId: parentId, environmentId: id, name, description, apiKeyHash, apiKeyHint }, context) {
+    if (environmentOf(state, parentId)) reject('nested-environment');
+    const count = [...environmentsOf(state, parentId)].length;
+    if (count >= maxEnvironments)
+      reject('too-many-environments', `A project has at most ${maxEnvironments} environments.`);
+    requireFreeEnvironmentName(state, parentId, name);
+    const stamp = stampCreation(context);
+    const { index: modIndex, at: createdAt } = context;
+    const row = { id, name: toStoredEnvironmentName(parentId, name), description, apiKeyHint, ...stamp };
+    const project = state.of(projects).put(row);
+    state.of(environments).put({ projectId: id, parentId, name, modIndex });
+    const key = { hash: apiKeyHash, projectId: id, hint: apiKeyHint, expiresAt: null };
+    state.of(apiKeys).put({ ...key, createdAt, modIndex });
+    for (const { userId, role } of state.of(roles).list('byProject', [parentId]))
+      state.of(roles).put({ projectId: id, userId, role, ...stamp });
+    for (const { group, role } of state.of(groupRoles).list('byProject', [parentId]))
+      state.of(groupRoles).put({ projectId: id, group, role, ...stamp });
+    state.emit(projectCreated({ project }));
+    return project;
+  },
+  audit: ({ projectId, environmentId, name }) => ({
+    subject: { type: 'project', id: environmentId, projectId },
+    summary: `create environment ${name}`,
+  }),
+});

@@ -1,0 +1,18 @@
+import { Module } from '@nestjs/common';
+import { ChangesetsModule } from '../changeset-api/changesets.module';
+import { ConfigsModule } from '../../content/configs/configs.module';
+import { EnvironmentsController } from './environments.controller';
+import { EnvironmentsService } from './environments.service';
+import { TextMerge } from './merge/text-merge';
+import { PromotedChanges } from './promoted-changes';
+import { PromotionsController } from './promotions.controller';
+import { PromotionsService } from './promotions.service';
+import { SourceOverrides } from './source-overrides';
+
+@Module({
+  imports: [ConfigsModule, ChangesetsModule],
+  controllers: [EnvironmentsController, PromotionsController],
+  providers: [EnvironmentsService, PromotedChanges, PromotionsService, SourceOverrides, TextMerge],
+  exports: [PromotionsService, TextMerge],
+})
+export class EnvironmentsModule {}

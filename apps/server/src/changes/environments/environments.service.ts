@@ -1,0 +1,51 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { randomUUID } from 'node:crypto';
+import type { Page, PageQuery } from '../../common/http/pagination/page';
+import { decodeCursor, toPage } from '../../common/http/pagination/page';
+import type { RequestContext } from '../../common/http/request-context';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { encodeKey } from '../../storage/consensus/state/table-definition';
+import { generateApiKey } from '../../access/projects/api-key';
+import type { ProjectView } from '../../access/projects/project.rules';
+import { requireProject, toListedProject, toProjectView } from '../../access/projects/project.rules';
+import type { CreatedProjectDto } from '../../access/projects/projects.dto';
+import { environments } from '../../access/projects/projects.table';
+import { createEnvironment } from './commands/create-environment.command';
+import type { CreateEnvironmentDto } from './environments.dto';
+
+@Injectable()
+export class EnvironmentsService {
+  constructor(
+    private readonly consensus: ConsensusService,
+    @Inject(SETTINGS) private readonly settings: Settings,
+  ) {}
+
+  list(projectId: string, { limit, cursor }: PageQuery, context: RequestContext): Page<ProjectView> {
+    this.consensus.requireSupported(createEnvironment);
+    const { state } = this.consensus;
+    const after = cursor === undefined ? undefined : encodeKey(decodeCursor(cursor, 1));
+    return toPage(
+      state.of(environments).list('byParent', [projectId], { after }),
+      { limit, maxBytes: this.settings.maxResponseBytes },
+      (row) => toListedProject(state, context, requireProject(state, row.projectId)),
+      ({ projectId: id }) => [id],
+    );
+  }
+
+  async create(projectId: string, dto: CreateEnvironmentDto, context: RequestContext): Promise<CreatedProjectDto> {
+    const environmentId = randomUUID();
+    const { apiKey, hash: apiKeyHash, hint: apiKeyHint } = generateApiKey(environmentId);
+    const payload = {
+      projectId,
+      environmentId,
+      name: dto.name.trim(),
+      description: dto.description ?? null,
+      apiKeyHash,
+      apiKeyHint,
+    };
+    const { result, repeated } = await this.consensus.execute(createEnvironment, payload, context);
+    return { ...toProjectView(this.consensus.state, context, result), ...(!repeated && { apiKey }) };
+  }
+}

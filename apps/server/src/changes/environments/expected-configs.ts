@@ -1,0 +1,107 @@
+import { StrictValidationPipe } from '../../common/http/validation/strict-validation.pipe';
+import type { InputError } from '../../common/problems/rejected';
+import { reject, Rejected } from '../../common/problems/rejected';
+import { TimeSlicer } from '../../common/time-slicer';
+import { baseVersionOf } from '../../content/configs/config-base.rules';
+import type { ConfigEntity } from '../../content/configs/tables/config.entity';
+import { hasSameContentAs } from '../../content/configs/config.rules';
+import type { StateView } from '../../storage/consensus/state/state';
+import { ErrorList } from '../../common/problems/input-errors';
+import type { PlannedConfig, PromotionInput } from './promotion-plan';
+import { planPromotion, sourceVersionOf } from './promotion-plan';
+import { ExpectedConfigDto, IncludedOverrideDto } from './promotions.dto';
+
+const pipe = new StrictValidationPipe();
+
+/** Parses a list in the request body. Rejects with all errors, including items that have the same `identify`. */
+async function parseList<Item extends object>(
+  field: string,
+  items: readonly unknown[],
+  metatype: new () => Item,
+  { noun, identify }: { readonly noun: string; readonly identify: (item: Item) => string },
+): Promise<readonly Item[]> {
+  const errors = new ErrorList();
+  const parsed: Item[] = [];
+  const positionById = new Map<string, number>();
+  const slicer = new TimeSlicer();
+  for (const [position, input] of items.entries()) {
+    if (errors.isFull) reject('validation-failed', { errors: errors.toTruncatedArray() });
+    const pointer = `/${field}/${position}`;
+    try {
+      const item = pipe.transform(input, { type: 'body', metatype }) as Item;
+      const earlierPosition = positionById.get(identify(item));
+      if (earlierPosition !== undefined)
+        errors.add({ pointer, message: `refers to the same ${noun} as /${field}/${earlierPosition}` });
+      positionById.set(identify(item), position);
+      parsed.push(item);
+    } catch (error) {
+      if (!(error instanceof Rejected) || !error.detail.errors) throw error;
+      errors.addAll(
+        error.detail.errors.map((itemError) => ({ ...itemError, pointer: `${pointer}${itemError.pointer ?? ''}` })),
+      );
+    }
+    await slicer.next();
+  }
+  if (!errors.isEmpty) reject('validation-failed', { errors: errors.toArray() });
+  return parsed;
+}
+
+/** Parses the `expected` items that a client copied from a dry run. */
+export const parseExpectedConfigs = (items: readonly unknown[]): Promise<readonly ExpectedConfigDto[]> =>
+  parseList('expected', items, ExpectedConfigDto, { noun: 'config', identify: ({ key }) => key });
+
+export const parseIncludedOverrides = (items: readonly unknown[]): Promise<readonly IncludedOverrideDto[]> =>
+  parseList('include', items, IncludedOverrideDto, { noun: 'value', identify: ({ key, pointer }) => key + pointer });
+
+/**
+ * Plans exactly the changes that a dry run showed. Rejects with `version-conflict` if a source or target version has
+ * changed since. A config that is already promoted is not a conflict, because an interrupted earlier attempt may have
+ * promoted it.
+ */
+export async function planExpected(
+  state: StateView,
+  promotion: PromotionInput,
+  expected: readonly ExpectedConfigDto[],
+): Promise<readonly PlannedConfig[]> {
+  const plan = new Map((await planPromotion(state, promotion)).map((planned) => [planned.key, planned]));
+  const errors = new ErrorList();
+  const slicer = new TimeSlicer();
+  const selectedConfigs: PlannedConfig[] = [];
+  for (const [position, config] of expected.entries()) {
+    const { key, baseVersion, previousVersion } = config;
+    // `SourceOverrides` plans and checks these.
+    if (promotion.include?.some((override) => override.key === key)) continue;
+    const planned = plan.get(key);
+    if (planned?.sourceVersion === baseVersion && isTargetUnchanged(planned.current, previousVersion))
+      selectedConfigs.push(planned);
+    else if (planned || baseVersionOf(state, { projectId: promotion.environmentId, key }) !== baseVersion)
+      errors.add({ pointer: `/expected/${position}`, ...describeConflict(state, promotion, config, planned) });
+    await slicer.next();
+  }
+  if (!errors.isEmpty) reject('version-conflict', { errors: errors.toArray() });
+  return selectedConfigs;
+}
+
+/**
+ * Returns whether the environment's config is unchanged since the dry run. Secret rotations are ignored, because
+ * promotions do not affect secrets.
+ */
+export const isTargetUnchanged = (current: ConfigEntity | undefined, expectedVersion: number | null): boolean =>
+  current ? expectedVersion !== null && hasSameContentAs(current, expectedVersion) : expectedVersion === null;
+
+function describeConflict(
+  state: StateView,
+  promotion: PromotionInput,
+  { key, baseVersion, previousVersion }: ExpectedConfigDto,
+  planned: PlannedConfig | undefined,
+): Pick<InputError, 'message' | 'currentVersion'> {
+  const sourceVersion = sourceVersionOf(state, promotion, key);
+  const targetVersion = planned?.current?.version ?? null;
+  const targetAction = previousVersion === null ? `create ${key}` : `replace version ${previousVersion} of ${key}`;
+  const [action, actual] =
+    sourceVersion === baseVersion
+      ? [targetAction, targetVersion]
+      : [`promote version ${baseVersion} of ${key}`, sourceVersion];
+  if (actual === null) return { message: `Expected to ${action}, but that config does not exist.` };
+  return { message: `Expected to ${action}, but the current version is ${actual}.`, currentVersion: actual };
+}

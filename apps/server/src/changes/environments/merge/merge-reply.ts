@@ -1,0 +1,38 @@
+import { inBatches } from '../../../common/batches';
+import { mapInSlices } from '../../../common/time-slicer';
+import { mergeTexts } from './merge-texts';
+import type { MergedTexts, MergeRequest, OverrideText } from './merge-texts';
+
+/**
+ * A merge result as sent by the worker thread. The overrides are sent as batches of JSON, because receiving 100,000
+ * objects in one message would block the main thread for 100 ms.
+ */
+export interface MergeReply {
+  readonly content: string | null;
+  readonly kept: readonly string[];
+  readonly ended: readonly string[];
+}
+
+export const batchOverrides = (overrides: readonly OverrideText[]): readonly (readonly OverrideText[])[] => [
+  ...inBatches(overrides, { items: 1_000, size: Infinity }, () => 0),
+];
+
+const encode = (overrides: readonly OverrideText[]): readonly string[] =>
+  batchOverrides(overrides).map((batch) => JSON.stringify(batch));
+
+const decode = async (batches: readonly string[]): Promise<readonly OverrideText[]> =>
+  (await mapInSlices(batches, (batch) => JSON.parse(batch) as readonly OverrideText[])).flat();
+
+export const encodeReply = ({ content, kept, ended }: MergedTexts): MergeReply => ({
+  content,
+  kept: encode(kept),
+  ended: encode(ended),
+});
+
+export const mergeToReply = (request: MergeRequest): MergeReply => encodeReply(mergeTexts(request));
+
+export const decodeReply = async ({ content, kept, ended }: MergeReply): Promise<MergedTexts> => ({
+  content,
+  kept: await decode(kept),
+  ended: await decode(ended),
+});

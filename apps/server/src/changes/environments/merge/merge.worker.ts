@@ -1,0 +1,4 @@
+import { handleJobs } from '../../../common/threads/thread-messages';
+import { mergeToReply } from './merge-reply';
+
+handleJobs(mergeToReply);

@@ -1,0 +1,46 @@
+import type { ResponseBudget } from '../../common/http/pagination/response-budget';
+import { bytesOf } from '../../common/http/pagination/response-budget';
+import { mapInSlices } from '../../common/time-slicer';
+import { batchOverrides } from './merge/merge-reply';
+import type { OverrideText, OverrideView } from './merge/merge-texts';
+import { toOverrideView } from './merge/merge-texts';
+
+export type ConfigOverride = OverrideView & { readonly key: string; readonly isCut?: true };
+
+/** Collects the overrides that a promotion keeps or removes, in as much detail as the response size limit allows. */
+export class OverrideReport {
+  /** The overrides that the environment keeps. */
+  readonly kept: ConfigOverride[] = [];
+  /** Former overrides whose value now equals that of the base project. */
+  readonly ended: ConfigOverride[] = [];
+
+  constructor(private readonly budget: ResponseBudget) {}
+
+  async add(key: string, kept: readonly OverrideText[], ended: readonly OverrideText[]): Promise<void> {
+    // Avoid `push(...list)`: the list can exceed the argument limit of a function call.
+    for (const override of await this.#fit(key, kept)) this.kept.push(override);
+    for (const override of await this.#fit(key, ended)) this.ended.push(override);
+  }
+
+  /**
+   * Shortens a config's overrides to fit the budget: first drops the values, then collapses the list into one entry.
+   * Every config with overrides keeps at least one entry.
+   */
+  async #fit(key: string, overrides: readonly OverrideText[]): Promise<readonly ConfigOverride[]> {
+    if (overrides.length === 0) return [];
+    const formats: readonly ((override: OverrideText) => ConfigOverride)[] = [
+      (override) => ({ key, ...toOverrideView(override) }),
+      ({ pointer, combines }) => ({ key, pointer, combines, isCut: true }),
+    ];
+    for (const format of formats) {
+      let bytes = 0;
+      const batches = await mapInSlices(batchOverrides(overrides), (batch) => {
+        const entries = batch.map(format);
+        bytes += bytesOf(entries);
+        return entries;
+      });
+      if (this.budget.trySpendBytes(bytes)) return batches.flat();
+    }
+    return [{ key, pointer: '', combines: overrides[0]?.combines ?? overrides.length, isCut: true }];
+  }
+}

@@ -1,0 +1,96 @@
+import { Injectable } from '@nestjs/common';
+import { setImmediate } from 'node:timers/promises';
+import type { ChangeInput } from '../changesets/change-input';
+import { JsonText } from '@config-guardian/values';
+import { inBatches } from '../../common/batches';
+import type { ProjectVersionLookup } from '../../content/configs/history/config-versions';
+import { ConfigVersions } from '../../content/configs/history/config-versions';
+import type { OverrideText } from './merge/merge-texts';
+import { TextMerge } from './merge/text-merge';
+import type { PlannedConfig } from './promotion-plan';
+
+/**
+ * The effect of a promotion on one config: at most one change, the overrides that remain (`kept`), and those that no
+ * longer differ from the base project (`ended`).
+ */
+export interface PromotedConfig {
+  readonly key: string;
+  readonly change: ChangeInput | null;
+  readonly kept: readonly OverrideText[];
+  readonly ended: readonly OverrideText[];
+}
+
+/** Limits per history query, in configs and in characters of the environment's contents. */
+const batchLimits = { items: 100, size: 4 * 1024 ** 2 } as const;
+
+/** Computes the changes of a promotion, one config at a time. */
+@Injectable()
+export class PromotedChanges {
+  constructor(
+    private readonly versions: ConfigVersions,
+    private readonly textMerge: TextMerge,
+  ) {}
+
+  /** Yields the same changes on every call, because the plan refers to immutable versions. */
+  async *compute(
+    plan: readonly PlannedConfig[],
+    { environmentId, parentId }: { readonly environmentId: string; readonly parentId: string },
+    maxOverrideBytes?: number,
+  ): AsyncGenerator<PromotedConfig, void> {
+    for (const batch of inBatches(plan, batchLimits, ({ current }) => current?.content.length ?? 0)) {
+      const neededVersions = batch.flatMap(({ key, sourceVersion, baseVersion }) => [
+        [key, sourceVersion] as const,
+        ...(baseVersion === null ? [] : [[key, baseVersion] as const]),
+      ]);
+      const versions = await this.versions.read(parentId, neededVersions);
+      for (const planned of batch) yield await this.promote(planned, environmentId, versions, maxOverrideBytes);
+      await setImmediate();
+    }
+  }
+
+  /** Promotes one config. `versions` must know its source and base versions. */
+  async promote(
+    planned: PlannedConfig,
+    projectId: string,
+    versions: ProjectVersionLookup,
+    maxBytes: number | undefined,
+  ): Promise<PromotedConfig> {
+    const { key, sourceVersion, current, isExplicitlyRequested } = planned;
+    const source = versions(key, sourceVersion);
+    const base = versions(key, planned.baseVersion);
+    const [sourceContent, baseContent] = [source?.content ?? null, base?.content ?? null];
+    const noChange = { key, change: null, kept: [], ended: [] };
+    const target = { projectId, key, baseVersion: sourceVersion };
+    if (!current) {
+      const wasDeletedInEnvironment = baseContent !== null && !isExplicitlyRequested;
+      if (!source || sourceContent === null || wasDeletedInEnvironment) return noChange;
+      const { schemaId } = source;
+      return {
+        ...noChange,
+        change: { operation: 'create', schemaId, content: new JsonText(sourceContent), ...target },
+      };
+    }
+    if (sourceContent === baseContent && (sourceContent === null || source?.schemaId === base?.schemaId))
+      return noChange;
+    const { content, kept, ended } = await this.textMerge.merge({
+      base: baseContent,
+      parent: sourceContent,
+      current: current.content,
+      ...(planned.inverses.length > 0 && { stored: { content: current.content, inverses: planned.inverses } }),
+      maxBytes,
+    });
+    const report = { key, kept, ended };
+    const expectedVersion = current.version;
+    if (content === null) return { ...report, change: { operation: 'delete', expectedVersion, ...target } };
+    // The config was deleted in the base project, but the environment keeps it because it has overrides.
+    if (!source || sourceContent === null) return { ...report, change: null };
+    // Follow the base project to a new schema, unless the environment has chosen a different one.
+    const shouldSwitchSchema =
+      baseContent !== null && current.schemaId === base?.schemaId && current.schemaId !== source.schemaId;
+    const schema = shouldSwitchSchema ? { schemaId: source.schemaId } : {};
+    return {
+      ...report,
+      change: { operation: 'update', expectedVersion, content: new JsonText(content), ...schema, ...target },
+    };
+  }
+}

@@ -1,0 +1,119 @@
+import { expiriesIn, inversesOf } from '../../content/write-gate/temporary-values.rules';
+import { lastVersionOf } from '../changesets/changeset.rules';
+import { baseVersionOf } from '../../content/configs/config-base.rules';
+import { TimeSlicer } from '../../common/time-slicer';
+import { configBases, configs, configTombstones } from '../../content/configs/tables/configs.table';
+import type { ConfigEntity } from '../../content/configs/tables/config.entity';
+import type { StateView } from '../../storage/consensus/state/state';
+import type { TableDefinition, VersionedRow } from '../../storage/consensus/state/table-definition';
+import type { IncludedOverrideDto } from './promotions.dto';
+
+export interface PromotionInput {
+  readonly environmentId: string;
+  readonly parentId: string;
+  /**
+   * The source: the base project or a sibling environment. For a sibling, the base versions of its configs are
+   * promoted.
+   */
+  readonly fromId: string;
+  /** The keys to promote, or null for all. */
+  readonly keys: readonly string[] | null;
+  /** The overrides of the source to take along. */
+  readonly include?: readonly IncludedOverrideDto[];
+}
+
+/** A config that a promotion may change. The versions refer to the base project's config and are immutable. */
+export interface PlannedConfig {
+  readonly key: string;
+  /** The version to promote, which may be a deletion. */
+  readonly sourceVersion: number;
+  /** The version that the environment's config is based on. */
+  readonly baseVersion: number | null;
+  /** The environment's current config. */
+  readonly current: ConfigEntity | undefined;
+  /** The serialized inverses of the temporary changes of `current`, in order of expiry. */
+  readonly inverses: readonly string[];
+  /** True if the request listed this key, in which case a config deleted in the environment is recreated. */
+  readonly isExplicitlyRequested: boolean;
+}
+
+/** Secrets are not promoted, so ignore versions that were created by a secret rotation. */
+const contentVersionOf = ({ version, sameSince }: ConfigEntity): number => sameSince ?? version;
+
+/** Returns the version of the base project's config that the promotion would copy. */
+export function sourceVersionOf(state: StateView, { parentId, fromId }: PromotionInput, key: string): number | null {
+  if (fromId !== parentId) return baseVersionOf(state, { projectId: fromId, key });
+  const existing = state.of(configs).get(parentId, key);
+  return existing ? contentVersionOf(existing) : lastVersionOf(state, { projectId: parentId, key }) || null;
+}
+
+/**
+ * Lists the configs to promote, sorted by key. All rows are read synchronously, so that the plan never contains only
+ * part of a changeset in the base project. The rows are then compared in time slices, because their number is
+ * unbounded.
+ */
+export async function planPromotion(state: StateView, promotion: PromotionInput): Promise<readonly PlannedConfig[]> {
+  const { environmentId, parentId, fromId } = promotion;
+  const isExplicitlyRequested = promotion.keys !== null;
+  const isFromParent = fromId === parentId;
+  const rows = {
+    existing: isFromParent ? selectRows(state, configs, parentId, promotion) : [],
+    deleted: isFromParent ? selectRows(state, configTombstones, parentId, promotion) : [],
+    promoted: isFromParent ? [] : selectRows(state, configBases, fromId, promotion),
+    bases: selectRows(state, configBases, environmentId, promotion),
+    current: selectRows(state, configs, environmentId, promotion),
+  };
+  const inversesByKey = new Map(
+    Array.from(expiriesIn(state, environmentId).keys(), (key) => [
+      key,
+      inversesOf(state, { projectId: environmentId, key }),
+    ]),
+  );
+  const slicer = new TimeSlicer();
+  const sources = new Map([
+    ...(await toEntries(rows.existing, contentVersionOf, slicer)),
+    ...(await toEntries(rows.deleted, ({ lastVersion }) => lastVersion, slicer)),
+    ...(await toEntries(rows.promoted, ({ baseVersion }) => baseVersion, slicer)),
+  ]);
+  await slicer.next();
+  const bases = new Map(await toEntries(rows.bases, ({ baseVersion }) => baseVersion, slicer));
+  const currentByKey = new Map(await toEntries(rows.current, (config) => config, slicer));
+  // Include previously promoted keys, which may have been deleted since.
+  const previouslyPromoted = isFromParent ? rows.bases : [];
+  const keys = isExplicitlyRequested
+    ? promotion.keys
+    : [...rows.existing, ...rows.promoted, ...previouslyPromoted].map(({ key }) => key);
+  const planned: PlannedConfig[] = [];
+  for (const key of new Set([...keys].sort())) {
+    await slicer.next();
+    const [sourceVersion, baseVersion, current] = [sources.get(key), bases.get(key) ?? null, currentByKey.get(key)];
+    if (sourceVersion === undefined || (sourceVersion === baseVersion && (current || !isExplicitlyRequested))) continue;
+    const inverses = inversesByKey.get(key) ?? [];
+    planned.push({ key, sourceVersion, baseVersion, current, inverses, isExplicitlyRequested });
+  }
+  return planned;
+}
+
+/** Returns the requested rows or, if no keys were requested, all rows sorted by key. */
+const selectRows = <Row extends VersionedRow>(
+  state: StateView,
+  table: TableDefinition<Row, 'byProject'>,
+  projectId: string,
+  { keys }: PromotionInput,
+): readonly Row[] =>
+  keys
+    ? keys.flatMap((key) => state.of(table).get(projectId, key) ?? [])
+    : [...state.of(table).list('byProject', [projectId])];
+
+async function toEntries<Row extends { readonly key: string }, Value>(
+  rows: readonly Row[],
+  valueOf: (row: Row) => Value,
+  slicer: TimeSlicer,
+): Promise<readonly (readonly [string, Value])[]> {
+  const entries: (readonly [string, Value])[] = [];
+  for (const row of rows) {
+    entries.push([row.key, valueOf(row)]);
+    await slicer.next();
+  }
+  return entries;
+}

@@ -1,0 +1,178 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { JsonText, maxQuotedLength, shorten } from '@config-guardian/values';
+import { expiriesIn, inversesOf, valueChanges } from '../../content/write-gate/temporary-values.rules';
+import type { ChangeInput } from '../changesets/change-input';
+import { enforceChangesetLimits, itemSizeBytes } from '../changesets/changeset-size';
+import { lastVersionOf } from '../changesets/changeset.rules';
+import { fillFactor } from '../changesets/series-batches';
+import { inBatches } from '../../common/batches';
+import type { ResponseBudget } from '../../common/http/pagination/response-budget';
+import type { ProblemCode } from '../../common/problems/problems';
+import { reject } from '../../common/problems/rejected';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import { mapInSlices, TimeSlicer } from '../../common/time-slicer';
+import { baseVersionOf } from '../../content/configs/config-base.rules';
+import { ConfigVersions } from '../../content/configs/history/config-versions';
+import type { ProjectVersionLookup } from '../../content/configs/history/config-versions';
+import { hasSameContentAs } from '../../content/configs/config.rules';
+import { configBases, configs } from '../../content/configs/tables/configs.table';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { isTargetUnchanged } from './expected-configs';
+import { isAtOrBelow } from './merge/merge-texts';
+import { TextMerge } from './merge/text-merge';
+import { OverrideReport } from './override-report';
+import type { ConfigOverride } from './override-report';
+import { PromotedChanges } from './promoted-changes';
+import type { PromotedConfig } from './promoted-changes';
+import type { PromotionInput } from './promotion-plan';
+import type { ExpectedConfigDto, IncludedOverrideDto } from './promotions.dto';
+
+/** The effect of including overrides of one config. `promoted` is the part for the target environment. */
+export interface IncludedConfig {
+  readonly items: readonly ChangeInput[];
+  readonly promoted: PromotedConfig;
+}
+
+/** Limits per history query, in configs and in characters of the source's contents. */
+const batchLimits = { items: 100, size: 4 * 1024 ** 2 } as const;
+
+/** Lists the overrides of a promotion's source environment, and takes selected ones along. */
+@Injectable()
+export class SourceOverrides {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly versions: ConfigVersions,
+    private readonly textMerge: TextMerge,
+    private readonly promotedChanges: PromotedChanges,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
+  ) {}
+
+  /** Lists the overrides that the promotion does not copy, including configs that the source added or deleted. */
+  async listLeftBehind(
+    { parentId, fromId, keys, include = [] }: PromotionInput,
+    budget: ResponseBudget,
+  ): Promise<readonly ConfigOverride[]> {
+    if (fromId === parentId) return [];
+    const { state } = this.consensus;
+    const allKeys =
+      keys ??
+      [...state.of(configs).list('byProject', [fromId]), ...state.of(configBases).list('byProject', [fromId])].map(
+        ({ key }) => key,
+      );
+    const sources = await mapInSlices([...new Set(allKeys)].sort(), (key) => ({
+      key,
+      baseVersion: baseVersionOf(state, { projectId: fromId, key }),
+      current: state.of(configs).get(fromId, key)?.content ?? null,
+    }));
+    const report = new OverrideReport(budget);
+    const slicer = new TimeSlicer();
+    for (const batch of inBatches(sources, batchLimits, ({ current }) => current?.length ?? 0)) {
+      const needed = batch.flatMap(({ key, baseVersion }) =>
+        baseVersion === null ? [] : [[key, baseVersion] as const],
+      );
+      const versions = await this.versions.read(parentId, needed);
+      for (const { key, baseVersion, current } of batch) {
+        await slicer.next();
+        const base = versions(key, baseVersion)?.content ?? null;
+        if (base === current) continue;
+        const { kept } = await this.textMerge.merge({ base, current, maxBytes: this.settings.maxResponseBytes });
+        const included = include.filter((override) => override.key === key);
+        const left = kept.filter(({ pointer }) => !included.some((other) => isAtOrBelow(pointer, other.pointer)));
+        await report.add(key, left, []);
+      }
+    }
+    return report.kept;
+  }
+
+  /**
+   * Plans the included overrides. For each config, the base project gets a version with the values, the source is
+   * rebased onto that version, and the target is promoted to it.
+   */
+  async planIncluded(
+    promotion: PromotionInput,
+    expected: readonly ExpectedConfigDto[] = [],
+  ): Promise<readonly IncludedConfig[]> {
+    if (!promotion.include) return [];
+    this.consensus.requireSupported(valueChanges);
+    if (promotion.fromId === promotion.parentId)
+      reject('validation-failed', { errors: [{ pointer: '/include', message: 'requires an environment in from' }] });
+    const planned: IncludedConfig[] = [];
+    for (const key of new Set(promotion.include.map((override) => override.key))) {
+      const previewed = expected.find((config) => config.key === key);
+      planned.push(await this.#planConfig(promotion, key, previewed));
+    }
+    const items = planned.flatMap((config) => config.items);
+    const sizes = items.map((item) => {
+      const content = 'content' in item && item.content instanceof JsonText ? item.content.text : '';
+      return itemSizeBytes(this.consensus.state, { ...item, content });
+    });
+    enforceChangesetLimits(items.length, Math.ceil(sizes.reduce((sum, size) => sum + size, 0) / fillFactor));
+    return planned;
+  }
+
+  async #planConfig(
+    { environmentId, parentId, fromId, include = [] }: PromotionInput,
+    key: string,
+    previewed: ExpectedConfigDto | undefined,
+  ): Promise<IncludedConfig> {
+    const { state } = this.consensus;
+    const overrides = include.filter((override) => override.key === key);
+    const fail = (
+      code: ProblemCode,
+      message: string,
+      override: IncludedOverrideDto | undefined = overrides[0],
+    ): never =>
+      reject(code, { errors: [{ pointer: `/include/${include.findIndex((each) => each === override)}`, message }] });
+    const [base, source, current] = [parentId, fromId, environmentId].map((id) => state.of(configs).get(id, key));
+    const inverses = inversesOf(state, { projectId: environmentId, key });
+    const lastVersion = lastVersionOf(state, { projectId: parentId, key });
+    const sourceBase = baseVersionOf(state, { projectId: fromId, key });
+    const baseVersion = baseVersionOf(state, { projectId: environmentId, key });
+    const sourceVersion = lastVersion + 1;
+    if (!source) return fail('config-not-found', `the source environment has no config ${key}`);
+    if (expiriesIn(state, fromId).has(key) || expiriesIn(state, parentId).has(key))
+      fail('version-conflict', `${key} holds a temporary value; wait until it expires, or make it permanent`);
+    if (base && !(sourceBase !== null && hasSameContentAs(base, sourceBase)))
+      fail('version-conflict', `${key} is behind base in the source environment; promote it there and test it first`);
+    if (
+      overrides.some(({ expectedVersion }) => expectedVersion && !hasSameContentAs(source, expectedVersion)) ||
+      (previewed && (previewed.baseVersion !== sourceVersion || !isTargetUnchanged(current, previewed.previousVersion)))
+    )
+      fail('version-conflict', `${key} has changed since the preview`);
+
+    const maxBytes = this.settings.maxResponseBytes;
+    const take = overrides.map(({ pointer }) => pointer);
+    const merged = await this.textMerge.merge({ base: base?.content ?? null, current: source.content, take, maxBytes });
+    for (const override of overrides)
+      if (!merged.kept.some(({ pointer, combines }) => combines || isAtOrBelow(pointer, override.pointer))) {
+        const path = shorten(`${key}#${override.pointer}`, maxQuotedLength);
+        fail('validation-failed', `${path} is not an override in the source environment`, override);
+      }
+    const newBase = { content: merged.content ?? 'null', schemaId: (base ?? source).schemaId };
+    const stored = await this.versions.read(parentId, baseVersion === null ? [] : [[key, baseVersion]]);
+    const versions: ProjectVersionLookup = (_key, version) =>
+      version === sourceVersion ? newBase : stored(key, version);
+    const planned = { key, sourceVersion, baseVersion, current, inverses, isExplicitlyRequested: true };
+    const promoted = await this.promotedChanges.promote(planned, environmentId, versions, maxBytes);
+
+    const inBase = { projectId: parentId, key, content: new JsonText(newBase.content) };
+    const baseItem: ChangeInput = base
+      ? { ...inBase, operation: 'update', expectedVersion: lastVersion }
+      : {
+          ...inBase,
+          operation: 'create',
+          schemaId: newBase.schemaId,
+          ...(lastVersion > 0 && { expectedVersion: lastVersion }),
+        };
+    const sourceItem: ChangeInput = {
+      projectId: fromId,
+      key,
+      operation: 'update',
+      content: new JsonText(source.content),
+      expectedVersion: source.version,
+      baseVersion: sourceVersion,
+    };
+    return { items: [baseItem, sourceItem, ...(promoted.change ? [promoted.change] : [])], promoted };
+  }
+}

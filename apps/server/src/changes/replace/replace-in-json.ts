@@ -1,0 +1,99 @@
+import { parseTemplate, sliceWellFormed } from '@config-guardian/values';
+import { TimeSlicer } from '../../common/time-slicer';
+import { templatePrefix } from '../../content/secret-values/templates';
+
+/** Matches the strings and numbers in canonical JSON. Everything else is punctuation, true, false or null. */
+const tokenPattern = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+const numberPattern = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
+/** The text that precedes the name in `{"$secret":"name"}`. */
+const secretRefPrefix = '{"$secret":';
+
+export interface Replacement {
+  readonly find: string;
+  readonly replace: string;
+  /** Skips matches inside a longer word or number. */
+  readonly whole?: boolean;
+}
+
+/** A hyphen continues a word, as in `new-db`, and a dot continues a number, as in `1.2.3`. */
+const insideWord =
+  /(?<=[\p{L}\p{M}\p{N}_])-?[\p{L}\p{M}\p{N}_]|(?<=[\p{L}\p{M}\p{N}_]-)[\p{L}\p{M}\p{N}_]|(?<=\d)\.\d|(?<=\d\.)\d/uy;
+const wordCharacter = /[\p{L}\p{M}\p{N}_]/u;
+const excerptMargin = 20;
+
+function splitsWord(text: string, position: number): boolean {
+  insideWord.lastIndex = position;
+  return insideWord.test(text);
+}
+
+/** Splits the text around the matches to replace. `excerpt` shows the first one inside a longer word or number. */
+function splitAtMatches(text: string, { find, replace, whole }: Replacement) {
+  // Punctuation at an end of the search text is a boundary in itself.
+  const checksStart = wordCharacter.test([...find.slice(0, 2)].at(0) ?? '');
+  const checksEnd = wordCharacter.test([...find.slice(-2)].at(-1) ?? '');
+  const parts: string[] = [];
+  let excerpt: string | undefined;
+  let copiedUpTo = 0;
+  // Text that already equals the replacement is kept, so that repeating `db` → `new-db` does not make `new-new-db`.
+  let keptStart = replace.includes(find) ? text.indexOf(replace) : -1;
+  for (let start = text.indexOf(find); start >= 0; start = text.indexOf(find, Math.max(copiedUpTo, start + 1))) {
+    const end = start + find.length;
+    while (keptStart >= 0 && keptStart + replace.length <= start)
+      keptStart = text.indexOf(replace, keptStart + replace.length);
+    if (keptStart >= 0 && keptStart < end) continue;
+    if (excerpt === undefined && ((checksStart && splitsWord(text, start)) || (checksEnd && splitsWord(text, end)))) {
+      if (whole) continue;
+      excerpt = sliceWellFormed(text, Math.max(0, start - excerptMargin), end + excerptMargin);
+    }
+    parts.push(text.slice(copiedUpTo, start));
+    copiedUpTo = end;
+  }
+  parts.push(text.slice(copiedUpTo));
+  return { parts, excerpt };
+}
+
+/** Escapes each `{{secret` that a replacement has formed, so that it never creates a placeholder. */
+const escapeConstructs = (literal: string): string => literal.replaceAll(/\{\{secret(?![\w-])/g, '{{"{{secret"}}');
+
+/**
+ * Replaces a substring in all string values of a canonical JSON text. A number is replaced only if it matches exactly
+ * and the replacement is also a number. Field names, secret references and placeholders are not
+ * changed. Returns undefined if nothing
+ * changes, and null if the result would be longer than `maxLength`. Calls `onPartialMatch` for each string in which
+ * it replaces part of a longer word or number.
+ */
+export async function replaceInJson(
+  content: string,
+  replacement: Replacement,
+  maxLength: number,
+  onPartialMatch?: (excerpt: string) => void,
+): Promise<string | null | undefined> {
+  const { find, replace } = replacement;
+  const canReplaceNumbers = numberPattern.test(find) && numberPattern.test(replace);
+  const escapedFind = JSON.stringify(find).slice(1, -1);
+  const slicer = new TimeSlicer();
+  let [result, copiedUpTo, resultLength] = ['', 0, content.length];
+  for (const { 0: token, index: start } of content.matchAll(tokenPattern)) {
+    if (slicer.isOver) await slicer.next();
+    const end = start + token.length;
+    const isString = token.startsWith('"');
+    if (isString ? !token.includes(escapedFind) : !canReplaceNumbers || token !== find) continue;
+    const isReference = isString && content[end] === '}' && content.endsWith(secretRefPrefix, start);
+    if (content[end] === ':' || isReference) continue;
+    const text = isString ? (JSON.parse(token) as string) : token;
+    const isTemplate = isString && content[end] === '}' && content.endsWith(templatePrefix, start);
+    let replaced = '';
+    for (const { kind, source } of isTemplate ? parseTemplate(text) : [{ kind: 'literal', source: text }]) {
+      const { parts, excerpt } = kind === 'literal' ? splitAtMatches(source, replacement) : { parts: [source] };
+      if (excerpt !== undefined) onPartialMatch?.(excerpt);
+      // Check the length before building the result, which can be a thousand times longer than the input.
+      resultLength += (parts.length - 1) * (replace.length - find.length);
+      if (resultLength > maxLength) return null;
+      replaced += isTemplate && parts.length > 1 ? escapeConstructs(parts.join(replace)) : parts.join(replace);
+    }
+    result += content.slice(copiedUpTo, start) + (isString ? JSON.stringify(replaced) : replace);
+    copiedUpTo = end;
+  }
+  result += content.slice(copiedUpTo);
+  return result === content ? undefined : result;
+}

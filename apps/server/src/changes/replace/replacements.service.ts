@@ -1,0 +1,180 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { JsonText } from '@config-guardian/values';
+import { valueChanges } from '../../content/write-gate/temporary-values.rules';
+import type { Proposal } from '../undo/proposed-changes';
+import { ProposedChanges } from '../undo/proposed-changes';
+import type { ChangeInput } from '../changesets/change-input';
+import { decodeCursor, encodeCursor } from '../../common/http/pagination/page';
+import type { RequestContext } from '../../common/http/request-context';
+import { reject } from '../../common/problems/rejected';
+import type { InputError } from '../../common/problems/rejected';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import { TimeSlicer } from '../../common/time-slicer';
+import { baseVersionOf } from '../../content/configs/config-base.rules';
+import { ConfigSearch } from '../../content/configs/search/config-search';
+import type { ConfigEntity } from '../../content/configs/tables/config.entity';
+import { hasSameContentAs } from '../../content/configs/config.rules';
+import { configs } from '../../content/configs/tables/configs.table';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { environmentOf } from '../../access/projects/environment.rules';
+import { visibleProjects } from '../../access/projects/visible-projects.rules';
+import { replaceInJson } from './replace-in-json';
+import type { PartialMatchDto, ReplaceDto, ReturningMatchDto } from './replacements.dto';
+import { ReturningMatches } from './returning-matches';
+
+/** The number of candidate configs fetched per search. */
+const searchBatchSize = 100;
+
+export interface ProposedReplacement extends Proposal {
+  readonly partialMatches: readonly PartialMatchDto[];
+  readonly returningMatches?: readonly ReturningMatchDto[];
+  readonly nextCursor: string | null;
+}
+
+/**
+ * The place of a config in the order of the changes. A base project's config and those of its environments are
+ * adjacent, so that they end up in the same changeset.
+ */
+type Position = readonly [baseProjectId: string, key: string, projectId: string];
+
+interface ChangeDetails {
+  readonly position: Position;
+  readonly partialMatch: PartialMatchDto | undefined;
+}
+
+/** Computes the changes for a find-and-replace across configs. */
+@Injectable()
+export class ReplacementsService {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly proposals: ProposedChanges,
+    private readonly returning: ReturningMatches,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxContentBytes'>,
+  ) {}
+
+  async propose(dto: ReplaceDto, context: RequestContext): Promise<ProposedReplacement> {
+    if (dto.find === dto.replace)
+      reject('validation-failed', { errors: [{ pointer: '/replace', message: 'must be different from find' }] });
+    const changes: ChangeDetails[] = [];
+    const { items, preview, hasMore } = await this.proposals.propose(
+      this.#generateChanges(dto, changes, context),
+      context,
+    );
+    // Leave a key for the next page if only some of its environments fit, unless it is the only one.
+    const [nextBaseId, nextKey] = changes[items.length]?.position ?? [];
+    const groupStart = changes.findIndex(({ position: [baseId, key] }) => baseId === nextBaseId && key === nextKey);
+    const length = groupStart > 0 ? groupStart : items.length;
+    const last = changes[length - 1];
+    const returningMatches =
+      dto.cursor === undefined ? await this.returning.find(this.#resolveProjectIds(dto, context), dto, context) : [];
+    return {
+      items: items.slice(0, length).map((item, _position, page) => this.#followBase(item, page)),
+      preview: preview.slice(0, length),
+      hasMore,
+      partialMatches: changes.slice(0, length).flatMap(({ partialMatch }) => partialMatch ?? []),
+      ...(returningMatches.length > 0 && { returningMatches }),
+      nextCursor: hasMore && last ? encodeCursor(last.position) : null,
+    };
+  }
+
+  #resolveProjectIds({ projectIds }: ReplaceDto, context: RequestContext): readonly string[] {
+    const visibleIds = new Set(Array.from(visibleProjects(this.consensus.state, context, undefined), ({ id }) => id));
+    const errors = (projectIds ?? []).flatMap((id, position): readonly InputError[] =>
+      visibleIds.has(id)
+        ? []
+        : [{ pointer: `/projectIds/${position}`, message: 'must be the ID of a project where you have a role' }],
+    );
+    if (errors.length > 0) reject('project-not-found', { errors });
+    return [...new Set(projectIds ?? visibleIds)];
+  }
+
+  #baseIdOf(projectId: string): string {
+    return environmentOf(this.consensus.state, projectId)?.parentId ?? projectId;
+  }
+
+  /** Keeps an environment up to date if it was, so that the replaced values do not become overrides. */
+  #followBase(item: ChangeInput, page: readonly ChangeInput[]): ChangeInput {
+    const { state } = this.consensus;
+    const baseId = this.#baseIdOf(item.projectId);
+    const [base, baseVersion] = [state.of(configs).get(baseId, item.key), baseVersionOf(state, item)];
+    if (item.operation !== 'update' || !base || baseVersion === null || state.clusterVersion < valueChanges.since)
+      return item;
+    const isBaseReplaced = page.some(({ projectId, key }) => projectId === baseId && key === item.key);
+    return isBaseReplaced && hasSameContentAs(base, baseVersion) ? { ...item, follows: baseId } : item;
+  }
+
+  /**
+   * Yields an update for each config that contains the text, and appends its details to `details`. The search also
+   * matches keys and field names and ignores case, so some of its results produce no change.
+   */
+  async *#generateChanges(
+    dto: ReplaceDto,
+    details: ChangeDetails[],
+    context: RequestContext,
+  ): AsyncGenerator<ChangeInput, void> {
+    for await (const { projectId, key, version: expectedVersion, content } of this.#searchAll(dto, context)) {
+      let partialMatch: PartialMatchDto | undefined;
+      const newContent = await replaceInJson(content, dto, this.settings.maxContentBytes, (excerpt) => {
+        partialMatch ??= { projectId, key, excerpt };
+      });
+      if (newContent === null)
+        reject('payload-too-large', `${key} would exceed MAX_CONTENT_BYTES after the replacement.`);
+      if (newContent === undefined) continue;
+      details.push({ position: [this.#baseIdOf(projectId), key, projectId], partialMatch });
+      yield { projectId, key, operation: 'update', content: new JsonText(newContent), expectedVersion };
+    }
+  }
+
+  /** Yields the configs after the cursor that may contain the text, ordered by `Position`. */
+  async *#searchAll(dto: ReplaceDto, context: RequestContext): AsyncGenerator<ConfigEntity, void> {
+    const [afterBaseId = '', afterKey, afterProjectId = ''] =
+      dto.cursor === undefined ? [] : decodeCursor(dto.cursor, 3);
+    const families = new Map<string, string[]>();
+    for (const projectId of this.#resolveProjectIds(dto, context).toSorted()) {
+      const baseId = this.#baseIdOf(projectId);
+      if (baseId >= afterBaseId) families.set(baseId, [...(families.get(baseId) ?? []), projectId]);
+    }
+    const slicer = new TimeSlicer();
+    for (const baseId of [...families.keys()].sort()) {
+      const resumeKey = baseId === afterBaseId ? afterKey : undefined;
+      const searches = (families.get(baseId) ?? []).map((projectId) =>
+        this.#search(dto.find, { projectId, after: resumeKey, includesAfter: projectId > afterProjectId }, context),
+      );
+      for await (const config of mergeByKey(searches)) {
+        yield config;
+        await slicer.next();
+      }
+    }
+  }
+
+  async *#search(
+    q: string,
+    start: { readonly projectId: string; readonly after: string | undefined; readonly includesAfter: boolean },
+    { deadline }: RequestContext,
+  ): AsyncGenerator<ConfigEntity, void> {
+    const { projectId } = start;
+    const first = start.after && start.includesAfter && this.consensus.state.of(configs).get(projectId, start.after);
+    if (first) yield first;
+    for (let { after } = start; ;) {
+      const search = new ConfigSearch(() => this.consensus.state, { q }, searchBatchSize, deadline);
+      await search.scan({ projectId, prefix: '', after });
+      yield* search.results;
+      if (!search.isFull) return;
+      after = search.results.at(-1)?.key;
+    }
+  }
+}
+
+/** Merges sequences that are sorted by key. Equal keys keep the order of the sequences. */
+async function* mergeByKey(sources: readonly AsyncGenerator<ConfigEntity, void>[]): AsyncGenerator<ConfigEntity, void> {
+  const heads: (ConfigEntity | void)[] = [];
+  for (const source of sources) heads.push((await source.next()).value);
+  for (;;) {
+    const first = heads.reduce((least, head) => (head && (!least || head.key < least.key) ? head : least), undefined);
+    if (!first) return;
+    yield first;
+    const position = heads.indexOf(first);
+    heads[position] = (await sources[position]?.next())?.value;
+  }
+}

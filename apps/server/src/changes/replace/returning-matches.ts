@@ -1,0 +1,129 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { applyInverse, jsonText, parseStored, rebaseInverse } from '@config-guardian/values';
+import type { PatchStep } from '@config-guardian/values';
+import { changeRequestsOf } from '../../content/write-gate/change-request.rules';
+import { changeRequests, temporaryValues } from '../../content/write-gate/tables/change-request.table';
+import { parseContent, parseInverse, serializeOrNull } from '../../content/write-gate/temporary-values.rules';
+import { ContentWorker } from '../changesets/content-worker';
+import { isTextGuard } from '../changesets/patches/patch-content';
+import type { RequestContext } from '../../common/http/request-context';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import { TimeSlicer } from '../../common/time-slicer';
+import { configs } from '../../content/configs/tables/configs.table';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { History } from '../../storage/consensus/history';
+import { replaceInJson } from './replace-in-json';
+import type { Replacement } from './replace-in-json';
+import type { ReturningMatchDto } from './replacements.dto';
+
+const maxMatches = 100;
+
+/** Selects one item at a time, because the contents can be large. `$3` is the search text as it appears in JSON. */
+const nextItemSql = `SELECT place, key, patch, guards, CASE WHEN patch IS NULL THEN content END AS content FROM request_items
+  WHERE index = $1 AND project_id = $2 AND strpos(COALESCE(patch, content), $3) > 0 AND place > $4 ORDER BY place LIMIT 1`;
+
+interface ItemRow {
+  readonly place: number;
+  readonly key: string;
+  readonly patch: string | null;
+  readonly guards: string | null;
+  readonly content: string | null;
+}
+
+/** Finds the expiries and pending change requests that will write a text again after it has been replaced. */
+@Injectable()
+export class ReturningMatches {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+    private readonly worker: ContentWorker,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxContentBytes' | 'maxDepth'>,
+  ) {}
+
+  async find(
+    projectIds: readonly string[],
+    replacement: Replacement,
+    context: RequestContext,
+  ): Promise<readonly ReturningMatchDto[]> {
+    const matches: ReturningMatchDto[] = [];
+    const slicer = new TimeSlicer();
+    for (const projectId of projectIds) {
+      for (const found of [this.#inExpiries(projectId, replacement), this.#inRequests(projectId, replacement, context)])
+        for await (const match of found) if (matches.push(match) === maxMatches) return matches;
+      await slicer.next();
+    }
+    return matches;
+  }
+
+  async *#inExpiries(projectId: string, replacement: Replacement): AsyncGenerator<ReturningMatchDto> {
+    const { state } = this.consensus;
+    const rows = [...state.of(temporaryValues).list('byProject', [projectId])];
+    for (const { key, requestId, inverse } of rows) {
+      if (!inverse?.includes(asInJson(replacement))) continue;
+      const before = state.of(configs).get(projectId, key)?.content;
+      const after = (await this.#replace(before, replacement)) ?? before;
+      const { remaining } = rebaseInverse(parseInverse(inverse), parseContent(before), parseContent(after));
+      const { title = '', until: at = null } = state.of(changeRequests).get(requestId) ?? {};
+      if (await this.#matches(serializeOrNull(applyInverse(remaining, undefined)), replacement))
+        yield { projectId, key, requestId, title, kind: 'expiry', at };
+    }
+  }
+
+  async *#inRequests(
+    projectId: string,
+    replacement: Replacement,
+    { deadline }: RequestContext,
+  ): AsyncGenerator<ReturningMatchDto> {
+    const open = [...changeRequestsOf(this.consensus.state, projectId)].filter(({ state }) => state === 'open');
+    for (const { id: requestId, title, publishAt: at, contentIndex } of open)
+      for (let place = -1; ;) {
+        const parameters = [contentIndex, projectId, asInJson(replacement), place];
+        const [item] = await this.history.at(contentIndex, deadline, (transaction) =>
+          transaction.query<ItemRow[]>(nextItemSql, parameters),
+        );
+        if (!item) break;
+        place = item.place;
+        // Replacing the text outdates an item that is pinned to a version, which `affectedRequests` reports.
+        const current = this.consensus.state.of(configs).get(projectId, item.key)?.content ?? null;
+        if (item.patch === null && (await this.#matches(current, replacement))) continue;
+        if (await this.#matches(await this.#writtenBy(item, current, replacement, at !== null), replacement))
+          yield { projectId, key: item.key, requestId, title, kind: 'request', at };
+      }
+  }
+
+  /** Returns what an item would write after the replacement. An edit of a text is merged by lines into the result. */
+  async #writtenBy(
+    { patch, guards, content }: ItemRow,
+    current: string | null,
+    replacement: Replacement,
+    isScheduled: boolean,
+  ): Promise<string | null> {
+    if (patch === null) return content;
+    if (current === null || !isTextGuard(guards)) return valuesWrittenBy(patch);
+    const merged = await this.worker.run('patchContent', {
+      content: (await this.#replace(current, replacement)) ?? current,
+      patch,
+      maxDepth: this.settings.maxDepth,
+      guards: { isScheduled, expected: guards },
+    });
+    return 'content' in merged ? merged.content : null;
+  }
+
+  async #matches(content: string | null, replacement: Replacement): Promise<boolean> {
+    return (await this.#replace(content, replacement)) !== undefined;
+  }
+
+  async #replace(content: string | null | undefined, replacement: Replacement): Promise<string | null | undefined> {
+    return content ? replaceInJson(content, replacement, this.settings.maxContentBytes) : undefined;
+  }
+}
+
+const asInJson = ({ find }: Replacement): string => JSON.stringify(find).slice(1, -1);
+
+const valuesWrittenBy = (patch: string): string =>
+  jsonText(
+    (parseStored(patch) as unknown as readonly PatchStep[]).map((step) =>
+      step.op === 'add' || step.op === 'replace' ? step.value : null,
+    ),
+  );

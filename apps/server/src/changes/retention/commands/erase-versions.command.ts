@@ -1,0 +1,75 @@
+import { changeRequests, undoableChanges } from '../../../content/write-gate/tables/change-request.table';
+import { lastVersionOf } from '../../changesets/changeset.rules';
+import { versionsErased } from '../../../content/configs/config.events';
+import { configSubject } from '../../../content/configs/config.rules';
+import { reject } from '../../../common/problems/rejected';
+import { defineCommand } from '../../../storage/consensus/command';
+import type { StateView } from '../../../storage/consensus/state/state';
+import { requireProject } from '../../../access/projects/project.rules';
+import { systemAdmin } from '../../../access/users/users.permissions';
+import {
+  activeRequestsOf,
+  dependenciesInState,
+  historyRetention,
+  isCheckOutdated,
+  removeContents,
+  undoWindowOf,
+} from '../retention.rules';
+import type { CheckedRemoval, ConfigName, Dependency } from '../retention.rules';
+import { redactedHash } from '../retention.table';
+import { toRanges } from '../version-ranges';
+
+export interface EraseVersions extends CheckedRemoval {
+  readonly versions: readonly number[];
+  /** The dependencies on these versions that the proposer found. With any, the erasure is audited as rejected. */
+  readonly dependencies: readonly Dependency[];
+}
+
+export function requireVersions(state: StateView, config: ConfigName, versions: readonly number[]): void {
+  requireProject(state, config.projectId);
+  const lastVersion = lastVersionOf(state, config);
+  if (lastVersion === 0) reject('config-not-found', `The project has never had a config ${config.key}.`);
+  const unknown = versions.find((version) => version > lastVersion);
+  if (unknown !== undefined) reject('revision-not-found', `Config ${config.key} has no version ${unknown}.`);
+}
+
+function requireUnused(versions: readonly number[], dependencies: readonly Dependency[]): void {
+  const errors = versions.flatMap((version, position) => {
+    const byKind = new Map(dependencies.filter((each) => each.version === version).map((each) => [each.kind, each]));
+    return Array.from(byKind.values(), ({ kind, message }) => ({
+      pointer: `/versions/${position}`,
+      keyword: kind,
+      message: `version ${version} ${message}`,
+    }));
+  });
+  if (errors[0]) reject('version-in-use', { detail: `Nothing was erased: ${errors[0].message}.`, errors });
+}
+
+export const eraseVersions = defineCommand<EraseVersions, null>({
+  type: 'config.erase',
+  version: 1,
+  ...historyRetention,
+  requires: systemAdmin,
+  apply(state, payload, { index, at }) {
+    const { projectId, key, versions } = payload;
+    requireVersions(state, payload, versions);
+    requireUnused(versions, [...payload.dependencies, ...dependenciesInState(state, payload, at)]);
+    if (isCheckOutdated(state, payload)) reject('schema-changed');
+    removeContents(state, payload, toRanges(versions), 'erased', index);
+    // A temporary change keeps its row until it expires. The redaction covers only closed change requests.
+    for (const request of activeRequestsOf(state, projectId))
+      if (payload.itemIndexes.includes(request.contentIndex) && state.of(changeRequests).get(request.id))
+        state.of(changeRequests).put({ ...request, hash: redactedHash, modIndex: index });
+    // The row outlives its undo window, and holds an unsalted hash of the replaced content.
+    const undoable = state.of(undoableChanges).find('config', projectId, key);
+    if (undoable && !undoWindowOf(state, payload, at)) state.of(undoableChanges).delete(undoable.until, projectId, key);
+    state.emit(versionsErased({ projectId, key, versions }));
+    return null;
+  },
+  audit: (payload) => ({
+    subject: configSubject(payload),
+    summary: `erase versions of config ${payload.key}: ${toRanges(payload.versions)
+      .map(([first, last]) => (first === last ? first : `${first}-${last}`))
+      .join(', ')}`,
+  }),
+});

@@ -1,0 +1,146 @@
+import { Injectable } from '@nestjs/common';
+import { isUnreviewableEmergency } from '../change-requests/approvers';
+import { temporaryValues } from '../../content/write-gate/tables/change-request.table';
+import type { RequestContext } from '../../common/http/request-context';
+import { reject, Rejected } from '../../common/problems/rejected';
+import { configs } from '../../content/configs/tables/configs.table';
+import { includesVersion, removedRangesOf } from '../../content/configs/removed-versions.rules';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { History } from '../../storage/consensus/history';
+import { environmentOf } from '../../access/projects/environment.rules';
+import { findProjectLabel } from '../../access/projects/project.rules';
+import { eraseVersions, requireVersions } from './commands/erase-versions.command';
+import { findCopies, findDerivedItems } from './content-copies';
+import type { ContentCopies, Copy } from './content-copies';
+import type { EraseDto, ErasureDto, RemainingCopyDto } from './retention.dto';
+import { activeRequestsOf, environmentIdsOf } from './retention.rules';
+import type { ConfigName } from './retention.rules';
+import { searchDependencies } from './version-dependencies';
+
+const deletionsSql = `SELECT version FROM config_revisions
+  WHERE project_id = $1 AND key = $2 AND version = ANY ($3) AND operation = 'delete'`;
+
+@Injectable()
+export class ErasuresService {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+  ) {}
+
+  /** Returns once the contents are gone from this node's database. */
+  async erase(
+    config: ConfigName,
+    { versions, dryRun = false, find }: EraseDto,
+    context: RequestContext,
+  ): Promise<ErasureDto> {
+    this.consensus.requireSupported(eraseVersions);
+    if (find !== undefined && !dryRun)
+      reject('validation-failed', { errors: [{ pointer: '/find', message: 'requires dryRun' }] });
+    for (;;) {
+      const { payload, response } = await this.#plan(config, versions, context, find);
+      try {
+        if (dryRun) {
+          const outcome = this.consensus.dryRun(eraseVersions, payload, context);
+          if (outcome.status === 'rejected') throw new Rejected(outcome.code, outcome.detail);
+        } else {
+          const { index } = await this.consensus.execute(eraseVersions, payload, context);
+          await this.consensus.waitForFlush(context.deadline, index);
+        }
+        return { ...response, dryRun };
+      } catch (error) {
+        // A change request changed during the search.
+        if (!(error instanceof Rejected) || error.code !== 'schema-changed' || context.deadline.isExpired) throw error;
+      }
+    }
+  }
+
+  async #plan(config: ConfigName, versions: readonly number[], { deadline }: RequestContext, find?: string) {
+    const { projectId, key } = config;
+    const { state, now, appliedIndex: checkedIndex } = this.consensus;
+    requireVersions(state, config, versions);
+    const baseId = environmentOf(state, projectId)?.parentId ?? projectId;
+    const projectIds = [baseId, ...environmentIdsOf(state, baseId)];
+    const environmentIds = environmentIdsOf(state, projectId);
+    // An emergency change keeps its versions only for a reviewer. Without one, a leaked value could never be erased.
+    const requests = activeRequestsOf(state, projectId).filter((request) => !isUnreviewableEmergency(state, request));
+    const findDependencies = searchDependencies(state, config, new Date(now).toISOString(), requests);
+    const unpublished = requests.filter((request) => request.state !== 'published');
+    const itemsInUse = new Set(unpublished.map(({ contentIndex }) => contentIndex));
+    const removed = removedRangesOf(state, config);
+    const { deletion, dependencies, derivedItems, copies, found } = await this.history.at(
+      checkedIndex,
+      deadline,
+      async (transaction) => ({
+        deletion: (await transaction.query<{ version: number }[]>(deletionsSql, [projectId, key, versions])).at(0),
+        dependencies: (await findDependencies(transaction)).filter(({ version }) => versions.includes(version)),
+        derivedItems: await findDerivedItems(transaction, config, versions, environmentIds),
+        copies: await findCopies(transaction, config, versions, projectIds),
+        // A separate search, because the erasure does not clear the items that only `find` matches.
+        found: find === undefined ? undefined : await findCopies(transaction, config, versions, projectIds, find),
+      }),
+    );
+    if (deletion) reject('revision-not-found', `Version ${deletion.version} is a deletion and has no content.`);
+    const matchingItems = copies.items.filter((item) => item.projectId === projectId).map(({ index }) => index);
+    const itemIndexes = [...new Set([...derivedItems, ...matchingItems])].filter(
+      (index) => index <= checkedIndex && !itemsInUse.has(index),
+    );
+    const reported = found ?? copies;
+    const clearedProjectIds = [projectId, ...environmentIds];
+    const items = reported.items.filter(
+      (item) => !clearedProjectIds.includes(item.projectId) || !itemIndexes.includes(item.index),
+    );
+    const onePerKind = new Map(dependencies.map((each) => [`${each.version} ${each.kind}`, each]));
+    return {
+      payload: { projectId, key, versions, dependencies: [...onePerKind.values()], itemIndexes, checkedIndex },
+      response: {
+        versions: [...new Set(versions)].sort((a, b) => a - b),
+        remainingCopies: this.#describeCopies(key, projectIds, { ...reported, items }),
+        isSearchComplete:
+          found?.isComplete ?? (copies.isComplete && !versions.some((version) => includesVersion(removed, version))),
+      },
+    };
+  }
+
+  #describeCopies(key: string, projectIds: readonly string[], copies: ContentCopies): readonly RemainingCopyDto[] {
+    const { state } = this.consensus;
+    const describe = ({ projectId, match }: Copy) => {
+      const { projectName = null, environment = null } = findProjectLabel(state, projectId) ?? {};
+      return { projectId, projectName, environment, match };
+    };
+    const expiries = projectIds
+      .flatMap((projectId) => [...state.withDeleted(temporaryValues).list('byConfig', [projectId, key])])
+      .filter(({ inverse }) => copies.values.some((value) => inverse?.includes(value)))
+      .map(({ projectId, requestId }) => ({ projectId, requestId, match: 'value' as const }));
+    const requests = new Map(
+      [...expiries, ...copies.items].map((copy) => [`${copy.projectId} ${copy.requestId}`, copy]),
+    );
+    return [
+      ...copies.versions
+        .toSorted((a, b) => projectIds.indexOf(a.projectId) - projectIds.indexOf(b.projectId) || a.version - b.version)
+        .map((copy) => ({
+          ...describe(copy),
+          version: copy.version,
+          isCurrent: state.withDeleted(configs).get(copy.projectId, key)?.version === copy.version,
+          requestId: null,
+          returnsOnExpiry: false,
+        })),
+      ...Array.from(requests.values(), (copy) => ({
+        ...describe(copy),
+        version: null,
+        isCurrent: false,
+        requestId: copy.requestId,
+        returnsOnExpiry: expiries.some(
+          ({ projectId, requestId }) => projectId === copy.projectId && requestId === copy.requestId,
+        ),
+      })),
+      ...copies.comments.map((copy) => ({
+        ...describe({ projectId: copy.projectId, match: 'value' }),
+        version: null,
+        isCurrent: false,
+        requestId: copy.requestId,
+        commentId: copy.commentId,
+        returnsOnExpiry: false,
+      })),
+    ];
+  }
+}

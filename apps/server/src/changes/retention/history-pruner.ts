@@ -1,0 +1,185 @@
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit } from '@nestjs/common';
+import { setImmediate } from 'node:timers/promises';
+import { Deadline } from '../../common/deadline';
+import { configs, configTombstones } from '../../content/configs/tables/configs.table';
+import { removedRangesOf } from '../../content/configs/removed-versions.rules';
+import type { VersionRange } from '../../content/configs/removed-versions.rules';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { History } from '../../storage/consensus/history';
+import { LeaderTasks } from '../../storage/consensus/leader-tasks';
+import type { LeaderTask } from '../../storage/consensus/leader-tasks';
+import { lastPrunableVersion, pruneVersions } from './commands/prune-versions.command';
+import type { PruneVersions } from './commands/prune-versions.command';
+import { activeRequestsOf, dependenciesInState } from './retention.rules';
+import type { ConfigName, Dependency } from './retention.rules';
+import { retentionPolicies } from './retention.table';
+import { searchDependencies } from './version-dependencies';
+import { firstGap, toRanges } from './version-ranges';
+
+const passIntervalMs = 5 * 60_000;
+const retryDelayMs = 10_000;
+/** The leader's other tasks wait for a run, so a long pass continues in the next one. */
+const maxRunMs = 200;
+const queryTimeoutMs = 5_000;
+const dayMs = 24 * 60 * 60_000;
+const keysPerStep = 200;
+/** The limits of one command. Each node clears these contents in the transaction that history reads wait for. */
+const maxVersions = 100;
+const maxBytes = 256 * 1024;
+const maxItems = 100;
+
+/** Selects the keys whose given version was replaced at or before a time. */
+const dueKeysSql = `SELECT candidate.key FROM unnest($2::text[], $3::integer[]) AS candidate(key, version)
+  WHERE (SELECT created_at FROM config_revisions
+    WHERE project_id = $1 AND key = candidate.key AND version = candidate.version + 1) <= $4`;
+
+/** Selects the last version of the next piece. A version's age counts from when the next one replaced it. */
+const pieceEndSql = `SELECT max(version) AS last FROM (
+    SELECT version, lead(created_at) OVER ordered AS replaced_at,
+      sum(octet_length(content)) OVER (ordered ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
+    FROM config_revisions WHERE project_id = $1 AND key = $2 AND version BETWEEN $3 AND $4::integer + 1
+    WINDOW ordered AS (ORDER BY version)
+  ) AS revision WHERE replaced_at <= $5 AND coalesce(bytes_before, 0) < ${maxBytes}`;
+
+/** The prefixes and the order match the index `request_items_unpruned`, without which each piece would scan the table. */
+const itemsSql = `SELECT index FROM request_items
+  WHERE left(project_id, 100) = left($1, 100) AND left(key, 200) = left($2, 200)
+    AND project_id = $1 AND key = $2 AND expected_version <= $3 AND content_removed IS NULL
+    AND index <= $4 AND index <> ALL ($5) ORDER BY expected_version LIMIT ${maxItems}`;
+
+/**
+ * Prunes the contents that retention policies no longer keep. A pass starts every five minutes, and whenever a policy
+ * is set. Progress is in the replicated state, so a new leader simply starts a pass of its own.
+ */
+@Injectable()
+export class HistoryPruner implements LeaderTask, OnModuleInit {
+  readonly name = 'prune history';
+  #pass: AsyncGenerator<void, void> | undefined;
+  #lastPass = { atMs: -Infinity, index: 0 };
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+    private readonly tasks: LeaderTasks,
+  ) {}
+
+  onModuleInit(): void {
+    this.tasks.register(this);
+  }
+
+  async perform(): Promise<void> {
+    if (!this.#pass) {
+      const { state, now, appliedIndex } = this.consensus;
+      const [changedPolicy] = state.of(retentionPolicies).changedAfter(this.#lastPass.index);
+      if (!changedPolicy && now - this.#lastPass.atMs < passIntervalMs) return;
+      this.#lastPass = { atMs: now, index: appliedIndex };
+      this.#pass = this.#steps();
+    }
+    try {
+      for (const run = Deadline.after(maxRunMs); this.#pass && !run.isExpired;)
+        if ((await this.#pass.next()).done) this.#pass = undefined;
+    } catch (error) {
+      this.#pass = undefined;
+      this.#lastPass.atMs = this.consensus.now - passIntervalMs + retryDelayMs;
+      throw error;
+    }
+  }
+
+  /** Runs one whole pass without pauses. It is safe to do so alongside the background pass. */
+  async prune(): Promise<void> {
+    for (const pass = this.#steps(); !(await pass.next()).done;);
+  }
+
+  async *#steps(): AsyncGenerator<void, void> {
+    for (const { projectId } of [...this.consensus.state.of(retentionPolicies).all()])
+      for (const table of ['current', 'deleted'] as const)
+        for (
+          let keys = this.#nextKeys(table, projectId);
+          keys.length > 0;
+          keys = this.#nextKeys(table, projectId, keys.at(-1))
+        ) {
+          for (const key of await this.#findDueKeys(projectId, keys)) {
+            while (await this.#prunePiece({ projectId, key })) yield;
+            yield;
+          }
+          await setImmediate();
+          yield;
+        }
+  }
+
+  #nextKeys(table: 'current' | 'deleted', projectId: string, after?: string): readonly string[] {
+    const { state } = this.consensus;
+    const rows = table === 'current' ? state.of(configs) : state.of(configTombstones);
+    const keys: string[] = [];
+    for (const { key } of rows.list('byProject', [projectId], { after })) if (keys.push(key) === keysPerStep) break;
+    return keys;
+  }
+
+  /** Most configs have nothing to prune, which the state shows, or else one query for all of them. */
+  async #findDueKeys(projectId: string, keys: readonly string[]): Promise<readonly string[]> {
+    const { state, now, appliedIndex } = this.consensus;
+    const policy = state.of(retentionPolicies).get(projectId);
+    if (!policy) return [];
+    const at = new Date(now).toISOString();
+    const candidates = keys.flatMap((key) => {
+      const config = { projectId, key };
+      const limit = lastPrunableVersion(state, config, policy.versions);
+      const removed = removedRangesOf(state, config);
+      const range =
+        firstGap(removed, limit) && firstPrunableRange(removed, dependenciesInState(state, config, at), limit);
+      return range ? { key, version: range[0] } : [];
+    });
+    if (candidates.length === 0) return [];
+    const columns = [candidates.map(({ key }) => key), candidates.map(({ version }) => version)];
+    const rows = await this.history.at(appliedIndex, Deadline.after(queryTimeoutMs), (transaction) =>
+      transaction.query<{ key: string }[]>(dueKeysSql, [projectId, ...columns, new Date(now - policy.days * dayMs)]),
+    );
+    return rows.map(({ key }) => key);
+  }
+
+  /** Returns whether it pruned anything. It waits until the previous piece is in the database, which paces the pass. */
+  async #prunePiece(config: ConfigName): Promise<boolean> {
+    const piece = await this.#findPiece(config);
+    return piece !== undefined && (await this.consensus.executeAsSystem(pruneVersions, piece)).result.isPruned;
+  }
+
+  async #findPiece(config: ConfigName): Promise<PruneVersions | undefined> {
+    const { projectId, key } = config;
+    const { state, now, appliedIndex: checkedIndex } = this.consensus;
+    const policy = state.of(retentionPolicies).get(projectId);
+    if (!policy) return undefined;
+    const [removed, limit] = [removedRangesOf(state, config), lastPrunableVersion(state, config, policy.versions)];
+    if (!firstGap(removed, limit)) return undefined;
+    const findDependencies = searchDependencies(state, config, new Date(now).toISOString());
+    const itemsInUse = activeRequestsOf(state, projectId).map(({ contentIndex }) => contentIndex);
+    return this.history.at(checkedIndex, Deadline.after(queryTimeoutMs), async (transaction) => {
+      const query = <Row>(sql: string, ...values: readonly unknown[]) =>
+        transaction.query<Row[]>(sql, [projectId, key, ...values]);
+      const range = firstPrunableRange(removed, await findDependencies(transaction), limit);
+      if (!range) return undefined;
+      const [first, cutoff] = [range[0], new Date(now - policy.days * dayMs)];
+      const [end] = await query<{ last: number | null }>(
+        pieceEndSql,
+        first,
+        Math.min(range[1], first + maxVersions - 1),
+        cutoff,
+      );
+      if (!end?.last) return undefined;
+      const items = await query<{ index: string }>(itemsSql, end.last, checkedIndex, itemsInUse);
+      return {
+        projectId,
+        key,
+        range: [first, end.last],
+        itemIndexes: items.map(({ index }) => Number(index)),
+        checkedIndex,
+      };
+    });
+  }
+}
+
+const firstPrunableRange = (
+  removed: readonly VersionRange[],
+  dependencies: readonly Dependency[],
+  limit: number,
+): VersionRange | undefined => firstGap([...removed, ...toRanges(dependencies.map(({ version }) => version))], limit);

@@ -1,0 +1,13 @@
+import type { Feature } from '../../storage/consensus/command.registry';
+import { eraseVersions } from './commands/erase-versions.command';
+import { pruneVersions } from './commands/prune-versions.command';
+import { setRetention } from './commands/set-retention.command';
+import { contentRemovals, retentionPolicies, retentionProjectRef } from './retention.table';
+
+export const retentionFeature: Feature = {
+  tables: [retentionPolicies, contentRemovals],
+  references: [retentionProjectRef],
+  commands: [setRetention, pruneVersions, eraseVersions],
+  tags: { Retention: 'Pruning and erasing the contents of old versions.' },
+  module: async () => (await import('./retention.module.js')).RetentionModule,
+};

@@ -1,0 +1,77 @@
+import type { ReferenceDefinition } from '../../storage/consensus/state/table-definition';
+import { defineHistory, defineTable } from '../../storage/consensus/state/table-definition';
+import type { ProjectEntity } from '../../access/projects/project.entity';
+import { projects } from '../../access/projects/projects.table';
+import { ContentRemovalEntity, RetentionPolicyEntity } from './retention.entity';
+
+export const retentionPolicies = defineTable<RetentionPolicyEntity>()({
+  name: 'retention_policies',
+  entity: RetentionPolicyEntity,
+  originalColumns: ['projectId', 'versions', 'days', 'modIndex'],
+  key: ['projectId'],
+  indexes: { byProject: ['projectId'] },
+});
+
+export const retentionProjectRef: ReferenceDefinition<RetentionPolicyEntity, ProjectEntity> = {
+  from: retentionPolicies,
+  index: 'byProject',
+  to: projects,
+  onDelete: 'cascade',
+};
+
+/** Replaces the hash of a change request whose values were removed. */
+export const redactedHash = '0'.repeat(64);
+
+/** `erased` replaces `pruned` but not the reverse, so the result does not depend on the order of the removals. */
+const ofKey = `key = $2 AND (content_removed IS NULL OR content_removed = 'pruned' AND $5 = 'erased')`;
+const ofConfig = `project_id = $1 AND ${ofKey}`;
+const indexOfVersion = (version: string): string =>
+  `(SELECT mod_index FROM config_revisions WHERE project_id = $1 AND key = $2 AND version = ${version})`;
+
+/**
+ * Clears every history column that holds values of the versions:
+ *
+ * - The hash of a closed change request is unsalted, so it could confirm a guess.
+ * - The reason for an automatic halt quotes an instance's error, which can quote the config.
+ * - A takeover is used only to undo its write. Temporary changes pass original values on to each other, so an erased
+ *   value can be in any later takeover.
+ */
+const redactionSql = `WITH revisions AS (
+    UPDATE config_revisions SET content = NULL, content_removed = $5::text
+    WHERE ${ofConfig} AND version BETWEEN $3::integer AND $4::integer AND operation <> 'delete'
+  ), items AS (
+    UPDATE request_items SET content = NULL, patch = NULL, guards = NULL, content_removed = $5
+    WHERE (project_id = $1 OR project_id = ANY ($8::text[])) AND ${ofKey} AND index = ANY ($6::bigint[])
+  ), hashes AS (
+    UPDATE closed_requests SET hash = '${redactedHash}' WHERE content_index = ANY ($6)
+      AND opened_index = ANY (ARRAY(SELECT opened_index FROM request_events WHERE index = ANY ($6)))
+  ), halts AS (
+    UPDATE rollout_events SET reason = 'The reason was erased, because it may have quoted an erased value.'
+    WHERE $5 = 'erased' AND type = 'halted' AND actor_id IS NULL AND index < $7::bigint
+      AND request_id = ANY (ARRAY(SELECT request_id FROM request_events WHERE index = ANY ($6) AND type IN ('opened', 'edited')))
+  )
+  UPDATE takeovers SET inverse = NULL, content_removed = $5
+  WHERE ${ofConfig} AND index >= ${indexOfVersion('$3')} AND index < $7::bigint
+    AND ($5 = 'erased' OR index <= ${indexOfVersion('$4 + 1')})`;
+
+/** Converts a JSON list of numbers or IDs to a PostgreSQL array. */
+const toArray = (list: string): string => `{${list.slice(1, -1)}}`;
+
+export const contentRemovals = defineHistory<ContentRemovalEntity>({
+  name: 'content_removals',
+  entity: ContentRemovalEntity,
+  key: ['index', 'firstVersion'],
+  redactionOf: ({ projectId, key, firstVersion, lastVersion, reason, itemIndexes, index, environmentIds }) => ({
+    text: redactionSql,
+    values: [
+      projectId,
+      key,
+      firstVersion,
+      lastVersion,
+      reason,
+      toArray(itemIndexes),
+      index,
+      toArray(environmentIds),
+    ].map(String),
+  }),
+});

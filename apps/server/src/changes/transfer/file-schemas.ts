@@ -1,0 +1,45 @@
+import { pointerOf } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
+import type { InputError } from '../../common/problems/rejected';
+import { reject } from '../../common/problems/rejected';
+import type { StateView } from '../../storage/consensus/state/state';
+import { schemas } from '../../content/schemas/schemas.table';
+import { isSameValue } from './same-value';
+
+/** The limit on the total size of new schemas, because they are held in memory until they are created. */
+const maxNewSchemaChars = 16 * 1024 ** 2;
+
+/** Compares the schemas in a file with the stored schemas of the same name. */
+export class FileSchemas {
+  readonly #newSchemas = new Map<string, JsonValue>();
+  readonly #conflicts: InputError[] = [];
+  #characters = 0;
+
+  constructor(private readonly state: () => StateView) {}
+
+  /** `text` is the canonical JSON of `content`. */
+  add(name: string, content: JsonValue, text: string): void {
+    const stored = this.state().of(schemas).find('name', name);
+    if (!stored) {
+      this.#characters += text.length;
+      if (this.#characters > maxNewSchemaChars)
+        reject(
+          'payload-too-large',
+          `The file has more than ${maxNewSchemaChars} characters of new schemas. Create them before importing.`,
+        );
+      this.#newSchemas.set(name, content);
+    } else if (!isSameValue(stored.content, text)) {
+      const message = `differs from the existing schema with this name (version ${stored.version})`;
+      this.#conflicts.push({ pointer: pointerOf(['schemas', name]), message });
+    }
+  }
+
+  /**
+   * Returns the schemas that do not exist yet. Rejects if a schema in the file differs from the stored schema of that
+   * name.
+   */
+  requireNoConflicts(): ReadonlyMap<string, JsonValue> {
+    if (this.#conflicts.length > 0) reject('import-differs', { errors: this.#conflicts });
+    return this.#newSchemas;
+  }
+}

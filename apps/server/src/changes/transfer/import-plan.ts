@@ -1,0 +1,116 @@
+import type { ChangeInput } from '../changesets/change-input';
+import { JsonText, pointerOf } from '@config-guardian/values';
+import { maxErrors } from '../../common/problems/input-errors';
+import type { InputError } from '../../common/problems/rejected';
+import { reject } from '../../common/problems/rejected';
+import { TimeSlicer } from '../../common/time-slicer';
+import { configs } from '../../content/configs/tables/configs.table';
+import type { StateView } from '../../storage/consensus/state/state';
+import { schemas } from '../../content/schemas/schemas.table';
+import { hasTemplates } from '../../content/secret-values/secret.rules';
+import { templatesIn } from '../../content/secret-values/templates';
+import { isSameValue } from './same-value';
+import type { SpooledConfig, SpooledConfigs } from './spooled-configs';
+
+/** How to handle a config that already exists with different content or a different schema. */
+export const conflictRules = ['fail', 'skip', 'replace'] as const;
+export type ConflictRule = (typeof conflictRules)[number];
+
+const skipStep = 0;
+const createStep = -1;
+
+/** The changes that an import must make. Configs that are not in the file are left unchanged. */
+export class ImportPlan {
+  /** For each config in the file: `skipStep`, `createStep`, or the version to replace. */
+  readonly #steps: number[] = [];
+  readonly #conflicts: InputError[] = [];
+
+  constructor(
+    private readonly projectId: string,
+    private readonly file: SpooledConfigs,
+    /** The names of the schemas that will be created before any config. */
+    private readonly schemasToCreate: ReadonlySet<string>,
+    private readonly state: () => StateView,
+  ) {}
+
+  /** One error for each existing config that differs from the file. */
+  get conflicts(): readonly InputError[] {
+    return this.#conflicts;
+  }
+
+  /**
+   * Compares the file with the project's current state. Rejects a config whose schema is neither stored nor in the
+   * file.
+   */
+  async build(onConflict: ConflictRule): Promise<void> {
+    const timeSlicer = new TimeSlicer();
+    const unknownSchemaErrors: InputError[] = [];
+    for await (const config of this.file) {
+      if (this.#schemaIdOf(config) === undefined)
+        unknownSchemaErrors.push({
+          pointer: pointerOf(['configs', config.key, 'schema']),
+          message: 'refers to a schema that does not exist and is not in the file',
+        });
+      if (unknownSchemaErrors.length === maxErrors) break;
+      this.#steps.push(this.#stepFor(config, onConflict));
+      await timeSlicer.next();
+    }
+    if (unknownSchemaErrors.length > 0) reject('schema-not-found', { errors: unknownSchemaErrors });
+  }
+
+  async *[Symbol.asyncIterator](): AsyncGenerator<ChangeInput, void> {
+    const { projectId } = this;
+    let index = 0;
+    for await (const config of this.file) {
+      const step = this.#steps[index++] ?? skipStep;
+      if (step === skipStep) continue;
+      const fields = {
+        projectId,
+        key: config.key,
+        schemaId: this.#schemaIdOf(config) ?? '',
+        content: new JsonText(config.content),
+        hasTemplates: this.#hasTemplates(config),
+      };
+      // Keep the spread last. V8 creates a hidden class for every object that has properties after a spread, and frees
+      // it only in a full garbage collection.
+      yield step === createStep
+        ? { operation: 'create', ...fields }
+        : { operation: 'update', expectedVersion: step, ...fields };
+    }
+  }
+
+  #stepFor(config: SpooledConfig, onConflict: ConflictRule): number {
+    const current = this.state().of(configs).get(this.projectId, config.key);
+    // The changeset checks the version when it is applied, so no concurrent change is overwritten.
+    const { expectedVersion = current?.version } = config;
+    const writeStep = expectedVersion ?? createStep;
+    if (!current) return writeStep;
+    const hasOtherSchema = current.schemaId !== this.#schemaIdOf(config);
+    const activatesTemplates = config.hasTemplates && !hasTemplates(current) && templatesIn(config.content).length > 0;
+    if (!hasOtherSchema && !activatesTemplates && isSameValue(current.content, config.content)) return skipStep;
+    if (onConflict === 'skip') return skipStep;
+    if (onConflict === 'fail' && this.#conflicts.length < maxErrors) {
+      const conflict = hasOtherSchema
+        ? 'already exists with a different schema'
+        : 'already exists with different content';
+      const message = `${conflict} (version ${current.version})`;
+      this.#conflicts.push({ pointer: pointerOf(['configs', config.key]), message, currentVersion: current.version });
+    }
+    return writeStep;
+  }
+
+  /**
+   * Files of earlier releases have no flag, so without it a `$template` is plain data. A config that already has
+   * templates is an exception: replacing it follows the rule for ordinary writes.
+   */
+  #hasTemplates(config: SpooledConfig): boolean | undefined {
+    if (config.hasTemplates) return true;
+    return hasTemplates(this.state().of(configs).get(this.projectId, config.key)) ? undefined : false;
+  }
+
+  /** A schema that is not stored yet is identified by its name. */
+  #schemaIdOf({ schema }: SpooledConfig): string | undefined {
+    const stored = this.state().of(schemas).find('name', schema);
+    return stored?.id ?? (this.schemasToCreate.has(schema) ? schema : undefined);
+  }
+}

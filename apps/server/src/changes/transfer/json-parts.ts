@@ -1,0 +1,159 @@
+import { endOfString, startPosition, malformedAt, positionOf, assertValidSyntax } from '@config-guardian/values';
+import type { TextPosition } from '@config-guardian/values';
+import { reject } from '../../common/problems/rejected';
+import type { FilePart } from './file-part';
+import { maxPartChars, sections } from './file-part';
+
+/** Characters of context kept around a syntax error to explain it. */
+const errorContextChars = 1_000;
+
+/**
+ * Splits streaming JSON into its parts (see `FilePart`). It only finds where each part ends; the parts are parsed
+ * later. Throws `MalformedJson`.
+ */
+export async function* jsonParts(chunks: AsyncIterable<string>): AsyncGenerator<FilePart, void> {
+  const reader = new JsonStreamReader(chunks);
+  for await (const name of reader.fieldNames()) {
+    if (!sections.has(name) || (await reader.peek()) !== '{') yield { path: [name], ...(await reader.value([name])) };
+    else
+      for await (const entryName of reader.fieldNames())
+        yield { path: [name, entryName], ...(await reader.value([name, entryName])) };
+  }
+  if ((await reader.peek()) !== undefined) await reader.fail('the end of the text');
+}
+
+/** Reads JSON from a stream one field at a time, buffering little more than the current value. */
+class JsonStreamReader {
+  readonly #chunks: AsyncIterator<string>;
+  #text = '';
+  #offset = 0;
+  #bufferStart: TextPosition = startPosition;
+  /** The last offset that was converted to a line and column. Counting resumes from there. */
+  #lastLocated = { at: 0, position: startPosition };
+
+  constructor(chunks: AsyncIterable<string>) {
+    this.#chunks = chunks[Symbol.asyncIterator]();
+  }
+
+  /** Yields the field names of an object. The caller must read each value before requesting the next name. */
+  async *fieldNames(): AsyncGenerator<string, void> {
+    await this.#expect('{', 'a config file in JSON (starting with {) or YAML,');
+    if ((await this.peek()) === '}') return this.#advance();
+    for (;;) {
+      if ((await this.peek()) !== '"') await this.fail('a member name in double quotes');
+      const { text, position } = await this.value([]);
+      await this.#expect(':', "':'");
+      assertValidSyntax(text, position);
+      yield JSON.parse(text) as string;
+      if ((await this.peek()) === '}') return this.#advance();
+      await this.#expect(',', "',' or '}'");
+    }
+  }
+
+  /** Reads the text of the next value. */
+  async value(path: readonly string[]): Promise<Omit<FilePart, 'path'>> {
+    const first = await this.peek();
+    if (first === undefined || first === '}' || first === ',') await this.fail('a value');
+    this.#discardConsumed();
+    const [position, from] = [this.#locate(), this.#offset];
+    const scan: ValueScan = { at: from, depth: 0 };
+    let isComplete = scanToEnd(this.#text, scan);
+    while (!isComplete && (await this.#doubleFrom(from))) {
+      if (this.#text.length - from > maxPartChars)
+        reject('payload-too-large', `/${path.join('/')} is longer than ${maxPartChars} characters.`);
+      isComplete = scanToEnd(this.#text, scan);
+    }
+    this.#offset = isComplete ? scan.at : this.#text.length;
+    const text = this.#text.slice(from, this.#offset);
+    // The value is unterminated, so let the parser report the exact error.
+    if (!isComplete) assertValidSyntax(text, position);
+    return { text, position };
+  }
+
+  /** Returns the next non-whitespace character without consuming it, or undefined at the end. */
+  async peek(): Promise<string | undefined> {
+    for (;;) {
+      for (; this.#offset < this.#text.length; this.#offset++) {
+        const char = this.#text.charAt(this.#offset);
+        if (char !== ' ' && char !== '\n' && char !== '\r' && char !== '\t') return char;
+      }
+      this.#discardConsumed();
+      if (!(await this.#readChunk())) return undefined;
+    }
+  }
+
+  async fail(expected: string): Promise<never> {
+    // Read ahead, because the following text helps to diagnose the error.
+    while (this.#text.length - this.#offset < errorContextChars && (await this.#readChunk()));
+    throw malformedAt(this.#text, this.#offset, expected, this.#bufferStart);
+  }
+
+  async #expect(char: string, expected: string): Promise<void> {
+    if ((await this.peek()) !== char) await this.fail(expected);
+    this.#advance();
+  }
+
+  #locate(): TextPosition {
+    const { at, position: previous } = this.#lastLocated;
+    const position = positionOf(this.#text.slice(at, this.#offset), this.#offset - at, previous);
+    this.#lastLocated = { at: this.#offset, position };
+    return position;
+  }
+
+  #advance(): void {
+    this.#offset += 1;
+  }
+
+  async #readChunk(): Promise<boolean> {
+    const { done, value } = await this.#chunks.next();
+    if (done === true) return false;
+    this.#text += value;
+    return true;
+  }
+
+  /** Doubles the text buffered after `from`, so that a long value is rescanned only a few times, not once per chunk. */
+  async #doubleFrom(from: number): Promise<boolean> {
+    const targetLength = 2 * (this.#text.length - from);
+    if (!(await this.#readChunk())) return false;
+    while (this.#text.length - from < targetLength && (await this.#readChunk()));
+    return true;
+  }
+
+  #discardConsumed(): void {
+    if (this.#offset < 64 * errorContextChars) return;
+    const from = this.#offset - errorContextChars;
+    this.#bufferStart = positionOf(this.#text, from, this.#bufferStart);
+    this.#text = this.#text.slice(from);
+    this.#offset = errorContextChars;
+    this.#lastLocated = { at: 0, position: this.#bufferStart };
+  }
+}
+
+/** The state of the scan for the end of a value. */
+interface ValueScan {
+  at: number;
+  depth: number;
+}
+
+const whiteSpace = new Set([0x20, 0x0a, 0x0d, 0x09]);
+
+/** Advances to just after the value. Returns false if the buffered text ends first. */
+function scanToEnd(text: string, scan: ValueScan): boolean {
+  for (; scan.at < text.length; scan.at++) {
+    const char = text.charCodeAt(scan.at);
+    const isClosing = char === 0x7d || char === 0x5d;
+    if (char === 0x22) {
+      const end = endOfString(text, scan.at);
+      // The string will be scanned again when more text has arrived.
+      if (end >= text.length) return false;
+      scan.at = end;
+    } else if (char === 0x7b || char === 0x5b) scan.depth += 1;
+    else if (scan.depth === 0 && (isClosing || char === 0x2c || whiteSpace.has(char))) return true;
+    else if (isClosing) scan.depth -= 1;
+    if (scan.depth === 0 && (isClosing || char === 0x22)) {
+      scan.at += 1;
+      return true;
+    }
+  }
+  return false;
+}

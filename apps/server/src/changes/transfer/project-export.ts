@@ -1,0 +1,71 @@
+import { Injectable } from '@nestjs/common';
+import type { Response } from 'express';
+import { pipeline, Readable } from 'node:stream';
+import { applyChangeset } from '../changesets/commands/apply-changeset.command';
+import type { ConfigEntity } from '../../content/configs/tables/config.entity';
+import { configs } from '../../content/configs/tables/configs.table';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { parseProjectName } from '../../access/projects/environment.rules';
+import { requireProject } from '../../access/projects/project.rules';
+import { closureOf } from '../../content/schemas/schema.rules';
+import { hasTemplates } from '../../content/secret-values/secret.rules';
+import type { FileFormat, ProjectFile } from './project-file';
+import { jsonFile, yamlFile } from './project-file';
+import type { YamlEntry } from './yaml-messages';
+import { YamlThread } from './yaml-thread';
+
+const contentTypes: Readonly<Record<FileFormat, string>> = {
+  json: 'application/json; charset=utf-8',
+  yaml: 'application/yaml; charset=utf-8',
+};
+
+/** Streams a project's configs as a file suitable for version control. */
+@Injectable()
+export class ProjectExport {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly yaml: YamlThread,
+  ) {}
+
+  /** The response keeps streaming after this returns. A later error can only abort it. */
+  send(projectId: string, prefix: string, format: FileFormat, response: Response): void {
+    this.consensus.requireSupported(applyChangeset);
+    const { appliedIndex } = this.consensus;
+    const file = this.#snapshot(projectId, prefix);
+    const name = file.project.replace(/[^\w.-]+/g, '-');
+    response.set({
+      'Content-Type': contentTypes[format],
+      'Content-Disposition': `attachment; filename="${name}.${format}"`,
+      'Cache-Control': 'private, no-store',
+      'X-Config-Index': String(appliedIndex),
+    });
+    if (response.req.method === 'HEAD') return void response.end();
+    const text = format === 'json' ? jsonFile(file) : yamlFile(file, this.yaml);
+    // Errors are ignored: either the client has disconnected, or it can tell that the file is truncated.
+    pipeline(Readable.from(text), response, () => undefined);
+  }
+
+  /** Captures the rows synchronously. They are immutable, so even a slow client gets a consistent snapshot. */
+  #snapshot(projectId: string, prefix: string): ProjectFile {
+    const { state } = this.consensus;
+    const rows = [...state.of(configs).list('byProject', [projectId], { prefix })];
+    const usedSchemaIds = new Set(rows.map(({ schemaId }) => schemaId));
+    const schemaContentsByName = new Map(
+      [...usedSchemaIds].flatMap((id) => closureOf(state, id)).map(({ name, content }) => [name, content]),
+    );
+    const schemaNamesById = new Map([...usedSchemaIds].map((id) => [id, closureOf(state, id)[0]?.name ?? '']));
+    const configOf = ({ key, schemaId, content, secrets = null }: ConfigEntity): YamlEntry => [
+      key,
+      `{"schema":${JSON.stringify(schemaNamesById.get(schemaId))},${hasTemplates({ secrets }) ? '"hasTemplates":true,' : ''}"content":${content}}`,
+    ];
+    return {
+      project: parseProjectName(requireProject(state, projectId)).name,
+      schemas: [...schemaContentsByName].sort(([a], [b]) => (a < b ? -1 : 1)),
+      configs: {
+        *[Symbol.iterator]() {
+          for (const row of rows) yield configOf(row);
+        },
+      },
+    };
+  }
+}

@@ -1,0 +1,174 @@
+import { canonicalText, isJsonObject, parseStored } from '@config-guardian/values';
+import { reject } from '../../common/problems/rejected';
+import { type FilePart, maxPartChars, sections } from './file-part';
+import type { RetainedAnchor } from './yaml-messages';
+import type { YamlThread } from './yaml-thread';
+
+/** Limits the total size of anchored values, which are held in memory while the file is read. */
+const maxAnchorChars = 16 * 1024 ** 2;
+
+/** The anchors defined so far in a YAML file, which later entries may reference. */
+class YamlAnchors {
+  readonly #anchors = new Map<string, RetainedAnchor>();
+  #characters = 0;
+
+  get remainingChars(): number {
+    return maxAnchorChars - this.#characters;
+  }
+
+  add(anchors: readonly RetainedAnchor[]): void {
+    for (const anchor of anchors) {
+      const [name, text] = anchor;
+      this.#characters += (text?.length ?? 0) - (this.#anchors.get(name)?.[1]?.length ?? 0);
+      this.#anchors.set(name, anchor);
+    }
+  }
+
+  /** Returns the anchors that these texts might reference. A plain string such as `a *b` also looks like an alias. */
+  referencedBy(texts: readonly string[]): readonly RetainedAnchor[] {
+    if (this.#anchors.size === 0) return [];
+    const referenced = new Set<RetainedAnchor>();
+    for (const text of texts)
+      for (const [, name = ''] of text.matchAll(/\*([^\s,[\]{}]+)/g)) {
+        const anchor = this.#anchors.get(name);
+        if (anchor) referenced.add(anchor);
+      }
+    return [...referenced];
+  }
+}
+
+/** Lines that form a complete YAML mapping: a top-level field, or one entry of a section. */
+interface Mapping {
+  readonly section: string | null;
+  readonly line: number;
+  text: string;
+}
+
+const singleLineHint = ' (the file has only one line: curl -d strips line breaks, so use --data-binary)';
+/**
+ * The batch size for the worker. The results of larger batches would be promoted to V8's old generation, which is
+ * rarely garbage collected.
+ */
+const batchChars = 64 * 1024;
+
+/**
+ * Splits streaming YAML into its parts (see `FilePart`), based on indentation. Rejects with `malformed-file` and the
+ * line of the error.
+ */
+export async function* yamlParts(chunks: AsyncIterable<string>, thread: YamlThread): AsyncGenerator<FilePart, void> {
+  const anchors = new YamlAnchors();
+  const file = { lines: 0 };
+  let [batch, characters] = [[] as Mapping[], 0];
+  async function* parseBatch(): AsyncGenerator<FilePart, void> {
+    const texts = batch.map(({ text }) => text);
+    const parsed = await thread.read(texts, anchors.referencedBy(texts), anchors.remainingChars);
+    for (const [index, mapping] of parsed.entries()) {
+      const { section, line } = batch[index] as Mapping;
+      if ('line' in mapping)
+        rejectYaml(
+          `${mapping.message}${file.lines === 1 ? singleLineHint : ''}`,
+          line + mapping.line - 1,
+          mapping.column,
+        );
+      for (const [name, value] of mapping.entries) yield* partsOf(section, name, value, line);
+      anchors.add(mapping.anchors);
+    }
+    [batch, characters] = [[], 0];
+  }
+  for await (const mapping of mappingsOf(linesOf(chunks, file), file)) {
+    batch.push(mapping);
+    characters += mapping.text.length;
+    if (characters >= batchChars) yield* parseBatch();
+  }
+  if (batch.length > 0) yield* parseBatch();
+}
+
+/** A section can also be written inline, such as `configs: {}`. */
+function* partsOf(section: string | null, name: string, text: string, line: number): Generator<FilePart, void> {
+  const position = { line, column: 1, offset: 0 };
+  const value = section === null && sections.has(name) ? parseStored(text) : null;
+  if (isJsonObject(value))
+    for (const entryName of Object.keys(value))
+      yield { path: [name, entryName], text: canonicalText(value[entryName] ?? null), position };
+  else yield { path: section === null ? [name] : [section, name], text, position };
+}
+
+const multipleDocumentsMessage = 'Only one YAML document is allowed, but another one starts';
+const sectionHeader = /^(["']?)(schemas|configs)\1\s*:\s*(?:#.*)?$/;
+const documentMarker = /^(?:(?:---|\.\.\.)(?:\s+#.*)?|%\w+ .*)$/;
+/**
+ * Matches lines that continue the previous entry without further indentation: list items, the value of an explicit key,
+ * and closing brackets.
+ */
+const continuationLine = /^(?:[-:](?:\s|$)|[}\]])/;
+/** A Git merge conflict marker at the start of a line. No valid YAML looks like this. */
+const conflictMarker = /^(?:<{7}|={7}|>{7})(?: |$)/;
+
+async function* mappingsOf(lines: AsyncIterable<string>, file: { lines: number }): AsyncGenerator<Mapping, void> {
+  let mapping: Mapping | undefined;
+  let section: string | null = null;
+  let isDocumentEnded = false;
+  /** The indentation of the top-level fields and of the current section's entries. */
+  let [topLevelIndent, entryIndent] = [undefined as number | undefined, undefined as number | undefined];
+  for await (const text of lines) {
+    const line = ++file.lines;
+    const indent = text.search(/[^ ]/);
+    const trimmed = text.trim();
+    if (indent === 0 && conflictMarker.test(text))
+      rejectYaml('Unresolved merge conflict marker: keep the lines of one side', line);
+    const isBlank = trimmed === '' || trimmed.startsWith('#');
+    if (!isBlank && indent === 0 && documentMarker.test(trimmed)) {
+      if (topLevelIndent !== undefined && !trimmed.startsWith('...')) rejectYaml(multipleDocumentsMessage, line);
+      isDocumentEnded ||= topLevelIndent !== undefined;
+      continue;
+    }
+    if (!isBlank && isDocumentEnded) rejectYaml(multipleDocumentsMessage, line);
+    if (!isBlank && (topLevelIndent === undefined || (indent <= topLevelIndent && !continuationLine.test(trimmed)))) {
+      if (/^ *\t/.test(text)) rejectYaml('YAML must be indented with spaces, but found a tab', line);
+      if (mapping) yield mapping;
+      topLevelIndent ??= indent;
+      entryIndent = undefined;
+      section = sectionHeader.exec(trimmed)?.[2] ?? null;
+      mapping = section === null ? { section, line, text: '' } : undefined;
+    } else if (
+      !isBlank &&
+      section !== null &&
+      (entryIndent === undefined || (indent <= entryIndent && !continuationLine.test(trimmed)))
+    ) {
+      if (mapping) yield mapping;
+      entryIndent ??= indent;
+      mapping = { section, line, text: '' };
+    }
+    if (!mapping) continue;
+    mapping.text += `${text}\n`;
+    if (mapping.text.length > maxPartChars)
+      rejectYaml(`The entry is longer than ${maxPartChars} characters`, mapping.line);
+  }
+  if (mapping) yield mapping;
+}
+
+async function* linesOf(chunks: AsyncIterable<string>, file: { readonly lines: number }): AsyncGenerator<string, void> {
+  let [partialLine, characters] = [[] as string[], 0];
+  /** A trailing CR, whose LF may arrive in the next chunk. */
+  let pendingCr = '';
+  for await (const chunk of chunks) {
+    const text = pendingCr + chunk;
+    pendingCr = text.endsWith('\r') ? '\r' : '';
+    const lines = text.slice(0, text.length - pendingCr.length).split(/\r\n|\n|\r/);
+    const last = lines.pop() ?? '';
+    for (const line of lines) {
+      yield partialLine.join('') + line;
+      [partialLine, characters] = [[], 0];
+    }
+    partialLine.push(last);
+    characters += last.length;
+    if (characters > maxPartChars) rejectYaml(`The entry is longer than ${maxPartChars} characters`, file.lines + 1);
+  }
+  yield partialLine.join('');
+  if (pendingCr !== '') yield '';
+}
+
+function rejectYaml(message: string, line: number, column: number | null = null): never {
+  const location = column === null ? `line ${line}` : `line ${line}, column ${column}`;
+  return reject('malformed-file', `${message}, at ${location}.`);
+}

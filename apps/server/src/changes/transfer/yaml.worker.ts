@@ -1,0 +1,4 @@
+import { handleJobs } from '../../common/threads/thread-messages';
+import { handleYamlRequest } from './yaml-messages';
+
+handleJobs(handleYamlRequest);

@@ -1,0 +1,83 @@
+import { Injectable } from '@nestjs/common';
+import type { RequestContext } from '../../common/http/request-context';
+import { configs } from '../../content/configs/tables/configs.table';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { History } from '../../storage/consensus/history';
+import { projects } from '../../access/projects/projects.table';
+import { protectionOf } from '../../access/projects/protection.rules';
+import { ChangesetHistory } from '../changesets/changeset-history';
+import { lastVersionOf } from '../changesets/changeset.rules';
+import type { PartlyUndoneDto } from '../changesets/changesets.dto';
+import type { DryRunItem } from '../changesets/dry-run-item';
+import { UndoPlans } from './undo-plans';
+import { Rejected } from '../../common/problems/rejected';
+
+/** Selects the approved changeset that created a config version. */
+const approvedChangesetSql = `SELECT c.id FROM config_revisions r JOIN changesets c ON c.index = r.mod_index
+  WHERE r.project_id = $1 AND r.key = $2 AND r.version = $3
+    AND EXISTS (SELECT FROM request_events e WHERE e.request_id = c.id AND e.type = 'approved')`;
+
+/** Warns about writes that undo only part of an approved changeset, and so leave a state that no reviewer has seen. */
+@Injectable()
+export class PartialUndos {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+    private readonly changesets: ChangesetHistory,
+    private readonly plans: UndoPlans,
+  ) {}
+
+  /** Adds `partlyUndoes` to the results of a dry run that is not an emergency change. */
+  async addWarnings(items: readonly DryRunItem[], context: RequestContext): Promise<readonly DryRunItem[]> {
+    const warnings = new Map<string, PartlyUndoneDto | undefined>();
+    const results: DryRunItem[] = [];
+    for (const item of items) {
+      const id = this.#isUndoWithoutApproval(item) ? await this.#findApprovedChangeset(item, context) : undefined;
+      if (id !== undefined && !warnings.has(id)) warnings.set(id, await this.#findRemainder(id, items, context));
+      const partlyUndoes = id === undefined ? undefined : warnings.get(id);
+      results.push(partlyUndoes ? { ...item, partlyUndoes } : item);
+    }
+    return results;
+  }
+
+  /** The dry run has applied the write policy, which lets nothing but an undo into a protected project. */
+  #isUndoWithoutApproval({ projectId, errors, version, previousVersion }: DryRunItem): boolean {
+    return (
+      errors.length === 0 && version !== previousVersion && protectionOf(this.consensus.state, projectId) !== undefined
+    );
+  }
+
+  async #findApprovedChangeset(item: DryRunItem, { deadline }: RequestContext): Promise<string | undefined> {
+    const { state, appliedIndex } = this.consensus;
+    const version = state.of(configs).get(item.projectId, item.key)?.sameSince ?? lastVersionOf(state, item);
+    const [row] = await this.history.at(appliedIndex, deadline, (transaction) =>
+      transaction.query<{ id: string }[]>(approvedChangesetSql, [item.projectId, item.key, version]),
+    );
+    return row?.id;
+  }
+
+  async #findRemainder(
+    changesetId: string,
+    written: readonly DryRunItem[],
+    context: RequestContext,
+  ): Promise<PartlyUndoneDto | undefined> {
+    const { index, title, items } = await this.changesets.findUnfiltered(changesetId, context.deadline);
+    const others = items.filter(
+      ({ projectId, key }) =>
+        this.consensus.state.of(projects).get(projectId) &&
+        !written.some((item) => item.projectId === projectId && item.key === key),
+    );
+    const remainingConfigs = await this.plans.plan({ index, changesetId, items: others }, context).then(
+      (plan) => plan.items.length,
+      (error: unknown) => {
+        if (!(error instanceof Rejected) || error.code !== 'version-gone') throw error;
+        // Without the old contents, the change is assumed to remain in every other config that it wrote.
+        return others.filter(({ version, previousVersion }) => version !== previousVersion).length;
+      },
+    );
+    if (remainingConfigs === 0) return undefined;
+    const remainder = remainingConfigs === 1 ? '1 other config' : `${remainingConfigs} other configs`;
+    const message = `This undoes only part of the approved change "${title}", which stays in ${remainder}. No reviewer has approved that combination.`;
+    return { changesetId, title, remainingConfigs, message };
+  }
+}

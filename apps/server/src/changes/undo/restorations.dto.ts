@@ -1,0 +1,97 @@
+import { ApiPropertyOptional } from '@nestjs/swagger';
+import {
+  ArrayMaxSize,
+  ArrayNotEmpty,
+  IsArray,
+  IsBoolean,
+  IsInt,
+  IsString,
+  Matches,
+  Max,
+  Min,
+  ValidateIf,
+} from 'class-validator';
+import { IsTimestamp } from '../../storage/audit/is-timestamp';
+import { ProposedChangesDto } from './proposed-changes.dto';
+import { keyPattern } from '../../content/configs/config.rules';
+
+const maxKeys = 1_000;
+
+export class RestoreDto {
+  @ApiPropertyOptional({
+    format: 'date-time',
+    example: '2026-01-31T12:00:00Z',
+    description: 'The point in time to restore to. Required unless you send `index`.',
+  })
+  @ValidateIf(({ index }: RestoreDto) => index === undefined)
+  @IsTimestamp()
+  readonly at?: string;
+
+  @ApiPropertyOptional({
+    type: 'integer',
+    minimum: 1,
+    description:
+      'Instead of `at`: the `index` of a change to this project, from `GET /v1/activity`. Restores the state just ' +
+      'after that change, even if later changes have the same timestamp.',
+  })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsInt()
+  @Min(1)
+  @Max(Number.MAX_SAFE_INTEGER)
+  readonly index?: number;
+
+  @ApiPropertyOptional({
+    type: [String],
+    minItems: 1,
+    maxItems: maxKeys,
+    example: ['database.primary'],
+    description: 'The keys to restore. Defaults to all configs that have changed since.',
+  })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsArray()
+  @ArrayNotEmpty({ message: 'must not be empty; omit it to restore all configs' })
+  @ArrayMaxSize(maxKeys)
+  @IsString({ each: true })
+  @Matches(keyPattern, { each: true, message: 'must contain only valid config keys' })
+  readonly keys?: readonly string[];
+
+  @ApiPropertyOptional({
+    example: 'database.primary',
+    description:
+      'Continues a result with `hasMore` without applying it first: send the key of its last item. Ignored with `keys`.',
+  })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsString()
+  @Matches(keyPattern, { message: 'must be a valid config key' })
+  readonly after?: string;
+
+  @ApiPropertyOptional({
+    default: false,
+    description:
+      'Leaves out the configs whose version at that time was pruned or erased, and lists them in `skippedKeys`. By ' +
+      'default, such a config fails the request with `version-gone`.',
+  })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsBoolean()
+  readonly skipRemoved?: boolean;
+}
+
+export class RestorationDto extends ProposedChangesDto {
+  @ApiPropertyOptional({
+    type: [String],
+    example: ['database-password'],
+    description:
+      'The secrets that the configs referenced then, and whose value has changed since. Earlier values of secrets ' +
+      'are not stored, so the items do not restore them. Absent if there are none.',
+  })
+  readonly changedSecrets?: readonly string[];
+
+  @ApiPropertyOptional({
+    type: [String],
+    example: ['database.primary'],
+    description:
+      'With `skipRemoved`: the configs that cannot be restored, including those beyond the last item if `hasMore` is ' +
+      'true. Absent if there are none.',
+  })
+  readonly skippedKeys?: readonly string[];
+}

@@ -1,0 +1,181 @@
+import { Injectable } from '@nestjs/common';
+import type { ChangeInput } from '../changesets/change-input';
+import { changeToState, currentStateOf, isSameState } from './change-to-state';
+import { lastVersionOf } from '../changesets/changeset.rules';
+import { ProposedChanges } from './proposed-changes';
+import type { Proposal } from './proposed-changes';
+import { inBatches } from '../../common/batches';
+import type { RequestContext } from '../../common/http/request-context';
+import { listNames } from '../../common/problems/list-names';
+import { reject, rejectionWithAdvice } from '../../common/problems/rejected';
+import { TimeSlicer } from '../../common/time-slicer';
+import { baseVersionOf } from '../../content/configs/config-base.rules';
+import { ConfigVersions } from '../../content/configs/history/config-versions';
+import { configs, configTombstones } from '../../content/configs/tables/configs.table';
+import { HistoricalConfigs } from '../../content/configs/point-in-time/historical-configs';
+import { take, listKeysAt, classifyKeyAt, joinByKey } from '../../content/configs/point-in-time/historical-keys';
+import type { HistoricalKey, ProjectAtTime } from '../../content/configs/point-in-time/historical-keys';
+import { PointInTimeResolver } from '../../content/configs/point-in-time/point-in-time';
+import type { PointInTime } from '../../content/configs/point-in-time/point-in-time';
+import { includesVersion, removedRangesOf } from '../../content/configs/removed-versions.rules';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { History } from '../../storage/consensus/history';
+import { findChangedSecrets } from '../../content/secrets/changed-secrets';
+import type { RestorationDto, RestoreDto } from './restorations.dto';
+
+const keysPerBatch = 500;
+/** Limits how many contents are held in memory at a time. */
+const batchLimits = { items: 50, size: 4 * 1024 ** 2 } as const;
+
+/** A key whose config may have changed since the point in time. */
+interface ChangedKey {
+  readonly key: string;
+  readonly past: HistoricalKey | undefined;
+}
+
+/** Computes the changes that restore a project to an earlier point in time. */
+@Injectable()
+export class RestorationsService {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly pointsInTime: PointInTimeResolver,
+    private readonly historicalConfigs: HistoricalConfigs,
+    private readonly versions: ConfigVersions,
+    private readonly proposals: ProposedChanges,
+    private readonly history: History,
+  ) {}
+
+  async propose(
+    projectId: string,
+    { keys, after, skipRemoved = false, ...target }: RestoreDto,
+    context: RequestContext,
+  ): Promise<Proposal & Pick<RestorationDto, 'changedSecrets' | 'skippedKeys'>> {
+    const pointInTime = await this.#resolveTarget(projectId, target, context);
+    const project = { projectId, pointInTime };
+    const listKeys = () =>
+      keys
+        ? [this.#requestedKeys(projectId, pointInTime, [...new Set(keys)])]
+        : this.#changedKeys(project, after, context);
+    // With a single key there is nothing else to restore, and reading its version gives a more precise error.
+    const skippedKeys = keys?.length === 1 && !skipRemoved ? [] : await this.#findRemoved(project, listKeys(), context);
+    if (skippedKeys.length > 0 && !skipRemoved)
+      throw rejectionWithAdvice(
+        'version-gone',
+        `Cannot roll back ${listNames(skippedKeys)}: the content from that time was pruned or erased.`,
+        'To roll back only the other configs, add "skipRemoved": true (cg: --skip-removed).',
+      );
+    const range = { projectId, after: pointInTime.index };
+    const changedSecretsIn = await findChangedSecrets(this.consensus, this.history, range, context.deadline);
+    const names = new Set<string>();
+    const onPastContent = (content: string | null): void => {
+      for (const name of changedSecretsIn(content)) names.add(name);
+    };
+    const changes = this.#generateChanges(project, listKeys(), new Set(skippedKeys), onPastContent, context);
+    const proposal = await this.proposals.propose(changes, context);
+    return {
+      ...proposal,
+      ...(names.size > 0 && { changedSecrets: [...names].sort() }),
+      ...(skippedKeys.length > 0 && { skippedKeys }),
+    };
+  }
+
+  async #resolveTarget(projectId: string, { at, index }: RestoreDto, context: RequestContext): Promise<PointInTime> {
+    if (index === undefined) return this.pointsInTime.find({ projectId }, at ?? '', { pointer: '/at' }, context);
+    const fail = (message: string): never => reject('validation-failed', { errors: [{ pointer: '/index', message }] });
+    if (at !== undefined) fail('cannot be combined with at');
+    return (await this.pointsInTime.findByIndex(projectId, index, context)) ?? fail('is not a change to this project');
+  }
+
+  #requestedKeys(projectId: string, pointInTime: PointInTime, keys: readonly string[]): readonly ChangedKey[] {
+    const { state } = this.consensus;
+    const errors = keys.flatMap((key, position) =>
+      lastVersionOf(state, { projectId, key }) === 0
+        ? [{ pointer: `/keys/${position}`, message: `config ${key} has never existed` }]
+        : [],
+    );
+    if (errors.length > 0) reject('config-not-found', { errors });
+    return keys.map((key) => {
+      const [config, tombstone] = [
+        state.of(configs).get(projectId, key),
+        state.of(configTombstones).get(projectId, key),
+      ];
+      return { key, past: classifyKeyAt(pointInTime, config, tombstone) };
+    });
+  }
+
+  *#changedKeys(
+    project: ProjectAtTime,
+    start: string | undefined,
+    { deadline }: RequestContext,
+  ): Generator<readonly ChangedKey[], void> {
+    for (let after = start; ;) {
+      if (deadline.isExpired) reject('timeout');
+      const { state } = this.consensus;
+      const range = { prefix: '', after };
+      const current = listKeysAt(state, { projectId: project.projectId }, range);
+      const keys = take(joinByKey(listKeysAt(state, project, range), current), keysPerBatch);
+      const changed = keys.map(([past, present]) => ({ key: (past ?? present)?.key ?? '', past }));
+      yield changed.filter(({ past }) => !past || !('config' in past));
+      if (keys.length < keysPerBatch) return;
+      after = changed.at(-1)?.key;
+    }
+  }
+
+  /** Checks all keys, not only those of the first changeset, so that a large rollback does not stop halfway. */
+  async #findRemoved(
+    project: ProjectAtTime,
+    changedKeyBatches: Iterable<readonly ChangedKey[]>,
+    context: RequestContext,
+  ): Promise<readonly string[]> {
+    const rangesOf = (key: string) => removedRangesOf(this.consensus.state, { projectId: project.projectId, key });
+    const removedKeys: string[] = [];
+    const slicer = new TimeSlicer();
+    for (const keys of changedKeyBatches) {
+      const candidates = keys.flatMap(({ key, past }) => (past && rangesOf(key).length > 0 ? past : []));
+      for (const [key, { version }] of await this.historicalConfigs.find(project, candidates, context))
+        if (includesVersion(rangesOf(key), version)) removedKeys.push(key);
+      await slicer.next();
+    }
+    return removedKeys.sort();
+  }
+
+  async *#generateChanges(
+    project: ProjectAtTime,
+    changedKeyBatches: Iterable<readonly ChangedKey[]>,
+    skippedKeys: ReadonlySet<string>,
+    onPastContent: (content: string | null) => void,
+    context: RequestContext,
+  ): AsyncGenerator<ChangeInput, void> {
+    const { projectId } = project;
+    for (const changedKeys of changedKeyBatches) {
+      const keys = changedKeys.filter(({ key }) => !skippedKeys.has(key));
+      const pastConfigsByKey = await this.historicalConfigs.find(
+        project,
+        keys.flatMap(({ past }) => past ?? []),
+        context,
+      );
+      const promotedSince = keys
+        .map(({ key }) => key)
+        .filter(
+          (key) => !pastConfigsByKey.has(key) && baseVersionOf(this.consensus.state, { projectId, key }) !== null,
+        );
+      const baseVersions = await this.historicalConfigs.findBaseVersions(project, promotedSince, context);
+      for (const batch of inBatches(keys, batchLimits, ({ key }) => pastConfigsByKey.get(key)?.bytes ?? 0)) {
+        const pastConfigs = batch.flatMap(({ key }) => pastConfigsByKey.get(key) ?? []);
+        const contents = await this.versions.read(
+          projectId,
+          pastConfigs.map(({ key, version }) => [key, version]),
+        );
+        for (const { key } of batch) {
+          const past = pastConfigsByKey.get(key);
+          const content = past && contents(key, past.version)?.content;
+          onPastContent(content ?? null);
+          const { schemaId = null, baseVersion = baseVersions.get(key) ?? null } = past ?? {};
+          const restored = { content: content ?? null, schemaId, baseVersion };
+          const current = currentStateOf(this.consensus.state, { projectId, key });
+          if (!isSameState(current, restored)) yield changeToState({ projectId, key }, current, restored);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,353 @@
+import { Injectable } from '@nestjs/common';
+import { isDeepStrictEqual } from 'node:util';
+import { jsonText } from '@config-guardian/values';
+import {
+  changeRequests,
+  temporaryChanges,
+  temporaryValues,
+} from '../../content/write-gate/tables/change-request.table';
+import { TakeoverEntity } from '../../content/write-gate/tables/temporary-values.entity';
+import type { TemporaryValuesEntity } from '../../content/write-gate/tables/temporary-values.entity';
+import { valueChanges } from '../../content/write-gate/temporary-values.rules';
+import type { RequestContext } from '../../common/http/request-context';
+import { reject, Rejected } from '../../common/problems/rejected';
+import { TimeSlicer } from '../../common/time-slicer';
+import type { ConfigName } from '../../content/configs/change-validator';
+import { ConfigRevisionEntity } from '../../content/configs/tables/config-revision.entity';
+import { ConfigVersions } from '../../content/configs/history/config-versions';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { History } from '../../storage/consensus/history';
+import { environmentOf } from '../../access/projects/environment.rules';
+import { projects } from '../../access/projects/projects.table';
+import type { BaseContents, ConfigState, LeftAlone } from './undo-planner';
+import type { ChangeInput } from '../changesets/change-input';
+import { changeToState, currentStateOf, isSameState } from './change-to-state';
+import type { VersionedConfigState } from './change-to-state';
+import { ChangesetHistory } from '../changesets/changeset-history';
+import type { ItemWithRevisions } from '../changesets/changeset-history';
+import type { UndoneChange } from '../changesets/changeset-payload';
+import { isUnchangedSince } from '../changesets/changeset.rules';
+import { ContentWorker } from '../changesets/content-worker';
+import { tryEach } from '../changesets/item-errors';
+import { projectsVisibleTo } from '../changesets/visible-projects';
+import { requireNotRemoved } from '../../content/configs/removed-versions.rules';
+
+/** A past change with its revisions. */
+export interface PastChange extends Omit<UndoneChange, 'isComplete'> {
+  readonly items: readonly ItemWithRevisions[];
+  /** Whether it also affects a deleted project. It stays in effect there, and the project may be restored. */
+  readonly hasDeletedProject?: boolean;
+}
+
+export interface UndoPlan {
+  readonly undo: UndoneChange;
+  readonly items: readonly ChangeInput[];
+  readonly leftAlone: readonly (ConfigName & LeftAlone)[];
+  /** The configs that were promoted again after the undone promotion, so that the restored values become overrides. */
+  readonly newOverrides: readonly ConfigName[];
+}
+
+export interface RevertPlan extends Pick<UndoPlan, 'undo' | 'items'> {
+  /** The temporary configs that the change deleted and whose temporary changes have ended. They stay deleted. */
+  readonly skipped: readonly ChangeInput[];
+}
+
+/** A single-config change is identified by its audit record. A changeset has its own row. */
+const changeByIndexSql = `SELECT changesets.id AS "changesetId", records.project_id AS "projectId", records.subject_id AS key,
+    records.version_after AS version
+  FROM audit_records AS records LEFT JOIN changesets USING (index)
+  WHERE index = $1 AND outcome = 'applied' AND (changesets.id IS NOT NULL OR subject_type = 'config')`;
+const changeNotFoundMessage =
+  'No config change has this index, or you do not have access to its projects. A secret rotation cannot be undone: set the earlier value again.';
+
+interface ChangeRow {
+  readonly changesetId: string | null;
+  readonly projectId: string | null;
+  readonly key: string;
+  readonly version: number | null;
+}
+
+type TimedContext = Pick<RequestContext, 'deadline'>;
+
+/** Loads what the undo planner needs, and turns its results into items. */
+@Injectable()
+export class UndoPlans {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+    private readonly changesets: ChangesetHistory,
+    private readonly versions: ConfigVersions,
+    private readonly worker: ContentWorker,
+  ) {}
+
+  /** Loads a change by its log index or changeset ID. Items in deleted projects are left out. */
+  async load(reference: number | string, context: RequestContext): Promise<PastChange> {
+    if (typeof reference === 'string') return this.#loadChangeset(reference, context);
+    const { appliedIndex, state } = this.consensus;
+    const [row] = await this.history.at(appliedIndex, context.deadline, (transaction) =>
+      transaction.query<ChangeRow[]>(changeByIndexSql, [reference]),
+    );
+    if (row && row.changesetId !== null) return this.#loadChangeset(row.changesetId, context);
+    const { projectId = null, key = '', version = null } = row ?? {};
+    if (projectId === null || version === null) return reject('changeset-not-found', changeNotFoundMessage);
+    const isVisible = projectsVisibleTo(state, context)?.has(projectId) ?? true;
+    if (!isVisible || !state.of(projects).get(projectId)) reject('changeset-not-found', changeNotFoundMessage);
+    return { index: reference, changesetId: null, items: [await this.#loadItem({ projectId, key }, version, context)] };
+  }
+
+  /**
+   * Plans the undo of a change. Values that were written later stay as they are. With `required`, other configs may have
+   * lost their old contents, and the change is then assumed to remain in them.
+   */
+  async plan(
+    { items: changed, hasDeletedProject, ...change }: PastChange,
+    context: TimedContext,
+    required?: readonly ConfigName[],
+  ): Promise<UndoPlan> {
+    const takeovers = await this.#loadTakeovers(change.index, context);
+    const items: ChangeInput[] = [];
+    const leftAlone: (ConfigName & LeftAlone)[] = [];
+    const newOverrides: ConfigName[] = [];
+    let isPartial = hasDeletedProject;
+    const slicer = new TimeSlicer();
+    for (const item of changed) {
+      if (item.version === item.previousVersion) continue;
+      try {
+        const planned = await this.#planItem(change, item, currentStateOf(this.consensus.state, item), takeovers);
+        if (planned.isNeeded) items.push(planned.change);
+        if (planned.createsOverrides) newOverrides.push({ projectId: item.projectId, key: item.key });
+        for (const part of planned.leftAlone) leftAlone.push({ projectId: item.projectId, key: item.key, ...part });
+      } catch (error) {
+        const isRequired =
+          required?.some(({ projectId, key }) => projectId === item.projectId && key === item.key) ?? true;
+        if (!(error instanceof Rejected) || error.code !== 'version-gone') throw error;
+        if (isRequired)
+          throw changed.every(({ projectId }) => projectId === item.projectId) ? error : this.#nameProject(error, item);
+        isPartial = true;
+      }
+      await slicer.next();
+    }
+    return { undo: { ...change, isComplete: leftAlone.length === 0 && !isPartial }, items, leftAlone, newOverrides };
+  }
+
+  /** Environments share their keys, so a key and a version do not tell which of them blocks the undo. */
+  #nameProject({ detail: { detail } }: Rejected, { projectId }: ConfigName): Rejected {
+    const { state } = this.consensus;
+    const name = environmentOf(state, projectId)?.name ?? state.of(projects).get(projectId)?.name;
+    return new Rejected('version-gone', {
+      detail: `This change cannot be undone in ${name}. ${detail} Roll back its other projects or environments one by one instead.`,
+    });
+  }
+
+  /** Plans an undo with one item for each item of the change. An item conflicts if its config has changed since. */
+  async planRevert({ items: changed, ...change }: PastChange, context: TimedContext): Promise<RevertPlan> {
+    const takeovers = await this.#loadTakeovers(change.index, context);
+    const items: ChangeInput[] = [];
+    const skipped: ChangeInput[] = [];
+    const slicer = new TimeSlicer();
+    for (const item of changed) {
+      const { projectId, key, operation, version, previousVersion, before } = item;
+      const { change: inverse } = await this.#planItem(change, item, { ...stateAfter(item), version }, takeovers);
+      const staysDeleted =
+        operation === 'delete' &&
+        inverse.operation === 'delete' &&
+        isUnchangedSince(this.consensus.state, item, version);
+      const isRollback =
+        operation === 'rollback' && 'content' in inverse && jsonText(inverse.content) === before?.content;
+      (staysDeleted ? skipped : items).push(
+        isRollback && previousVersion !== null
+          ? {
+              projectId,
+              key,
+              operation,
+              targetVersion: previousVersion,
+              expectedVersion: version,
+              planned: inverse.planned,
+            }
+          : inverse,
+      );
+      await slicer.next();
+    }
+    return { undo: { ...change, isComplete: true }, items, skipped };
+  }
+
+  /**
+   * Checks that each item equals the planned one, and adds the planner's fields to it. Otherwise any editor could cancel
+   * an expiry or bypass approval by calling a change an undo.
+   */
+  async verify(
+    reference: number | string,
+    items: readonly ChangeInput[],
+    context: RequestContext,
+  ): Promise<Pick<UndoPlan, 'undo' | 'items'>> {
+    this.consensus.requireSupported(valueChanges);
+    const plan = await this.plan(await this.load(reference, context), context, items);
+    const verified: ChangeInput[] = [];
+    tryEach(items, (item) => {
+      const planned = plan.items.find(({ projectId, key }) => projectId === item.projectId && key === item.key);
+      if (!planned || !this.#isSameChange(item, planned))
+        return reject(
+          'version-conflict',
+          `${item.key} is not what undoing this change requires now. Preview the undo again, and send its items unchanged.`,
+        );
+      verified.push({
+        ...item,
+        expectedVersion: item.expectedVersion ?? planned.expectedVersion ?? 0,
+        planned: planned.planned,
+      });
+    });
+    return {
+      undo: { ...plan.undo, isComplete: plan.undo.isComplete && items.length === plan.items.length },
+      items: verified,
+    };
+  }
+
+  /**
+   * Plans the expiry of the values that a temporary change owns in one config. With `only`, it restores just the values
+   * at these positions, and the change keeps the others.
+   */
+  async planExpiry(
+    owned: TemporaryValuesEntity,
+    only?: readonly number[],
+  ): Promise<{ readonly change: ChangeInput; readonly valueCount: number }> {
+    const { state } = this.consensus;
+    const current = currentStateOf(state, owned);
+    const base =
+      current.baseVersion === owned.promotedVersion
+        ? undefined
+        : await this.#loadBase(owned, owned.baseVersion, current);
+    const { target, valueCount } = await this.worker.run('planExpiry', { owned, current, base, only });
+    const planned = {
+      releases: owned.requestId,
+      ...(isUnchangedSince(state, owned, owned.version) && { isExactUndo: true }),
+    };
+    return { change: { ...changeToState(owned, current, target), ...(!only && { planned }) }, valueCount };
+  }
+
+  async #planItem(
+    { changesetId }: Omit<PastChange, 'items'>,
+    item: ItemWithRevisions,
+    current: VersionedConfigState,
+    allTakeovers: readonly TakeoverEntity[],
+  ) {
+    const { state, now } = this.consensus;
+    const { projectId, key } = item;
+    requireNotRemoved(item.before);
+    requireNotRemoved(item.after);
+    const { content = null, schemaId = null } = item.before ?? {};
+    const [before, after] = [{ content, schemaId, baseVersion: item.baseBefore }, stateAfter(item)];
+    const takeovers = allTakeovers.filter((row) => row.projectId === projectId && row.key === key);
+    if (takeovers.some(({ contentRemoved }) => contentRemoved))
+      reject('version-gone', `This change replaced a temporary value of ${key}, whose original was pruned or erased.`);
+    const isRunning = ({ requestId }: TakeoverEntity): boolean =>
+      Date.parse(state.of(changeRequests).get(requestId)?.until ?? '') > now;
+    const running = takeovers
+      .filter(isRunning)
+      .map(({ requestId, inverse, schemaId, baseVersion, promotedVersion }) => ({
+        taken: { requestId, inverse, schemaId, baseVersion, promotedVersion },
+        owned: state.of(temporaryValues).get(projectId, key, requestId),
+      }));
+    const overdue = takeovers.filter((row) => !isRunning(row));
+    const ownsValues = changesetId !== null && state.of(temporaryValues).get(projectId, key, changesetId) !== undefined;
+    const holdsConfig =
+      changesetId !== null && state.of(temporaryChanges).get(projectId, key)?.requestId === changesetId;
+    const isExactUndo = isUnchangedSince(state, item, item.version);
+    // Undoing a promotion brings back the old base's values on purpose.
+    const base =
+      before.baseVersion === after.baseVersion ? await this.#loadBase(item, before.baseVersion, current) : undefined;
+    const { target, leftAlone, restores } = await this.worker.run('planUndo', {
+      before,
+      after,
+      current,
+      base,
+      overdue,
+      running,
+    });
+    const releasesValues = ownsValues && leftAlone.length === 0;
+    const planned = {
+      undoneVersion: item.version,
+      ...(isExactUndo && { isExactUndo }),
+      ...((releasesValues || holdsConfig) && { releases: changesetId }),
+      ...(restores.length > 0 && { restores }),
+    };
+    const isNeeded =
+      !isSameState(current, target) ||
+      (target.content !== null && releasesValues) ||
+      (target.content !== null && restores.length > 0);
+    const createsOverrides =
+      before.baseVersion !== after.baseVersion &&
+      target.baseVersion !== before.baseVersion &&
+      target.baseVersion !== null &&
+      target.content !== null &&
+      target.content !== current.content;
+    return { change: { ...changeToState(item, current, target), planned }, isNeeded, leftAlone, createsOverrides };
+  }
+
+  /** Returns undefined unless the config's base version has changed from `oldVersion`. */
+  async #loadBase(
+    { projectId, key }: ConfigName,
+    oldVersion: number | null,
+    { baseVersion }: ConfigState,
+  ): Promise<BaseContents | undefined> {
+    const parentId = environmentOf(this.consensus.state, projectId)?.parentId;
+    if (parentId === undefined || baseVersion === oldVersion) return undefined;
+    const references = [oldVersion, baseVersion].map((version) => ({ projectId: parentId, key, version }));
+    const lookUp = await this.versions.readAll(references);
+    const [old = null, current = null] = references.map((reference) => lookUp(reference)?.content);
+    // A config that is no longer based on anything has no promoted values to follow.
+    return current === null ? undefined : { old, current };
+  }
+
+  #isSameChange(item: ChangeInput, planned: ChangeInput): boolean {
+    const current = currentStateOf(this.consensus.state, planned);
+    const [one, other] = [item, planned].map((change) => ({
+      operation: change.operation,
+      content: 'content' in change ? jsonText(change.content) : null,
+      schemaId: ('schemaId' in change ? change.schemaId : undefined) ?? current.schemaId,
+      baseVersion: change.baseVersion === undefined ? current.baseVersion : change.baseVersion,
+    }));
+    return isDeepStrictEqual(one, other);
+  }
+
+  #loadTakeovers(index: number, { deadline }: TimedContext): Promise<readonly TakeoverEntity[]> {
+    return this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
+      transaction.find(TakeoverEntity, { where: { index }, order: { requestId: 'ASC' } }),
+    );
+  }
+
+  async #loadChangeset(id: string, context: RequestContext): Promise<PastChange> {
+    const { state } = this.consensus;
+    const { index, items, isPartial } = await this.changesets.find(id, context);
+    const exists = ({ projectId }: ConfigName): boolean => state.of(projects).get(projectId) !== undefined;
+    const existing = items.filter(exists);
+    if (
+      isPartial &&
+      (await this.changesets.findUnfiltered(id, context.deadline)).items.filter(exists).length > existing.length
+    )
+      reject('forbidden', 'This change also affects projects that you do not have access to.');
+    return { index, changesetId: id, items: existing, hasDeletedProject: isPartial || existing.length < items.length };
+  }
+
+  async #loadItem(
+    { projectId, key }: ConfigName,
+    version: number,
+    { deadline }: TimedContext,
+  ): Promise<ItemWithRevisions> {
+    const [after, previous] = await this.history.at(this.consensus.appliedIndex, deadline, async (transaction) => {
+      const revisions = transaction.getRepository(ConfigRevisionEntity);
+      return [
+        await revisions.findOneByOrFail({ projectId, key, version }),
+        await revisions.findOneBy({ projectId, key, version: version - 1 }),
+      ] as const;
+    });
+    const before = previous?.operation === 'delete' ? null : previous;
+    const baseBefore = previous?.baseVersion ?? null;
+    const { operation } = after;
+    return { projectId, key, operation, version, previousVersion: before?.version ?? null, before, after, baseBefore };
+  }
+}
+
+function stateAfter({ after }: ItemWithRevisions): ConfigState {
+  const { content = null, schemaId = null, baseVersion = null } = after ?? {};
+  return { content, schemaId: content === null ? null : schemaId, baseVersion };
+}

@@ -1,0 +1,34 @@
+import { hasRequiredRoles } from '../../content/write-gate/change-request.rules';
+import { decideWrite } from '../../content/write-gate/write-policy.rules';
+import type { AppliedItem } from '../changesets/changeset-payload';
+import { isUnchangedSince, lastVersionOf } from '../changesets/changeset.rules';
+import type { Caller } from '../../common/caller';
+import { Rejected } from '../../common/problems/rejected';
+import { configs } from '../../content/configs/tables/configs.table';
+import type { StateView } from '../../storage/consensus/state/state';
+import type { UndoDto } from './undo.dto';
+
+/**
+ * Describes how the caller can undo these items, or returns null if the caller lacks the required roles. `now` is the
+ * current time of the replicated log.
+ */
+export function describeUndo(
+  state: StateView,
+  caller: Caller,
+  items: readonly AppliedItem[],
+  now: string,
+): UndoDto | null {
+  const requiredRoles = items.map(({ projectId, operation }) => {
+    const isContentChange = operation === 'update' || operation === 'rollback';
+    return { projectId, role: isContentChange ? ('editor' as const) : ('admin' as const) };
+  });
+  if (items.length === 0 || !hasRequiredRoles(state, caller, requiredRoles)) return null;
+  const isExact = items.every((item) => isUnchangedSince(state, item, item.version));
+  const needsApproval = items.some(({ projectId, key }) => {
+    const [version, before] = [lastVersionOf(state, { projectId, key }) + 1, state.of(configs).get(projectId, key)];
+    const write = { projectId, key, version, before, isExactUndo: true };
+    const decision = decideWrite(state, write, { ...caller, atMs: Date.parse(now), isUndo: true });
+    return decision instanceof Rejected || (decision === 'undo' && !isExact);
+  });
+  return { isExact, needsApproval };
+}

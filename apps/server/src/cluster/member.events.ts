@@ -1,6 +1,0 @@
-import { defineEvent } from '../consensus/domain-event';
-import type { ClusterMemberEntity } from './cluster-member.entity';
-
-/** A node joined, or its addresses or role changed. */
-export const memberChanged = defineEvent('member.changed')<{ readonly member: ClusterMemberEntity }>();
-export const leadershipTransferRequested = defineEvent('leadership.transfer-asked')<{ readonly to: string | null }>();

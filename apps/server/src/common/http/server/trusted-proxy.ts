@@ -1,0 +1,35 @@
+import type { IncomingMessage } from 'node:http';
+import proxyAddr, { compile } from 'proxy-addr';
+import type { TrustProxy } from '../../settings/trust-proxy';
+
+type TrustPredicate = (address: string, hop: number) => boolean;
+
+/** Trusts the same proxies as Express does with this setting. */
+function compileTrust(trustProxy: Exclude<TrustProxy, false>): TrustPredicate {
+  if (typeof trustProxy === 'number') return (_address, hop) => hop < trustProxy;
+  return compile([...trustProxy]);
+}
+
+/**
+ * Equivalent to Express's `request.secure`: whether the client used TLS, either to this process or to a trusted proxy.
+ */
+export function createSecureRequestCheck(
+  trustProxy: TrustProxy,
+  isTls: boolean,
+): (request: IncomingMessage) => boolean {
+  if (trustProxy === false) return () => isTls;
+  const isTrusted = compileTrust(trustProxy);
+  return ({ headers, socket }) => {
+    const forwardedProto = headers['x-forwarded-proto'];
+    if (forwardedProto === undefined || !isTrusted(socket.remoteAddress ?? '', 0)) return isTls;
+    return String(forwardedProto).split(',', 1)[0]?.trim() === 'https';
+  };
+}
+
+/** Equivalent to Express's `request.ip`: the client's address according to TRUST_PROXY. */
+export function createClientAddressResolver(trustProxy: TrustProxy): (request: IncomingMessage) => string {
+  if (trustProxy === false) return ({ socket }) => socket.remoteAddress ?? '';
+  const isTrusted = compileTrust(trustProxy);
+  // A closed socket no longer has a remote address.
+  return (request) => (request.socket.remoteAddress === undefined ? '' : proxyAddr(request, isTrusted));
+}

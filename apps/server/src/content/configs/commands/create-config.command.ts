@@ -1,0 +1,39 @@
+import { withIntent } from '../../write-gate/change-intent.rules';
+import { reject } from '../../../common/problems/rejected';
+import { defineCommand } from '../../../storage/consensus/command';
+import { stampCreation } from '../../../storage/consensus/stamp';
+import { projectRole } from '../../../access/roles/roles.permissions';
+import { configCreated } from '../config.events';
+import type { ValidatedContent, ConfigSummary } from '../config.rules';
+import { appendRevision, configSubject, configSummary, firstVersionOf, requireStillValid } from '../config.rules';
+import { configs, configTombstones } from '../tables/configs.table';
+
+export interface CreateConfig extends ValidatedContent {
+  readonly projectId: string;
+  readonly key: string;
+}
+
+/** The permission check guarantees that the project exists. */
+export const createConfig = defineCommand<CreateConfig, ConfigSummary>({
+  type: 'config.create',
+  version: 1,
+  requires: projectRole('admin'),
+  allowsApiTokens: true,
+  apply(state, payload, context) {
+    const { projectId, key, schemaId, content } = payload;
+    if (state.of(configs).get(projectId, key)) reject('key-taken');
+    const validation = requireStillValid(state, projectId, payload);
+    const version = firstVersionOf(state, projectId, key);
+    if (version > 1) state.of(configTombstones).delete(projectId, key);
+    const row = { projectId, key, schemaId, ...validation, version, content, ...stampCreation(context) };
+    const config = state.of(configs).put(row);
+    appendRevision(state, config, { ...payload, operation: 'create', before: undefined }, context);
+    state.emit(configCreated({ config }));
+    return configSummary(config);
+  },
+  audit: (payload, result) => ({
+    subject: configSubject(payload),
+    summary: withIntent(`create config ${payload.key}`, payload),
+    versionAfter: result?.version,
+  }),
+});

@@ -1,0 +1,52 @@
+import { withIntent } from '../../write-gate/change-intent.rules';
+import type { AuthorizedContext } from '../../write-gate/enforce-protection.rules';
+import type { Precondition } from '../../../common/http/precondition';
+import { reject } from '../../../common/problems/rejected';
+import { defineCommand } from '../../../storage/consensus/command';
+import { projectRole, requireProjectRole } from '../../../access/roles/roles.permissions';
+import { configUpdated } from '../config.events';
+import type { ValidatedContent, ConfigSummary } from '../config.rules';
+import {
+  appendRevision,
+  configSubject,
+  configSummary,
+  putNextVersion,
+  requireConfig,
+  requireConfigPrecondition,
+} from '../config.rules';
+
+export interface UpdateConfig extends ValidatedContent, Precondition {
+  readonly projectId: string;
+  readonly key: string;
+  /** True if the caller specified the schema. Otherwise `schemaId` is the config's schema at validation time. */
+  readonly namesSchema: boolean;
+  /** The version whose content and schema this update restores. Only sent once all nodes support it. */
+  readonly targetVersion?: number;
+}
+
+export const updateConfig = defineCommand<UpdateConfig, ConfigSummary>({
+  type: 'config.update',
+  version: 1,
+  requires: projectRole('editor'),
+  allowsApiTokens: true,
+  apply(state, payload, context: AuthorizedContext) {
+    const { projectId, key, schemaId, namesSchema } = payload;
+    const before = requireConfig(state, projectId, key);
+    requireConfigPrecondition(before, payload);
+    if (schemaId !== before.schemaId) {
+      if (!namesSchema) reject('schema-changed');
+      // Expiry runs as the system, so skip the role check: the author may have left.
+      if (context.authorization !== 'end') requireProjectRole(state, context, projectId, 'admin');
+    }
+    const config = putNextVersion(state, before, payload, context);
+    appendRevision(state, config, { ...payload, operation: 'update', before }, context);
+    state.emit(configUpdated({ config }));
+    return configSummary(config);
+  },
+  audit: (payload, result) => ({
+    subject: configSubject(payload),
+    summary: withIntent(`update config ${payload.key}`, payload),
+    versionBefore: result && result.version - 1,
+    versionAfter: result?.version,
+  }),
+});

@@ -1,0 +1,11 @@
+import { IntersectionType } from '@nestjs/swagger';
+import type { IntentInput } from '../write-gate/change-intent';
+import { ChangeIntentDto, ChangeIntentQuery } from '../write-gate/change-intent.dto';
+import type { DeletionOptions } from '../schemas/expected-version';
+import { DeletionBody, DeletionQuery } from '../schemas/expected-version';
+
+export type ConfigDeletionOptions = DeletionOptions & IntentInput;
+
+export class ConfigDeletionQuery extends IntersectionType(DeletionQuery, ChangeIntentQuery) {}
+
+export class ConfigDeletionBody extends IntersectionType(DeletionBody, ChangeIntentDto) {}

@@ -1,0 +1,173 @@
+import { Injectable } from '@nestjs/common';
+import { JsonText } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
+import { enforceIntentLimits, intentOf, toCommandFields } from '../write-gate/change-intent';
+import type { IntentInput } from '../write-gate/change-intent';
+import type { IntentFields } from '../write-gate/change-intent.rules';
+import { expiryOf } from '../write-gate/temporary-values.rules';
+import type { ExpiryFields } from '../write-gate/temporary-values.rules';
+import { etagOf } from '../../common/http/etag';
+import { requirePrecondition, withEtagInRejection } from '../../common/http/precondition';
+import type { RequestContext } from '../../common/http/request-context';
+import { withNote, commandFor } from '../../storage/consensus/command-note';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { preconditionFrom } from '../schemas/expected-version';
+import type { ExpectedVersionQuery } from '../schemas/expected-version';
+import { validateAndPropose } from '../../storage/consensus/validate-and-propose';
+import { ChangeValidator } from './change-validator';
+import { createConfig } from './commands/create-config.command';
+import { deleteConfig } from './commands/delete-config.command';
+import { rollbackConfig } from './commands/rollback-config.command';
+import type { RollbackConfig } from './commands/rollback-config.command';
+import { updateConfig } from './commands/update-config.command';
+import { baseVersionOf } from './config-base.rules';
+import type { ConfigDeletionOptions } from './config-deletion.dto';
+import { ConfigHistory } from './history/config-history';
+import type { RollbackDto } from './history/config-revisions.dto';
+import { toConfigView } from './config-view';
+import type { ConfigView } from './config-view';
+import { requireConfig, toPublicConfig } from './config.rules';
+import type { ConfigSummary } from './config.rules';
+import type { CreateConfigDto, UpdateConfigDto } from './configs.dto';
+import { configs } from './tables/configs.table';
+
+/** A config as returned by the API. */
+export type ConfigResponse = ConfigView & {
+  readonly content: JsonValue | JsonText;
+  readonly baseVersion?: number;
+} & ExpiryFields;
+
+/** Reads and writes single configs. A write is validated on this node and then proposed to the cluster. */
+@Injectable()
+export class ConfigsService {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly validator: ChangeValidator,
+    private readonly history: ConfigHistory,
+  ) {}
+
+  get(projectId: string, key: string, context: RequestContext): ConfigResponse {
+    const { state } = this.consensus;
+    const config = requireConfig(state, projectId, key);
+    const baseVersion = baseVersionOf(state, config);
+    return {
+      ...toConfigView(state, context, toPublicConfig(config)),
+      ...(baseVersion !== null && { baseVersion }),
+      ...expiryOf(state, config),
+      content: new JsonText(config.content),
+    };
+  }
+
+  async create(projectId: string, dto: CreateConfigDto, context: RequestContext): Promise<ConfigResponse> {
+    const content = this.validator.serialize(dto.content);
+    const prepare = async () => ({
+      ...(await this.validator.prepareCreate({ projectId, key: dto.key }, dto.schemaId, content)),
+      ...this.#intentFields(projectId, dto, context),
+    });
+    const { result } = await validateAndPropose(this.consensus, commandFor(createConfig, dto), prepare, context);
+    // A retried request has the same body, so `dto.content` is also the stored content.
+    return { ...this.#toView(result, context), content: dto.content };
+  }
+
+  async update(
+    projectId: string,
+    key: string,
+    dto: UpdateConfigDto,
+    query: ExpectedVersionQuery,
+    context: RequestContext,
+  ): Promise<ConfigResponse> {
+    const etag = this.#etag(projectId, key);
+    const precondition = requirePrecondition(preconditionFrom(dto, query, context, etag), context);
+    const content = this.validator.serialize(dto.content);
+    const prepare = async () => ({
+      ...(await this.validator.prepareUpdate({ projectId, key }, content, dto.schemaId, context)),
+      ...precondition,
+      ...this.#intentFields(projectId, dto, context),
+    });
+    const pendingWrite = validateAndPropose(this.consensus, commandFor(updateConfig, dto), prepare, context);
+    const { result } = await this.#withEtagInRejection(projectId, key, context, pendingWrite);
+    return { ...this.#toView(result, context), content: dto.content };
+  }
+
+  async rollback(
+    projectId: string,
+    key: string,
+    dto: RollbackDto,
+    query: ExpectedVersionQuery,
+    context: RequestContext,
+  ): Promise<ConfigResponse> {
+    const etag = this.#etag(projectId, key);
+    const precondition = requirePrecondition(preconditionFrom(dto, query, context, etag), context);
+    const prepare = async () => ({
+      ...(await this.validator.prepareRollback({ projectId, key }, dto.targetVersion, context, dto)),
+      ...precondition,
+      ...this.#intentFields(projectId, dto, context),
+    });
+    const pendingWrite = dto.withSchema
+      ? this.#rollbackWithSchema(dto, prepare, context)
+      : validateAndPropose(this.consensus, commandFor(rollbackConfig, dto), prepare, context);
+    const { result } = await this.#withEtagInRejection(projectId, key, context, pendingWrite);
+    return { ...this.#toView(result, context), content: await this.#contentOf(result, context) };
+  }
+
+  async delete(
+    projectId: string,
+    key: string,
+    body: ConfigDeletionOptions,
+    query: ConfigDeletionOptions,
+    context: RequestContext,
+  ): Promise<void> {
+    const intent = intentOf(body, query);
+    const intentFields = this.#intentFields(projectId, intent, context);
+    const precondition = preconditionFrom(body, query, context, this.#etag(projectId, key));
+    const payload = { projectId, key, ...precondition, ...intentFields };
+    const pendingWrite = this.consensus.execute(commandFor(deleteConfig, intent), payload, context);
+    await this.#withEtagInRejection(projectId, key, context, pendingWrite);
+  }
+
+  validate(projectId: string, key: string, content: JsonValue) {
+    return this.validator.validate({ projectId, key }, content);
+  }
+
+  /** `config.rollback` cannot change the schema, so this proposes an update that records `targetVersion`. */
+  #rollbackWithSchema(dto: RollbackDto, prepare: () => Promise<RollbackConfig>, context: RequestContext) {
+    // Nodes that do not support this command version would drop `targetVersion`.
+    this.consensus.requireSupported(withNote(updateConfig));
+    const prepareUpdate = async () => ({ ...(await prepare()), namesSchema: true });
+    return validateAndPropose(this.consensus, commandFor(updateConfig, dto), prepareUpdate, context);
+  }
+
+  #toView(config: ConfigSummary, context: RequestContext): ConfigView {
+    return toConfigView(this.consensus.state, context, config);
+  }
+
+  #withEtagInRejection<T>(
+    projectId: string,
+    key: string,
+    context: RequestContext,
+    pendingWrite: Promise<T>,
+  ): Promise<T> {
+    return withEtagInRejection(context, () => this.#etag(projectId, key), pendingWrite);
+  }
+
+  #intentFields(projectId: string, intent: IntentInput, context: RequestContext): IntentFields {
+    enforceIntentLimits(this.consensus, intent, [projectId], context);
+    return toCommandFields(this.consensus.state, intent, { projectId });
+  }
+
+  #etag(projectId: string, key: string): string | undefined {
+    const config = this.consensus.state.of(configs).get(projectId, key);
+    return config && etagOf(config.modIndex);
+  }
+
+  /**
+   * Returns the content of a version that was just written. Reads it from the history if a newer version has already
+   * replaced it.
+   */
+  async #contentOf({ projectId, key, version }: ConfigSummary, context: RequestContext): Promise<JsonText> {
+    const current = this.consensus.state.of(configs).get(projectId, key);
+    const text =
+      current?.version === version ? current.content : await this.history.contentOf(projectId, key, version, context);
+    return new JsonText(text);
+  }
+}

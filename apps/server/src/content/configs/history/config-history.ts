@@ -1,0 +1,225 @@
+import { Inject, Injectable, StreamableFile } from '@nestjs/common';
+import type { OnModuleDestroy } from '@nestjs/common';
+import type { Repository } from 'typeorm';
+import { SETTINGS } from '../../../common/settings/settings';
+import type { Settings } from '../../../common/settings/settings';
+import type { RequestContext } from '../../../common/http/request-context';
+import { Deadline } from '../../../common/deadline';
+import { maxPreviewChanges } from '../diff/diff-preview';
+import type { DiffPreview, PreviewRequest } from '../diff/diff-preview';
+import { TimeSlicer } from '../../../common/time-slicer';
+import { TextDiff } from '../diff/text-diff';
+import type { JsonText } from '@config-guardian/values';
+import { reject } from '../../../common/problems/rejected';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { History } from '../../../storage/consensus/history';
+import { actorName } from '../../../access/roles/actor-name.rules';
+import { namedSchema, schemaName } from '../../schemas/named-schema';
+import { toResponseContent, readVersionPage } from '../../schemas/version-page';
+import { toPage } from '../../../common/http/pagination/page';
+import { ConfigRevisionEntity } from '../tables/config-revision.entity';
+import type { DiffQuery, RevisionItemDto, RevisionsQuery } from './config-revisions.dto';
+import { lastChangeIndexOf } from '../config.rules';
+import { removedVersions } from '../tables/configs.table';
+import { plainDataMarkOf } from '../plain-data-mark';
+import { requireNotRemoved } from '../removed-versions.rules';
+
+/**
+ * Larger contents are not diffed in a list, because a page has up to 200 versions and all of their contents are held
+ * in memory.
+ */
+const maxDiffContentBytes = 50_000;
+/** Larger texts with several lines are diffed too, from the newest version on, until they add up to this size. */
+const maxDiffTextBytesPerPage = 24 * 1024 ** 2;
+
+const contentsSql = `SELECT version, content FROM (
+    SELECT version, content, octet_length(content) AS bytes,
+      sum(octet_length(content)) OVER (ORDER BY version DESC) AS total_bytes
+    FROM config_revisions WHERE project_id = $1 AND key = $2 AND version BETWEEN $3 AND $4 AND content_removed IS NULL
+  ) AS revision
+  WHERE content IS NULL OR bytes <= ${maxDiffContentBytes} OR CASE WHEN total_bytes <= ${maxDiffTextBytesPerPage}
+    THEN left(content, 14) LIKE ANY (ARRAY ['"%', '{"$template":"']) AND strpos(content, chr(92) || 'n') > 0 END`;
+
+/** Selects those of the `$template` values in `$3` that a version without templates contains. */
+const plainTemplatesSql = String.raw`SELECT DISTINCT found[1] AS template
+  FROM (SELECT content FROM config_revisions
+    WHERE project_id = ANY($1) AND key = $2 AND has_templates IS NULL AND strpos(content, '{"$template":') > 0) AS plain,
+  regexp_matches(content, '\{"\$template":"(?:[^"\\]|\\.)*"\}', 'g') AS found
+  WHERE found[1] = ANY($3)`;
+
+const versionWithTemplatesSql =
+  'SELECT FROM config_revisions WHERE project_id = ANY($1) AND key = $2 AND has_templates LIMIT 1';
+
+/** Reads the versions of a config, including a deleted one. They are stored only in PostgreSQL. */
+@Injectable()
+export class ConfigHistory implements OnModuleDestroy {
+  readonly #diff = new TextDiff();
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+    @Inject(SETTINGS) private readonly settings: Settings,
+  ) {}
+
+  async list(projectId: string, key: string, query: RevisionsQuery, context: RequestContext) {
+    const page = await this.#query(projectId, key, context, (revisions) =>
+      readVersionPage(revisions, { projectId, key }, query, this.settings.maxResponseBytes, (revision) =>
+        this.#toDto(revision, context),
+      ),
+    );
+    if (query.changes !== 'true') return page;
+    const contents = await this.#loadContents(projectId, key, page.items, context);
+    const items = [];
+    const slicer = new TimeSlicer();
+    for (const item of page.items) {
+      items.push({
+        ...item,
+        ...(await this.#previewChanges(contents.get(item.version - 1), contents.get(item.version))),
+      });
+      await slicer.next();
+    }
+    if (query.content === 'false') return { ...page, items };
+    // The page was sized without the diffs, so it may need trimming.
+    const limits = { limit: query.limit, maxBytes: this.settings.maxResponseBytes };
+    const trimmed = toPage(
+      items,
+      limits,
+      (item) => item,
+      ({ version }) => [version],
+    );
+    return { items: trimmed.items, nextCursor: trimmed.nextCursor ?? page.nextCursor };
+  }
+
+  /**
+   * Loads the contents of these versions and the one before them, skipping any that are removed or too large for a list.
+   */
+  async #loadContents(
+    projectId: string,
+    key: string,
+    versions: readonly { readonly version: number }[],
+    context: RequestContext,
+  ): Promise<ReadonlyMap<number, string | null>> {
+    const [newest = 0, oldest = 0] = [versions[0]?.version, versions.at(-1)?.version];
+    const rows = await this.#query(projectId, key, context, (revisions) =>
+      revisions.query<{ readonly version: number; readonly content: string | null }[]>(contentsSql, [
+        projectId,
+        key,
+        oldest - 1,
+        newest,
+      ]),
+    );
+    return new Map([[0, null], ...rows.map(({ version, content }) => [version, content] as const)]);
+  }
+
+  async #previewChanges(
+    before: string | null | undefined,
+    after: string | null | undefined,
+  ): Promise<Pick<RevisionItemDto, 'changes' | 'hasMoreChanges'>> {
+    if (before === undefined || after === undefined) return {};
+    const preview = await this.previewDiff({ before, after, limit: maxPreviewChanges });
+    return { changes: preview.changes, hasMoreChanges: preview.hasMore };
+  }
+
+  async get(projectId: string, key: string, version: number, context: RequestContext) {
+    return this.#toDto(await this.revision(projectId, key, version, context), context);
+  }
+
+  /**
+   * Returns a serialized `DiffDto`. The diff can be large, so it is serialized where it is computed and not parsed
+   * again.
+   */
+  async diff(projectId: string, key: string, { from, to }: DiffQuery, context: RequestContext) {
+    const before = await this.requireContent(projectId, key, from, context);
+    const after = await this.requireContent(projectId, key, to, context);
+    const contents = { before: before.content, after: after.content };
+    const diff = await this.#diff.between({ ...contents, maxBytes: this.settings.maxResponseBytes });
+    const [previousSchema, schema] = [before, after].map((revision) => namedSchema(this.consensus.state, revision));
+    const header = JSON.stringify({ from, to, previousSchema, schema, ...plainDataMarkOf(after, before) });
+    const parts = [`${header.slice(0, -1)},`, diff, '}'].map((part) => Buffer.from(part));
+    return new StreamableFile(Buffer.concat(parts), { type: 'application/json; charset=utf-8' });
+  }
+
+  /** Diffs two canonical JSON texts. `before` is null for a creation, and `after` is null for a deletion. */
+  diffContents(before: string | null, after: string | null, maxBytes: number): Promise<JsonText> {
+    return this.#diff.changes(before, after, maxBytes);
+  }
+
+  previewDiff(request: PreviewRequest): Promise<DiffPreview> {
+    return this.#diff.preview(request);
+  }
+
+  /** The diff worker thread would otherwise keep the process alive. */
+  async onModuleDestroy(): Promise<void> {
+    await this.#diff.close();
+  }
+
+  /** Returns the canonical JSON of a version. Rejects as not found if the version is a deletion. */
+  async contentOf(projectId: string, key: string, version: number, context: RequestContext): Promise<string> {
+    return (await this.requireContent(projectId, key, version, context)).content;
+  }
+
+  /** Loads a version, rejecting if it is a deletion. */
+  async requireContent(projectId: string, key: string, version: number, context: RequestContext) {
+    const revision = await this.revision(projectId, key, version, context);
+    const { content, schemaId, schemaVersion, baseVersion = null, hasTemplates = null } = revision;
+    if (content === null) reject('revision-not-found', `Version ${version} is a deletion and has no content.`);
+    return { content, schemaId, schemaVersion, baseVersion, hasTemplates };
+  }
+
+  /** Returns those of the `$template` values, given as JSON, that a version of the key has stored as plain data. */
+  async findPlainTemplates(
+    projectIds: readonly string[],
+    key: string,
+    templates: readonly string[],
+  ): Promise<readonly string[]> {
+    const deadline = Deadline.after(this.settings.requestTimeoutMs);
+    const rows = await this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
+      transaction.query<{ template: string }[]>(plainTemplatesSql, [projectIds, key, templates]),
+    );
+    return rows.map(({ template }) => template);
+  }
+
+  async hasHadTemplates(projectIds: readonly string[], key: string): Promise<boolean> {
+    const deadline = Deadline.after(this.settings.requestTimeoutMs);
+    const rows = await this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
+      transaction.query<unknown[]>(versionWithTemplatesSql, [projectIds, key]),
+    );
+    return rows.length > 0;
+  }
+
+  async revision(projectId: string, key: string, version: number, context: RequestContext) {
+    const revision = await this.#query(projectId, key, context, (revisions) =>
+      revisions.findOneBy({ projectId, key, version }),
+    );
+    requireNotRemoved(revision);
+    return revision ?? reject('revision-not-found', `Config ${key} has no version ${version}.`);
+  }
+
+  async #query<T>(
+    projectId: string,
+    key: string,
+    { deadline }: RequestContext,
+    query: (revisions: Repository<ConfigRevisionEntity>) => Promise<T>,
+  ): Promise<T> {
+    const { state } = this.consensus;
+    const lastRemovalIndex = state.of(removedVersions).get(projectId, key)?.modIndex ?? 0;
+    const index = Math.max(lastChangeIndexOf(state, projectId, key), lastRemovalIndex);
+    return this.history.at(index, deadline, (transaction) => query(transaction.getRepository(ConfigRevisionEntity)));
+  }
+
+  #toDto(
+    { baseVersion, hasTemplates, contentRemoved, content, ...revision }: ConfigRevisionEntity,
+    context: RequestContext,
+  ) {
+    const { state } = this.consensus;
+    const { projectId, schemaId, createdBy } = revision;
+    return {
+      ...revision,
+      schemaName: schemaName(state, schemaId),
+      createdByName: actorName(state, context, createdBy, [projectId]),
+      ...(typeof baseVersion === 'number' && { baseVersion }),
+      ...(hasTemplates && { hasTemplates }),
+      ...(contentRemoved ? { contentRemoved } : { content: toResponseContent(content) }),
+    };
+  }
+}

@@ -1,0 +1,4 @@
+import { handleJobs } from '../../common/threads/thread-messages';
+import { permanentContentOf } from './permanent-content';
+
+handleJobs(permanentContentOf);

@@ -1,0 +1,84 @@
+import type { ReferenceDefinition } from '../../../storage/consensus/state/table-definition';
+import { defineHistory, defineTable, stamps } from '../../../storage/consensus/state/table-definition';
+import type { ProjectEntity } from '../../../access/projects/project.entity';
+import { projects } from '../../../access/projects/projects.table';
+import type { SchemaEntity } from '../../schemas/schema.entity';
+import { schemas } from '../../schemas/schemas.table';
+import { ConfigBaseEntity } from './config-base.entity';
+import { ConfigRevisionEntity } from './config-revision.entity';
+import { ConfigTombstoneEntity } from './config-tombstone.entity';
+import { ConfigEntity } from './config.entity';
+import { RemovedVersionsEntity } from './removed-versions.entity';
+
+export const configs = defineTable<ConfigEntity>()({
+  name: 'configs',
+  entity: ConfigEntity,
+  originalColumns: ['projectId', 'key', 'schemaId', 'schemaVersion', 'version', 'content', ...stamps],
+  key: ['projectId', 'key'],
+  indexes: { byProject: ['projectId'], bySchema: ['schemaId'] },
+});
+
+export const configTombstones = defineTable<ConfigTombstoneEntity>()({
+  name: 'config_tombstones',
+  entity: ConfigTombstoneEntity,
+  originalColumns: ['projectId', 'key', 'lastVersion', 'modIndex'],
+  key: ['projectId', 'key'],
+  indexes: { byProject: ['projectId'] },
+});
+
+export const configBases = defineTable<ConfigBaseEntity>()({
+  name: 'config_bases',
+  entity: ConfigBaseEntity,
+  originalColumns: ['projectId', 'key', 'baseVersion', 'modIndex'],
+  key: ['projectId', 'key'],
+  indexes: { byProject: ['projectId'] },
+});
+
+export const removedVersions = defineTable<RemovedVersionsEntity>()({
+  name: 'removed_versions',
+  entity: RemovedVersionsEntity,
+  originalColumns: ['projectId', 'key', 'ranges', 'modIndex'],
+  key: ['projectId', 'key'],
+  indexes: { byProject: ['projectId'] },
+});
+
+export const configRevisions = defineHistory<ConfigRevisionEntity>({
+  name: 'config_revisions',
+  entity: ConfigRevisionEntity,
+  key: ['projectId', 'key', 'version'],
+});
+
+export const configProjectRef: ReferenceDefinition<ConfigEntity, ProjectEntity> = {
+  from: configs,
+  index: 'byProject',
+  to: projects,
+  onDelete: 'cascade',
+};
+
+export const configSchemaRef: ReferenceDefinition<ConfigEntity, SchemaEntity> = {
+  from: configs,
+  index: 'bySchema',
+  to: schemas,
+  onDelete: 'restrict',
+};
+
+export const tombstoneProjectRef: ReferenceDefinition<ConfigTombstoneEntity, ProjectEntity> = {
+  from: configTombstones,
+  index: 'byProject',
+  to: projects,
+  onDelete: 'cascade',
+};
+
+export const configBaseProjectRef: ReferenceDefinition<ConfigBaseEntity, ProjectEntity> = {
+  from: configBases,
+  index: 'byProject',
+  to: projects,
+  onDelete: 'cascade',
+};
+
+export const removedVersionsProjectRef: ReferenceDefinition<RemovedVersionsEntity, ProjectEntity> = {
+  from: removedVersions,
+  index: 'byProject',
+  to: projects,
+  onDelete: 'cascade',
+};

@@ -1,0 +1,38 @@
+import { defineCommand, theSystem } from '../../../storage/consensus/command';
+import { secrets } from '../secrets.table';
+
+export interface ReencryptSecrets {
+  readonly items: readonly {
+    readonly projectId: string;
+    readonly name: string;
+    readonly version: number;
+    /** The encrypted value. */
+    readonly sealed: string;
+  }[];
+}
+
+/**
+ * Stores the same values encrypted with the newest key. A secret that was rotated in the meantime already uses that key
+ * and is skipped.
+ */
+export const reencryptSecrets = defineCommand<ReencryptSecrets, { readonly count: number }>({
+  type: 'secret.reseal',
+  version: 1,
+  since: 3,
+  requires: theSystem,
+  apply(state, { items }, { index: modIndex }) {
+    let count = 0;
+    for (const { projectId, name, version, sealed } of items) {
+      // Include soft-deleted projects, because they can be restored.
+      const current = state.withDeleted(secrets).get(projectId, name);
+      if (current?.version !== version || current.sealed === null) continue;
+      state.of(secrets).put({ ...current, sealed, modIndex });
+      count += 1;
+    }
+    return { count };
+  },
+  audit: ({ items }) => ({
+    subject: { type: 'cluster', id: 'secrets' },
+    summary: `encrypt ${items.length} secrets anew`,
+  }),
+});

@@ -1,0 +1,83 @@
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit } from '@nestjs/common';
+import { PinoLogger } from 'nestjs-pino';
+import { kidOf } from '../../common/string-cipher';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import type { LeaderTask } from '../../storage/consensus/leader-tasks';
+import { LeaderTasks } from '../../storage/consensus/leader-tasks';
+import { Keyring } from '../../storage/encryption/keyring';
+import type { ReencryptSecrets } from './commands/reencrypt-secrets.command';
+import { reencryptSecrets } from './commands/reencrypt-secrets.command';
+import { secrets } from './secrets.table';
+import { SecretValues } from './secret-values';
+
+const scanIntervalMs = 5_000;
+const batchSize = 20;
+
+interface ScanResult {
+  /** The secrets to store, already re-encrypted with the newest key. */
+  readonly items: ReencryptSecrets['items'][number][];
+  /** The names of keys that this node does not have. */
+  readonly missingKeys: Set<string>;
+  /** The number of secrets scanned. */
+  count: number;
+}
+
+/** A leader task that re-encrypts secrets with the newest key, and logs when old keys can be removed. */
+@Injectable()
+export class SecretReencryption implements LeaderTask, OnModuleInit {
+  readonly name = 're-encrypt secrets with the newest key';
+  #lastScanAt = 0;
+  /** Used to avoid logging the same message repeatedly. */
+  #lastMessage = '';
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly tasks: LeaderTasks,
+    private readonly values: SecretValues,
+    private readonly keyring: Keyring,
+    private readonly logger: PinoLogger,
+  ) {}
+
+  onModuleInit(): void {
+    this.tasks.register(this);
+  }
+
+  async perform(): Promise<void> {
+    const { now, state } = this.consensus;
+    const newestKey = this.keyring.rotationTarget;
+    if (state.clusterVersion < (reencryptSecrets.since ?? 1) || now - this.#lastScanAt < scanIntervalMs) return;
+    if (newestKey === undefined) return;
+    const { items, missingKeys, count } = this.#scan(newestKey);
+    if (items.length < batchSize) this.#lastScanAt = now;
+    if (items.length > 0) {
+      this.#logOnce('info', `re-encrypting secrets with the key "${newestKey}"`);
+      await this.consensus.executeAsSystem(reencryptSecrets, { items });
+    } else if (missingKeys.size > 0) {
+      const keys = Array.from(missingKeys, (kid) => `"${kid}"`).join(', ');
+      this.#logOnce('warn', `some secrets are still encrypted with a key that is missing from SECRETS_KEYS: ${keys}`);
+    } else if (count > 0) this.#logOnce('info', `all secrets are encrypted with the key "${newestKey}"`);
+  }
+
+  #scan(newestKey: string): ScanResult {
+    const result: ScanResult = { items: [], missingKeys: new Set(), count: 0 };
+    // Include soft-deleted projects, because they can be restored.
+    for (const secret of this.consensus.state.withDeleted(secrets).all()) {
+      if (secret.sealed === null) continue;
+      result.count += 1;
+      const kid = kidOf(secret.sealed);
+      if (kid === newestKey) continue;
+      const value = this.values.tryDecrypt(secret);
+      const { projectId, name, version } = secret;
+      if (value === undefined) result.missingKeys.add(kid);
+      else result.items.push({ projectId, name, version, sealed: this.values.encrypt(secret, value) });
+      if (result.items.length === batchSize) break;
+    }
+    return result;
+  }
+
+  #logOnce(level: 'info' | 'warn', message: string): void {
+    if (message !== this.#lastMessage) this.logger[level](message);
+    this.#lastMessage = message;
+  }
+}

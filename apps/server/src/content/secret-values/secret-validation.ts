@@ -1,0 +1,171 @@
+import { Injectable } from '@nestjs/common';
+import { isDeepStrictEqual } from 'node:util';
+import { JsonText, templateFilters } from '@config-guardian/values';
+import type { InputError } from '../../common/problems/rejected';
+import { describeErrors, reject, Rejected } from '../../common/problems/rejected';
+import { ErrorList, maxErrors } from '../../common/problems/input-errors';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import type { ValidationError, ValidationResult } from '../schemas/validation/validation.types';
+import { mayReferenceSecrets, locateReferences, secretNamesIn, resolveReferences } from './secret-references';
+import { secretsEnabled, secretOf, serializeSecretVersions } from './secret.rules';
+import { SecretValues } from './secret-values';
+import { hideTemplates, locateParts } from './templates';
+
+export interface ResolvedContent {
+  /** The content with references resolved and templates hidden. Must only be passed to the validator. */
+  readonly text: string;
+  /** The names and versions of the secrets, as JSON for the command payload. */
+  readonly secrets: string;
+}
+
+/** Resolves secret references for schema validation without exposing their values. */
+@Injectable()
+export class SecretValidation {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly values: SecretValues,
+  ) {}
+
+  /**
+   * Returns undefined if the content has neither secret references nor templates. Rejects if a secret does not exist or
+   * a placeholder is malformed.
+   */
+  resolve(projectId: string, content: string, hasTemplates: boolean): ResolvedContent | undefined {
+    const { state } = this.consensus;
+    if (!hasTemplates && !this.#hasReferences(projectId, content)) return undefined;
+    const errorList = new ErrorList();
+    errorList.addAll(this.#unresolvableErrors(projectId, content, hasTemplates));
+    if (!errorList.isEmpty) {
+      const errors = errorList.isFull ? errorList.toTruncatedArray() : errorList.toArray();
+      reject('content-invalid', { detail: describeErrors(errors), errors });
+    }
+    const versionOf = (name: string) => secretOf(state, projectId, name)?.version;
+    const secrets = serializeSecretVersions(secretNamesIn(content, hasTemplates), versionOf, hasTemplates);
+    return { text: this.values.resolveForValidation(state, { projectId, content, secrets }), secrets };
+  }
+
+  /**
+   * Validates content that will not be stored. Viewers can request this, so real values are never used: a secret
+   * reference is valid wherever a string is.
+   */
+  async validateWithPlaceholders(
+    projectId: string,
+    original: string,
+    hasTemplates: boolean,
+    validate: (content: JsonText) => Promise<ValidationResult>,
+  ): Promise<ValidationResult> {
+    if (!hasTemplates && !this.#hasReferences(projectId, original)) return validate(new JsonText(original));
+    const content = hasTemplates ? hideTemplates(original) : original;
+    const result = await validate(new JsonText(resolveReferences(content, () => 'a secret')));
+    const secrets = secretsAt(content, result.errors);
+    const errors = this.#unresolvableErrors(projectId, original, hasTemplates);
+    // A truncated pointer may refer to a secret or to another value. To tell them apart, validate again with a
+    // different placeholder: errors about other values stay the same.
+    const isAmbiguous = ({ pointer }: ValidationError): boolean => secrets.has(pointer) && pointer.endsWith('…');
+    const secondErrors = result.errors.some(isAmbiguous)
+      ? (await validate(new JsonText(resolveReferences(content, () => 'secret')))).errors
+      : [];
+    const isNonSecretError = (error: ValidationError): boolean =>
+      !secrets.has(error.pointer) ||
+      (isAmbiguous(error) && secondErrors.some((other) => isDeepStrictEqual(other, error)));
+    errors.push(...result.errors.filter(isNonSecretError));
+    return { valid: errors.length === 0, errors };
+  }
+
+  #hasReferences(projectId: string, content: string): boolean {
+    return mayReferenceSecrets(content) && secretsEnabled(this.consensus.state, projectId);
+  }
+
+  /** Returns errors for nonexistent secrets and malformed placeholders, up to one more than a response can list. */
+  #unresolvableErrors(projectId: string, content: string, hasTemplates: boolean): ValidationError[] {
+    const exists = (name: string): boolean => secretOf(this.consensus.state, projectId, name) !== undefined;
+    const errors: ValidationError[] = [];
+    for (const error of findUnresolvable(content, hasTemplates, exists)) if (errors.push(error) > maxErrors) break;
+    return errors;
+  }
+}
+
+const missingSecretError = (pointer: string, name: string, where = ''): ValidationError => ({
+  pointer: `/content${pointer}`,
+  keyword: '$secret',
+  message:
+    `references the secret ${JSON.stringify(name)}${where}, which does not exist. Create it first; each environment ` +
+    'has its own secrets',
+  missing: name,
+});
+
+const placeholderHint =
+  `Write {{secret NAME}} or {{secret NAME | FILTER}} with one of the filters ${templateFilters.join(', ')}. ` +
+  'For the literal text, write {{"{{secret"}}';
+
+/** Replacing the inner value would form a new template or reference: a secret's value would be parsed as a template. */
+const nestedConstruct = /\{"\$(?:template":\{"\$secret|secret":\{"\$template)":"/;
+
+function* findUnresolvable(
+  content: string,
+  hasTemplates: boolean,
+  exists: (name: string) => boolean,
+): Generator<ValidationError, void> {
+  // Finding pointers costs more than finding names, and most contents have no missing secrets.
+  if (!secretNamesIn(content).every(exists))
+    for (const { pointer, name } of locateReferences(content))
+      if (!exists(name)) yield missingSecretError(pointer, name);
+  if (!hasTemplates) return;
+  if (nestedConstruct.test(content)) {
+    const message = 'has "$template" and "$secret" directly inside each other. In a template, write {{secret NAME}}';
+    yield { pointer: '/content', keyword: '$template', message };
+  }
+  const parts = locateParts(content, (part) =>
+    part.kind === 'secret' ? !exists(part.name) : part.kind === 'malformed',
+  );
+  for (const { pointer, line, part } of parts) {
+    if (part.kind === 'secret') yield missingSecretError(pointer, part.name, ` in line ${line}`);
+    else {
+      const message = `has a malformed placeholder in line ${line}. ${placeholderHint}`;
+      yield { pointer: `/content${pointer}`, keyword: '$template', message };
+    }
+  }
+}
+
+/** Maps the pointers of these errors to the secrets at those locations. */
+function secretsAt(content: string, errors: readonly InputError[]): ReadonlyMap<string, string> {
+  const names = new Map<string, string>();
+  if (errors.length === 0) return names;
+  const pointers = new Set(errors.map(({ pointer = '' }) => pointer.slice('/content'.length)));
+  for (const { pointer, name } of locateReferences(content)) {
+    if (pointers.has(pointer)) names.set(`/content${pointer}`, name);
+    if (names.size === pointers.size) break;
+  }
+  return names;
+}
+
+/** Awaits the validation of resolved content and redacts secret values from its errors. */
+export async function withRedactedErrors<Result>(content: string, validation: Promise<Result>): Promise<Result> {
+  try {
+    return await validation;
+  } catch (error) {
+    if (!(error instanceof Rejected) || !error.detail.errors) throw error;
+    const errors = redactSecretErrors(content, error.detail.errors);
+    const [first] = errors;
+    const detail = first && `${first.pointer?.replace(/^\/content/, '') || 'The content'} ${first.message}`;
+    throw new Rejected(error.code, { ...error.detail, ...(detail !== undefined && { detail }), errors });
+  }
+}
+
+/** Replaces each error about a secret with one that names only the failed keyword. */
+export function redactSecretErrors<Error extends InputError>(
+  content: string,
+  errors: readonly Error[],
+): readonly Error[] {
+  const names = secretsAt(content, errors);
+  return errors.map((error) => {
+    const name = names.get(error.pointer ?? '');
+    if (name === undefined) return error;
+    const rule = error.keyword === undefined ? 'the schema' : `${JSON.stringify(error.keyword)} in the schema`;
+    const { types: _types, pattern: _pattern, ...safeFields } = error;
+    return {
+      ...safeFields,
+      message: `is the secret ${JSON.stringify(name)}, whose value does not satisfy ${rule}`,
+    } as Error;
+  });
+}

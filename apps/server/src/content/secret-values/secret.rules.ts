@@ -1,0 +1,94 @@
+import { reject } from '../../common/problems/rejected';
+import type { VersionChain } from '../../storage/consensus/command';
+import type { StateView } from '../../storage/consensus/state/state';
+import { environmentOf, environmentsOf } from '../../access/projects/environment.rules';
+import { mayReferenceSecrets } from './secret-references';
+import type { SecretEntity } from './secret.entity';
+import { secrets } from './secrets.table';
+
+/** The same format as a config key. */
+export const secretNamePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$/;
+
+/**
+ * The version of each secret that a config references, by name. Stored as JSON in the config's row. It also contains
+ * `templatesMarker` if the config has templates.
+ */
+export type SecretVersions = Readonly<Record<string, number>>;
+
+export interface SecretVersionsField {
+  readonly secrets?: string | null;
+}
+
+/** No secret can have this name. */
+export const templatesMarker = '$templates';
+
+export const templateSupport = { since: 4 } as const satisfies VersionChain;
+
+/** Returns whether each `{"$template": "..."}` in this version is a template. Otherwise it is plain data. */
+export const hasTemplates = (row: SecretVersionsField | undefined): boolean =>
+  row?.secrets?.includes(`"${templatesMarker}":`) ?? false;
+
+/** For spreading into a row or response. The field is never false, so those of earlier releases stay the same. */
+export const templatesField = (row: SecretVersionsField): { readonly hasTemplates?: true } =>
+  hasTemplates(row) ? { hasTemplates: true } : {};
+
+/** Returns the `secrets` column of a config. */
+export const serializeSecretVersions = (
+  names: readonly string[],
+  versionOf: (name: string) => number | undefined,
+  withTemplates: boolean,
+): string =>
+  JSON.stringify({
+    ...(withTemplates && { [templatesMarker]: 1 }),
+    ...Object.fromEntries(names.map((name) => [name, versionOf(name)])),
+  });
+
+export const secretNamesOf = (row: SecretVersionsField): readonly string[] =>
+  Object.keys(secretVersionsOf(row)).filter((name) => name !== templatesMarker);
+
+export const secretVersionsOf = ({ secrets: versionsJson }: SecretVersionsField): SecretVersions =>
+  versionsJson ? (JSON.parse(versionsJson) as SecretVersions) : {};
+
+/**
+ * Returns whether the config references the secret. Searches the JSON text instead of parsing it, because a config can
+ * use a thousand secrets. Valid names need no escaping.
+ */
+export const usesSecret = (row: SecretVersionsField, name: string): boolean =>
+  secretNamePattern.test(name) && (row.secrets?.includes(`"${name}":`) ?? false);
+
+/** Returns undefined if the secret does not exist or was deleted. */
+export function secretOf(state: StateView, projectId: string, name: string): SecretEntity | undefined {
+  const row = state.of(secrets).get(projectId, name);
+  return row?.sealed === null ? undefined : row;
+}
+
+/**
+ * Returns whether `{"$secret": "name"}` is treated as a reference in this project. That starts with the first secret in
+ * the base project or any of its environments. Until then it is plain content, for backward compatibility.
+ */
+export function secretsEnabled(state: StateView, projectId: string): boolean {
+  const parentId = environmentOf(state, projectId)?.parentId ?? projectId;
+  if (hasSecrets(state, parentId)) return true;
+  for (const environment of environmentsOf(state, parentId)) if (hasSecrets(state, environment.projectId)) return true;
+  return false;
+}
+
+function hasSecrets(state: StateView, projectId: string): boolean {
+  for (const _entry of state.of(secrets).walk('byProject', [projectId])) return true;
+  return false;
+}
+
+/**
+ * Called from `apply`. Rejects if a referenced secret has changed since validation, because two changes that are each
+ * valid could together violate the schema. `secrets` may be omitted only if the content has no references.
+ */
+export function requireCurrentSecrets(
+  state: StateView,
+  projectId: string,
+  { content, secrets: versionsJson }: { readonly content: string; readonly secrets?: string },
+): void {
+  if (versionsJson === undefined && mayReferenceSecrets(content) && secretsEnabled(state, projectId))
+    reject('schema-changed');
+  for (const [name, version] of Object.entries(secretVersionsOf({ secrets: versionsJson ?? null })))
+    if (name !== templatesMarker && secretOf(state, projectId, name)?.version !== version) reject('schema-changed');
+}

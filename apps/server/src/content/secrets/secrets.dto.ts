@@ -1,0 +1,67 @@
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { IsInt, IsOptional, IsString, Max, Min } from 'class-validator';
+import { nameProperty, StampedDto } from '../../common/http/stamped.dto';
+import { maxVersion } from '../schemas/expected-version';
+import { secretNamePattern } from '../secret-values/secret.rules';
+
+export const secretNameProperty = { pattern: secretNamePattern.source, maxLength: 255, example: 'db-password' };
+
+const expectedVersionProperty = {
+  type: 'integer',
+  minimum: 0,
+  maximum: maxVersion,
+  example: 3,
+  description: 'Only write the secret if this is its current version. Use 0 to require that it does not exist.',
+} as const;
+const versionMessage = { message: 'must be a non-negative integer' };
+
+export class PutSecretDto {
+  @ApiProperty({
+    example: 's3cret',
+    description:
+      'The secret value, 1 to 65,536 bytes of UTF-8. It is only ever delivered to services, in configs that reference it.',
+  })
+  @IsString({ message: 'must be a string' })
+  readonly value: string;
+
+  @ApiPropertyOptional(expectedVersionProperty)
+  @IsOptional()
+  @IsInt(versionMessage)
+  @Min(0, versionMessage)
+  @Max(maxVersion, versionMessage)
+  readonly expectedVersion?: number;
+}
+
+/** A secret's metadata, without its value. */
+export class SecretDto extends StampedDto {
+  @ApiProperty({ example: '9b1d3c52-6a0f-4d0e-8a55-1f6f4f1f0a11' })
+  readonly projectId: string;
+
+  @ApiProperty(secretNameProperty)
+  readonly name: string;
+
+  @ApiProperty({ type: 'integer', minimum: 1, example: 3, description: 'Incremented each time the value is set.' })
+  readonly version: number;
+
+  @ApiProperty({
+    type: [String],
+    example: ['checkout'],
+    description: 'The keys of the configs that reference this secret.',
+  })
+  readonly usedBy: readonly string[];
+
+  @ApiProperty({
+    type: [String],
+    example: [],
+    description:
+      'The keys of configs that contain a reference to this secret but were written before the project had any ' +
+      'secrets. The reference is treated as plain content until the config is published again.',
+  })
+  readonly namedBy: readonly string[];
+
+  @ApiProperty(nameProperty)
+  readonly createdByName: string | null;
+
+  @ApiProperty(nameProperty)
+  readonly updatedByName: string | null;
+}

@@ -1,0 +1,148 @@
+import type { JsonValue } from '@config-guardian/values';
+import { aConfigMachine, aContext, consensusOf } from '../../../../../test/support/config-machine';
+import { closeValidator, namedSchema, createServices, validator } from '../../../../../test/support/schema-services';
+import { secretsOf } from '../../../../../test/support/secret-services';
+import type { Rejected } from '../../common/problems/rejected';
+import { parseSettings } from '../../common/settings/settings';
+import type { ConfigVersions } from '../configs/history/config-versions';
+import { SchemaChangesService } from '../configs/schema-changes/schema-changes.service';
+import { SchemaImpact } from '../configs/schema-changes/schema-impact';
+import type { ConsensusService } from '../../storage/consensus/consensus.service';
+import type { History } from '../../storage/consensus/history';
+import { SchemaChecks } from '../schemas/schema-checks';
+import { SchemaHolds } from '../schemas/schema-holds';
+import type { FutureUsage } from './future-usage';
+import { SecretsService } from './secrets.service';
+
+afterAll(closeValidator);
+
+const db = { $secret: 'db' };
+const secret = { projectId: 'p1', name: 'db' };
+
+/** Creates a project and a schema for its configs. */
+async function aProject(schema: JsonValue) {
+  const machine = aConfigMachine();
+  const supportAllCommands = { requireSupported: { value: () => undefined } };
+  const consensus = Object.create(consensusOf(machine), supportAllCommands) as ConsensusService;
+  const settings = parseSettings({});
+  const checks = new SchemaChecks(consensus, validator, new SchemaHolds(consensus, machine.events), settings);
+  const keys = { recheckIfNoUsableKey: () => Promise.resolve() };
+  const secrets = new SecretsService(
+    consensus,
+    secretsOf(consensus, machine.events).values,
+    keys,
+    checks,
+    settings,
+    {} as FutureUsage,
+  );
+  const { schemas, configs, changes } = createServices(machine);
+  const { id: schemaId } = await schemas.create(namedSchema('any', schema), aContext());
+  const rejectionOf = (change: Promise<unknown>): Promise<Rejected> =>
+    change.then(
+      () => Promise.reject(new Error('expected a rejection')),
+      (error: Rejected) => error,
+    );
+  return {
+    machine,
+    schemaId,
+    put: (value: string) => secrets.put(secret, { value }, aContext()),
+    create: (key: string, content: JsonValue) => configs.create('p1', { key, schemaId, content }, aContext()),
+    validate: (key: string, content: JsonValue) => configs.validate('p1', key, content),
+    impact: (content: JsonValue) => changes.impact(schemaId, content, aContext()),
+    rejectionOf,
+  };
+}
+
+/** Creates the schema change service of a node that has a different encryption key. */
+function schemaChangesWithOtherKey(machine: ReturnType<typeof aConfigMachine>): SchemaChangesService {
+  const consensus = consensusOf(machine);
+  const writePauses = new SchemaHolds(consensus, machine.events);
+  const checks = new SchemaChecks(consensus, validator, writePauses, parseSettings({}));
+  const { values } = secretsOf(consensus, machine.events, `b:${'n'.repeat(32)}`);
+  return new SchemaChangesService(
+    consensus,
+    checks,
+    new SchemaImpact(consensus, checks, validator, values, {} as ConfigVersions),
+    writePauses,
+    {} as History,
+  );
+}
+
+it.each([10, 240, 256, 300])('does not leak a secret in errors for a field name of %i characters', async (length) => {
+  const { put, create, rejectionOf } = await aProject({ additionalProperties: { enum: ['allowed'] } });
+  await put('s3cret');
+  const { code, message, detail } = await rejectionOf(create('app', { ['n'.repeat(length)]: db }));
+  expect([code, detail.errors]).toEqual([
+    'content-invalid',
+    [expect.objectContaining({ message: 'is the secret "db", whose value does not satisfy "enum" in the schema' })],
+  ]);
+  expect(message + JSON.stringify(detail)).not.toContain('s3cret');
+});
+
+it('reports an error even if its truncated path equals that of a secret', async () => {
+  const properties = { password: { type: 'string', minLength: 20, pattern: '^x' }, port: { type: 'integer' } };
+  const { put, create, validate } = await aProject({ additionalProperties: { properties } });
+  await put('x'.repeat(20));
+  await create('app', {});
+  const withPort = (port: JsonValue) => validate('app', { ['n'.repeat(300)]: { password: db, port } });
+  expect(await withPort('80')).toMatchObject({ valid: false, errors: [{ keyword: 'type' }] });
+  expect(await withPort(80)).toMatchObject({ valid: true, errors: [] });
+});
+
+it('applies the content size limit after resolving secrets', async () => {
+  const { put, create, rejectionOf } = await aProject({});
+  await put('x'.repeat(60_000));
+  await create('fits', Array(17).fill(db));
+  const tooLong = { code: 'payload-too-large', message: expect.stringContaining('MAX_CONTENT_BYTES allows 1048576') };
+  expect(await rejectionOf(create('long', Array(18).fill(db)))).toMatchObject(tooLong);
+  expect(await rejectionOf(put('x'.repeat(65_000)))).toMatchObject({
+    ...tooLong,
+    message: expect.stringMatching(/^fits: /),
+  });
+  // The limit is in bytes, not characters.
+  expect(await rejectionOf(put('ü'.repeat(32_000)))).toMatchObject(tooLong);
+});
+
+it('validates configs with large secrets in small batches', async () => {
+  const { put, create, impact } = await aProject({});
+  await put('x'.repeat(60_000));
+  for (const key of ['a', 'b', 'c', 'd']) await create(key, Array(17).fill(db));
+  const validateMany = jest.spyOn(validator, 'validateMany');
+  expect(await impact({ type: 'array' })).toMatchObject({ checked: 4, breaks: [] });
+  const lengths = validateMany.mock.calls.map(([, contents]) => contents.join('').length);
+  expect(Math.max(...lengths)).toBeLessThan(3 * 1024 ** 2);
+});
+
+it('names the configs and keywords that reject a new secret value', async () => {
+  const { put, create, rejectionOf } = await aProject({ additionalProperties: { minLength: 4, pattern: '^s' } });
+  await put('s3cret');
+  await create('app', { password: db });
+  const { message, detail } = await rejectionOf(put('xyz'));
+  expect(message).toBe('This value would make the following configs invalid: app (minLength, pattern).');
+  expect(JSON.stringify(detail)).not.toContain('xyz');
+});
+
+it('blocks a schema change on a missing encryption key only if it affects the secret', async () => {
+  const password = { minLength: 4 };
+  const { machine, schemaId, put, create, rejectionOf } = await aProject({ properties: { password } });
+  await put('s3cret');
+  await create('app', { password: db, port: 80 });
+  const otherNode = schemaChangesWithOtherKey(machine);
+  const impact = (content: JsonValue) => otherNode.impact(schemaId, content, aContext());
+  expect(await impact({ properties: { password, port: { maximum: 100 } } })).toMatchObject({ checked: 1, breaks: [] });
+  expect(await impact({ properties: { password, port: { maximum: 7 } } })).toMatchObject({ breaks: [{ key: 'app' }] });
+  const { code, message } = await rejectionOf(impact({ properties: { password: { minLength: 5 } } }));
+  expect([code, message]).toEqual([
+    'secrets-key-missing',
+    'Cannot determine whether app in p1 would remain valid. The secret db is encrypted with the key "a", which is missing from SECRETS_KEYS on this node. Add the key back to SECRETS_KEYS, or set the secret again.',
+  ]);
+});
+
+it('rejects a config that is invalid with a concurrently rotated secret', async () => {
+  const { machine, schemaId, put, rejectionOf } = await aProject({ additionalProperties: { minLength: 4 } });
+  await put('long enough');
+  const { configs, rounds } = createServices(machine, (round) => (round === 1 ? put('xyz') : undefined));
+  const input = { key: 'app', schemaId, content: { password: db } };
+  expect(await rejectionOf(configs.create('p1', input, aContext()))).toMatchObject({ code: 'content-invalid' });
+  expect(rounds()).toBe(1);
+});

@@ -1,0 +1,174 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { JsonText } from '@config-guardian/values';
+import { decodeCursor, toPage } from '../../common/http/pagination/page';
+import type { Page, PageQuery } from '../../common/http/pagination/page';
+import type { RequestContext } from '../../common/http/request-context';
+import { listNames, maxListedNames } from '../../common/problems/list-names';
+import { reject, Rejected } from '../../common/problems/rejected';
+import type { InputError } from '../../common/problems/rejected';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import { TimeSlicer } from '../../common/time-slicer';
+import { configs } from '../configs/tables/configs.table';
+import { findReferencingCandidates, findReferencingConfigs } from '../configs/secret-usage';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { encodeKey } from '../../storage/consensus/state/table-definition';
+import { KeyComparison } from '../../storage/encryption/key-comparison';
+import { actorName } from '../../access/roles/actor-name.rules';
+import { SchemaChecks } from '../schemas/schema-checks';
+import { validateAndPropose } from '../../storage/consensus/validate-and-propose';
+import { deleteSecret } from './commands/delete-secret.command';
+import { putSecret } from './commands/put-secret.command';
+import type { SecretName } from './commands/put-secret.command';
+import { secretNamesIn } from '../secret-values/secret-references';
+import { withRedactedErrors } from '../secret-values/secret-validation';
+import { SecretValues } from '../secret-values/secret-values';
+import type { SecretEntity } from '../secret-values/secret.entity';
+import { hasTemplates, secretNamePattern, secretOf, secretVersionsOf } from '../secret-values/secret.rules';
+import { secrets } from '../secret-values/secrets.table';
+import { FutureUsage } from './future-usage';
+import type { PutSecretDto, SecretDto } from './secrets.dto';
+
+const maxValueBytes = 64 * 1024;
+
+interface SecretUsage {
+  /** The keys of configs that reference the secret. */
+  readonly usedBy: string[];
+  /**
+   * The keys of configs whose reference is still plain content, because they were written before the project had
+   * secrets.
+   */
+  readonly namedBy: string[];
+}
+
+/** Lists, sets, rotates and deletes the secrets of a project. */
+@Injectable()
+export class SecretsService {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly values: SecretValues,
+    @Inject(KeyComparison) private readonly keys: Pick<KeyComparison, 'recheckIfNoUsableKey'>,
+    private readonly checks: SchemaChecks,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
+    private readonly futureUsage: FutureUsage,
+  ) {}
+
+  async list(projectId: string, { limit, cursor }: PageQuery, context: RequestContext): Promise<Page<SecretDto>> {
+    const { state } = this.consensus;
+    const after = cursor === undefined ? undefined : encodeKey([projectId, ...decodeCursor(cursor, 1)]);
+    const rows = [...state.of(secrets).list('byProject', [projectId], { after })].filter(
+      ({ sealed }) => sealed !== null,
+    );
+    const usage = await this.#findUsage(projectId, rows.slice(0, limit));
+    return toPage(
+      rows,
+      { limit, maxBytes: this.settings.maxResponseBytes },
+      (row) => this.#toDto(row, usage, context),
+      ({ name }) => [name],
+    );
+  }
+
+  async put(secret: SecretName, { value, expectedVersion }: PutSecretDto, context: RequestContext): Promise<SecretDto> {
+    this.consensus.requireSupported(putSecret);
+    requireName(secret.name);
+    requireValue(value);
+    await this.keys.recheckIfNoUsableKey();
+    const prepare = async () => {
+      const { state, appliedIndex: checkedIndex } = this.consensus;
+      const version = (state.of(secrets).get(secret.projectId, secret.name)?.version ?? 0) + 1;
+      const sealed = this.values.encrypt({ ...secret, version }, value);
+      await this.#requireConfigsStayValid(secret, value);
+      return { ...secret, version, sealed, expectedVersion: expectedVersion ?? null, checkedIndex };
+    };
+    await validateAndPropose(this.consensus, putSecret, prepare, context);
+    const row = secretOf(this.consensus.state, secret.projectId, secret.name) ?? reject('secret-not-found');
+    return this.#toDto(row, await this.#findUsage(secret.projectId, [row]), context);
+  }
+
+  async delete(secret: SecretName, expectedVersion: number | undefined, context: RequestContext): Promise<void> {
+    this.consensus.requireSupported(deleteSecret);
+    const payload = { ...secret, expectedVersion: expectedVersion ?? null };
+    // The command's own rejections, such as a missing role, take precedence.
+    if (
+      !this.consensus.findRepeated(context) &&
+      this.consensus.dryRun(deleteSecret, payload, context).status !== 'rejected'
+    )
+      await this.futureUsage.requireUnused(secret, context.deadline);
+    await this.consensus.execute(deleteSecret, payload, context);
+  }
+
+  /** Rejects the value unless every config that references the secret stays valid with it. */
+  async #requireConfigsStayValid({ projectId, name }: SecretName, value: string): Promise<void> {
+    const { state } = this.consensus;
+    const errors: InputError[] = [];
+    const brokenConfigs: string[] = [];
+    const slicer = new TimeSlicer();
+    const referencing = [
+      ...findReferencingConfigs(state, projectId, name),
+      ...findReferencingCandidates(state, projectId, name),
+    ];
+    for (const config of referencing) {
+      const { key, schemaId, content } = config;
+      try {
+        const text = this.values.resolveForValidation(state, config, { [name]: value });
+        await withRedactedErrors(content, this.checks.requireValid(schemaId, new JsonText(text)));
+      } catch (error) {
+        if (!(error instanceof Rejected)) throw error;
+        if (error.code === 'payload-too-large') reject(error.code, `${key}: ${error.message}`);
+        if (error.code !== 'content-invalid') throw error;
+        const configErrors = error.detail.errors ?? [];
+        brokenConfigs.push(
+          `${key} (${[...new Set(configErrors.map(({ keyword = 'schema' }) => keyword))].join(', ')})`,
+        );
+        if (errors.length < maxListedNames)
+          errors.push(...configErrors.map(({ message }) => ({ pointer: '/value', message: `${key}: ${message}` })));
+      }
+      await slicer.next();
+    }
+    if (brokenConfigs.length === 0) return;
+    const detail = `This value would make the following configs invalid: ${listNames(brokenConfigs)}.`;
+    reject('content-invalid', { detail, errors: errors.slice(0, maxListedNames) });
+  }
+
+  /** Finds the referencing configs of each secret in one pass over the project. */
+  async #findUsage(projectId: string, rows: readonly SecretEntity[]): Promise<ReadonlyMap<string, SecretUsage>> {
+    const usage = new Map<string, SecretUsage>(rows.map(({ name }) => [name, { usedBy: [], namedBy: [] }]));
+    if (usage.size === 0) return usage;
+    const slicer = new TimeSlicer();
+    for (const config of [...this.consensus.state.of(configs).list('byProject', [projectId])]) {
+      const usedVersions = secretVersionsOf(config);
+      for (const name of secretNamesIn(config.content, hasTemplates(config)))
+        usage.get(name)?.[Object.hasOwn(usedVersions, name) ? 'usedBy' : 'namedBy'].push(config.key);
+      if (slicer.isOver) await slicer.next();
+    }
+    return usage;
+  }
+
+  #toDto(row: SecretEntity, usage: ReadonlyMap<string, SecretUsage>, context: RequestContext): SecretDto {
+    const { state } = this.consensus;
+    const { sealed: _sealed, ...metadata } = row;
+    const nameOf = (userId: string | null) => actorName(state, context, userId, [row.projectId]);
+    const names = { createdByName: nameOf(row.createdBy), updatedByName: nameOf(row.updatedBy) };
+    return { ...metadata, ...(usage.get(row.name) ?? { usedBy: [], namedBy: [] }), ...names };
+  }
+}
+
+function requireName(name: string): void {
+  if (secretNamePattern.test(name)) return;
+  const message =
+    'must be 1 to 255 ASCII letters, digits, dots, dashes or underscores, and start with a letter or digit';
+  reject('validation-failed', { errors: [{ parameter: 'name', message }] });
+}
+
+function requireValue(value: string): void {
+  const bytes = Buffer.byteLength(value);
+  const message =
+    bytes === 0
+      ? 'must not be empty'
+      : bytes > maxValueBytes
+        ? `is ${bytes} bytes long; the maximum is ${maxValueBytes}`
+        : /\p{Surrogate}/u.test(value)
+          ? 'must be valid Unicode, without unpaired surrogates'
+          : undefined;
+  if (message !== undefined) reject('validation-failed', { errors: [{ pointer: '/value', message }] });
+}

@@ -1,0 +1,79 @@
+import { ChangeRequestMachine } from '../../../../../test/support/change-request-machine';
+import { StrictValidationPipe } from '../../common/http/validation/strict-validation.pipe';
+import { ConfigDeletionBody, ConfigDeletionQuery } from '../configs/config-deletion.dto';
+import type { StateView } from '../../storage/consensus/state/state';
+import { intentOf, toChangesetFields, toCommandFields } from './change-intent';
+import { optionsOf, optionsToHash } from './change-intent.rules';
+
+const [protectedProject, openProject] = [{ projectId: 'p1' }, { projectId: 'p2' }];
+
+function stateAt(clusterVersion: number): StateView {
+  const { state } = new ChangeRequestMachine({}).machine;
+  return { clusterVersion, of: (table) => state.of(table), withDeleted: (table) => state.withDeleted(table) };
+}
+
+describe('the intent in a command', () => {
+  it('adds no fields to a plain write', () => {
+    const intent = intentOf({ note: '', confirm: false });
+    expect(toCommandFields(stateAt(4), intent, protectedProject)).toStrictEqual({});
+    expect(toChangesetFields(stateAt(4), intent, [protectedProject])).toStrictEqual({});
+  });
+
+  it('includes an emergency only if a project is protected', () => {
+    const [state, intent] = [stateAt(4), { note: 'Why', emergency: 'Down' }];
+    expect(toCommandFields(state, intent, openProject)).toStrictEqual({ note: 'Why' });
+    expect(toChangesetFields(state, intent, [openProject])).toStrictEqual({ note: 'Why' });
+    expect(toChangesetFields(state, intent, [openProject, protectedProject])).toStrictEqual(intent);
+    expect(JSON.stringify(toCommandFields(state, intent, protectedProject))).toMatch(
+      /^{"note":"Why","emergency":{"id":"[\w-]{36}","reason":"Down"}}$/,
+    );
+  });
+
+  it.each([
+    [3, {}],
+    [4, { confirm: true }],
+  ])('turns a confirmation at cluster version %i into %j', (clusterVersion, fields) => {
+    const state = stateAt(clusterVersion);
+    expect(toCommandFields(state, { confirm: true }, openProject)).toStrictEqual(fields);
+    expect(toChangesetFields(state, { confirm: true }, [openProject])).toStrictEqual(fields);
+  });
+});
+
+describe('the intent in a request', () => {
+  const pipe = new StrictValidationPipe();
+  const parseBody = (body: object) =>
+    pipe.transform(body, { type: 'body', metatype: ConfigDeletionBody }) as ConfigDeletionBody;
+  const parseQuery = (query: object) =>
+    pipe.transform(query, { type: 'query', metatype: ConfigDeletionQuery }) as ConfigDeletionQuery;
+
+  it('takes each field from the body, and otherwise from the query', () => {
+    const query = parseQuery({ note: 'Query', emergency: 'Down', confirm: 'true' });
+    expect(intentOf(parseBody({ note: 'Body' }), query)).toEqual({ note: 'Body', emergency: 'Down', confirm: true });
+    expect(intentOf(parseBody({ confirm: false }), query)).toMatchObject({ note: 'Query', confirm: false });
+  });
+
+  it.each([{ confirm: 'yes' }, { emergency: ' ' }, { note: 'x'.repeat(501) }])('rejects invalid field %#', (fields) => {
+    expect(() => parseBody(fields)).toThrow(expect.objectContaining({ code: 'validation-failed' }));
+    expect(() => parseQuery(fields)).toThrow(expect.objectContaining({ code: 'validation-failed' }));
+  });
+});
+
+describe('the options of a change request', () => {
+  it('add nothing to the hash or the row unless they are set', () => {
+    const unset = { reverts: null, publishOnApproval: false, confirm: null, stages: null, checks: null };
+    expect([optionsOf(unset), optionsToHash(unset)]).toStrictEqual([{}, '']);
+  });
+
+  it('each change the hash', () => {
+    const stages = '[]';
+    const options = [
+      {},
+      { reverts: 7 },
+      { publishOnApproval: true },
+      { confirm: true },
+      { stages },
+      { stages, checks: '[]' },
+    ];
+    expect(new Set(options.map(optionsToHash)).size).toBe(options.length);
+  });
+});

@@ -1,0 +1,279 @@
+import { hasRestrictedToken } from '../../common/caller';
+import type { Caller } from '../../common/caller';
+import { reject } from '../../common/problems/rejected';
+import type { ApplyContext, VersionChain } from '../../storage/consensus/command';
+import type { StateView } from '../../storage/consensus/state/state';
+import type { WritableState } from '../../storage/consensus/state/transaction';
+import { projects } from '../../access/projects/projects.table';
+import { protectionOf } from '../../access/projects/protection.rules';
+import type { RoleName } from '../../access/roles/role.entity';
+import { includesRole } from '../../access/roles/role.rules';
+import { roleOf } from '../../access/roles/roles.permissions';
+import { removeRollout } from './rollout.rules';
+import { rollouts } from './tables/rollouts.table';
+import { isAdministratorId } from '../../access/users/administrator.rules';
+import { isSuspended } from '../../access/users/suspension.rules';
+import { users } from '../../access/users/users.table';
+import type { ChangeRequestEntity } from './tables/change-request.entity';
+import {
+  changeRequests,
+  closedChangeRequests,
+  changeRequestEvents,
+  changeRequestProjects,
+  changeRequestTimers,
+} from './tables/change-request.table';
+import type { ClosedState } from './tables/closed-request.entity';
+import type { RequestEventType } from './tables/request-event.entity';
+import { writeRulesOf } from './write-policy.rules';
+
+/** The limit on pending change requests per project, so that a runaway script cannot exhaust memory. */
+export const maxChangeRequests = 500;
+
+/** Stored in `apply`, so the text never changes. It does not name the project, which some readers may not see. */
+export const deletedProjectProblem = 'It changes a project that was deleted. Edit the change request, or withdraw it.';
+
+/** Such a change request stays failed until it is edited, even if the project is restored. */
+export const hasLostProject = ({ state, problem }: ChangeRequestEntity): boolean =>
+  state === 'failed' && problem === deletedProjectProblem;
+
+/** A project affected by a change request, and the role required in that project. */
+export interface RequiredRole {
+  readonly projectId: string;
+  readonly role: RoleName;
+}
+
+const splitIds = (text: string): readonly string[] => (text === '' ? [] : text.split(','));
+export const joinIds = (ids: Iterable<string>): string => [...new Set(ids)].join(',');
+
+export const approversOf = ({ approvals }: Pick<ChangeRequestEntity, 'approvals'>): readonly string[] =>
+  splitIds(approvals);
+
+/** Returns the creator and any co-authors. Authors cannot approve their own change request. */
+export const authorsOf = ({ createdBy, authors }: Pick<ChangeRequestEntity, 'createdBy' | 'authors'>) =>
+  new Set([...(createdBy === null ? [] : [createdBy]), ...splitIds(authors)]);
+
+export function requiredRolesOf(
+  state: StateView,
+  { id, projectId, role }: ChangeRequestEntity,
+): readonly RequiredRole[] {
+  const others = Array.from(state.of(changeRequestProjects).list('byRequest', [id]), (row): RequiredRole => row);
+  return [{ projectId, role }, ...others];
+}
+
+/** Yields the project's change requests that are not closed, in no particular order. */
+export function* changeRequestsOf(state: StateView, projectId: string): Generator<ChangeRequestEntity> {
+  yield* state.of(changeRequests).list('byProject', [projectId]);
+  for (const { requestId } of state.of(changeRequestProjects).list('byProject', [projectId])) {
+    const changeRequest = state.of(changeRequests).get(requestId);
+    if (changeRequest) yield changeRequest;
+  }
+}
+
+/**
+ * The limit on unacknowledged emergency changes. It applies per user and project, so that one runaway script cannot
+ * block other users.
+ */
+const maxUnacknowledgedEmergencies = 500;
+
+/**
+ * Bounds the unacknowledged emergencies held in memory. Runs before proposing, because the released commands have no
+ * such limit.
+ */
+export function enforceEmergencyLimit(state: StateView, { actorId }: Caller, projectId: string): void {
+  if (!writeRulesOf(state, projectId)) return;
+  let count = 0;
+  for (const { emergency, createdBy } of changeRequestsOf(state, projectId))
+    if (emergency !== null && createdBy === actorId) count += 1;
+  if (count >= maxUnacknowledgedEmergencies)
+    reject(
+      'too-many-emergencies',
+      `${count} of your emergency changes in this project are unacknowledged. Ask another editor to acknowledge some (cg approve ID), or to make this change.`,
+    );
+}
+
+/** Loads a change request. Reports it as not found if the caller has no role in any of its projects. */
+export function requireChangeRequest(state: StateView, caller: Caller, id: string): ChangeRequestEntity {
+  const changeRequest = state.of(changeRequests).get(id) ?? reject('request-not-found');
+  if (
+    !isSystemAdmin(state, caller) &&
+    !requiredRolesOf(state, changeRequest).some(({ projectId }) => roleOf(state, caller, projectId) !== null)
+  )
+    reject('request-not-found');
+  return changeRequest;
+}
+
+/** Always false for an API token that is restricted to a project or role. */
+const isSystemAdmin = (state: StateView, caller: Caller): boolean =>
+  caller.actorId !== null && !hasRestrictedToken(caller) && isAdministratorId(state, caller.actorId);
+
+/** Returns whether the caller has every role that the change requires, ignoring project protection. */
+export function hasRequiredRoles(state: StateView, caller: Caller, requiredRoles: readonly RequiredRole[]): boolean {
+  if (caller.actorId === null || !state.of(users).get(caller.actorId)) return false;
+  if (isSuspended(state, caller.actorId)) return false;
+  const isAdmin = isSystemAdmin(state, caller);
+  return requiredRoles.every(({ projectId, role }) => {
+    if (!state.of(projects).get(projectId)) return false;
+    if (isAdmin) return true;
+    const callerRole = roleOf(state, caller, projectId);
+    return callerRole !== null && includesRole(callerRole, role);
+  });
+}
+
+/** Rejects callers who lack any of the roles that the change requires. */
+export function requireRoles(state: StateView, caller: Caller, requiredRoles: readonly RequiredRole[]): void {
+  if (!hasRequiredRoles(state, caller, requiredRoles))
+    reject('forbidden', 'This needs the role in every project of the request that its changes need there.');
+}
+
+/** The strictest project determines the number of approvals. */
+export const approvalsNeeded = (state: StateView, requiredRoles: readonly Pick<RequiredRole, 'projectId'>[]): number =>
+  Math.max(0, ...requiredRoles.map(({ projectId }) => protectionOf(state, projectId)?.approvals ?? 0));
+
+/** From this cluster version on, a change request is reviewed project by project. */
+export const approvalsByProject = { since: 4 } as const satisfies VersionChain;
+
+/**
+ * Returns the projects for which the caller may approve or reject. A caller who lacks a role in some project needs it in
+ * a protected one, because no other project asks for a review.
+ */
+export function reviewableProjectsOf(
+  state: StateView,
+  caller: Caller,
+  requiredRoles: readonly RequiredRole[],
+): readonly string[] {
+  const held = requiredRoles.filter((requiredRole) => hasRequiredRoles(state, caller, [requiredRole]));
+  const mayReviewPart = state.clusterVersion >= approvalsByProject.since && approvalsNeeded(state, held) > 0;
+  return mayReviewPart || held.length === requiredRoles.length ? held.map(({ projectId }) => projectId) : [];
+}
+
+/** Returns the projects for which the caller may approve or reject, and rejects if there are none. */
+export function requireReviewer(
+  state: StateView,
+  caller: Caller,
+  requiredRoles: readonly RequiredRole[],
+): readonly string[] {
+  const projectIds = reviewableProjectsOf(state, caller, requiredRoles);
+  if (projectIds.length > 0) return projectIds;
+  if (state.clusterVersion < approvalsByProject.since) requireRoles(state, caller, requiredRoles);
+  const role = requiredRoles.every((required) => required.role === 'admin')
+    ? 'the admin role'
+    : 'the role to make the changes';
+  return reject('forbidden', `Reviewing needs ${role} in one of its protected projects.`);
+}
+
+export const approvalScopesOf = ({ approvalScopes }: ChangeRequestEntity): Record<string, readonly string[]> =>
+  JSON.parse(approvalScopes ?? '{}') as Record<string, readonly string[]>;
+
+export interface ProjectApprovals {
+  readonly projectId: string;
+  readonly needed: number;
+  /** The users whose approval counts for the project. */
+  readonly approvers: readonly string[];
+}
+
+/**
+ * An approval counts for the projects that its giver could change when giving it, and still can. One without a recorded
+ * scope counts for all projects or none. An author's never counts.
+ */
+export function projectApprovalsOf(state: StateView, changeRequest: ChangeRequestEntity): readonly ProjectApprovals[] {
+  const requiredRoles = requiredRolesOf(state, changeRequest);
+  const [authors, scopes] = [authorsOf(changeRequest), new Map(Object.entries(approvalScopesOf(changeRequest)))];
+  const counts = (actorId: string, requiredRole: RequiredRole): boolean => {
+    const scope = scopes.get(actorId);
+    if (authors.has(actorId) || (scope && !scope.includes(requiredRole.projectId))) return false;
+    return hasRequiredRoles(state, { actorId }, scope ? [requiredRole] : requiredRoles);
+  };
+  return requiredRoles.map((requiredRole) => ({
+    projectId: requiredRole.projectId,
+    needed: approvalsNeeded(state, [requiredRole]),
+    approvers: approversOf(changeRequest).filter((actorId) => counts(actorId, requiredRole)),
+  }));
+}
+
+export const missingApprovalsOf = ({ needed, approvers }: ProjectApprovals): number =>
+  Math.max(0, needed - approvers.length);
+
+/** Returns the project that lacks the most approvals, or undefined if the change request is approved. */
+export const approvalShortfallOf = (
+  state: StateView,
+  changeRequest: ChangeRequestEntity,
+): ProjectApprovals | undefined =>
+  projectApprovalsOf(state, changeRequest)
+    .filter((project) => missingApprovalsOf(project) > 0)
+    .sort((a, b) => missingApprovalsOf(b) - missingApprovalsOf(a))[0];
+
+/** Returns whether the user's approval already counts for all of these projects. */
+export const hasApproved = (
+  approvals: readonly ProjectApprovals[],
+  actorId: string,
+  projectIds: readonly string[],
+): boolean =>
+  approvals.every(({ projectId, approvers }) => approvers.includes(actorId) || !projectIds.includes(projectId));
+
+/** Returns whether the change request asks to be published as soon as it is approved, and now is. A rollout starts this way only once. */
+export const isDueOnApproval = (state: StateView, changeRequest: ChangeRequestEntity): boolean =>
+  changeRequest.publishOnApproval === true &&
+  changeRequest.publishAt === null &&
+  !hasLostProject(changeRequest) &&
+  state.of(rollouts).get(changeRequest.id) === undefined &&
+  approvalShortfallOf(state, changeRequest) === undefined;
+
+/** Appends the event once per project, so that each project's members and webhooks are notified. */
+export function recordEvent(
+  state: WritableState,
+  changeRequest: ChangeRequestEntity,
+  requiredRoles: readonly Pick<RequiredRole, 'projectId'>[],
+  { type, note = null }: { readonly type: RequestEventType; readonly note?: string | null },
+  { index, at, actorId }: ApplyContext,
+): void {
+  const { id: requestId, openedIndex, title } = changeRequest;
+  const event = {
+    requestId,
+    openedIndex,
+    type,
+    note,
+    title,
+    state: stateAfter(state, changeRequest, type),
+  };
+  for (const { projectId } of requiredRoles)
+    state.append(changeRequestEvents, { index, projectId, ...event, at, actorId });
+}
+
+function stateAfter(state: StateView, changeRequest: ChangeRequestEntity, type: RequestEventType): string {
+  if (type === 'emergency' || type === 'seen') return 'published';
+  if (type !== 'opened' && type !== 'edited' && type !== 'approved') return type;
+  return approvalShortfallOf(state, changeRequest) ? 'open' : 'approved';
+}
+
+/** Sets the time at which the leader next processes the change request. Null cancels the timer. */
+export function setTimer(state: WritableState, requestId: string, at: string | null, { index }: ApplyContext): void {
+  for (const timer of state.of(changeRequestTimers).list('byRequest', [requestId]))
+    state.of(changeRequestTimers).delete(timer.at, timer.requestId);
+  if (at !== null) state.of(changeRequestTimers).put({ at, requestId, modIndex: index });
+}
+
+/** Returns how long the request's rollout has been due to start. Starting removes the timer, so a halted one is not due. */
+export function rolloutStartDelayMs(state: StateView, requestId: string, nowMs: number): number {
+  if (!state.of(changeRequests).get(requestId)?.stages) return 0;
+  const [timer] = state.of(changeRequestTimers).list('byRequest', [requestId]);
+  return timer ? Math.max(0, nowMs - Date.parse(timer.at)) : 0;
+}
+
+/** Moves the change request from the in-memory state to the history table. */
+export function closeChangeRequest(
+  state: WritableState,
+  {
+    projectId: _projectId,
+    role: _role,
+    tokenId: _tokenId,
+    source: _source,
+    approvalScopes: _scopes,
+    ...changeRequest
+  }: ChangeRequestEntity,
+  finalState: ClosedState,
+  context: ApplyContext,
+): void {
+  removeRollout(state, changeRequest.id, 'The change request was withdrawn.', context);
+  state.append(closedChangeRequests, { ...changeRequest, state: finalState, modIndex: context.index });
+  state.of(changeRequests).delete(changeRequest.id);
+}

@@ -1,0 +1,45 @@
+import type { VersionChain } from '../../storage/consensus/command';
+
+/** Rollouts and safeguards need this cluster version. */
+export const stagedRollouts = { since: 4 } as const satisfies VersionChain;
+
+export interface Stage {
+  /** The share of each app's instances that use the candidates. The last stage has 100. */
+  readonly percent: number;
+  readonly seconds: number;
+}
+
+/** A Prometheus query whose results must stay within bounds. */
+export interface Check {
+  readonly name: string;
+  readonly query: string;
+  readonly max?: number;
+  readonly min?: number;
+}
+
+export const defaultStages: readonly Stage[] = [10, 50, 100].map((percent) => ({ percent, seconds: 600 }));
+
+export const stagesOf = ({ stages }: { readonly stages?: string | null }): readonly Stage[] | null =>
+  stages ? (JSON.parse(stages) as Stage[]) : null;
+
+export const checksOf = ({ checks }: { readonly checks?: string | null }): readonly Check[] =>
+  checks ? (JSON.parse(checks) as Check[]) : [];
+
+/** Formats stages as `cg --stages` accepts them. */
+export const formatStages = (stages: readonly Stage[]): string =>
+  stages.map(({ percent, seconds }) => `${percent}%/${seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`}`).join();
+
+/**
+ * Returns whether the stages are at least as cautious as the required ones: each required stage has its own match, in
+ * order, that is no larger and no shorter. The last stages must match each other, because they are the bake time.
+ */
+export function satisfiesStages(stages: readonly Stage[], required: readonly Stage[]): boolean {
+  let matched = 0;
+  for (const [position, { percent, seconds }] of stages.entries()) {
+    const next = required[matched];
+    if (!next || (matched === required.length - 1) !== (position === stages.length - 1)) continue;
+    if (percent > next.percent) return false;
+    if (seconds >= next.seconds) matched += 1;
+  }
+  return matched === required.length;
+}

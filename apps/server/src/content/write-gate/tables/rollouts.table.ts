@@ -1,0 +1,49 @@
+import type { Feature } from '../../../storage/consensus/command.registry';
+import { defineHistory, defineTable } from '../../../storage/consensus/state/table-definition';
+import { projects } from '../../../access/projects/projects.table';
+import { CandidateEntity, RolloutEntity, RolloutEventEntity, SafeguardsEntity } from './rollout.entity';
+
+export const rollouts = defineTable<RolloutEntity>()({
+  name: 'rollouts',
+  entity: RolloutEntity,
+  originalColumns: [
+    ...(['requestId', 'projectId', 'attempt', 'title', 'state', 'keys', 'stages', 'checks', 'stage', 'apps'] as const),
+    ...(['reason', 'isUnstaged', 'startedAt', 'startedBy', 'stageStartedAt', 'stateChangedAt'] as const),
+    ...(['changeset', 'modIndex'] as const),
+  ],
+  key: ['requestId'],
+  indexes: { byProject: ['projectId'] },
+});
+
+export const rolloutEvents = defineHistory<RolloutEventEntity>({
+  name: 'rollout_events',
+  entity: RolloutEventEntity,
+  key: ['requestId', 'index', 'type'],
+});
+
+export const candidates = defineTable<CandidateEntity>()({
+  name: 'rollout_candidates',
+  entity: CandidateEntity,
+  originalColumns: ['projectId', 'key', 'requestId', 'schemaId', 'content', 'secrets', 'item', 'modIndex'],
+  key: ['projectId', 'key'],
+  indexes: { byProject: ['projectId'], byRequest: ['requestId'] },
+});
+
+export const safeguards = defineTable<SafeguardsEntity>()({
+  name: 'safeguards',
+  entity: SafeguardsEntity,
+  originalColumns: ['projectId', 'stages', 'checks', 'sizeGuard', 'modIndex'],
+  key: ['projectId'],
+  indexes: { byProject: ['projectId'] },
+});
+
+/** The write policy reads these tables, so they are registered together with those of change requests. */
+export const rolloutTables = {
+  tables: [rollouts, rolloutEvents, candidates, safeguards],
+  references: [rollouts, candidates, safeguards].map((from) => ({
+    from,
+    index: 'byProject',
+    to: projects,
+    onDelete: 'cascade',
+  })),
+} satisfies Feature;

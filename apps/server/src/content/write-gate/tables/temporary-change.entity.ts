@@ -1,0 +1,37 @@
+import { Column, Entity, ForeignKey, Index, PrimaryColumn } from 'typeorm';
+import { safeInteger } from '../../../storage/database/columns';
+import { ProjectEntity } from '../../../access/projects/project.entity';
+import { ChangeRequestEntity } from './change-request.entity';
+
+/**
+ * Marks a config whose current value is a temporary change, and links it to the change request that holds the expiry
+ * time.
+ */
+@Entity({
+  name: 'ending_changes',
+  comment: 'Configs with an active temporary change, and the change request that made it.',
+})
+@Index('ending_changes_by_request', ['requestId'])
+export class TemporaryChangeEntity {
+  @PrimaryColumn({ name: 'project_id', type: 'text' })
+  @ForeignKey(() => ProjectEntity, {
+    name: 'ending_changes_project_fk',
+    onDelete: 'CASCADE',
+    deferrable: 'INITIALLY DEFERRED',
+  })
+  readonly projectId: string;
+
+  @PrimaryColumn({ type: 'text', collation: 'C' })
+  readonly key: string;
+
+  @Column({ name: 'request_id', type: 'text' })
+  @ForeignKey(() => ChangeRequestEntity, {
+    name: 'ending_changes_request_fk',
+    onDelete: 'CASCADE',
+    deferrable: 'INITIALLY DEFERRED',
+  })
+  readonly requestId: string;
+
+  @Column({ ...safeInteger, name: 'mod_index' })
+  readonly modIndex: number;
+}

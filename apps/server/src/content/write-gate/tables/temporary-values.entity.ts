@@ -1,0 +1,85 @@
+import { Column, Entity, ForeignKey, Index, PrimaryColumn } from 'typeorm';
+import { contentRemoved, safeInteger } from '../../../storage/database/columns';
+import type { RemovalReason } from '../../../storage/database/columns';
+import { ProjectEntity } from '../../../access/projects/project.entity';
+import { ChangeRequestEntity } from './change-request.entity';
+
+/** The values and schema that a config had before a temporary change. */
+export abstract class OriginalValues {
+  /** A serialized `Inverse`. */
+  @Column({
+    type: 'text',
+    nullable: true,
+    comment: 'JSON tree of the original values; null if only the schema changed.',
+  })
+  readonly inverse: string | null;
+
+  @Column({
+    name: 'schema_id',
+    type: 'text',
+    nullable: true,
+    comment: 'The original schema, if the change replaced it or deleted the config.',
+  })
+  readonly schemaId: string | null;
+
+  @Column({
+    name: 'base_version',
+    type: 'integer',
+    nullable: true,
+    comment: 'In an environment, the base version of the original values.',
+  })
+  readonly baseVersion: number | null;
+
+  @Column({
+    name: 'promoted_version',
+    type: 'integer',
+    nullable: true,
+    comment: 'The base version that the temporary change set, if it changed it.',
+  })
+  readonly promotedVersion: number | null;
+}
+
+const cascade = { onDelete: 'CASCADE', deferrable: 'INITIALLY DEFERRED' } as const;
+
+/** Every write rebases the row, so its inverse always applies to the config's current content. */
+@Entity({ name: 'temporary_values', comment: 'The values of a config that a temporary change owns and will restore.' })
+@Index('temporary_values_by_request', ['requestId'])
+export class TemporaryValuesEntity extends OriginalValues {
+  @PrimaryColumn({ name: 'project_id', type: 'text' })
+  @ForeignKey(() => ProjectEntity, { name: 'temporary_values_project_fk', ...cascade })
+  readonly projectId: string;
+
+  @PrimaryColumn({ type: 'text', collation: 'C' })
+  readonly key: string;
+
+  @PrimaryColumn({ name: 'request_id', type: 'text' })
+  @ForeignKey(() => ChangeRequestEntity, { name: 'temporary_values_request_fk', ...cascade })
+  readonly requestId: string;
+
+  @Column({ type: 'integer', comment: 'The config version that the change created.' })
+  readonly version: number;
+
+  @Column({ ...safeInteger, name: 'mod_index' })
+  readonly modIndex: number;
+}
+
+/** Undoing the write gives the values back to the temporary change. The inverse applies to the content before the write. */
+@Entity({ name: 'takeovers', comment: 'The values that a write took over from a temporary change; append-only.' })
+@Index('takeovers_by_index', ['index'])
+@Index('takeovers_by_request', ['requestId'])
+export class TakeoverEntity extends OriginalValues {
+  @PrimaryColumn({ name: 'project_id', type: 'text' })
+  readonly projectId: string;
+
+  @PrimaryColumn({ type: 'text', collation: 'C' })
+  readonly key: string;
+
+  @PrimaryColumn({ name: 'request_id', type: 'text' })
+  readonly requestId: string;
+
+  @PrimaryColumn({ ...safeInteger })
+  readonly index: number;
+
+  @Column(contentRemoved)
+  readonly contentRemoved?: RemovalReason | null;
+}

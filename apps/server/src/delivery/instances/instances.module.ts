@@ -1,0 +1,16 @@
+import { Module } from '@nestjs/common';
+import { ProjectsModule } from '../../access/projects/projects.module';
+import { ReadModule } from '../read/read.module';
+import { AppliedReportsService } from './applied-reports';
+import { DepartedReplicas } from './departed-replicas';
+import { InstancesController } from './instances.controller';
+import { InstancesService } from './instances.service';
+import { StoppedNodes } from './stopped-nodes';
+
+@Module({
+  imports: [ProjectsModule, ReadModule],
+  controllers: [InstancesController],
+  providers: [DepartedReplicas, AppliedReportsService, InstancesService, StoppedNodes],
+  exports: [InstancesService],
+})
+export class InstancesModule {}

@@ -1,0 +1,198 @@
+import { memberId } from '@config-guardian/raft-node';
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit } from '@nestjs/common';
+import { reject } from '../../common/problems/rejected';
+import { Readiness } from '../../common/readiness';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
+import { ApiKeyAuthentication } from '../../access/projects/api-key-authentication';
+import { ApiKeyUsage } from '../read/api-key-usage';
+import { WatchStreams } from '../read/watch/watch-streams';
+import { mergeConnections, toNodeConnections } from './connections.rules';
+import type { NodeConnections } from './connections.rules';
+import { DepartedReplicas } from './departed-replicas';
+import { identityOf, sdkOf } from './instance';
+import type { InstanceIdentity, SeenInstance } from './instance';
+import { InstanceRegistry } from './instance-registry';
+import type { InstanceStream } from './instance-registry';
+import type { ConnectionsDto, InstancesDto } from './instances.dto';
+import { mergeInstances } from './merge-instances.rules';
+import type { InstanceAtNode } from './merge-instances.rules';
+import { StoppedNodes } from './stopped-nodes';
+
+/** An instance's report of the index that it has applied. */
+export interface AppliedReport extends InstanceIdentity {
+  readonly projectId: string;
+  readonly index: number;
+  readonly isLeaving: boolean;
+  readonly problem?: string;
+}
+
+/** One node's view of a project's instances. Sent between nodes. */
+interface NodeInstances {
+  /** The instances that the node knows of. */
+  readonly seen: readonly SeenInstance[];
+  /** True shortly after the node started, while instances may still be reconnecting. */
+  readonly isFilling: boolean;
+}
+
+interface ListRequest {
+  readonly projectId: string;
+  readonly key?: string | undefined;
+}
+
+interface SummaryRequest {
+  readonly projectIds: readonly string[];
+}
+
+type ConnectionsByProject = Readonly<Record<string, NodeConnections>>;
+
+type LeaveListener = (projectId: string, identity: InstanceIdentity) => void;
+
+// Peer protocol methods. A "refusal" reports that an instance sent an invalid API key.
+const [listMethod, reportMethod, refusalMethod] = ['instances/list', 'instances/report', 'instances/refusal'];
+const summaryMethod = 'instances/summary';
+const peerTimeoutMs = 2_000;
+
+/** Tracks a project's instances across all nodes. */
+@Injectable()
+export class InstancesService implements OnModuleInit {
+  readonly #registry = new InstanceRegistry();
+  readonly #leaveListeners: LeaveListener[] = [];
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly network: PeerNetwork,
+    private readonly streams: WatchStreams,
+    private readonly readiness: Readiness,
+    private readonly authentication: ApiKeyAuthentication,
+    private readonly usage: ApiKeyUsage,
+    private readonly stoppedNodes: StoppedNodes,
+    private readonly departedReplicas: DepartedReplicas,
+  ) {}
+
+  onModuleInit(): void {
+    this.readiness.onChange(() => {
+      if (this.readiness.reason === null) this.#registry.open();
+    });
+    this.streams.onOpened((stream, { headers }, { projectId }) => {
+      const identity = identityOf(headers);
+      return identity && this.#registry.registerStream(projectId, identity, sdkOf(headers), stream);
+    });
+    this.authentication.onInvalidKey(({ headers }) => {
+      const identity = identityOf(headers);
+      if (identity && !this.#registry.recordInvalidKey(identity)) void this.#broadcast(refusalMethod, identity);
+    });
+    this.network.on(refusalMethod, (body) => ({ isKnown: this.#registry.recordInvalidKey(body as InstanceIdentity) }));
+    this.network.on(listMethod, (body) => this.#listLocal(body as ListRequest));
+    this.network.on(summaryMethod, (body) => this.#summarizeLocal(body as SummaryRequest));
+    this.network.on(reportMethod, (body) => ({ isKnown: this.#record(body as AppliedReport) }));
+  }
+
+  /**
+   * Records a report. Behind a load balancer the instance's stream may be on another node, so the report is forwarded
+   * if necessary.
+   */
+  async report(report: AppliedReport, sdk: string): Promise<void> {
+    const isKnown = this.#record(report);
+    if (isKnown && !report.isLeaving) return;
+    const { responses } = await this.#broadcast<{ readonly isKnown: boolean }>(reportMethod, report);
+    if (report.isLeaving || responses.some(([, response]) => response.isKnown)) return;
+    if (!this.#registry.report(report.projectId, report, sdk, report.index, report.problem))
+      reject('overloaded', { detail: 'This project has too many instances.', retryAfterSeconds: 10 });
+  }
+
+  /** Calls the listener on every node when an instance shuts down cleanly. */
+  onLeave(listener: LeaveListener): void {
+    this.#leaveListeners.push(listener);
+  }
+
+  isRegistered(projectId: string, identity: InstanceIdentity, stream: InstanceStream): boolean {
+    return this.#registry.hasStream(projectId, identity, stream);
+  }
+
+  async list(projectId: string, key?: string): Promise<InstancesDto> {
+    const { responses, unreachable } = await this.requestFromPeers<NodeInstances>(listMethod, { projectId, key });
+    const all = [[this.network.identity.nodeId, this.#listLocal({ projectId, key })] as const, ...responses];
+    const instances = all.flatMap(([node, { seen }]) =>
+      seen.map((instance): InstanceAtNode => ({ ...instance, node })),
+    );
+    const startingNodes = all.flatMap(([node, { isFilling }]) => (isFilling ? [node] : [])).sort();
+    const items = mergeInstances(instances)
+      .filter(({ ignoresKey }) => !ignoresKey)
+      .map(({ app, instance, sdk, node, connectedSince, appliedIndex, presence, problem }) => ({
+        app,
+        instance,
+        sdk,
+        node,
+        connectedSince,
+        appliedIndex,
+        lost: presence === 'lost',
+        ...(presence === 'refused' && { refused: true }),
+        ...(problem !== undefined && { problem }),
+      }));
+    return { items, index: this.consensus.appliedIndex, unreachableNodes: unreachable, startingNodes };
+  }
+
+  /** Counts the clients of many projects, with one request to each node. */
+  async summarize(projectIds: readonly string[]) {
+    const { responses, unreachable } = await this.requestFromPeers<ConnectionsByProject>(summaryMethod, { projectIds });
+    const views = [this.#summarizeLocal({ projectIds }), ...responses.map(([, view]) => view)];
+    return {
+      connectionsOf: (projectId: string): ConnectionsDto =>
+        mergeConnections(views.flatMap((view) => view[projectId] ?? [])),
+      unreachableNodes: unreachable,
+    };
+  }
+
+  #summarizeLocal({ projectIds }: SummaryRequest): ConnectionsByProject {
+    return Object.fromEntries(
+      projectIds.map((id) => [id, toNodeConnections(this.#registry.list(id), this.usage.lastUsedAtMs(id))]),
+    );
+  }
+
+  #listLocal({ projectId, key }: ListRequest): NodeInstances {
+    return { seen: this.#registry.list(projectId, key), isFilling: this.#registry.isWarmingUp };
+  }
+
+  /** Returns true if the instance's stream is on this node. */
+  #record({ projectId, index, isLeaving, problem, ...identity }: AppliedReport): boolean {
+    const isKnown = this.#registry.acknowledge(projectId, identity, index, problem);
+    if (!isLeaving) return isKnown;
+    this.#registry.leave(projectId, identity);
+    for (const listener of this.#leaveListeners) listener(projectId, identity);
+    return isKnown;
+  }
+
+  /** Sends the request to all other nodes. `unreachable` names those that did not respond and may have instances. */
+  async requestFromPeers<PeerResponse>(method: string, body: object) {
+    const departed = this.departedReplicas.missingFrom(this.consensus.status().members);
+    const { responses, unreachable } = await this.#broadcast<PeerResponse>(method, body);
+    const reachable = responses.map(([nodeId]) => nodeId);
+    return {
+      responses,
+      unreachable: [...(await this.stoppedNodes.omitFrom(unreachable, reachable)), ...departed].sort(),
+    };
+  }
+
+  /** Sends the request to all other nodes. Returns their responses by node ID, and the IDs of the nodes that failed. */
+  async #broadcast<PeerResponse>(
+    method: string,
+    body: object,
+  ): Promise<{ readonly responses: readonly (readonly [string, PeerResponse])[]; readonly unreachable: string[] }> {
+    const { nodeId, incarnation } = this.network.identity;
+    const peers = this.consensus.status().members.filter(({ member }) => member !== memberId(nodeId, incarnation));
+    const responses: [string, PeerResponse][] = [];
+    const unreachable: string[] = [];
+    await Promise.all(
+      peers.map(async ({ nodeId: peerId }) => {
+        try {
+          responses.push([peerId, await this.network.request<PeerResponse>(peerId, method, body, peerTimeoutMs)]);
+        } catch {
+          unreachable.push(peerId);
+        }
+      }),
+    );
+    return { responses, unreachable: unreachable.sort() };
+  }
+}

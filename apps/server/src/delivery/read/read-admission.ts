@@ -1,0 +1,49 @@
+import { Injectable } from '@nestjs/common';
+import type { Deadline } from '../../common/deadline';
+import { parseReadConsistency } from '../../common/http/read-query';
+import type { ContextRequest, ReadConsistency } from '../../common/http/request-context';
+import { linearizable } from '../../common/http/request-context';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { ApiKeyAuthentication } from '../../access/projects/api-key-authentication';
+import { ApiKeys } from '../../access/projects/api-keys';
+import { ApiKeyUsage } from './api-key-usage';
+import { ReadLimit } from './read-limit';
+
+/** Admits requests to the read API: waits for the read barrier, checks the API key and applies the rate limit. */
+@Injectable()
+export class ReadAdmission {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly authentication: ApiKeyAuthentication,
+    private readonly apiKeys: ApiKeys,
+    private readonly limit: ReadLimit,
+    private readonly usage: ApiKeyUsage,
+  ) {}
+
+  /**
+   * Resolves when the request can be served from local state. Callers must check the API key again, because it may have
+   * been rotated in the meantime.
+   */
+  async admit(request: ContextRequest, apiKey: string): Promise<void> {
+    const { context } = request;
+    await this.#waitForRead(parseReadConsistency(request), apiKey, context.deadline);
+    // Authentication reads the key from here, whether it came in the path or the header.
+    request.params['apiKey'] = apiKey;
+    context.apiKeyProjectId = await this.authentication.authenticate(request);
+    await this.limit.count(apiKey, request.res);
+    this.usage.record(context.apiKeyProjectId);
+  }
+
+  /**
+   * A client without a valid key waits for at most one read barrier round, so it cannot tie up the node with a high
+   * `minIndex`. That one round is needed because an unknown key may have just been created on another node.
+   */
+  async #waitForRead(read: ReadConsistency, apiKey: string, deadline: Deadline): Promise<void> {
+    const mustWait = read.minIndex !== null && read.minIndex > this.consensus.appliedIndex;
+    if (mustWait && this.apiKeys.projectOf(apiKey) === undefined) {
+      await this.consensus.barrier(linearizable, deadline);
+      if (this.apiKeys.projectOf(apiKey) === undefined) return;
+    }
+    await this.consensus.barrier(read, deadline);
+  }
+}

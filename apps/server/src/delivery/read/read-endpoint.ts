@@ -1,0 +1,107 @@
+import { Injectable } from '@nestjs/common';
+import type { Response } from 'express';
+import { formatConfigAge, parseReadConsistency } from '../../common/http/read-query';
+import type { ContextRequest } from '../../common/http/request-context';
+import { reject } from '../../common/problems/rejected';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { ApiKeys } from '../../access/projects/api-keys';
+import { ReadAdmission } from './read-admission';
+import type { ReadTarget } from './read-target.rules';
+import { findTarget, requireTarget } from './read-target.rules';
+import type { ReadConfigQuery } from './read.dto';
+import { ReadService } from './read.service';
+import { sendResponse } from './send-response';
+import { parseWait } from './watch/wait.rules';
+import { LongPolls } from './watch/long-polls';
+
+/**
+ * Serves a request to the read API: waits for the barrier, then checks the API key and reads from the same state. Most
+ * reads never get here, because `FastReads` serves them before Express.
+ */
+@Injectable()
+export class ReadEndpoint {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly admission: ReadAdmission,
+    private readonly apiKeys: ApiKeys,
+    private readonly reads: ReadService,
+    private readonly longPolls: LongPolls,
+  ) {}
+
+  /** `first` and `second` are the path segments after `/v1/read`. */
+  async handle(
+    request: ContextRequest,
+    response: Response,
+    query: ReadConfigQuery,
+    [first, second]: readonly string[],
+  ): Promise<void> {
+    const target = requireTarget(findTarget(request.headers['x-api-key'], first, second));
+    rejectInapplicable(query, target.key === null ? singleConfigParameters : projectParameters, target.key === null);
+    const wait = parseWait(query);
+    if (wait) labelLongPoll(request);
+    await this.admission.admit(request, target.apiKey);
+    if (wait) await this.consensus.requireIssuedIndex(wait.afterIndex, request.context.deadline);
+    if (response.headersSent) return;
+    const { apiKey, key } = target;
+    const respond = (isUnchanged: boolean): void | Promise<void> =>
+      this.#respond(request, response, target, query, isUnchanged);
+    if (wait && key !== null) await this.longPolls.wait(request, response, { apiKey, key }, wait, respond);
+    else await respond(false);
+  }
+
+  /** Sets the headers of an admitted read and returns its project. The caller must read before it awaits anything. */
+  beginResponse(request: ContextRequest, response: Response, apiKey: string): string {
+    response.setHeader('X-Config-Index', this.consensus.appliedIndex);
+    if (parseReadConsistency(request).level === 'local')
+      response.setHeader('X-Config-Age', formatConfigAge(this.consensus.stateAgeMs));
+    response.vary('X-API-Key, Accept-Encoding').setHeader('Cache-Control', 'private, no-cache');
+    // The key may have been rotated during authentication.
+    return this.apiKeys.projectOf(apiKey) ?? reject('invalid-api-key');
+  }
+
+  /** Synchronous, so that no log entry is applied between checking the credential and reading. */
+  #respond(
+    request: ContextRequest,
+    response: Response,
+    { apiKey, key }: ReadTarget,
+    { raw, format, keys }: ReadConfigQuery,
+    isUnchanged: boolean,
+  ): void | Promise<void> {
+    const projectId = this.beginResponse(request, response, apiKey);
+    const ifNoneMatch = request.headers['if-none-match'];
+    const selectedKeys = keys === undefined ? null : new Set(keys.split(','));
+    const acceptsPartial = key === null && request.headers['x-config-partial'] === 'true';
+    const partial = acceptsPartial ? this.reads.partial(projectId, selectedKeys, ifNoneMatch) : undefined;
+    if (partial) return sendResponse(request, response.vary('X-Config-Partial'), partial);
+    const result =
+      key !== null
+        ? this.reads.config(projectId, key, format ?? (raw === 'true' ? 'raw' : 'plain'))
+        : selectedKeys
+          ? this.reads.selection(projectId, selectedKeys, ifNoneMatch)
+          : this.reads.project(projectId, ifNoneMatch);
+    return sendResponse(request, response, result, isUnchanged);
+  }
+}
+
+/** The duration of a long poll says nothing about latency, so metrics count it under a separate route. */
+function labelLongPoll(request: ContextRequest): void {
+  const { path } = request.route as { readonly path: string };
+  request.route = { path: `${path}?waitIndex` };
+}
+
+const singleConfigParameters = ['raw', 'format', 'waitIndex', 'wait'] as const;
+const projectParameters = ['keys'] as const;
+
+function rejectInapplicable(
+  query: ReadConfigQuery,
+  inapplicable: readonly (keyof ReadConfigQuery)[],
+  readsAll: boolean,
+): void {
+  const message = readsAll
+    ? 'can be used only when reading a single config'
+    : 'can be used only when reading all configs';
+  const errors = inapplicable
+    .filter((parameter) => query[parameter] !== undefined)
+    .map((parameter) => ({ parameter, message }));
+  if (errors.length > 0) reject('validation-failed', { errors });
+}

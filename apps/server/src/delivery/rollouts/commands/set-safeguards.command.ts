@@ -1,0 +1,32 @@
+import { reject } from '../../../common/problems/rejected';
+import { defineCommand } from '../../../storage/consensus/command';
+import { projectRole } from '../../../access/roles/roles.permissions';
+import { requireActor } from '../../../access/users/users.permissions';
+import { safeguards } from '../../../content/write-gate/tables/rollouts.table';
+import { isWeaker, safeguardsOf } from '../../../content/write-gate/safeguards.rules';
+import type { Safeguards } from '../../../content/write-gate/safeguards.rules';
+import { checksOf, formatStages, stagedRollouts, stagesOf } from '../../../content/write-gate/stages.rules';
+
+export interface SetSafeguards extends Safeguards {
+  readonly projectId: string;
+}
+
+/** Project admins can add or tighten safeguards. Weakening them requires a system administrator. */
+export const setSafeguards = defineCommand<SetSafeguards, null>({
+  type: 'safeguards.set',
+  version: 1,
+  ...stagedRollouts,
+  requires: projectRole('admin'),
+  apply(state, { projectId, stages, checks, sizeGuard }, context) {
+    const [current, requested] = [safeguardsOf(state, projectId), { stages, checks, sizeGuard }];
+    if (current && isWeaker(current, requested) && !requireActor(state, context).isAdmin)
+      reject('forbidden', 'Only a system administrator can weaken safeguards.');
+    if (stages || checks || sizeGuard) state.of(safeguards).put({ projectId, ...requested, modIndex: context.index });
+    else if (current) state.of(safeguards).delete(projectId);
+    return null;
+  },
+  audit: ({ projectId, sizeGuard, ...lists }) => ({
+    subject: { type: 'project', id: projectId, projectId },
+    summary: `set safeguards: stages ${formatStages(stagesOf(lists) ?? []) || 'optional'}, ${checksOf(lists).length} checks, size guard ${sizeGuard ? 'on' : 'off'}`,
+  }),
+});

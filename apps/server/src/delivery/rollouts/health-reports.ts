@@ -1,0 +1,93 @@
+import { Injectable } from '@nestjs/common';
+import type { ContextRequest } from '../../common/http/request-context';
+import { reject } from '../../common/problems/rejected';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { ApiKeys } from '../../access/projects/api-keys';
+import { SecretValues } from '../../content/secret-values/secret-values';
+import type { SecretEntity } from '../../content/secret-values/secret.entity';
+import { hasTemplates, secretVersionsOf } from '../../content/secret-values/secret.rules';
+import { secrets } from '../../content/secret-values/secrets.table';
+import { applyFilter, placeholdersIn } from '../../content/secret-values/templates';
+import { haltOnEvidence } from './commands/conduct-rollout.command';
+import type { Rollout } from '../../content/write-gate/tables/rollout.entity';
+import { activeRolloutOf } from '../../content/write-gate/rollout.rules';
+import { candidates } from '../../content/write-gate/tables/rollouts.table';
+import type { HealthReportDto } from './health-report.dto';
+import { HolderTracker } from './holder-tracker';
+import { sanitizeReason, toPlainText } from './reason.rules';
+import { isOvertaken } from './rollout-conductor';
+import { describeRejection } from './verdict.rules';
+
+/** Accepts the reports of holders. They stay on this node until the leader asks for them, except for a rejection. */
+@Injectable()
+export class HealthReports {
+  /** The halts that this node has proposed, by attempt. A bad candidate makes many holders reject at once. */
+  readonly #halts = new Map<number, Promise<unknown>>();
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly apiKeys: ApiKeys,
+    private readonly tracker: HolderTracker,
+    private readonly secretValues: SecretValues,
+  ) {}
+
+  /** For a rejection, resolves only once the rollout has ended, so that an accepted rejection is never lost. */
+  async accept(dto: HealthReportDto, { headers, context }: ContextRequest): Promise<void> {
+    const {
+      app,
+      instance,
+      client,
+      rollout: requestId,
+      attempt,
+      status,
+      used = false,
+      uptimeMs = 0,
+      healthyMs = 0,
+    } = dto;
+    const projectId =
+      this.apiKeys.projectOf(String(headers['x-api-key'] ?? '')) ??
+      (await this.apiKeys.rejectInvalidKey(context.address));
+    if (attempt > this.consensus.appliedIndex)
+      reject('not-ready', { detail: 'This node does not know the rollout yet.', retryAfterSeconds: 1 });
+    const rollout = activeRolloutOf(this.consensus.state, requestId);
+    if (rollout?.projectId !== projectId || rollout.attempt !== attempt) return;
+    const at = performance.now();
+    const reason = status === 'rejected' ? this.#sanitize(dto.reason ?? '', rollout) : null;
+    const times = { at, processStartedAt: at - uptimeMs, healthySince: at - healthyMs };
+    this.tracker.record(rollout, { app, instance, client }, { status, isUsed: used, reason, ...times });
+    if (status !== 'rejected') return;
+    const payload = {
+      requestId,
+      attempt,
+      reason: toPlainText(describeRejection(dto, reason)),
+      rejectedBy: { app, instance },
+    };
+    const halt =
+      this.#halts.get(attempt) ??
+      this.consensus.executeAsSystem(haltOnEvidence, payload).finally(() => this.#halts.delete(attempt));
+    this.#halts.set(attempt, halt);
+    await halt.catch((error: unknown) => {
+      if (!isOvertaken(error)) throw error;
+    });
+  }
+
+  #sanitize(reason: string, { projectId, requestId }: Rollout): string {
+    const { state } = this.consensus;
+    const valuesOf = (rows: readonly SecretEntity[]): readonly string[] =>
+      rows.flatMap((row) => (row.sealed === null ? [] : (this.secretValues.tryDecrypt(row) ?? [])));
+    const all = [...state.of(secrets).list('byProject', [projectId])];
+    const rows = [...state.of(candidates).list('byRequest', [requestId])];
+    const used = new Set(rows.flatMap((row) => Object.keys(secretVersionsOf(row))));
+    const placeholders = rows.filter(hasTemplates).flatMap(({ content }) => [...placeholdersIn(content)]);
+    const usedForms = all
+      .filter(({ name }) => used.has(name))
+      .flatMap((row) => {
+        const filters = new Set(placeholders.flatMap(({ name, filter }) => (name === row.name && filter) || []));
+        return valuesOf([row]).flatMap((value) => [
+          value,
+          ...Array.from(filters, (filter) => applyFilter(value, filter)),
+        ]);
+      });
+    return sanitizeReason(reason, valuesOf(all), usedForms);
+  }
+}

@@ -1,0 +1,126 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { reject } from '../../common/problems/rejected';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { evaluate, expandQuery, unknownResult } from './check-results.rules';
+import type { CheckResult, Evaluation } from './check-results.rules';
+import type { Rollout } from '../../content/write-gate/tables/rollout.entity';
+import { checksOf } from '../../content/write-gate/stages.rules';
+import type { Check } from '../../content/write-gate/stages.rules';
+import { appsOf } from './cuts.rules';
+
+export interface CheckHistory {
+  readonly name: string;
+  /** The latest query, with `$holders` expanded. */
+  readonly sentQuery: string;
+  readonly results: readonly (CheckResult & { readonly stage: number })[];
+}
+
+interface Progress {
+  readonly attempt: number;
+  dueAt: number;
+  histories: readonly CheckHistory[];
+}
+
+const intervalMs = 15_000;
+const timeoutMs = 5_000;
+const maxResults = 60;
+const maxResponseBytes = 4 * 1024 ** 2;
+
+/** Runs the Prometheus checks of rollouts. The results stay in the leader's memory, so a new leader starts over. */
+@Injectable()
+export class RolloutChecks {
+  readonly #progress = new Map<string, Progress>();
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'prometheusUrl' | 'prometheusToken'>,
+  ) {}
+
+  /** Rejects unless every check is good for these instances, which finds typos and running incidents. */
+  async requireGood(checks: readonly Check[], instances: readonly string[]): Promise<void> {
+    await Promise.all(
+      checks.map(async (check) => {
+        const { outcome, detail } = await this.#run(check, expandQuery(check.query, instances));
+        if (outcome !== 'good')
+          reject(
+            'rollout-not-ready',
+            `The check ${JSON.stringify(check.name)} must be good before the rollout starts. ${detail}`,
+          );
+      }),
+    );
+  }
+
+  /** Starts the rollout's queries if they are due. */
+  runIfDue(rollout: Rollout): void {
+    const { requestId, attempt, stage } = rollout;
+    const checks = checksOf(rollout);
+    if (checks.length === 0) return;
+    const known = this.#progress.get(requestId);
+    const progress = known?.attempt === attempt ? known : { attempt, dueAt: 0, histories: [] };
+    this.#progress.set(requestId, progress);
+    if (this.consensus.now < progress.dueAt) return;
+    progress.dueAt = this.consensus.now + intervalMs;
+    const holders = appsOf(rollout).flatMap(({ picked }) => picked.map(({ instance }) => instance));
+    const queries = checks.map(async (check, position): Promise<CheckHistory> => {
+      const sentQuery = expandQuery(check.query, holders);
+      const result = { ...(await this.#run(check, sentQuery)), at: new Date(this.consensus.now).toISOString(), stage };
+      const results = [...(progress.histories[position]?.results ?? []), result];
+      // The bad results of this stage count until it ends, however old they are.
+      const isNeeded = (entry: typeof result, index: number): boolean =>
+        index >= results.length - maxResults || (entry.stage === stage && entry.outcome === 'bad');
+      return { name: check.name, sentQuery, results: results.filter(isNeeded) };
+    });
+    void Promise.all(queries).then((histories) => (progress.histories = histories));
+  }
+
+  historiesOf({ requestId, attempt }: Pick<Rollout, 'requestId' | 'attempt'>): readonly CheckHistory[] {
+    const progress = this.#progress.get(requestId);
+    return progress?.attempt === attempt ? progress.histories : [];
+  }
+
+  /** Forgets the results of all other rollouts. */
+  retain(requestIds: ReadonlySet<string>): void {
+    for (const requestId of this.#progress.keys()) if (!requestIds.has(requestId)) this.#progress.delete(requestId);
+  }
+
+  async #run(check: Check, query: string): Promise<Evaluation> {
+    const { prometheusUrl, prometheusToken } = this.settings;
+    if (prometheusUrl === null) return unknownResult('PROMETHEUS_URL is not set on the nodes.');
+    try {
+      const response = await fetch(`${prometheusUrl}/api/v1/query`, {
+        method: 'POST',
+        headers: prometheusToken === null ? {} : { Authorization: `Bearer ${prometheusToken}` },
+        body: new URLSearchParams({ query }),
+        signal: AbortSignal.timeout(timeoutMs),
+        redirect: 'error',
+      });
+      const text = await readText(response);
+      if (text === undefined)
+        return unknownResult('The query returned too many series. Aggregate them, for example with max().');
+      const isJson = response.headers.get('content-type')?.includes('json');
+      return isJson
+        ? evaluate(check, JSON.parse(text))
+        : unknownResult(`Prometheus returned HTTP ${response.status} without JSON.`);
+    } catch (error) {
+      const { name, cause } = error as Error & { cause?: { code?: string } };
+      return unknownResult(
+        name === 'TimeoutError'
+          ? 'Prometheus did not respond in time.'
+          : `The request to Prometheus failed (${cause?.code ?? name}).`,
+      );
+    }
+  }
+}
+
+/** Returns undefined if the body is too large. */
+async function readText({ body }: Response): Promise<string | undefined> {
+  const chunks: Uint8Array[] = [];
+  let bytes = 0;
+  for await (const chunk of (body ?? []) as AsyncIterable<Uint8Array>) {
+    if ((bytes += chunk.length) > maxResponseBytes) return undefined;
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks).toString();
+}

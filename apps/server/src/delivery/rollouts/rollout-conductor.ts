@@ -1,0 +1,162 @@
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit } from '@nestjs/common';
+import { PinoLogger } from 'nestjs-pino';
+import { JsonText } from '@config-guardian/values';
+import { describePermanentFailure } from '../../changes/change-requests/change-request-scheduler';
+import type { ChangesetItem } from '../../changes/changesets/changeset.rules';
+import { ItemValidator } from '../../changes/changesets/item-validator';
+import { Rejected } from '../../common/problems/rejected';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { LeaderTasks } from '../../storage/consensus/leader-tasks';
+import type { LeaderTask } from '../../storage/consensus/leader-tasks';
+import { hasTemplates } from '../../content/secret-values/secret.rules';
+import { finishRollout, haltOnEvidence, updateRollout } from './commands/conduct-rollout.command';
+import type { UpdateRollout } from './commands/conduct-rollout.command';
+import type { PendingChangeset } from './commands/start-rollout.command';
+import type { CandidateEntity, RolloutEntity } from '../../content/write-gate/tables/rollout.entity';
+import { activeRolloutOf, isActive, keysOf } from '../../content/write-gate/rollout.rules';
+import { candidates, rollouts } from '../../content/write-gate/tables/rollouts.table';
+import { cutStage, isLastStage, raiseCuts, stageOf } from './cuts.rules';
+import type { AppProgress, CutInput } from './cuts.rules';
+import { toPlainText } from './reason.rules';
+import { RolloutChecks } from './rollout-checks';
+import { RolloutSurvey } from './rollout-survey';
+import { judge } from './verdict.rules';
+
+/** The leader's task that judges each rollout, and then advances, halts or finishes it. */
+@Injectable()
+export class RolloutConductor implements LeaderTask, OnModuleInit {
+  readonly name = 'conduct rollouts';
+  readonly #steps = new Map<string, Promise<void>>();
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly tasks: LeaderTasks,
+    private readonly survey: RolloutSurvey,
+    private readonly checks: RolloutChecks,
+    private readonly validator: ItemValidator,
+    private readonly logger: PinoLogger,
+  ) {}
+
+  onModuleInit(): void {
+    this.tasks.register(this);
+  }
+
+  /** Starts the work without awaiting it, because an unreachable node would delay the leader's other tasks. */
+  async perform(): Promise<void> {
+    void this.runPass();
+  }
+
+  /** Takes one step in each active rollout, unless one is under way. Resolves when all steps have ended. */
+  async runPass(): Promise<void> {
+    // The survey learns of a new term only when it is asked.
+    this.survey.leadershipMs();
+    const active = [...this.consensus.state.of(rollouts).all()].filter(isActive);
+    this.checks.retain(new Set(active.map(({ requestId }) => requestId)));
+    for (const rollout of active) {
+      const { requestId } = rollout;
+      if (this.#steps.has(requestId)) continue;
+      const step = this.#step(rollout).catch((error: unknown) => {
+        if (!isOvertaken(error))
+          this.logger.warn({ err: error, request: requestId }, 'failed to process a rollout; will retry');
+      });
+      this.#steps.set(
+        requestId,
+        step.finally(() => this.#steps.delete(requestId)),
+      );
+    }
+    await Promise.all(this.#steps.values());
+  }
+
+  /** Publishes the candidates, unless the rollout has changed since it was read. Halts it if they cannot be published. */
+  async finish(rollout: RolloutEntity): Promise<void> {
+    const { requestId, projectId, attempt, modIndex } = rollout;
+    const { state } = this.consensus;
+    const rows = keysOf(rollout).flatMap((key) => state.of(candidates).get(projectId, key) ?? []);
+    try {
+      const items: ChangesetItem[] = [];
+      for (const row of rows) items.push(await this.#toItem(row));
+      if (activeRolloutOf(this.consensus.state, requestId)?.modIndex !== modIndex) return;
+      const changeset = JSON.parse(rollout.changeset) as PendingChangeset;
+      await this.consensus.executeAsSystem(finishRollout, { ...changeset, items, judged: { requestId, modIndex } });
+    } catch (error) {
+      if (isOvertaken(error)) return;
+      const problem = describePermanentFailure(error);
+      if (problem === undefined) throw error;
+      await this.consensus.executeAsSystem(haltOnEvidence, {
+        requestId,
+        attempt,
+        reason: `The change could not be published: ${problem}`,
+      });
+    }
+  }
+
+  /** Validates the candidate again, because its schema and secrets may have new versions. */
+  async #toItem({ projectId, key, schemaId, content, secrets, item }: CandidateEntity): Promise<ChangesetItem> {
+    const input = {
+      projectId,
+      key,
+      operation: 'update',
+      schemaId,
+      content: new JsonText(content),
+      hasTemplates: hasTemplates({ secrets }),
+      expectedVersion: 0,
+    } as const;
+    return { ...(await this.validator.validateAsSystem(input)), ...(JSON.parse(item) as object) };
+  }
+
+  async #step(rollout: RolloutEntity): Promise<void> {
+    const { requestId, attempt, stage } = rollout;
+    // One of the lost entries may have halted it.
+    if (rollout.modIndex < this.consensus.lastLostIndex) {
+      const reason = 'The shared PostgreSQL lost writes, so the outcome of this rollout is unknown.';
+      return void (await this.consensus.executeAsSystem(haltOnEvidence, { requestId, attempt, reason }));
+    }
+    if (rollout.state === 'finishing') return this.finish(rollout);
+    this.checks.runIfDue(rollout);
+    const { outcome, apps } = judge(rollout, await this.survey.survey(rollout));
+    if (activeRolloutOf(this.consensus.state, requestId) !== rollout) return;
+    switch (outcome.kind) {
+      case 'halt':
+        // Instance names come from clients, and PostgreSQL cannot store every character.
+        return void (await this.consensus.executeAsSystem(haltOnEvidence, {
+          requestId,
+          attempt,
+          reason: toPlainText(outcome.reason),
+          apps,
+        }));
+      case 'pass':
+        if (isLastStage(rollout)) return this.finish(rollout);
+        return this.#update(rollout, 'advance', cutStage(apps, await this.#cutInput(rollout, stage + 1)));
+      case 'raise':
+        return this.#update(
+          rollout,
+          'raise',
+          raiseCuts(apps, outcome.apps, stage, await this.#cutInput(rollout, stage)),
+        );
+      case 'wait':
+        if (JSON.stringify(apps) !== rollout.apps) await this.#update(rollout, 'note', apps);
+    }
+  }
+
+  async #cutInput(rollout: RolloutEntity, stage: number): Promise<CutInput> {
+    const { participants } = await this.survey.audienceOf({ projectId: rollout.projectId, keys: keysOf(rollout) });
+    return {
+      rolloutId: rollout.requestId,
+      percent: stageOf({ ...rollout, stage }).percent,
+      participants,
+      now: this.consensus.now,
+    };
+  }
+
+  async #update(
+    { requestId, modIndex }: RolloutEntity,
+    step: UpdateRollout['step'],
+    apps: readonly AppProgress[],
+  ): Promise<void> {
+    await this.consensus.executeAsSystem(updateRollout, { requestId, modIndex, step, apps });
+  }
+}
+
+/** Returns whether a command failed because another step of the rollout came first. */
+export const isOvertaken = (error: unknown): boolean => error instanceof Rejected && error.code === 'rollout-not-ready';

@@ -1,0 +1,226 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { hasRequiredRoles } from '../../content/write-gate/change-request.rules';
+import { projectsVisibleTo, requireVisibleFamily } from '../../changes/changesets/visible-projects';
+import { decodeCursor, rejectCursor, toPage } from '../../common/http/pagination/page';
+import type { Page } from '../../common/http/pagination/page';
+import type { RequestContext } from '../../common/http/request-context';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { History } from '../../storage/consensus/history';
+import { projects } from '../../access/projects/projects.table';
+import { actorName } from '../../access/roles/actor-name.rules';
+import { projectRole } from '../../access/roles/roles.permissions';
+import { RolloutEventEntity } from '../../content/write-gate/tables/rollout.entity';
+import type { Rollout } from '../../content/write-gate/tables/rollout.entity';
+import { activeRolloutOf, isActive, keysOf, publicStateOf } from '../../content/write-gate/rollout.rules';
+import { rollouts } from '../../content/write-gate/tables/rollouts.table';
+import { checksOf, stagedRollouts, stagesOf } from '../../content/write-gate/stages.rules';
+import { appsOf, holds, isLastStage, rankOf } from './cuts.rules';
+import type { AppProgress, InstanceName } from './cuts.rules';
+import { requireVisible } from './rollout-access.rules';
+import { RolloutSurvey } from './rollout-survey';
+import { instanceStates } from './rollouts.dto';
+import type { InstanceState, ListRolloutsQuery, RolloutAppDto, RolloutDto, RolloutSummaryDto } from './rollouts.dto';
+import { judge, keyOf, stageEndOf } from './verdict.rules';
+import type { Verdict } from './verdict.rules';
+
+type Details = Pick<RolloutDto, 'waitingFor' | 'apps' | 'bystanders' | 'bystanderCount' | 'checks'>;
+
+const maxListedInstances = 500;
+const maxListedEvents = 100;
+
+/** Selects the last step of each change request's latest attempt. */
+const latestEventsSql = `SELECT request_id, index, type FROM (
+    SELECT DISTINCT ON (request_id) request_id, index, type, attempt FROM rollout_events
+    WHERE project_id = ANY ($1) ORDER BY request_id, index DESC
+  ) AS latest WHERE attempt < $2 ORDER BY attempt DESC LIMIT $3`;
+
+const eventsSql = `SELECT index, type, at, actor_id, attempt, stage, reason FROM rollout_events
+  WHERE request_id = $1 ORDER BY index DESC LIMIT ${maxListedEvents}`;
+
+interface EventRow extends Pick<RolloutEventEntity, 'type' | 'stage' | 'reason'> {
+  readonly index: string;
+  readonly attempt: string;
+  readonly at: Date;
+  readonly actor_id: string | null;
+}
+
+/** Describes rollouts. For an active one, every node computes the same verdict as the leader. */
+@Injectable()
+export class RolloutReader {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+    private readonly survey: RolloutSurvey,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
+  ) {}
+
+  async list(
+    { projectId, environments, only, limit, cursor }: ListRolloutsQuery,
+    context: RequestContext,
+  ): Promise<Page<RolloutSummaryDto>> {
+    this.consensus.requireSupported(stagedRollouts);
+    const { state, appliedIndex } = this.consensus;
+    const family =
+      projectId !== undefined && environments === 'true' ? requireVisibleFamily(state, context, projectId) : undefined;
+    if (projectId !== undefined && !family)
+      this.consensus.checkPermission(projectRole('viewer'), context, { projectId });
+    const visible =
+      projectId === undefined
+        ? (projectsVisibleTo(state, context) ?? Array.from(state.of(projects).all(), ({ id }) => id))
+        : (family ?? [projectId]);
+    const projectIds = new Set([...visible].filter((id) => state.of(projects).get(id)));
+    const below = cursor === undefined ? Number.MAX_SAFE_INTEGER : Number(decodeCursor(cursor, 1)[0]);
+    if (!Number.isSafeInteger(below)) rejectCursor();
+    const rows: readonly Rollout[] = only
+      ? [...state.of(rollouts).all()].filter(
+          (row) =>
+            (isActive(row) || (only === 'unfinished' && row.state === 'halted')) &&
+            projectIds.has(row.projectId) &&
+            row.attempt < below,
+        )
+      : await this.history.at(appliedIndex, context.deadline, async (transaction) => {
+          const keys = await transaction.query<
+            { request_id: string; index: string; type: RolloutEventEntity['type'] }[]
+          >(latestEventsSql, [[...projectIds], below, limit + 1]);
+          const where = keys.map(({ request_id: requestId, index, type }) => ({
+            requestId,
+            index: Number(index),
+            type,
+          }));
+          return where.length === 0 ? [] : transaction.findBy(RolloutEventEntity, where);
+        });
+    return toPage(
+      rows.toSorted((a, b) => b.attempt - a.attempt),
+      { limit, maxBytes: this.settings.maxResponseBytes },
+      (row) => this.#toSummary((isActive(row) && activeRolloutOf(state, row.requestId)) || row, context),
+      ({ attempt }) => [attempt],
+    );
+  }
+
+  async get(requestId: string, context: RequestContext): Promise<RolloutDto> {
+    this.consensus.requireSupported(stagedRollouts);
+    const { state, appliedIndex } = this.consensus;
+    const current = state.of(rollouts).get(requestId);
+    const { last, eventRows } = await this.history.at(appliedIndex, context.deadline, async (transaction) => ({
+      last:
+        current ?? (await transaction.findOne(RolloutEventEntity, { where: { requestId }, order: { index: 'DESC' } })),
+      eventRows: await transaction.query<EventRow[]>(eventsSql, [requestId]),
+    }));
+    const rollout = requireVisible<Rollout>(this.consensus.state, context, last);
+    const { projectId, attempt } = rollout;
+    const events = eventRows.toReversed().map(({ index, type, at, actor_id: actorId, stage, reason }) => ({
+      index: Number(index),
+      type,
+      at: at.toISOString(),
+      actorId,
+      actorName: actorName(state, context, actorId, [projectId]),
+      stage,
+      reason,
+    }));
+    return {
+      ...this.#toSummary(rollout, context),
+      ...(isActive(rollout) ? await this.#describeActive(rollout) : describeEnded(rollout)),
+      earlierReason:
+        eventRows.find((event) => event.type === 'halted' && Number(event.attempt) < attempt)?.reason ?? null,
+      events,
+    };
+  }
+
+  #toSummary(rollout: Rollout, context: RequestContext): RolloutSummaryDto {
+    const { state } = this.consensus;
+    const { requestId, projectId, title, stage, reason, isUnstaged, startedAt, startedBy, stageStartedAt } = rollout;
+    const mayControl = isActive(rollout) && hasRequiredRoles(state, context, [{ projectId, role: 'editor' }]);
+    return {
+      requestId,
+      projectId,
+      title,
+      keys: keysOf(rollout),
+      state: publicStateOf(rollout),
+      stage,
+      stages: stagesOf(rollout) ?? [],
+      stageStartedAt,
+      stageEndsAt: new Date(stageEndOf(rollout)).toISOString(),
+      reason,
+      unstaged: isUnstaged,
+      startedAt,
+      startedBy,
+      startedByName: actorName(state, context, startedBy, [projectId]),
+      endedAt: isActive(rollout) ? null : rollout.stateChangedAt,
+      actions: mayControl ? [rollout.state === 'paused' ? 'resume' : 'pause', 'halt', 'finish'] : [],
+    };
+  }
+
+  async #describeActive(rollout: Rollout): Promise<Details> {
+    const [survey, { participants, bystanders }] = await Promise.all([
+      this.survey.survey(rollout),
+      this.survey.audienceOf({ projectId: rollout.projectId, keys: keysOf(rollout) }, { withPolling: true }),
+    ]);
+    const verdict = judge(rollout, survey);
+    return {
+      waitingFor: 'waitingFor' in verdict.outcome ? verdict.outcome.waitingFor : null,
+      apps: describeApps(rollout, verdict, participants),
+      bystanders: bystanders.slice(0, maxListedInstances),
+      bystanderCount: bystanders.length,
+      checks: checksOf(rollout).map((check) => {
+        const { sentQuery = null, results = [] } = survey.checks.find(({ name }) => name === check.name) ?? {};
+        return { ...check, sentQuery, results };
+      }),
+    };
+  }
+}
+
+type StatedInstance = InstanceName & { readonly state: InstanceState };
+
+function describeApps(
+  rollout: Rollout,
+  { apps, holders }: Verdict,
+  participants: readonly InstanceName[],
+): readonly RolloutAppDto[] {
+  const progressByApp = new Map<string, AppProgress>(apps.map((progress) => [progress.app, progress]));
+  const [isLast, judged] = [isLastStage(rollout), new Set(holders.map(keyOf))];
+  const others = participants
+    .filter((name) => !judged.has(keyOf(name)))
+    .map((name): StatedInstance => ({
+      ...name,
+      state: holds(progressByApp.get(name.app), rankOf(rollout.requestId, name), isLast) ? 'candidate' : 'value',
+    }));
+  return groupByApp([...holders, ...others]);
+}
+
+/** Lists the former holders, because programs that copied a candidate need a restart after a halt. */
+function describeEnded(rollout: Rollout): Details {
+  const former = appsOf(rollout).flatMap(({ app, picked }) =>
+    picked.map(({ instance, hasRejected, lostAt }): StatedInstance => ({
+      app,
+      instance,
+      state: hasRejected ? 'rejected' : lostAt === undefined ? 'former' : 'silent',
+    })),
+  );
+  const checks = checksOf(rollout).map((check) => ({ ...check, sentQuery: null, results: [] }));
+  return { waitingFor: null, apps: groupByApp(former), bystanders: [], bystanderCount: 0, checks };
+}
+
+function groupByApp(all: readonly StatedInstance[]): readonly RolloutAppDto[] {
+  const byApp = new Map<string, StatedInstance[]>();
+  for (const entry of all) {
+    const entries = byApp.get(entry.app) ?? [];
+    byApp.set(entry.app, entries);
+    entries.push(entry);
+  }
+  const byUrgency = (a: StatedInstance, b: StatedInstance): number =>
+    instanceStates.indexOf(a.state) - instanceStates.indexOf(b.state) || byName(a, b);
+  return [...byApp.keys()].sort().map((app) => {
+    const entries = byApp.get(app) ?? [];
+    const listed = entries.sort(byUrgency).slice(0, maxListedInstances).sort(byName);
+    return {
+      app,
+      total: entries.length,
+      holders: entries.filter(({ state }) => state !== 'value').length,
+      instances: listed.map(({ instance, state }) => ({ instance, state })),
+    };
+  });
+}
+
+const byName = (a: InstanceName, b: InstanceName): number => (a.instance < b.instance ? -1 : 1);

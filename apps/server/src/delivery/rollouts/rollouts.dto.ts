@@ -1,0 +1,242 @@
+import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
+import { IsBoolean, IsIn, IsOptional, IsString, Length, MaxLength } from 'class-validator';
+import { DecideRequestDto } from '../../changes/change-requests/change-request-input.dto';
+import { ChangeIntentDto } from '../../content/write-gate/change-intent.dto';
+import { BooleanStringProperty } from '../../common/http/validation/boolean-string';
+import type { BooleanString } from '../../common/http/validation/boolean-string';
+import { PageQuery } from '../../common/http/pagination/page';
+import { nameProperty } from '../../common/http/stamped.dto';
+import { checkOutcomes } from './check-results.rules';
+import { PrometheusCheckDto, StageDto } from '../../changes/change-requests/stages.dto';
+
+const requestIdExample = { example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2' };
+const time = { type: String, format: 'date-time', example: '2026-01-31T12:00:00.000Z' };
+const userId = { type: String, nullable: true, example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' };
+const optionalText = { type: String, nullable: true, example: null };
+const stageNumber = { type: 'integer', minimum: 1, example: 1 } as const;
+
+export class StartRolloutDto extends PickType(DecideRequestDto, ['hash']) {
+  @ApiProperty({ ...requestIdExample, description: 'A change request that has stages.' })
+  @IsString()
+  @Length(1, 200)
+  readonly requestId: string;
+
+  @ApiPropertyOptional({
+    default: false,
+    description: 'Publishes the change immediately if no connected instance can take part. Otherwise it has no effect.',
+  })
+  @IsOptional()
+  @IsBoolean()
+  readonly unstaged?: boolean;
+}
+
+export class ControlRolloutDto extends PickType(ChangeIntentDto, ['note']) {}
+
+export class FinishRolloutDto extends PickType(ChangeIntentDto, ['note', 'emergency']) {}
+
+export class ListRolloutsQuery extends PageQuery {
+  @ApiPropertyOptional({ description: 'Only return the rollouts of this project.' })
+  @IsOptional()
+  @IsString()
+  @MaxLength(200)
+  readonly projectId?: string;
+
+  @BooleanStringProperty('false', "If true, `projectId` includes the project's environments that you can access.")
+  readonly environments?: BooleanString;
+
+  @ApiPropertyOptional({
+    enum: ['active', 'unfinished'],
+    description:
+      '`active` returns only running and paused rollouts. `unfinished` adds the halted ones whose change request ' +
+      'has not been edited, published or withdrawn since.',
+  })
+  @IsOptional()
+  @IsIn(['active', 'unfinished'])
+  readonly only?: 'active' | 'unfinished';
+}
+
+export class RolloutSummaryDto {
+  @ApiProperty({ ...requestIdExample, description: 'The ID of the change request, which also identifies the rollout.' })
+  readonly requestId: string;
+
+  @ApiProperty({ example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' })
+  readonly projectId: string;
+
+  @ApiProperty({ example: 'Raise the limit' })
+  readonly title: string;
+
+  @ApiProperty({ type: [String], example: ['limits'] })
+  readonly keys: readonly string[];
+
+  @ApiProperty({ enum: ['running', 'paused', 'finished', 'halted'], example: 'running' })
+  readonly state: string;
+
+  @ApiProperty({ ...stageNumber, description: 'The current or last stage, starting at 1.' })
+  readonly stage: number;
+
+  @ApiProperty({ type: [StageDto] })
+  readonly stages: readonly StageDto[];
+
+  @ApiProperty(time)
+  readonly stageStartedAt: string;
+
+  @ApiProperty({ ...time, description: 'The earliest time at which the stage can pass.' })
+  readonly stageEndsAt: string;
+
+  @ApiProperty({ ...optionalText, description: 'Why the rollout was halted or finished early. May quote an instance.' })
+  readonly reason: string | null;
+
+  @ApiProperty({
+    example: false,
+    description: 'Whether it was published immediately, because no instance could take part.',
+  })
+  readonly unstaged: boolean;
+
+  @ApiProperty(time)
+  readonly startedAt: string;
+
+  @ApiProperty(userId)
+  readonly startedBy: string | null;
+
+  @ApiProperty(nameProperty)
+  readonly startedByName: string | null;
+
+  @ApiProperty({ ...time, nullable: true })
+  readonly endedAt: string | null;
+
+  @ApiProperty({
+    type: [String],
+    enum: ['pause', 'resume', 'halt', 'finish'],
+    description: 'The actions currently available to you.',
+  })
+  readonly actions: readonly string[];
+}
+
+/** The most urgent first. */
+export const instanceStates = ['rejected', 'silent', 'candidate', 'healthy', 'former', 'value'] as const;
+export type InstanceState = (typeof instanceStates)[number];
+
+export class RolloutInstanceDto {
+  @ApiProperty({ example: 'checkout-7d9f' })
+  readonly instance: string;
+
+  @ApiProperty({
+    enum: instanceStates,
+    example: 'healthy',
+    description:
+      '`value`: uses the published values. `candidate`: picked, but has not reported health. `silent`: crashed, hangs or ' +
+      'is cut off. `former`: held the candidates of a rollout that has ended.',
+  })
+  readonly state: InstanceState;
+}
+
+export class RolloutAppDto {
+  @ApiProperty({ example: 'checkout' })
+  readonly app: string;
+
+  @ApiProperty({
+    type: 'integer',
+    example: 20,
+    description: 'The instances that take part. After the end, only the former holders.',
+  })
+  readonly total: number;
+
+  @ApiProperty({ type: 'integer', example: 2, description: 'The instances that were picked for the candidates.' })
+  readonly holders: number;
+
+  @ApiProperty({
+    type: [RolloutInstanceDto],
+    description: 'At most 500, by name. Instances in trouble are never left out first.',
+  })
+  readonly instances: readonly RolloutInstanceDto[];
+}
+
+export class BystanderDto {
+  @ApiProperty({ example: 'billing' })
+  readonly app: string;
+
+  @ApiProperty({ example: 'billing-0' })
+  readonly instance: string;
+}
+
+export class CheckResultDto {
+  @ApiProperty(time)
+  readonly at: string;
+
+  @ApiProperty(stageNumber)
+  readonly stage: number;
+
+  @ApiProperty({ enum: checkOutcomes, example: 'good' })
+  readonly outcome: string;
+
+  @ApiProperty({
+    type: Number,
+    nullable: true,
+    example: 0.01,
+    description: 'The worst value of all series, if it is finite.',
+  })
+  readonly value: number | null;
+
+  @ApiProperty({ example: '0.01 is within the bounds.' })
+  readonly detail: string;
+}
+
+export class RolloutCheckDto extends PrometheusCheckDto {
+  @ApiProperty({ ...optionalText, description: 'The latest query as it was sent.' })
+  readonly sentQuery: string | null;
+
+  @ApiProperty({
+    type: [CheckResultDto],
+    description: 'The latest results, oldest first. Empty once the rollout has ended.',
+  })
+  readonly results: readonly CheckResultDto[];
+}
+
+export class RolloutEventDto {
+  @ApiProperty({ type: 'integer', example: 42 })
+  readonly index: number;
+
+  @ApiProperty({ enum: ['started', 'advanced', 'paused', 'resumed', 'halted', 'finished'], example: 'started' })
+  readonly type: string;
+
+  @ApiProperty(time)
+  readonly at: string;
+
+  @ApiProperty(userId)
+  readonly actorId: string | null;
+
+  @ApiProperty(nameProperty)
+  readonly actorName: string | null;
+
+  @ApiProperty(stageNumber)
+  readonly stage: number;
+
+  @ApiProperty(optionalText)
+  readonly reason: string | null;
+}
+
+export class RolloutDto extends RolloutSummaryDto {
+  @ApiProperty({ ...optionalText, description: 'Why the current stage has not passed yet.' })
+  readonly waitingFor: string | null;
+
+  @ApiProperty({ ...optionalText, description: 'Why the previous attempt of this change request was halted.' })
+  readonly earlierReason: string | null;
+
+  @ApiProperty({ type: [RolloutAppDto] })
+  readonly apps: readonly RolloutAppDto[];
+
+  @ApiProperty({
+    type: [BystanderDto],
+    description: 'Up to 500 connected instances that cannot take part. They switch together when the rollout finishes.',
+  })
+  readonly bystanders: readonly BystanderDto[];
+
+  @ApiProperty({ type: 'integer', example: 0 })
+  readonly bystanderCount: number;
+
+  @ApiProperty({ type: [RolloutCheckDto] })
+  readonly checks: readonly RolloutCheckDto[];
+
+  @ApiProperty({ type: [RolloutEventDto], description: 'The last 100 steps of all attempts, oldest first.' })
+  readonly events: readonly RolloutEventDto[];
+}

@@ -1,0 +1,20 @@
+import type { Feature } from '../../storage/consensus/command.registry';
+import { finishRollout, haltOnEvidence, updateRollout } from './commands/conduct-rollout.command';
+import { controlRollout } from './commands/control-rollout.command';
+import { setSafeguards } from './commands/set-safeguards.command';
+import { startRollout } from './commands/start-rollout.command';
+import { succeedClusterV2 } from './commands/succeed-cluster.command';
+
+export const rolloutsFeature: Feature = {
+  commands: [
+    startRollout,
+    controlRollout,
+    updateRollout,
+    haltOnEvidence,
+    finishRollout,
+    setSafeguards,
+    succeedClusterV2,
+  ],
+  tags: { Rollouts: 'Staged rollouts that halt themselves, and the safeguards of a project.' },
+  module: async () => (await import('./rollouts.module.js')).RolloutsModule,
+};

@@ -1,0 +1,160 @@
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit } from '@nestjs/common';
+import { randomUUID } from 'node:crypto';
+import { ChangeRequestPublisher } from '../../changes/change-requests/change-request-publisher';
+import { enforceIntentLimits } from '../../content/write-gate/change-intent';
+import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
+import { requireChangeRequest } from '../../content/write-gate/change-request.rules';
+import { ChangesetWriter } from '../../changes/changesets/changeset-writer';
+import type { ChangesetInput } from '../../changes/changesets/changeset-writer';
+import type { RequestContext } from '../../common/http/request-context';
+import { listNames } from '../../common/problems/list-names';
+import { reject, Rejected, rejectionWithAdvice } from '../../common/problems/rejected';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { validateAndPropose } from '../../storage/consensus/validate-and-propose';
+import { controlRollout } from './commands/control-rollout.command';
+import type { RolloutAction } from './commands/control-rollout.command';
+import { checksFor, startRollout } from './commands/start-rollout.command';
+import { activeRolloutOf } from '../../content/write-gate/rollout.rules';
+import { stageOf, cutStage } from './cuts.rules';
+import type { AppProgress } from './cuts.rules';
+import { RolloutChecks } from './rollout-checks';
+import { RolloutConductor } from './rollout-conductor';
+import { RolloutReader } from './rollout-reader';
+import { RolloutSurvey } from './rollout-survey';
+import type { FinishRolloutDto, RolloutDto, StartRolloutDto } from './rollouts.dto';
+import { nameOf } from './verdict.rules';
+
+/** Starts rollouts, and carries out what users ask of them. */
+@Injectable()
+export class RolloutsService implements OnModuleInit {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly publisher: ChangeRequestPublisher,
+    private readonly writer: ChangesetWriter,
+    private readonly survey: RolloutSurvey,
+    private readonly checks: RolloutChecks,
+    private readonly conductor: RolloutConductor,
+    private readonly reader: RolloutReader,
+  ) {}
+
+  onModuleInit(): void {
+    this.publisher.useRolloutStarter((changeRequest, changeset, context) =>
+      this.#start(changeRequest, changeset, false, context),
+    );
+  }
+
+  async start({ requestId, hash, unstaged = false }: StartRolloutDto, context: RequestContext): Promise<RolloutDto> {
+    this.consensus.requireSupported(startRollout);
+    if (!this.consensus.findRepeated(context)) {
+      const changeRequest = requireChangeRequest(this.consensus.state, context, requestId);
+      if (changeRequest.hash !== hash) reject('request-changed');
+      await this.#start(
+        changeRequest,
+        await this.publisher.toChangeset(changeRequest, false, context),
+        unstaged,
+        context,
+      );
+    }
+    return this.#finishIfAsked(requestId, context);
+  }
+
+  async control(
+    requestId: string,
+    action: RolloutAction,
+    dto: FinishRolloutDto,
+    context: RequestContext,
+  ): Promise<RolloutDto> {
+    this.consensus.requireSupported(controlRollout);
+    const emergency = dto.emergency === undefined ? {} : { emergency: { id: randomUUID(), reason: dto.emergency } };
+    const payload = { requestId, action, note: dto.note || null, ...emergency };
+    try {
+      if (!this.consensus.findRepeated(context)) this.#precheck(controlRollout, payload, context);
+      const projectIds = [activeRolloutOf(this.consensus.state, requestId)?.projectId ?? []].flat();
+      enforceIntentLimits(this.consensus, dto, projectIds, context);
+      await this.consensus.execute(controlRollout, payload, context);
+    } catch (error) {
+      if (!(error instanceof Rejected) || error.code !== 'rollout-not-found') throw error;
+      const { state } = await this.reader.get(requestId, context);
+      const hint = state === 'finished' ? ' Undo the change instead (cg activity, then cg undo).' : '';
+      reject('rollout-not-ready', `The rollout is ${state} already.${hint}`);
+    }
+    return this.#finishIfAsked(requestId, context);
+  }
+
+  /** Keeps rejected commands out of the log, so that a retry can succeed once the cause is gone. */
+  #precheck(...parameters: Parameters<ConsensusService['dryRun']>): void {
+    const outcome = this.consensus.dryRun(...parameters);
+    if (outcome.status === 'rejected') throw new Rejected(outcome.code, outcome.detail);
+  }
+
+  /** The leader finishes the rollout if this node fails to. */
+  async #finishIfAsked(requestId: string, context: RequestContext): Promise<RolloutDto> {
+    const rollout = activeRolloutOf(this.consensus.state, requestId);
+    if (rollout?.state === 'finishing')
+      await this.conductor.finish(rollout).catch((error: unknown) => {
+        if (!(error instanceof Rejected)) throw error;
+      });
+    return this.reader.get(requestId, context);
+  }
+
+  async #start(
+    changeRequest: ChangeRequestEntity,
+    changeset: ChangesetInput,
+    allowsUnstaged: boolean,
+    context: RequestContext,
+  ): Promise<void> {
+    const prepareChangeset = await this.writer.preparePayload(changeset, context);
+    let apps: readonly AppProgress[] | undefined;
+    const prepare = async () => {
+      const payload = await prepareChangeset();
+      // Missing approvals and roles are reported before anything is asked of the instances and Prometheus.
+      this.#precheck(startRollout, { ...payload, apps: [] }, context);
+      apps ??= await this.#cutFirstStage(
+        changeRequest,
+        payload.items.map(({ key }) => key),
+        allowsUnstaged,
+      );
+      return { ...payload, apps };
+    };
+    await validateAndPropose(this.consensus, startRollout, prepare, context);
+  }
+
+  /** Returns no apps if the change is to be published without stages. */
+  async #cutFirstStage(
+    changeRequest: ChangeRequestEntity,
+    keys: readonly string[],
+    allowsUnstaged: boolean,
+  ): Promise<readonly AppProgress[]> {
+    const { id: rolloutId, projectId } = changeRequest;
+    const { participants, bystanders, startingNodes, unreachableNodes } = await this.survey.audienceOf(
+      { projectId, keys },
+      { withPolling: true },
+    );
+    // Without every node, the cuts would be wrong, and a crash could not be told from a missing report.
+    const uncertainNodes = [...startingNodes, ...unreachableNodes];
+    if (uncertainNodes.length > 0)
+      reject('not-ready', {
+        detail: `A rollout needs every node, but ${listNames(uncertainNodes)} cannot be reached or started moments ago. Try again shortly. If a node stays down, start it or remove it from the cluster.`,
+        retryAfterSeconds: 2,
+      });
+    if (participants.length === 0) {
+      if (allowsUnstaged) return [];
+      const cause =
+        bystanders.length === 0
+          ? 'No connected instance follows these configs.'
+          : `None of the connected instances can use candidates: ${listNames(bystanders.map(nameOf))}.`;
+      throw rejectionWithAdvice(
+        'no-participants',
+        cause,
+        'To publish the change immediately instead, start it with "unstaged": true (cg: --unstaged).',
+      );
+    }
+    await this.checks.requireGood(
+      checksFor(this.consensus.state, changeRequest),
+      participants.map(({ instance }) => instance),
+    );
+    const { percent } = stageOf({ stages: changeRequest.stages ?? '', stage: 1 });
+    return cutStage([], { rolloutId, percent, participants, now: this.consensus.now });
+  }
+}

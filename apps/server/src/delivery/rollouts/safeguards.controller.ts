@@ -1,0 +1,161 @@
+import { Body, Controller, Get, Param, Put } from '@nestjs/common';
+import { ApiBearerAuth, ApiOperation, ApiProperty, ApiPropertyOptional, ApiTags } from '@nestjs/swagger';
+import { IsBoolean, IsOptional } from 'class-validator';
+import { ChangeRequestReader } from '../../changes/change-requests/change-request-reader';
+import { changeRequestsOf } from '../../content/write-gate/change-request.rules';
+import { mayMakeEmergency } from '../../content/write-gate/write-policy.rules';
+import { precheckAccess } from '../../changes/change-requests/precheck-access';
+import { Reads, Writes } from '../../common/http/api-docs';
+import { Ctx } from '../../common/http/decorators';
+import type { RequestContext } from '../../common/http/request-context';
+import { AllowApiTokens, Executes, Requires } from '../../storage/consensus/access.decorators';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { projectRole } from '../../access/roles/roles.permissions';
+import { setSafeguards } from './commands/set-safeguards.command';
+import { activeRolloutOf } from '../../content/write-gate/rollout.rules';
+import { safeguardsOf } from '../../content/write-gate/safeguards.rules';
+import type { Safeguards } from '../../content/write-gate/safeguards.rules';
+import {
+  PrometheusCheckDto,
+  ChecksProperty,
+  serializeChecks,
+  serializeStages,
+  StageDto,
+  StagesProperty,
+} from '../../changes/change-requests/stages.dto';
+import { checksOf, defaultStages, stagesOf } from '../../content/write-gate/stages.rules';
+
+const descriptions = {
+  stages: 'If set, updates need a rollout that is at least as cautious. Undo within the window and emergencies do not.',
+  checks: 'The checks that every rollout of the project runs, in addition to its own.',
+  sizeGuard:
+    'Rejects a change without `confirm` if a list or object of ten or more entries loses over half of them or doubles.',
+};
+
+export class SetSafeguardsDto {
+  @StagesProperty(descriptions.stages)
+  readonly stages?: readonly unknown[] | null;
+
+  @ChecksProperty(descriptions.checks)
+  readonly checks?: readonly unknown[];
+
+  @ApiPropertyOptional({ default: false, description: descriptions.sizeGuard })
+  @IsOptional()
+  @IsBoolean()
+  readonly sizeGuard?: boolean;
+}
+
+export class SafeguardsDto {
+  @ApiProperty({ type: [StageDto], nullable: true, description: descriptions.stages })
+  readonly stages: readonly StageDto[] | null;
+
+  @ApiProperty({ type: [PrometheusCheckDto], description: descriptions.checks })
+  readonly checks: readonly PrometheusCheckDto[];
+
+  @ApiProperty({ example: false, description: descriptions.sizeGuard })
+  readonly sizeGuard: boolean;
+
+  @ApiProperty({
+    type: [StageDto],
+    description: 'The stages to propose for a rollout: the required ones, if there are any.',
+  })
+  readonly defaultStages: readonly StageDto[];
+
+  @ApiProperty({ example: true, description: 'Whether the caller may make emergency changes in the project.' })
+  readonly canMakeEmergency: boolean;
+}
+
+export class BlockedScheduleDto {
+  @ApiProperty({ example: '3f2a9c1e-5f0e-4f52-9b2e-3a4f1f1b7c11', description: 'The ID of the change request.' })
+  readonly id: string;
+
+  @ApiProperty({ example: 'Start the sale' })
+  readonly title: string;
+}
+
+export class UpdatedSafeguardsDto extends SafeguardsDto {
+  @ApiProperty({
+    type: [BlockedScheduleDto],
+    description: 'The scheduled change requests that the safeguards would reject now. Unless edited, they will fail.',
+  })
+  readonly blockedSchedules: readonly BlockedScheduleDto[];
+}
+
+@ApiTags('Rollouts')
+@ApiBearerAuth()
+@Controller('v1/projects/:projectId/safeguards')
+export class SafeguardsController {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly reader: ChangeRequestReader,
+  ) {}
+
+  @Get()
+  @AllowApiTokens()
+  @Requires(projectRole('viewer'))
+  @ApiOperation({
+    operationId: 'getSafeguards',
+    summary: 'Get the safeguards of a project',
+    description: 'Requires the `viewer` role.',
+  })
+  @Reads(SafeguardsDto, { problems: ['project-not-found'] })
+  get(@Param('projectId') projectId: string, @Ctx() context: RequestContext): SafeguardsDto {
+    return this.#toDto(projectId, context, safeguardsOf(this.consensus.state, projectId));
+  }
+
+  @Put()
+  @Executes(setSafeguards)
+  @ApiOperation({
+    operationId: 'setSafeguards',
+    summary: 'Replace the safeguards of a project',
+    description:
+      'Omitted fields are turned off. Project admins can add or tighten safeguards. Only system administrators can ' +
+      'weaken them. Each environment has its own.',
+  })
+  @Writes(UpdatedSafeguardsDto, { problems: ['project-not-found', 'cluster-upgrading'] })
+  async set(
+    @Param('projectId') projectId: string,
+    @Body() dto: SetSafeguardsDto,
+    @Ctx() context: RequestContext,
+  ): Promise<UpdatedSafeguardsDto> {
+    const payload = {
+      projectId,
+      stages: serializeStages(dto.stages),
+      checks: serializeChecks(dto.checks),
+      sizeGuard: dto.sizeGuard ?? false,
+    };
+    precheckAccess(this.consensus, setSafeguards, payload, context);
+    await this.consensus.execute(setSafeguards, payload, context);
+    const blockedSchedules = await this.#findBlockedSchedules(projectId, context);
+    return { ...this.#toDto(projectId, context, payload), blockedSchedules };
+  }
+
+  #toDto(projectId: string, context: RequestContext, safeguards: Partial<Safeguards> = {}): SafeguardsDto {
+    const stages = stagesOf(safeguards);
+    return {
+      stages,
+      checks: checksOf(safeguards),
+      sizeGuard: safeguards.sizeGuard ?? false,
+      defaultStages: stages ?? defaultStages,
+      canMakeEmergency: mayMakeEmergency(this.consensus.state, projectId, context),
+    };
+  }
+
+  /** Uses the dry run of each change request, so that the write policy decides. */
+  async #findBlockedSchedules(projectId: string, context: RequestContext): Promise<readonly BlockedScheduleDto[]> {
+    const { state } = this.consensus;
+    const safeguards = safeguardsOf(state, projectId);
+    if (!safeguards?.stages && !safeguards?.sizeGuard) return [];
+    const scheduled = [...changeRequestsOf(state, projectId)].filter(
+      (request) => request.state === 'open' && request.publishAt !== null && !activeRolloutOf(state, request.id),
+    );
+    const blocked: BlockedScheduleDto[] = [];
+    for (const { id, title } of scheduled) {
+      const { items } = await this.reader.get(id, context);
+      const errors = items.flatMap((item) => (item.projectId === projectId ? item.errors : []));
+      if (errors.some(({ keyword }) => keyword === 'stages-required' || keyword === 'suspicious-change'))
+        blocked.push({ id, title });
+    }
+    return blocked;
+  }
+}

@@ -1,0 +1,229 @@
+import type { EntityManager } from 'typeorm';
+import type { RequestEventType } from '../../content/write-gate/tables/request-event.entity';
+import { filterEventNote } from '../../changes/change-requests/event-notes';
+import type { RolloutEventType } from '../../content/write-gate/tables/rollout.entity';
+import type { EventChangeRequest, EventRollout, WebhookEvent } from './webhook-message';
+import type { EventType } from './webhook.rules';
+
+/** A range of log indexes in one project. */
+export interface EventRange {
+  readonly projectId: string;
+  readonly after: number;
+  readonly upTo: number;
+  /**
+   * Whether to include config versions that changed nothing. Earlier releases sent events for such versions, and those
+   * events can be redelivered.
+   */
+  readonly withUnchanged?: boolean;
+  /** All projects that the webhook covers. Defaults to this project only. */
+  readonly coveredProjectIds?: ReadonlySet<string>;
+}
+
+export interface EventBatch {
+  /** In log order. The events of rollouts follow the other event of their log entry, if it has one. */
+  readonly events: readonly WebhookEvent[];
+  /** The events are complete up to this index. */
+  readonly upTo: number;
+}
+
+/** The row limit of each query for one batch. */
+const batchSize = 50;
+
+/** Maps audited command types (without version) to webhook event types. */
+const eventTypeByCommand: Readonly<Record<string, EventType>> = {
+  'api-key.regenerate': 'project.api-key-regenerated',
+  'protection.set': 'protection.changed',
+  'protection.lift': 'protection.lifted',
+  'safeguards.set': 'safeguards.changed',
+  'secret.put': 'secret.rotated',
+  'webhook.disable': 'webhook.disabled',
+  'webhook.test': 'webhook.test',
+};
+
+/** An edited change request needs approval again, so it counts as opened. */
+const eventTypeByRequestEvent: Readonly<Partial<Record<RequestEventType, EventType>>> = {
+  opened: 'request.opened',
+  edited: 'request.opened',
+  approved: 'request.approved',
+  rejected: 'request.rejected',
+  published: 'request.published',
+  failed: 'request.failed',
+  ended: 'request.ended',
+  emergency: 'config.emergency',
+};
+
+/**
+ * Returns one row per log entry that changed configs in the project. Versions with the same content and schema as their
+ * predecessor are omitted unless $4 is true, or a content was removed and cannot be compared.
+ */
+const configChangesSql = `
+  SELECT r.mod_index, min(r.created_at) AS at, min(r.created_by) AS actor_id, json_agg(
+    json_build_object('key', r.key, 'operation', r.operation, 'version', r.version) ORDER BY r.key, r.version
+  ) AS changes
+  FROM config_revisions r
+  LEFT JOIN config_revisions prev
+    ON prev.project_id = r.project_id AND prev.key = r.key AND prev.version = r.version - 1
+  WHERE r.project_id = $1 AND r.mod_index > $2 AND r.mod_index <= $3
+    AND ($4 OR prev.version IS NULL OR prev.schema_id <> r.schema_id OR prev.content IS DISTINCT FROM r.content
+      OR r.content_removed IS NOT NULL)
+  GROUP BY r.mod_index ORDER BY r.mod_index LIMIT ${batchSize}`;
+
+/**
+ * Returns the audited commands that are events. Creating a secret is not a rotation, and lifting protection is an
+ * event only if the project was protected.
+ */
+const auditedCommandsSql = `
+  SELECT index, at, actor_id, split_part(command, '@', 1) AS command, subject_id, summary, version_after
+  FROM audit_records a WHERE project_id = $1 AND index > $2 AND index <= $3
+    AND outcome = 'applied' AND split_part(command, '@', 1) = ANY ($4)
+    AND (subject_type <> 'secret' OR version_before IS NOT NULL)
+    AND (command NOT LIKE 'protection.lift@%' OR (
+      SELECT prev.command FROM audit_records prev
+      WHERE prev.project_id = a.project_id AND prev.index < a.index
+        AND prev.outcome = 'applied' AND prev.command LIKE 'protection.%'
+      ORDER BY prev.index DESC LIMIT 1
+    ) LIKE 'protection.set@%')
+  ORDER BY index LIMIT ${batchSize}`;
+
+/** Returns change request events, with the changes that the change request proposed at that time. */
+const requestEventsSql = `
+  SELECT e.index, e.at, e.actor_id, e.type, e.request_id, e.title, e.state, e.note, (
+    SELECT json_agg(
+      json_build_object('key', i.key, 'operation', i.operation, 'version', i.expected_version + 1) ORDER BY i.place
+    ) FROM request_items i WHERE i.project_id = e.project_id AND i.index = (
+      SELECT max(w.index) FROM request_events w
+      WHERE w.request_id = e.request_id AND w.index <= e.index AND w.type IN ('opened', 'edited')
+    )
+  ) AS proposed_changes, e.type = 'failed' AND EXISTS (
+    SELECT FROM request_events p WHERE p.request_id = e.request_id AND p.index < e.index AND p.type = 'published'
+  ) AS is_failed_expiry
+  FROM request_events e WHERE e.project_id = $1 AND e.index > $2 AND e.index <= $3 AND e.type = ANY ($4)
+  ORDER BY e.index LIMIT ${batchSize}`;
+
+const rolloutSteps = ['started', 'halted', 'finished'] as const satisfies readonly RolloutEventType[];
+
+/** One log entry can halt any number of rollouts, so the limit must not split an entry. Halts come before a start. */
+const rolloutEventsSql = `
+  SELECT index, at, actor_id, type, json_build_object(
+    'id', request_id, 'attempt', attempt, 'title', title, 'keys', keys::json, 'stage', stage,
+    'stageCount', json_array_length(stages::json), 'isUnstaged', is_unstaged, 'reason', reason
+  ) AS rollout
+  FROM (
+    SELECT * FROM rollout_events WHERE project_id = $1 AND index > $2 AND index <= $3 AND type = ANY ($4)
+    ORDER BY index FETCH FIRST ${batchSize} ROWS WITH TIES
+  ) AS e ORDER BY index, type <> 'halted', request_id`;
+
+interface ConfigChangesRow {
+  readonly mod_index: string;
+  readonly at: Date;
+  readonly actor_id: string | null;
+  readonly changes: WebhookEvent['changes'];
+}
+interface AuditedRow {
+  readonly index: string;
+  readonly at: Date;
+  readonly actor_id: string | null;
+  readonly command: string;
+  readonly subject_id: string;
+  readonly summary: string;
+  readonly version_after: number | null;
+}
+interface RequestRow extends EventChangeRequest {
+  readonly index: string;
+  readonly at: Date;
+  readonly actor_id: string | null;
+  readonly type: RequestEventType;
+  readonly request_id: string;
+  readonly proposed_changes: WebhookEvent['changes'] | null;
+  readonly is_failed_expiry: boolean;
+}
+interface RolloutRow {
+  readonly index: string;
+  readonly at: Date;
+  readonly actor_id: string | null;
+  readonly type: (typeof rolloutSteps)[number];
+  readonly rollout: EventRollout;
+}
+
+/** Reads the next batch of a project's events. */
+export async function readProjectEvents(
+  transaction: EntityManager,
+  { projectId, after, upTo, withUnchanged = false, coveredProjectIds = new Set([projectId]) }: EventRange,
+): Promise<EventBatch> {
+  let end = upTo;
+  /** If a query hits its limit, the following queries must not read past its last index. */
+  const read = async <Row>(
+    query: string,
+    indexOf: (row: Row) => string,
+    argument: unknown,
+  ): Promise<readonly Row[]> => {
+    const rows = await transaction.query<Row[]>(query, [projectId, after, end, argument]);
+    const last = rows.at(-1);
+    if (last && rows.length >= batchSize) end = Number(indexOf(last));
+    return rows;
+  };
+  const changeRows = await read<ConfigChangesRow>(configChangesSql, (row) => row.mod_index, withUnchanged);
+  const auditedRows = await read<AuditedRow>(auditedCommandsSql, (row) => row.index, Object.keys(eventTypeByCommand));
+  const requestRows = await read<RequestRow>(
+    requestEventsSql,
+    (row) => row.index,
+    Object.keys(eventTypeByRequestEvent),
+  );
+  const rolloutRows = await read<RolloutRow>(rolloutEventsSql, (row) => row.index, rolloutSteps);
+  const events = new Map<number, WebhookEvent>();
+  for (const { mod_index, at, actor_id, changes } of changeRows) {
+    const base = { type: 'config.changed', index: Number(mod_index), at: at.toISOString() } as const;
+    events.set(base.index, { ...base, actorId: actor_id, projectId, changes });
+  }
+  for (const row of auditedRows) {
+    const { index, at, actor_id, command } = row;
+    const type = eventTypeByCommand[command] as EventType;
+    const base = { type, index: Number(index), at: at.toISOString(), actorId: actor_id, projectId };
+    events.set(base.index, { ...base, ...detailsOf(type, row) });
+  }
+  for (const row of requestRows) {
+    const index = Number(row.index);
+    const note = await filterEventNote(transaction, { ...row, requestId: row.request_id, index }, coveredProjectIds);
+    events.set(index, toRequestEvent({ ...row, note }, projectId, events.get(index)));
+  }
+  const rolloutEvents = rolloutRows.map(({ index, at, actor_id: actorId, type, rollout }): WebhookEvent => {
+    return { type: `rollout.${type}`, index: Number(index), at: at.toISOString(), actorId, projectId, rollout };
+  });
+  const complete = [...events.values(), ...rolloutEvents].filter(({ index }) => index <= end);
+  return { events: complete.sort((a, b) => a.index - b.index), upTo: end };
+}
+
+/** Audit summaries are the only history of these settings. They are part of the hash chain, so their format is frozen. */
+const protectionSummary = /^protect project: (\d+) approvals, undo for (\d+) hours, emergencies by (\w+)$/;
+const safeguardsSummary = /^set safeguards: stages (\S+), (\d+) checks, size guard (on|off)$/;
+
+function detailsOf(type: EventType, row: AuditedRow): Partial<WebhookEvent> {
+  if (type.startsWith('webhook.')) return { webhookId: row.subject_id };
+  if (type === 'secret.rotated') return { secret: { name: row.subject_id, version: Number(row.version_after) } };
+  const [, stages, checks, sizeGuard] = safeguardsSummary.exec(row.summary) ?? [];
+  if (stages !== undefined)
+    return {
+      safeguards: { requiresStages: stages !== 'optional', checkCount: Number(checks), sizeGuard: sizeGuard === 'on' },
+    };
+  const [, approvals, undoHours, emergency] = protectionSummary.exec(row.summary) ?? [];
+  if (emergency === undefined) return {};
+  return { protection: { approvals: Number(approvals), undoHours: Number(undoHours), emergency } };
+}
+
+/** Webhooks that do not subscribe to change request events get the plain `config.changed` event instead. */
+function toRequestEvent(row: RequestRow, projectId: string, configEvent: WebhookEvent | undefined): WebhookEvent {
+  const { index, at, actor_id: actorId, request_id: id, title, state, note, proposed_changes: proposedChanges } = row;
+  const type = eventTypeByRequestEvent[row.type] as EventType;
+  const hasAppliedChanges =
+    row.type === 'published' || row.type === 'ended' || row.type === 'emergency' || row.is_failed_expiry;
+  return {
+    type,
+    index: Number(index),
+    at: at.toISOString(),
+    actorId,
+    projectId,
+    changes: (hasAppliedChanges ? configEvent?.changes : proposedChanges) ?? [],
+    request: { id, title, state, note, ...(row.is_failed_expiry && { isLive: true }) },
+    ...(configEvent && { fallback: configEvent }),
+  };
+}

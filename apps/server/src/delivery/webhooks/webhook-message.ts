@@ -1,0 +1,119 @@
+import { createHmac, randomBytes } from 'node:crypto';
+import type { RevisionOperation } from '../../content/configs/tables/config-revision.entity';
+import type { EventType } from './webhook.rules';
+
+export interface EventChange {
+  /** Set if the webhook includes environments. */
+  readonly projectId?: string;
+  readonly key: string;
+  readonly operation: RevisionOperation;
+  /** The version that the change created, or would create. */
+  readonly version: number;
+}
+
+/** A change request as it was at the time of the event. */
+export interface EventChangeRequest {
+  readonly id: string;
+  readonly title: string;
+  readonly state: string;
+  readonly note: string | null;
+  /** Set on `request.failed` if an expiry failed, so that services still read temporary values. */
+  readonly isLive?: true;
+}
+
+/** A rollout as it was at the time of the event. */
+export interface EventRollout {
+  /** The ID of its change request. */
+  readonly id: string;
+  readonly attempt: number;
+  readonly title: string;
+  readonly keys: readonly string[];
+  readonly stage: number;
+  readonly stageCount: number;
+  readonly isUnstaged: boolean;
+  /** Why it was halted or finished early. Untrusted, because it may quote an instance. */
+  readonly reason: string | null;
+}
+
+/** An event in one project, at one log index. */
+export interface WebhookEvent {
+  readonly type: EventType;
+  readonly index: number;
+  readonly at: string;
+  readonly actorId: string | null;
+  readonly projectId: string;
+  readonly webhookId?: string;
+  readonly changes?: readonly EventChange[];
+  readonly request?: EventChangeRequest;
+  readonly protection?: { readonly approvals: number; readonly undoHours: number; readonly emergency: string };
+  readonly safeguards?: { readonly requiresStages: boolean; readonly checkCount: number; readonly sizeGuard: boolean };
+  readonly rollout?: EventRollout;
+  readonly secret?: { readonly name: string; readonly version: number };
+  /** A more general event for the same log entry, for webhooks that do not subscribe to this type. */
+  readonly fallback?: WebhookEvent;
+}
+
+/**
+ * Identifies a message among those of its log entry. An entry has at most one event for each rollout that it affects,
+ * and one other event.
+ */
+export interface MessageKey {
+  readonly type: string;
+  readonly rolloutId?: string;
+}
+
+export const messageKeyOf = ({ type, rollout }: WebhookEvent): string => (rollout ? `${type}:${rollout.id}` : type);
+
+/** A webhook has one delivery per log entry, whose `type` column lists the keys of all its messages. */
+export const deliveryTypeOf = (events: readonly WebhookEvent[]): string => events.map(messageKeyOf).join();
+
+export const parseDeliveryType = (deliveryType: string): readonly MessageKey[] =>
+  deliveryType.split(',').map((key) => {
+    const [type = '', rolloutId] = key.split(':');
+    return { type, rolloutId };
+  });
+
+/** Returns the most specific form of an event that the webhook subscribes to. */
+export function eventFor(
+  event: WebhookEvent | undefined,
+  isSubscribed: (event: WebhookEvent) => boolean,
+): WebhookEvent | undefined {
+  return event === undefined || isSubscribed(event) ? event : eventFor(event.fallback, isSubscribed);
+}
+
+/** Builds the message body. Every attempt sends the same bytes. */
+export function bodyOf(event: WebhookEvent, link?: string): string {
+  const { type, at, projectId, index, actorId, webhookId, changes, request, rollout, protection, safeguards, secret } =
+    event;
+  const data = { projectId, index, actor: actorId, ...(webhookId && { webhookId }), ...(changes && { changes }) };
+  const linked = (subject?: object) => subject && { ...subject, url: link };
+  const details = { request: linked(request), rollout: linked(rollout), protection, safeguards, secret };
+  return JSON.stringify({ type, timestamp: at, data: { ...data, ...details } });
+}
+
+/**
+ * Includes the webhook ID because several webhooks may share a receiver, and the cluster ID because an index is unique
+ * only within a cluster. No part may contain a dot, which separates the signed fields.
+ */
+export const messageIdOf = (clusterId: string, webhookId: string, index: number, rolloutId?: string): string =>
+  `${clusterId}-${index}-${webhookId}${rolloutId === undefined ? '' : `-${rolloutId}`}`;
+
+const secretPrefix = 'whsec_';
+const secretBytes = 32;
+
+export const generateSecret = (): string => secretPrefix + randomBytes(secretBytes).toString('base64');
+
+/** Returns the Standard Webhooks 1.0.0 headers, with one signature per secret. */
+export function signHeaders(
+  id: string,
+  body: string,
+  secrets: readonly string[],
+  nowMs: number,
+): Readonly<Record<string, string>> {
+  const timestamp = String(Math.floor(nowMs / 1000));
+  const signatures = secrets.map((secret) => {
+    const key = Buffer.from(secret.slice(secretPrefix.length), 'base64');
+    return `v1,${createHmac('sha256', key).update(`${id}.${timestamp}.${body}`).digest('base64')}`;
+  });
+  return { 'webhook-id': id, 'webhook-timestamp': timestamp, 'webhook-signature': signatures.join(' ') };
+}

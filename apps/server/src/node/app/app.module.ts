@@ -1,0 +1,121 @@
+import type { DynamicModule } from '@nestjs/common';
+import { Module } from '@nestjs/common';
+import { APP_FILTER, APP_GUARD, APP_INTERCEPTOR, Reflector } from '@nestjs/core';
+import { PinoLogger } from 'nestjs-pino';
+import { join } from 'node:path';
+import { ActivityModule } from '../../views/activity/activity.module';
+import { AuditModule } from '../../storage/audit/audit.module';
+import { AccessGuard } from '../../access/auth/access.guard';
+import { BackupModule } from '../backup/backup.module';
+import { SettingsModule } from '../../common/settings/settings.module';
+import type { Settings } from '../../common/settings/settings';
+import { ResponseInterceptor } from '../../common/http/response.interceptor';
+import { ProblemDetailsFilter } from '../../common/http/problem-details.filter';
+import { loggerModule } from '../../common/logger';
+import { ProblemsController } from '../../common/problems/problems.controller';
+import { ComparisonModule } from '../../views/comparison/comparison.module';
+import { configAuditLookup } from '../../content/configs/history/config-audit-lookup';
+import { ConsoleModule } from '../../access/console/console.module';
+import { ConfigsModule } from '../../content/configs/configs.module';
+import { ConsensusModule } from '../../storage/consensus/consensus.module';
+import type { ConsensusOptions } from '../../storage/consensus/consensus.options';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { ConsensusNode } from '../../storage/consensus/consensus-node';
+import { diskFullMessage } from '../../storage/database/database-disk';
+import { describeDatabaseFailure } from '../../storage/database/database-fault';
+import { EncryptionModule } from '../../storage/encryption/encryption.module';
+import { createRegistry, loadFeatureModules } from './features';
+import { HealthModule } from '../health/health.module';
+import { DeletionsModule } from '../deletions/deletions.module';
+import { InstancesModule } from '../../delivery/instances/instances.module';
+import { LimitsModule } from '../../access/limits/limits.module';
+import { MirrorModule } from '../../delivery/mirror/mirror.module';
+import { OverviewModule } from '../../views/overview/overview.module';
+import { ReadModule } from '../../delivery/read/read.module';
+import { tracesTarget } from '../../common/settings/otlp-target';
+import { RedisModule } from '../../storage/redis/redis.module';
+import { TelemetryModule } from '../telemetry/telemetry.module';
+import { SsoSignInModule } from '../../access/console/sso/sso-sign-in.module';
+import { TransferModule } from '../../changes/transfer/transfer.module';
+import { UndoModule } from '../../changes/undo/undo.module';
+import { ValueTableModule } from '../../views/value-table/value-table.module';
+
+export interface AppOptions {
+  readonly settings: Settings;
+  readonly onFatal: (error: Error) => void;
+  readonly log?: ConsensusOptions['log'];
+  readonly windowLength?: ConsensusOptions['windowLength'];
+}
+
+/** Express matches routes in order, so the busiest ones come first. */
+const hotPathModules = [HealthModule, ReadModule, ConfigsModule];
+const remainingModules = [
+  TransferModule,
+  ComparisonModule,
+  ValueTableModule,
+  ActivityModule,
+  OverviewModule,
+  UndoModule,
+  InstancesModule,
+  DeletionsModule,
+  AuditModule.with(configAuditLookup),
+  MirrorModule,
+  BackupModule,
+  TelemetryModule,
+  ConsoleModule,
+  SsoSignInModule,
+];
+
+/** The composition root: all modules, plus the global filter, guard and interceptor. */
+@Module({})
+export class AppModule {
+  static async with({ settings, onFatal, log, windowLength }: AppOptions): Promise<DynamicModule> {
+    const { consensus, nodeId, dataDir, heartbeatMs, electionMs } = settings;
+    return {
+      module: AppModule,
+      imports: [
+        SettingsModule.with(settings),
+        loggerModule(settings.logLevel, tracesTarget(settings) !== null),
+        RedisModule,
+        LimitsModule,
+        ConsensusModule.forRoot({
+          nodeId,
+          engine: consensus,
+          registry: createRegistry(),
+          logDirectory: join(dataDir, 'log'),
+          snapshotsDirectory: join(dataDir, 'snapshots'),
+          timing: { heartbeatMs, electionMs },
+          onFatal,
+          log,
+          windowLength,
+        }),
+        EncryptionModule,
+        ...hotPathModules,
+        ...(await loadFeatureModules()),
+        ...remainingModules,
+      ],
+      controllers: [ProblemsController],
+      providers: [
+        {
+          provide: APP_FILTER,
+          useFactory: (logger: PinoLogger, node: ConsensusNode) =>
+            new ProblemDetailsFilter(logger, describeDatabaseFailure, () =>
+              node.isDatabaseDiskFull ? diskFullMessage : undefined,
+            ),
+          inject: [PinoLogger, ConsensusNode],
+        },
+        { provide: APP_GUARD, useClass: AccessGuard },
+        {
+          provide: APP_INTERCEPTOR,
+          useFactory: (reflector: Reflector, consensus: ConsensusService) =>
+            new ResponseInterceptor(
+              reflector,
+              () => consensus.appliedIndex,
+              () => consensus.stateAgeMs,
+            ),
+          inject: [Reflector, ConsensusService],
+        },
+      ],
+    };
+  }
+}

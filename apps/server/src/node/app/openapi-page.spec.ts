@@ -1,0 +1,39 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { OpenAPIObject } from '@nestjs/swagger';
+import { parse } from 'yaml';
+import { operationsOf } from './openapi-examples';
+import { documentForPage } from './openapi-page';
+
+const text = readFileSync(join(__dirname, '../../../../../openapi/openapi.yaml'), 'utf8');
+const document = parse(text) as OpenAPIObject;
+
+/** Lists the error responses that Swagger UI would render with an example each. */
+const errorExamples = (api: OpenAPIObject): readonly string[] =>
+  operationsOf(api).flatMap(({ operationId, responses }) =>
+    Object.entries(responses).flatMap(([status, response]) =>
+      JSON.stringify(response).includes('application/problem+json') ? `${operationId} ${status}` : [],
+    ),
+  );
+const parameterExamples = (api: OpenAPIObject): readonly string[] =>
+  operationsOf(api).flatMap(({ operationId, parameters = [] }) =>
+    parameters.flatMap((parameter) =>
+      /"example":/.test(JSON.stringify(parameter)) && 'name' in parameter ? `${operationId} ${parameter.name}` : [],
+    ),
+  );
+
+describe('the document served to /docs', () => {
+  it('has no error examples, which would make each operation several screens tall', () => {
+    expect(errorExamples(document).length).toBeGreaterThan(operationsOf(document).length);
+    expect(errorExamples(documentForPage(document))).toEqual([]);
+  });
+
+  it('has no parameter examples, which Swagger UI would send as values', () => {
+    expect(parameterExamples(document).length).toBeGreaterThan(0);
+    expect(parameterExamples(documentForPage(document))).toEqual([]);
+  });
+
+  it('contains no placeholder domain', () => {
+    expect(text).not.toContain('config-guardian.example');
+  });
+});

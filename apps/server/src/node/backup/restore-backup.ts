@@ -1,0 +1,140 @@
+import type { InitialLog, LogContinuation } from '@config-guardian/raft-node';
+import { singleNodeLog } from '@config-guardian/raft-node';
+import { mkdir, mkdtemp, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Readable } from 'node:stream';
+import type { DataSource } from 'typeorm';
+import { changeRequests, changeRequestTimers } from '../../content/write-gate/tables/change-request.table';
+import { newestClusterVersion } from '../../common/release';
+import type { NamedSecret } from '../../common/settings/login-settings';
+import type { CommandRegistry } from '../../storage/consensus/command.registry';
+import type { NodeIdentity } from '../../storage/consensus/persister/meta';
+import { sharedOwner } from '../../storage/consensus/shared-database/shared-state';
+import { installSnapshot, InvalidSnapshotError } from '../../storage/consensus/snapshots/install-snapshot';
+import type { StateView } from '../../storage/consensus/state/state';
+import type { BackupHeader } from './backup-format';
+import { describeUndecryptable, KeyInventory } from '../../storage/encryption/key-inventory';
+import type { Keyring } from '../../storage/encryption/keyring';
+import { activeRolloutOf } from '../../content/write-gate/rollout.rules';
+import { missingPepperOf } from '../../access/users/password';
+import { users } from '../../access/users/users.table';
+import { InvalidBackupError } from './backup-format';
+import { firstEntry } from './first-entry';
+import type { UnpackedBackup } from './unpack-backup';
+import { unpackBackup } from './unpack-backup';
+
+export interface RestoreResult {
+  /** The log index of the restored state. It is far above the backup's index; see `startIndexOf`. */
+  readonly index: number;
+  readonly stateHash: string;
+  readonly rows: number;
+  /** The ID of the new cluster. */
+  readonly clusterId: string;
+  /** Problems that the restore cannot fix, such as secrets whose key this node lacks. */
+  readonly warnings: readonly string[];
+}
+
+/** A fully verified backup that is ready to be installed. */
+export interface VerifiedBackup {
+  readonly backup: BackupHeader;
+  readonly rows: number;
+  /** The initial contents of the new log. */
+  readonly newLog: LogContinuation;
+  /** Fills the database. Nothing else may write to the database while this runs. */
+  install(dataSource: DataSource, registry: CommandRegistry): Promise<RestoreResult>;
+}
+
+/** The node that a backup is restored into. */
+export interface RestoringNode {
+  /** The directory for temporary files. */
+  readonly spool: string;
+  readonly nodeId: string;
+  readonly registry: CommandRegistry;
+  readonly keyring: Keyring;
+  readonly peppers: readonly NamedSecret[];
+  /** The index that this process has applied. Requests that are waiting for an index must never see a lower one. */
+  readonly appliedIndex?: number;
+  /** True if the tables belong to all replicas rather than to one node. */
+  readonly sharesDatabase?: boolean;
+}
+
+/**
+ * Verifies the backup and unpacks it into the `spool` directory, where it stays until `use` finishes. Throws
+ * InvalidBackupError.
+ */
+export async function withBackup<Result>(
+  source: Readable,
+  { spool, nodeId, registry, keyring, peppers, appliedIndex = 0, sharesDatabase = false }: RestoringNode,
+  use: (verifiedBackup: VerifiedBackup) => Promise<Result>,
+): Promise<Result> {
+  await mkdir(spool, { recursive: true, mode: 0o700 });
+  const directory = await mkdtemp(join(spool, 'restore-'));
+  try {
+    const initialLog = singleNodeLog(nodeId);
+    const { clusterId } = initialLog.identity;
+    const unpacked = await unpackBackup(source, registry.tables, { directory, clusterId, minIndex: appliedIndex });
+    const { clusterVersion } = unpacked.backup;
+    if (clusterVersion > newestClusterVersion) {
+      const supported = `but this build supports up to ${newestClusterVersion}`;
+      throw new InvalidBackupError(
+        `the backup requires cluster version ${clusterVersion}, ${supported}: restore it with a newer build`,
+      );
+    }
+    const owner = sharesDatabase ? sharedOwner(clusterId) : initialLog.identity;
+    // oxlint-disable-next-line react/rules-of-hooks -- `use` is the caller's callback, not a React hook.
+    return await use(toVerifiedBackup(unpacked, initialLog, owner, directory, { keyring, peppers }));
+  } finally {
+    await rm(directory, { recursive: true, force: true });
+  }
+}
+
+function describeMissingPeppers(state: StateView, peppers: readonly NamedSecret[]): readonly string[] {
+  const kids = [...state.of(users).all()].flatMap(({ passwordHash }) => missingPepperOf(passwordHash, peppers) ?? []);
+  return [...new Set(kids)].map(
+    (kid) =>
+      `PASSWORD_PEPPERS lacks the key "${kid}". Users whose passwords need it cannot log in until the node starts with it.`,
+  );
+}
+
+const describeRollouts = (state: StateView): readonly string[] =>
+  [...state.of(changeRequests).all()].flatMap(({ id, title, stages, publishAt }) => {
+    const rollout = `The rollout ${JSON.stringify(title)}`;
+    if (activeRolloutOf(state, id))
+      return `${rollout} was in progress at the time of the backup, and the restore halts it. If you still want the change, run: cg rollout start ${id}`;
+    const [timer] = state.of(changeRequestTimers).list('byRequest', [id]);
+    return stages && timer
+      ? `${rollout} is scheduled for ${publishAt}, and can start even if it was halted after the backup. To cancel it, run: cg withdraw ${id}`
+      : [];
+  });
+
+function toVerifiedBackup(
+  { backup, snapshot, rows }: UnpackedBackup,
+  { identity, configuration }: InitialLog,
+  newOwner: NodeIdentity,
+  directory: string,
+  { keyring, peppers }: Pick<RestoringNode, 'keyring' | 'peppers'>,
+): VerifiedBackup {
+  const { index, term } = snapshot;
+  const succession = { clusterId: backup.clusterId, succession: 'restored', lastIndex: backup.index } as const;
+  return {
+    backup,
+    rows,
+    newLog: { identity, configuration, after: { index, term }, entries: [firstEntry(snapshot, succession)] },
+    install: async (dataSource, registry) => {
+      const membership = JSON.stringify(configuration);
+      const target = { index, membership };
+      const installation = installSnapshot(dataSource, registry, directory, target, { newOwner });
+      const { machine } = await installation.catch((error: unknown) => {
+        throw error instanceof InvalidSnapshotError ? new InvalidBackupError(error.message) : error;
+      });
+      const { undecryptable } = await new KeyInventory(registry.encryptedColumns, keyring).scan(machine.state);
+      const warning = describeUndecryptable(undecryptable, keyring.keyIds);
+      const warnings = [
+        ...(warning === undefined ? [] : [warning]),
+        ...describeMissingPeppers(machine.state, peppers),
+        ...describeRollouts(machine.state),
+      ];
+      return { index, stateHash: machine.hash, rows, clusterId: identity.clusterId, warnings };
+    },
+  };
+}

@@ -1,0 +1,39 @@
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit } from '@nestjs/common';
+import { PinoLogger } from 'nestjs-pino';
+import { newestClusterVersion } from '../../common/release';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import type { LeaderTask } from '../../storage/consensus/leader-tasks';
+import { LeaderTasks } from '../../storage/consensus/leader-tasks';
+import { clusterMembers } from './cluster-members.table';
+import { raiseVersion } from './commands/raise-version.command';
+import { commonClusterVersion } from './member.rules';
+
+/**
+ * Completes a rolling upgrade: once every member runs a newer build, raises the cluster version to enable its features.
+ */
+@Injectable()
+export class ClusterVersionUpgrader implements LeaderTask, OnModuleInit {
+  readonly name = 'raise the cluster version';
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly tasks: LeaderTasks,
+    private readonly logger: PinoLogger,
+  ) {}
+
+  onModuleInit(): void {
+    this.tasks.register(this);
+  }
+
+  async perform(): Promise<void> {
+    const { state } = this.consensus;
+    // A founding member has no row until it announces itself, so the version that it supports is unknown until then.
+    const isUnannounced = ({ nodeId }: { readonly nodeId: string }): boolean => !state.of(clusterMembers).get(nodeId);
+    if (!this.consensus.sharesDatabase && this.consensus.status().members.some(isUnannounced)) return;
+    const supportedByAll = Math.min(commonClusterVersion(state), newestClusterVersion);
+    if (supportedByAll <= state.clusterVersion) return;
+    const { result } = await this.consensus.executeAsSystem(raiseVersion, { clusterVersion: supportedByAll });
+    this.logger.info(`cluster version raised to ${result.clusterVersion}`);
+  }
+}

@@ -1,0 +1,130 @@
+import { memberId } from '@config-guardian/raft-node';
+import type { LogMember, PeerIdentity } from '@config-guardian/raft-node';
+import { Inject, Injectable } from '@nestjs/common';
+import type { OnApplicationBootstrap, OnModuleDestroy, OnModuleInit } from '@nestjs/common';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import { ConsensusNode } from '../../storage/consensus/consensus-node';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { DomainEvents } from '../../storage/consensus/domain-events';
+import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
+import { clusterMembers } from './cluster-members.table';
+import { announceMember } from './commands/announce-member.command';
+import { memberChanged } from './member.events';
+import { pickIdentity } from './member.rules';
+import type { MemberIdentity } from './member.rules';
+import { removedPeers, peerAddresses } from './peer-addresses.rules';
+
+/** Polling catches changes that emit no event, such as an installed snapshot or a new Raft configuration. */
+const pollIntervalMs = 500;
+/** How long a node without a leader tries one set of addresses. Long enough for several connection attempts. */
+const addressTrialMs = 4_000;
+
+/** Keeps the transport's peer addresses up to date, using every source that this node has. */
+@Injectable()
+export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnModuleDestroy {
+  readonly #reportedIdentities = new Map<string, PeerIdentity>();
+  #timer: NodeJS.Timeout | undefined;
+  #hasLeft = false;
+  #leaderlessMs = 0;
+
+  constructor(
+    private readonly node: ConsensusNode,
+    private readonly consensus: ConsensusService,
+    private readonly network: PeerNetwork,
+    private readonly events: DomainEvents,
+    @Inject(SETTINGS) private readonly settings: Settings,
+  ) {}
+
+  onModuleInit(): void {
+    this.events.on(memberChanged, () => this.#setTransportPeers());
+    this.network.onPeer((peer) => this.#recordHandshake(peer));
+  }
+
+  onApplicationBootstrap(): void {
+    this.#timer = setInterval(() => this.#checkLeader(), pollIntervalMs);
+    this.#timer.unref();
+  }
+
+  onModuleDestroy(): void {
+    clearInterval(this.#timer);
+  }
+
+  get addresses(): readonly string[] {
+    return [...this.#resolveAddresses().values()];
+  }
+
+  /** Returns the identity that the node last reported, in a handshake or through the shared database. */
+  findReportedIdentity(nodeId: string): PeerIdentity | undefined {
+    const { identity } = this.network;
+    if (this.node.sharesDatabase && nodeId === identity.nodeId) return { ...identity, raftAddress: '' };
+    return this.#reportedIdentities.get(nodeId);
+  }
+
+  /**
+   * Announces a founding member on its behalf, in case it crashed before announcing itself. Otherwise it could not be
+   * removed, and a node with another disk could take its ID.
+   */
+  async ensureRecorded(nodeId: string): Promise<void> {
+    const logMember = this.consensus.status().members.find((member) => member.nodeId === nodeId);
+    if (logMember && !this.consensus.state.of(clusterMembers).get(nodeId))
+      await this.consensus.executeAsSystem(announceMember, this.#inferIdentity(logMember));
+  }
+
+  /** Builds the best available identity for a member that has not announced itself. */
+  #inferIdentity({ nodeId, member }: LogMember): MemberIdentity {
+    const reportedIdentity = this.#reportedIdentities.get(nodeId);
+    if (reportedIdentity && memberId(nodeId, reportedIdentity.incarnation) === member)
+      return pickIdentity(reportedIdentity);
+    return {
+      nodeId,
+      incarnation: member.slice(memberId(nodeId, '').length),
+      raftAddress: this.settings.clusterPeers?.get(nodeId) ?? '',
+      apiAddress: '',
+      version: '',
+      clusterVersion: this.consensus.state.clusterVersion,
+    };
+  }
+
+  /** Stops dialing peers, because this node is no longer a member. */
+  leave(): void {
+    this.#hasLeft = true;
+    this.#setTransportPeers();
+  }
+
+  #recordHandshake(peer: PeerIdentity): void {
+    const { clusterId, nodeId } = this.network.identity;
+    if (clusterId === null || peer.clusterId !== clusterId || peer.nodeId === nodeId) return;
+    this.#reportedIdentities.set(peer.nodeId, peer);
+    this.#setTransportPeers();
+  }
+
+  #checkLeader(): void {
+    const hasLeader = this.node.isStarted && this.consensus.status().leaderId !== null;
+    this.#leaderlessMs = hasLeader ? 0 : this.#leaderlessMs + pollIntervalMs;
+    this.#setTransportPeers();
+  }
+
+  #setTransportPeers(): void {
+    if (!this.node.isStarted || !this.network.transport) return;
+    this.network.transport.setPeers(this.#hasLeft ? new Map<string, string>() : this.#resolveAddresses());
+    this.network.transport.setRemovedPeers(new Set(removedPeers(this.#peerSources())));
+  }
+
+  #resolveAddresses(): ReadonlyMap<string, string> {
+    const addresses = new Map(peerAddresses(this.#peerSources()));
+    addresses.delete(this.network.identity.nodeId);
+    return addresses;
+  }
+
+  #peerSources() {
+    return {
+      members: [...this.consensus.state.of(clusterMembers).all()],
+      currentMembers: this.consensus.status().members.map(({ member }) => member),
+      seen: [...this.#reportedIdentities.values()],
+      configured: this.settings.clusterPeers ?? new Map<string, string>(),
+      // Alternates between recorded and configured addresses, because either may be outdated.
+      mayHaveMoved: this.#leaderlessMs % (2 * addressTrialMs) >= addressTrialMs,
+    };
+  }
+}

@@ -1,0 +1,60 @@
+import { Controller, Delete, HttpCode, Param, Query } from '@nestjs/common';
+import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
+import { writePolicyProblems } from '../../content/write-gate/write-policy.rules';
+import { Writes } from '../../common/http/api-docs';
+import { Ctx } from '../../common/http/decorators';
+import { ApiDeletionPreview } from '../../common/http/deletion-preview';
+import { OptionalBody } from '../../common/http/validation/optional-body';
+import type { RequestContext } from '../../common/http/request-context';
+import { deleteConfig } from '../../content/configs/commands/delete-config.command';
+import { ConfigDeletionBody, ConfigDeletionQuery } from '../../content/configs/config-deletion.dto';
+import type { ConfigDeletionOptions } from '../../content/configs/config-deletion.dto';
+import { ConfigsService } from '../../content/configs/configs.service';
+import { Executes, AllowApiTokens } from '../../storage/consensus/access.decorators';
+import { DeletionPreviews } from './deletion-previews';
+
+@ApiTags('Configs')
+@ApiBearerAuth()
+@AllowApiTokens()
+@Controller('v1/projects/:projectId/configs')
+export class ConfigDeletionsController {
+  constructor(
+    private readonly configs: ConfigsService,
+    private readonly previews: DeletionPreviews,
+  ) {}
+
+  @Delete(':key')
+  @HttpCode(204)
+  @Executes(deleteConfig)
+  @ApiOperation({
+    operationId: 'deleteConfig',
+    summary: 'Delete a config',
+    description:
+      'The deletion is recorded as a new version. Its revisions stay readable, so you can recreate the config ' +
+      'from any of them. `expectedVersion`, `note` and `emergency` can also be sent in a JSON body. Requires the ' +
+      '`admin` role.',
+  })
+  @ApiDeletionPreview()
+  @Writes(null, {
+    status: 204,
+    problems: [
+      'cluster-upgrading',
+      ...writePolicyProblems,
+      'too-many-emergencies',
+      'project-not-found',
+      'config-not-found',
+      'version-conflict',
+    ],
+  })
+  delete(
+    @Param('projectId') projectId: string,
+    @Param('key') key: string,
+    @Query() query: ConfigDeletionQuery,
+    @OptionalBody(ConfigDeletionBody) body: ConfigDeletionOptions,
+    @Ctx() context: RequestContext,
+  ) {
+    return query.dryRun
+      ? this.previews.previewConfig(projectId, key)
+      : this.configs.delete(projectId, key, body, query, context);
+  }
+}

@@ -1,0 +1,111 @@
+import { Injectable } from '@nestjs/common';
+import type { AffectedEnvironmentDto, DeletionPreviewDto } from '../../common/http/deletion-preview';
+import { restorableForever } from '../../common/http/deletion-preview';
+import { TimeSlicer } from '../../common/time-slicer';
+import { listNames } from '../../common/problems/list-names';
+import { reject } from '../../common/problems/rejected';
+import { requireConfig } from '../../content/configs/config.rules';
+import { configs } from '../../content/configs/tables/configs.table';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { projectedRestoreDeadline } from '../../storage/consensus/deletions/deletion.rules';
+import { InstancesService } from '../../delivery/instances/instances.service';
+import { deleteProject } from '../../access/projects/commands/delete-project.command';
+import { environmentsOf, parseProjectName } from '../../access/projects/environment.rules';
+import { projectNamesOf, requireProject } from '../../access/projects/project.rules';
+
+interface InstanceUsage {
+  readonly instances: number;
+  readonly unreachableNodeIds: readonly string[];
+}
+
+/** Reports what a deletion would remove and how many running instances would be affected. */
+@Injectable()
+export class DeletionPreviews {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly instances: InstancesService,
+  ) {}
+
+  async previewProject(projectId: string): Promise<DeletionPreviewDto> {
+    const { state } = this.consensus;
+    const { name, parentId } = parseProjectName(requireProject(state, projectId));
+    const environments = [...environmentsOf(state, projectId)];
+    const restorableUntil = projectedRestoreDeadline(state, deleteProject, this.consensus.now);
+    if (restorableUntil === null && environments.length > 0)
+      reject(
+        'project-has-environments',
+        `The project has these environments: ${listNames(environments.map((environment) => environment.name))}.`,
+      );
+    const counts = new Map<string, number>();
+    const slicer = new TimeSlicer();
+    for (const id of [projectId, ...environments.map((environment) => environment.projectId)]) {
+      counts.set(id, this.#countConfigs(id));
+      await slicer.next();
+    }
+    return {
+      name,
+      ...(parentId !== null && projectNamesOf(state, parentId)),
+      configs: counts.get(projectId) ?? 0,
+      ...(await this.#summarizeUsage(
+        projectId,
+        environments.map((environment) => ({
+          projectId: environment.projectId,
+          name: environment.name,
+          configs: counts.get(environment.projectId) ?? 0,
+        })),
+      )),
+      restorableUntil,
+    };
+  }
+
+  async previewConfig(projectId: string, key: string): Promise<DeletionPreviewDto> {
+    const { state } = this.consensus;
+    requireConfig(state, projectId, key);
+    const environmentsWithKey = Array.from(environmentsOf(state, projectId), (environment) => ({
+      ...environment,
+      configs: 1,
+    })).filter((environment) => state.of(configs).get(environment.projectId, key) !== undefined);
+    return {
+      name: key,
+      ...projectNamesOf(state, projectId),
+      configs: 1,
+      ...(await this.#summarizeUsage(projectId, environmentsWithKey, key)),
+      restorableUntil: restorableForever,
+    };
+  }
+
+  #countConfigs(projectId: string): number {
+    let count = 0;
+    for (const _ of this.consensus.state.of(configs).walk('byProject', [projectId])) count += 1;
+    return count;
+  }
+
+  async #summarizeUsage(
+    projectId: string,
+    environments: readonly Omit<AffectedEnvironmentDto, 'instances'>[],
+    key?: string,
+  ): Promise<Pick<DeletionPreviewDto, 'environments' | 'instances' | 'unreachableNodes'>> {
+    const ids = [projectId, ...environments.map((environment) => environment.projectId)];
+    const usages = await Promise.all(ids.map((id) => this.#countInstances(id, key)));
+    const unreachableNodes = [...new Set(usages.flatMap(({ unreachableNodeIds }) => unreachableNodeIds))].sort();
+    return {
+      environments: environments.map(({ projectId: id, name, configs: count }, index) => ({
+        projectId: id,
+        name,
+        configs: count,
+        instances: usages[index + 1]?.instances ?? 0,
+      })),
+      instances: usages.reduce((sum, { instances }) => sum + instances, 0),
+      ...(unreachableNodes.length > 0 && { unreachableNodes }),
+    };
+  }
+
+  /** Lost instances, which disappeared without disconnecting, do not count as running. */
+  async #countInstances(projectId: string, key: string | undefined): Promise<InstanceUsage> {
+    const { items, unreachableNodes, startingNodes } = await this.instances.list(projectId, key);
+    return {
+      instances: items.filter(({ lost }) => !lost).length,
+      unreachableNodeIds: [...unreachableNodes, ...startingNodes],
+    };
+  }
+}

@@ -1,0 +1,89 @@
+import 'reflect-metadata';
+import { createReadStream } from 'node:fs';
+import { access, constants, stat } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { requireEmptyCluster } from '../backup/empty-cluster.rules';
+import type { VerifiedBackup, RestoreResult } from '../backup/restore-backup';
+import { withBackup } from '../backup/restore-backup';
+import type { StoppedNode } from '../backup/stopped-node';
+import { verifyBackup } from '../backup/unpack-backup';
+import { prepareDataDirectory } from '../../common/data-directory';
+import { containsNode, requireUsableForNode } from '../../common/node-directory';
+import type { Settings } from '../../common/settings/settings';
+import { beginRestore, removeRestoreMarker } from '../../common/unfinished-restore';
+import { Keyring } from '../../storage/encryption/keyring';
+import { createRegistry } from '../app/features';
+import { withStoppedNode, runCommand, printLines, UsageError } from './operator-command';
+
+/** Restores a backup into this node, which must be empty and stopped. */
+export const restore = (file: string): Promise<void> => runCommand(() => restoreFrom(file));
+
+async function restoreFrom(file: string): Promise<void> {
+  await access(file, constants.R_OK).catch(({ code }: NodeJS.ErrnoException) => {
+    throw new UsageError(
+      code === 'EACCES' ? `Cannot read ${file}: permission denied.` : `The file ${file} does not exist.`,
+    );
+  });
+  if ((await stat(file)).isDirectory()) throw new UsageError(`${file} is a directory. Specify a backup file.`);
+  const prepare = (settings: Settings): Promise<void> => prepareNewNode(settings, file);
+  await withStoppedNode(prepare, async (node, settings) => {
+    const { nodeId, registry } = node;
+    const { dataDir } = settings;
+    const spool = join(dataDir, 'spool');
+    const keyring = new Keyring(settings);
+    const peppers = settings.passwordPeppers ?? [];
+    await withBackup(createReadStream(file), { spool, nodeId, registry, keyring, peppers }, async (verifiedBackup) => {
+      const { machine } = await node.state();
+      requireEmptyCluster(machine.state, node.membersOf(machine).length);
+      printBackup(verifiedBackup);
+      const restored = await installBackup(node, verifiedBackup);
+      removeRestoreMarker(dataDir);
+      printResult(restored, verifiedBackup, nodeId);
+    });
+  });
+}
+
+/**
+ * Prepares a new node if there is none, but only after checking that the file is a backup. Prints the path, in case
+ * DATA_DIR is mistyped.
+ */
+async function prepareNewNode({ dataDir, nodeId }: Settings, file: string): Promise<void> {
+  if (containsNode(dataDir)) return;
+  requireUsableForNode(dataDir);
+  await verifyBackup(createReadStream(file), createRegistry().tables);
+  printLines(`There is no node in ${resolve(dataDir)} (DATA_DIR) yet; creating ${nodeId} there.`, '');
+  prepareDataDirectory(dataDir);
+  beginRestore(dataDir, file);
+}
+
+function installBackup(node: StoppedNode, { newLog, install }: VerifiedBackup): Promise<RestoreResult> {
+  return node.replace(newLog, () => install(node.dataSource, node.registry));
+}
+
+function printBackup({ backup, rows }: VerifiedBackup): void {
+  const { nodeId, clusterId, takenAt, release, index, stateHash } = backup;
+  printLines(
+    `Verified the backup: ${rows} rows at index ${index}, taken at ${takenAt}`,
+    `by ${nodeId} of cluster ${clusterId} (release ${release}), state hash ${stateHash}.`,
+    '',
+  );
+}
+
+function printResult(
+  { index, stateHash, clusterId, warnings }: RestoreResult,
+  { backup }: VerifiedBackup,
+  nodeId: string,
+): void {
+  if (stateHash !== backup.stateHash)
+    throw new Error(`the restored state has the hash ${stateHash}, which does not match the backup`);
+  printLines(
+    'Restored.',
+    `  cluster     ${clusterId} (new; ${nodeId} is its only voter)`,
+    `  index       ${index}`,
+    `  state hash  ${stateHash} (matches the backup)`,
+    '',
+    ...warnings.flatMap((warning) => [`Warning: ${warning}`, '']),
+    'Next: start this node. All users and passwords, including administrators, come from the backup.',
+    'Add other nodes with CLUSTER_JOIN, each with an empty DATA_DIR and an empty database.',
+  );
+}

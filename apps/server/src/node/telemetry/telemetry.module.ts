@@ -1,0 +1,34 @@
+import { Module } from '@nestjs/common';
+import { ClusterModule } from '../cluster/cluster.module';
+import { MirrorModule } from '../../delivery/mirror/mirror.module';
+import { ReadModule } from '../../delivery/read/read.module';
+import { WebhooksModule } from '../../delivery/webhooks/webhooks.module';
+import { CommandMetrics } from './command-metrics';
+import { EncryptionMetrics } from './encryption-metrics';
+import { HttpMetrics } from './http-metrics';
+import { ClusterMetrics } from './cluster-metrics';
+import { Metrics } from './metrics';
+import { MetricsController } from './metrics.controller';
+import { MetricsPush } from './metrics-push';
+import { NodeMetrics } from './node-metrics';
+import { RolloutMetrics } from './rollout-metrics';
+import { StateMetrics } from './state-metrics';
+import { TracingShutdown } from './tracing/tracing-shutdown';
+
+@Module({
+  imports: [ClusterModule, MirrorModule, ReadModule, WebhooksModule],
+  controllers: [MetricsController],
+  providers: [
+    Metrics,
+    HttpMetrics,
+    StateMetrics,
+    CommandMetrics,
+    TracingShutdown,
+    NodeMetrics,
+    ClusterMetrics,
+    EncryptionMetrics,
+    RolloutMetrics,
+    MetricsPush,
+  ],
+})
+export class TelemetryModule {}

@@ -1,4 +1,0 @@
-import { defineEvent } from '../../consensus/domain-event';
-
-/** Emitted for every change to a rollout or its candidates. */
-export const rolloutChanged = defineEvent('rollout.changed')<{ readonly projectId: string }>();

@@ -1,8 +1,0 @@
-import { defineEvent } from '../../consensus/domain-event';
-import type { SecretEntity } from './secret.entity';
-
-export const secretPut = defineEvent('secret.put')<{
-  readonly secret: SecretEntity;
-  /** The replaced version, if any. */
-  readonly before: SecretEntity | undefined;
-}>();

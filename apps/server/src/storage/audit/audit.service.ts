@@ -1,0 +1,192 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { In, LessThanOrEqual, MoreThanOrEqual } from 'typeorm';
+import type { EntityManager, FindOptionsOrder, FindOptionsWhere, Repository } from 'typeorm';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import type { Page } from '../../common/http/pagination/page';
+import { decodeCursor, rejectCursor, toPage } from '../../common/http/pagination/page';
+import type { RequestContext } from '../../common/http/request-context';
+import { reject, Rejected } from '../../common/problems/rejected';
+import { AuditRecordEntity } from '../consensus/tables/audit-record.entity';
+import { CommandRegistry } from '../consensus/command.registry';
+import { ConsensusService } from '../consensus/consensus.service';
+import { History } from '../consensus/history';
+import type { StateView } from '../consensus/state/state';
+import {
+  toUpperBound,
+  toLowerBound,
+  expandCommandFilter,
+  requireKnownCommand,
+  requireKnownConfig,
+} from './audit-filter.rules';
+import type { AuditDto, AuditQuery } from './audit.dto';
+import { auditReader } from './audit.permissions';
+import type { ConfigAuditSource } from './config-audit-source';
+import { CONFIG_AUDIT_SOURCE } from './config-audit-source';
+import { RecordSearch, changesetListsOf } from './record-search';
+import { formatSentence } from './record-sentence';
+import { parseRfc3339 } from './rfc3339';
+
+/** Converts a record to its API format, using the current names of its actor, subject and projects. */
+function toAuditDto(
+  state: StateView,
+  registry: CommandRegistry,
+  record: AuditRecordEntity,
+  changedProjects: readonly string[] = [],
+): AuditDto {
+  const { index, at, actorId, requestId, command, subjectType: type, subjectId: id, projectId, ...outcome } = record;
+  const affectedProjects = (projectId === null ? changedProjects : [projectId]).map((affectedId) => {
+    const { projectName = null, environment = null } = registry.scopeOfProject(state, affectedId) ?? {};
+    return { projectId: affectedId, projectName, environment };
+  });
+  const { projectName, environment } = (projectId !== null && affectedProjects[0]) || {
+    projectName: null,
+    environment: null,
+  };
+  const name = registry.nameOfSubject(state, { type, id }) ?? null;
+  return {
+    index,
+    at,
+    actorId,
+    actorEmail: (actorId && registry.actors.emailOf(state, actorId)) ?? null,
+    requestId,
+    command,
+    subject: {
+      type,
+      id,
+      name,
+      projectId,
+      projectName,
+      environment,
+      places: affectedProjects,
+    },
+    ...outcome,
+    sentence: formatSentence(record, name),
+  };
+}
+
+interface ProjectScope {
+  /** `[undefined]` for all projects. */
+  readonly projectIds: readonly (string | undefined)[];
+}
+
+@Injectable()
+export class AuditService {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+    private readonly registry: CommandRegistry,
+    @Inject(CONFIG_AUDIT_SOURCE) private readonly configs: ConfigAuditSource,
+    @Inject(SETTINGS) private readonly settings: Settings,
+  ) {}
+
+  /** Lists records newest first. Records written after the first page was read do not appear on later pages. */
+  async list(query: AuditQuery, context: RequestContext): Promise<Page<AuditDto>> {
+    const filter = { ...query, actorId: this.#actorIdOf(query.actorId, context) };
+    const projectIds = this.#projectsOf(query, context);
+    requireKnownCommand(query.command, this.registry.commands);
+    requireKnownConfig(query, ({ key }) =>
+      projectIds.some((projectId = '') => this.configs.mayHaveRecords(this.consensus.state, { projectId, key })),
+    );
+    const newestIndex = Math.min(maxIndexForCursor(query.cursor), this.consensus.appliedIndex);
+    const { records, changedProjects } = await this.history.at(newestIndex, context.deadline, async (transaction) => {
+      const range = await findIndexRange(transaction.getRepository(AuditRecordEntity), filter, newestIndex);
+      const records = range ? await this.#find(transaction, { ...filter, projectIds }, range, context.actorId) : [];
+      const indexes = records.flatMap(({ index, projectId }) => (projectId === null ? index : []));
+      const { hashedHistory } = this.registry;
+      const changedProjects = await hashedHistory?.findAffectedProjects(
+        transaction,
+        this.consensus.state,
+        context.actorId,
+        indexes,
+      );
+      return { records, changedProjects };
+    });
+    const limits = { limit: query.limit, maxBytes: this.settings.maxResponseBytes };
+    const { state } = this.consensus;
+    const toDto = (record: AuditRecordEntity): AuditDto =>
+      toAuditDto(state, this.registry, record, changedProjects?.get(record.index));
+    return toPage(records, limits, toDto, ({ index }) => [index]);
+  }
+
+  /**
+   * Returns the filter's project, plus its environments if requested. Returns `[undefined]` if there is no project
+   * filter.
+   */
+  #projectsOf({ projectId, include }: AuditQuery, context: RequestContext): readonly (string | undefined)[] {
+    if (projectId === undefined || include === undefined) return [projectId];
+    const { state } = this.consensus;
+    return [projectId, ...this.registry.environmentIdsOf(state, projectId).filter((id) => this.#canRead(id, context))];
+  }
+
+  /** If `projectId` is undefined, checks whether the caller may read the whole audit log. */
+  #canRead(projectId: string | undefined, context: RequestContext): boolean {
+    try {
+      this.registry.checkPermission(this.consensus.state, auditReader, context, { projectId });
+      return true;
+    } catch (error) {
+      if (error instanceof Rejected) return false;
+      throw error;
+    }
+  }
+
+  /** The filter accepts an email address or an ID. A deleted user can be found only by ID. */
+  #actorIdOf(actor: string | undefined, context: RequestContext): string | undefined {
+    if (!actor?.includes('@')) return actor;
+    const id = this.registry.actors.idOf(this.consensus.state, actor);
+    // Only system administrators may learn which addresses have accounts. For other callers, an unknown address just
+    // matches no records.
+    if (id !== undefined || !this.#canRead(undefined, context)) return id ?? actor;
+    const message = "does not match any user's email address; for a deleted user, pass the user ID";
+    return reject('validation-failed', { errors: [{ parameter: 'actorId', message }] });
+  }
+
+  /** Returns the matching records, newest first. */
+  async #find(
+    transaction: EntityManager,
+    { projectIds, configKey, actorId, command, limit }: AuditQuery & ProjectScope,
+    [first, last]: readonly [number, number],
+    readerId: string | null,
+  ): Promise<readonly AuditRecordEntity[]> {
+    const commands = command === undefined ? undefined : expandCommandFilter(command, this.registry.commands);
+    const search = new RecordSearch(transaction, { after: first - 1, below: last + 1 }, limit + 1);
+    const { state } = this.consensus;
+    // Deduplicate, because one changeset may have changed several of these projects.
+    const matchingIndexes = new Set<number>();
+    for (const projectId of projectIds) {
+      const filter = { projectId, configKey, actorId, commands };
+      const changesetLists = changesetListsOf(this.registry.hashedHistory, state, filter, readerId);
+      for (const index of await search.find(filter, this.configs, changesetLists)) matchingIndexes.add(index);
+    }
+    const indexes = [...matchingIndexes].sort((a, b) => b - a).slice(0, limit + 1);
+    const records = indexes.length === 0 ? [] : await transaction.findBy(AuditRecordEntity, { index: In(indexes) });
+    return records.sort((a, b) => b.index - a.index);
+  }
+}
+
+/**
+ * Converts the time range to a range of log indexes, because the database indexes for all filters are sorted by log
+ * index. This works because log timestamps never decrease.
+ */
+async function findIndexRange(
+  records: Repository<AuditRecordEntity>,
+  { since, until }: AuditQuery,
+  newestIndex: number,
+): Promise<[number, number] | undefined> {
+  const from = since === undefined ? undefined : parseRfc3339(since);
+  const to = until === undefined ? undefined : parseRfc3339(until);
+  const findBound = async (at: FindOptionsWhere<AuditRecordEntity>['at'], direction: 'ASC' | 'DESC') => {
+    const order: FindOptionsOrder<AuditRecordEntity> = { at: direction, index: direction };
+    return (await records.findOne({ select: { index: true }, where: { at }, order }))?.index;
+  };
+  const first = from ? await findBound(MoreThanOrEqual(toLowerBound(from)), 'ASC') : 0;
+  const last = to ? await findBound(LessThanOrEqual(toUpperBound(to)), 'DESC') : newestIndex;
+  return first === undefined || last === undefined ? undefined : [first, Math.min(last, newestIndex)];
+}
+
+/** Returns the highest index that the page after this cursor can contain. */
+function maxIndexForCursor(cursor: string | undefined): number {
+  if (cursor === undefined) return Number.MAX_SAFE_INTEGER;
+  const index = Number(decodeCursor(cursor, 1)[0]);
+  return Number.isSafeInteger(index) ? index - 1 : rejectCursor();
+}

@@ -1,0 +1,33 @@
+import type { EntityManager } from 'typeorm';
+import type { AuditRecordEntity } from '../tables/audit-record.entity';
+import type { IndexBounds, RecordList } from '../record-lists';
+import type { StateView } from '../state/state';
+
+/** A reader of a project's audit log. */
+export interface AuditLogReader {
+  readonly projectId: string;
+  readonly actorId: string | null;
+}
+
+/** A feature's history rows whose hash is embedded in an audit record, so that changing them breaks the audit chain. */
+export interface HashedHistory {
+  /** Returns the hash embedded in this record, if any. */
+  embeddedHashOf(record: Pick<AuditRecordEntity, 'command' | 'outcome' | 'summary'>): string | undefined;
+  /** Returns the hashes of the stored rows, keyed by their audit record's log index. */
+  readHashes(transaction: EntityManager, range: IndexBounds): Promise<ReadonlyMap<number, string>>;
+  /**
+   * For each audit record, returns the projects that appear only in the record's history rows and not in the record
+   * itself. Omits projects that the actor may not see.
+   */
+  findAffectedProjects(
+    transaction: EntityManager,
+    state: StateView,
+    actorId: string | null,
+    indexes: readonly number[],
+  ): Promise<ReadonlyMap<number, readonly string[]>>;
+  /**
+   * Returns the lists of audit records that name the project only in their history rows. Omits records that the reader
+   * may not see.
+   */
+  recordListsFor(state: StateView, reader: AuditLogReader): readonly RecordList[];
+}

@@ -1,0 +1,79 @@
+import type { LogContinuation, RaftLog } from '@config-guardian/raft-node';
+import { lockDirectory, openRaftLog, systemClock } from '@config-guardian/raft-node';
+import { Inject, Injectable } from '@nestjs/common';
+import { PinoLogger } from 'nestjs-pino';
+import { dirname } from 'node:path';
+import type { DataSource } from 'typeorm';
+import { removeRestoreMarker, requireNoUnfinishedRestore } from '../../../common/unfinished-restore';
+import { CommandRegistry } from '../command.registry';
+import { CONSENSUS_OPTIONS } from '../consensus.options';
+import type { ConsensusOptions } from '../consensus.options';
+import type { LogEngine, EngineDependencies, OpenedNode } from './log-engine';
+import { recoverLogSwap, swapLog } from './log-swap';
+import { NodeState } from '../node-state';
+import { LogBootstrap } from '../peers/log-bootstrap';
+import { PeerNetwork } from '../peers/peer-network';
+import type { AppliedEntry } from '../state-machine';
+
+/** The Raft engine: the log is on this node's disk, and the node has its own database. */
+@Injectable()
+export class RaftLogEngine implements LogEngine {
+  constructor(
+    @Inject(CONSENSUS_OPTIONS) private readonly options: ConsensusOptions,
+    private readonly registry: CommandRegistry,
+    private readonly network: PeerNetwork,
+    private readonly bootstrap: LogBootstrap,
+    private readonly logger: PinoLogger,
+  ) {}
+
+  async open(dataSource: DataSource, dependencies: EngineDependencies, signal: AbortSignal): Promise<OpenedNode> {
+    const { logDirectory, windowLength, onFatal } = this.options;
+    const swapRecovery = await recoverLogSwap(logDirectory, dataSource);
+    if (swapRecovery !== 'none') this.logger.warn(`an interrupted restore or recovery has now been ${swapRecovery}`);
+    const dataDir = dirname(logDirectory);
+    requireNoUnfinishedRestore(dataDir);
+    removeRestoreMarker(dataDir);
+    signal.throwIfAborted();
+    const log = await this.#openLog(dependencies, signal);
+    const state = await NodeState.restore(dataSource, this.registry, log, {
+      ...(windowLength !== undefined && { windowLength }),
+      onFatal,
+      log: this.logger,
+      hashCheckpoints: dependencies.hashCheckpoints,
+      observation: dependencies.observation,
+      onReplaced: dependencies.onReplaced,
+    });
+    this.network.serve(log);
+    return { log, state, onStarted: () => this.bootstrap.onLogOpened(() => log.status()) };
+  }
+
+  /** Locks the data directory, so that no other process can replace the log at the same time. */
+  async replace<Result>(
+    _dataSource: DataSource,
+    newLog: LogContinuation,
+    _lastIndex: number,
+    install: () => Promise<Result>,
+  ): Promise<Result> {
+    const { logDirectory } = this.options;
+    const unlock = await lockDirectory(dirname(logDirectory));
+    return swapLog(logDirectory, newLog, install).finally(unlock);
+  }
+
+  async #openLog({ clock, observation }: EngineDependencies, signal: AbortSignal): Promise<RaftLog<AppliedEntry>> {
+    const { nodeId, logDirectory: directory, snapshotsDirectory, onFatal, timing } = this.options;
+    const initialLog = await this.bootstrap.findInitialLog(directory, signal);
+    return openRaftLog<AppliedEntry>({
+      clock: { ...systemClock, stamp: () => clock.now },
+      ...this.options.log,
+      ...(initialLog && { initialLog }),
+      ...(this.network.transport && { transport: this.network.transport }),
+      ...(timing && { timing }),
+      ...(snapshotsDirectory !== undefined && { snapshotsDirectory }),
+      directory,
+      nodeId,
+      onFatal,
+      observeWrite: (entries) => observation.startWrite(entries),
+      onWarning: (message) => this.logger.warn(message),
+    });
+  }
+}

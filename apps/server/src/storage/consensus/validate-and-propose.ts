@@ -1,0 +1,68 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { linearizable } from '../../common/http/request-context';
+import type { RequestContext } from '../../common/http/request-context';
+import { reject, Rejected } from '../../common/problems/rejected';
+import { minClusterVersion } from './command';
+import type { CommandDefinition, CommandResult } from './command';
+import type { ConsensusService, Executed } from './consensus.service';
+import { recordRejection } from './record-rejection.command';
+
+/**
+ * Schemas are very unlikely to change this often during one request. After this many attempts, the client is told to
+ * retry.
+ */
+const defaultMaxAttempts = 20;
+const retryDelayMs = 5;
+const contentionDetail = {
+  detail: 'The schemas or configs used for validation kept changing concurrently. Nothing was changed. Try again.',
+  retryAfterSeconds: 1,
+};
+
+/**
+ * Validates against the current state and proposes the result, starting over if a schema changed in between. `apply`
+ * only compares versions, so content is never validated twice or by a node with a different validator.
+ * A retried request gets its original outcome without being validated again. If the local state may be stale, a
+ * rejection is rechecked after a read barrier, because the client may know of a change that this node has not applied
+ * yet.
+ */
+export async function validateAndPropose<Payload extends object, Result extends CommandResult>(
+  consensus: Pick<ConsensusService, 'barrier' | 'execute' | 'findRepeated' | 'state'>,
+  command: CommandDefinition<Payload, Result>,
+  prepare: () => Promise<Payload>,
+  context: RequestContext,
+  { maxAttempts = defaultMaxAttempts } = {},
+): Promise<Executed<Result>> {
+  for (let attempt = 1; ; attempt++) {
+    const repeated = consensus.findRepeated<Result>(context);
+    if (repeated) return repeated;
+    try {
+      return await consensus.execute(command, await prepare(), context);
+    } catch (error) {
+      if (!(error instanceof Rejected)) throw error;
+      const mayRetry = attempt < maxAttempts && !context.deadline.isExpired;
+      if (context.isUnconfirmed && !context.deadline.hasProposed) {
+        context.isUnconfirmed = false;
+        await consensus.barrier(linearizable, context.deadline);
+      } else if (error.code !== 'schema-changed') return settleRejection(consensus, error, context);
+      else if (mayRetry) await delay(retryDelayMs);
+      else reject('schema-changed', contentionDetail);
+    }
+  }
+}
+
+/**
+ * An earlier attempt with the same Idempotency-Key may still be running on any node, and would succeed once the missing
+ * config is created again. The rejection therefore goes through the log, which gives both attempts the same outcome.
+ * Validation errors stay out of the log, because they can quote content.
+ */
+function settleRejection<Result extends CommandResult>(
+  consensus: Pick<ConsensusService, 'execute' | 'state'>,
+  rejection: Rejected,
+  context: RequestContext,
+): Promise<Executed<Result>> {
+  const { code, detail } = rejection;
+  if (code !== 'config-not-found' || context.idempotencyKey === null) throw rejection;
+  const hasValidationErrors = detail.errors?.some(({ pointer = '' }) => !/^\/items\/\d+$/.test(pointer));
+  if (hasValidationErrors || consensus.state.clusterVersion < minClusterVersion(recordRejection)) throw rejection;
+  return consensus.execute(recordRejection, { code, detail }, context);
+}

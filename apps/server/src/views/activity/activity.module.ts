@@ -1,0 +1,14 @@
+import { Module } from '@nestjs/common';
+import { ChangesetsModule } from '../../changes/changeset-api/changesets.module';
+import { ConfigsModule } from '../../content/configs/configs.module';
+import { EnvironmentsModule } from '../../changes/environments/environments.module';
+import { ActivityController } from './activity.controller';
+import { ActivityService } from './activity.service';
+
+/** The activity feed: recent changes in the caller's projects. */
+@Module({
+  imports: [ConfigsModule, ChangesetsModule, EnvironmentsModule],
+  controllers: [ActivityController],
+  providers: [ActivityService],
+})
+export class ActivityModule {}

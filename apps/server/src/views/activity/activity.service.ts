@@ -1,0 +1,249 @@
+import { isProductionName } from '@config-guardian/values';
+import { Inject, Injectable } from '@nestjs/common';
+import { configsOwnedBy } from '../../content/write-gate/temporary-values.rules';
+import type { AppliedItem } from '../../changes/changesets/changeset-payload';
+import { lastVersionOf } from '../../changes/changesets/changeset.rules';
+import { applyChangeset } from '../../changes/changesets/commands/apply-changeset.command';
+import { projectsVisibleTo } from '../../changes/changesets/visible-projects';
+import type { VisibleProjects } from '../../changes/changesets/visible-projects';
+import { inBatches } from '../../common/batches';
+import { decodeCursor, rejectCursor, toPage } from '../../common/http/pagination/page';
+import type { Page } from '../../common/http/pagination/page';
+import type { RequestContext } from '../../common/http/request-context';
+import { reject } from '../../common/problems/rejected';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import { TimeSlicer } from '../../common/time-slicer';
+import { ConfigHistory } from '../../content/configs/history/config-history';
+import { ConfigVersions } from '../../content/configs/history/config-versions';
+import type { VersionLookup } from '../../content/configs/history/config-versions';
+import { maxPreviewChanges } from '../../content/configs/diff/diff-preview';
+import { plainDataMarkOf } from '../../content/configs/plain-data-mark';
+import { PointInTimeResolver } from '../../content/configs/point-in-time/point-in-time';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { History } from '../../storage/consensus/history';
+import { environmentsOf } from '../../access/projects/environment.rules';
+import { findProjectLabel, requireProject } from '../../access/projects/project.rules';
+import { projects } from '../../access/projects/projects.table';
+import { actorName } from '../../access/roles/actor-name.rules';
+import { requireMember } from '../../access/roles/roles.permissions';
+import { describeUndo } from '../../changes/undo/undo.rules';
+import type { ActivityDto, ActivityItemDto, ActivityQuery } from './activity.dto';
+import { loadAppliedChanges } from './applied-changes';
+import type { AppliedChange } from './applied-changes';
+import { loadChangeOrigins } from './change-origins';
+import type { ChangeOrigin } from './change-origins';
+import { findNewestChanges } from './newest-changes';
+import { includesVersion, removalMarkOf, removedRangesOf } from '../../content/configs/removed-versions.rules';
+import type { StateView } from '../../storage/consensus/state/state';
+
+/** Limits how many config contents are held in memory at a time. */
+const batchLimits = { items: 25, size: 25 } as const;
+
+/** A change, filtered to the projects that the caller can see. */
+interface VisibleChange extends AppliedChange {
+  readonly origin: ChangeOrigin | undefined;
+  readonly visibleItems: readonly AppliedItem[];
+  /** The first few visible items. Only these include a diff in the response. */
+  readonly previewItems: readonly AppliedItem[];
+}
+
+/** Lists config changes across all projects that the caller can see. */
+@Injectable()
+export class ActivityService {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+    private readonly pointsInTime: PointInTimeResolver,
+    private readonly versions: ConfigVersions,
+    private readonly configHistory: ConfigHistory,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
+  ) {}
+
+  /** Changes made after the first page was fetched do not appear on later pages. */
+  async list(query: ActivityQuery, context: RequestContext): Promise<Page<ActivityDto>> {
+    this.consensus.requireSupported(applyChangeset);
+    const { limit, cursor, since, until, actorId, key } = query;
+    const beforeIndex = cursor === undefined ? Infinity : parseCursorIndex(cursor);
+    const visibleProjects = projectsVisibleTo(this.consensus.state, context);
+    const projectIds = this.#resolveProjectIds(query, visibleProjects, context).filter((id) =>
+      matchesFilters(this.consensus.state, id, query),
+    );
+    const after = since === undefined ? 0 : await this.pointsInTime.indexBefore(since, context);
+    const lastIndex = until === undefined ? Infinity : await this.pointsInTime.indexAt(until, context);
+    const { appliedIndex } = this.consensus;
+    const range = { after, below: Math.min(beforeIndex, lastIndex + 1, appliedIndex + 1) };
+    const requestedIds = new Set(projectIds);
+    const isRequested = (item: AppliedItem): boolean =>
+      requestedIds.has(item.projectId) && (key === undefined || item.key === key);
+    const changes = await this.history.at(appliedIndex, context.deadline, async (transaction) => {
+      const locations = await findNewestChanges(transaction, { projectIds, range, limit: limit + 1, actorId, key });
+      const indexes = locations.map(({ index }) => index);
+      const origins = await loadChangeOrigins(transaction, indexes, visibleProjects);
+      return (await loadAppliedChanges(transaction, locations)).map((change) => ({
+        ...change,
+        ...selectItems(change, visibleProjects, isRequested),
+        origin: origins.get(change.index),
+      }));
+    });
+    const limits = { limit, maxBytes: this.settings.maxResponseBytes };
+    const dtos = await this.#toDtos(changes, context);
+    return toPage(
+      dtos,
+      limits,
+      (change) => change,
+      ({ index }) => [index],
+    );
+  }
+
+  /** Returns the IDs of the projects to search. Deleted projects are excluded. */
+  #resolveProjectIds(
+    { projectId }: ActivityQuery,
+    visibleProjects: VisibleProjects,
+    context: RequestContext,
+  ): readonly string[] {
+    const { state } = this.consensus;
+    if (projectId === undefined)
+      return visibleProjects ? [...visibleProjects] : Array.from(state.of(projects).all(), ({ id }) => id);
+    requireMember(state, context, projectId);
+    requireProject(state, projectId);
+    const environments = Array.from(environmentsOf(state, projectId), (environment) => environment.projectId);
+    return [projectId, ...environments.filter((id) => visibleProjects?.has(id) ?? true)];
+  }
+
+  async #toDtos(changes: readonly VisibleChange[], context: RequestContext): Promise<readonly ActivityDto[]> {
+    const dtos: ActivityDto[] = [];
+    const slicer = new TimeSlicer();
+    for (const batch of inBatches(changes, batchLimits, ({ previewItems }) => previewItems.length)) {
+      const versions = await this.versions.readIncludingRemoved(
+        batch.flatMap(({ previewItems }) =>
+          previewItems.flatMap((item) => [item, { ...item, version: item.previousVersion }]),
+        ),
+      );
+      for (const change of batch) {
+        if (context.deadline.isExpired) reject('timeout');
+        dtos.push(await this.#toDto(change, versions, context));
+        await slicer.next();
+      }
+    }
+    return dtos;
+  }
+
+  async #toDto(change: VisibleChange, versions: VersionLookup, context: RequestContext): Promise<ActivityDto> {
+    const {
+      index,
+      createdAt: at,
+      createdBy: actorId,
+      note,
+      changeset,
+      items,
+      visibleItems,
+      previewItems,
+      isUndone,
+    } = change;
+    const { state } = this.consensus;
+    const projectIds = [...new Set(visibleItems.map(({ projectId }) => projectId))];
+    const { id: changesetId = null, title = null, revertedBy = null } = changeset ?? {};
+    const canUndo =
+      visibleItems.length === items.length &&
+      !isUndone &&
+      !change.isSecretRotation &&
+      !items.some((item) => needsRemovedContent(state, item));
+    const differences = await this.#diffItems(previewItems, versions);
+    return {
+      index,
+      at,
+      actorId,
+      actorName: actorName(state, context, actorId, projectIds),
+      changesetId,
+      title,
+      note,
+      ...describeOrigin(change.origin, (id) => actorName(state, context, id, projectIds)),
+      ...describeExpiry(state, change.origin, projectIds),
+      places: projectIds.map((projectId) => {
+        const { projectName = null, environment = null } = findProjectLabel(state, projectId) ?? {};
+        return { projectId, projectName, environment };
+      }),
+      configs: visibleItems.length,
+      items: differences.items,
+      revertedBy,
+      isUndone,
+      isPartlyUndone: change.isPartlyUndone,
+      hasMore: differences.hasMore || visibleItems.length > previewItems.length,
+      undo: canUndo ? describeUndo(state, context, items, new Date(this.consensus.now).toISOString()) : null,
+    };
+  }
+
+  async #diffItems(
+    items: readonly AppliedItem[],
+    versions: VersionLookup,
+  ): Promise<Pick<ActivityDto, 'items' | 'hasMore'>> {
+    const dtos: ActivityItemDto[] = [];
+    let remaining = maxPreviewChanges;
+    let hasMore = false;
+    for (const item of items) {
+      const [before, after] = [versions({ ...item, version: item.previousVersion }), versions(item)];
+      const mark = removalMarkOf(after, before);
+      if (mark.contentRemoved) {
+        dtos.push({ ...item, changes: [], ...mark });
+        continue;
+      }
+      const contents = { before: before?.content ?? null, after: after?.content ?? null };
+      const diff = await this.configHistory.previewDiff({ ...contents, limit: remaining });
+      remaining -= diff.changes.length;
+      hasMore ||= diff.hasMore;
+      dtos.push({ ...item, changes: diff.changes, ...plainDataMarkOf(after, before) });
+    }
+    return { items: dtos, hasMore };
+  }
+}
+
+function matchesFilters(state: StateView, projectId: string, { environment, production, key }: ActivityQuery): boolean {
+  if (key !== undefined && lastVersionOf(state, { projectId, key }) === 0) return false;
+  if (environment === undefined && !production) return true;
+  const name = findProjectLabel(state, projectId)?.environment ?? null;
+  return (environment === undefined || name === environment) && (!production || isProductionName(name));
+}
+
+/** The items of a changeset that match the filters are listed first. */
+function selectItems(
+  { items }: AppliedChange,
+  visibleProjects: VisibleProjects,
+  isRequested: (item: AppliedItem) => boolean,
+) {
+  const visibleItems = items.filter(({ projectId }) => visibleProjects?.has(projectId) ?? true);
+  const ordered = [...visibleItems.filter(isRequested), ...visibleItems.filter((item) => !isRequested(item))];
+  return { visibleItems, previewItems: ordered.slice(0, maxPreviewChanges) };
+}
+
+function describeOrigin(origin: ChangeOrigin | undefined, nameOf: (userId: string) => string | null) {
+  const { changeRequestId = null, isRollout = false, requesterId, approverIds = [], emergencyReason } = origin ?? {};
+  const toPerson = (id: string) => ({ id, name: nameOf(id) });
+  return {
+    changeRequestId,
+    isRollout,
+    requestedBy: requesterId ? toPerson(requesterId) : null,
+    approvers: approverIds.map(toPerson),
+    emergency: emergencyReason ? { reason: emergencyReason } : null,
+  };
+}
+
+function describeExpiry(
+  state: StateView,
+  origin: ChangeOrigin | undefined,
+  projectIds: readonly string[],
+): Pick<ActivityDto, 'temporary'> {
+  if (!origin?.until) return {};
+  const isLive = configsOwnedBy(state, origin.changeRequestId).some(({ projectId }) => projectIds.includes(projectId));
+  return { temporary: { until: origin.until, isLive } };
+}
+
+function parseCursorIndex(cursor: string): number {
+  const index = Number(decodeCursor(cursor, 1)[0]);
+  return Number.isSafeInteger(index) && index >= 0 ? index : rejectCursor();
+}
+
+function needsRemovedContent(state: StateView, item: AppliedItem): boolean {
+  const removed = removedRangesOf(state, item);
+  return includesVersion(removed, item.version) || includesVersion(removed, item.previousVersion ?? 0);
+}

@@ -1,0 +1,89 @@
+import type { EntityManager } from 'typeorm';
+import { loadChangesets } from '../../changes/changesets/changeset-history';
+import type { AppliedItem } from '../../changes/changesets/changeset-payload';
+import { joinAdjacentRevisions, loadUndoStatus, restoredBySql } from '../../changes/changesets/undo-status';
+import type { ChangeLocation } from './newest-changes';
+
+/** A log entry that changed one or more configs. */
+export interface AppliedChange {
+  readonly index: number;
+  readonly createdAt: string;
+  readonly createdBy: string | null;
+  readonly note: string | null;
+  /** Null for a single-config change. */
+  readonly changeset: { readonly id: string; readonly title: string; readonly revertedBy: string | null } | null;
+  /** True for a secret rotation, which only bumps the version of the configs that reference the secret. */
+  readonly isSecretRotation: boolean;
+  /** True if the change was reverted, or the next version of each config restored the previous content. */
+  readonly isUndone: boolean;
+  /** True if only some of its values or configs were undone. */
+  readonly isPartlyUndone: boolean;
+  /** Excludes no-op items. */
+  readonly items: readonly AppliedItem[];
+}
+
+/**
+ * Loads the revisions of log entries that are not changesets. Such an entry changes either one config or all configs
+ * that reference a rotated secret.
+ */
+const revisionsSql = `SELECT revision.project_id AS "projectId", revision.key, revision.operation, revision.version, revision.mod_index AS index, revision.note,
+    revision.created_at AS "createdAt", revision.created_by AS "createdBy", records.subject_type = 'secret' AS "isSecretRotation",
+    ${restoredBySql} AS "restoredBy"
+  FROM unnest($1::text[], $2::bigint[]) AS requested(project_id, mod_index)
+  JOIN config_revisions AS revision USING (project_id, mod_index) JOIN audit_records AS records ON records.index = revision.mod_index
+  ${joinAdjacentRevisions}`;
+
+type SingleChange = Omit<AppliedChange, 'isUndone' | 'isPartlyUndone'> & { readonly restoredBy: number | null };
+
+type Revision = Pick<AppliedItem, 'projectId' | 'key' | 'operation' | 'version'> &
+  Pick<SingleChange, 'createdBy' | 'note' | 'isSecretRotation' | 'restoredBy'> & {
+    readonly index: string;
+    readonly createdAt: Date | string;
+  };
+
+async function loadSingleChanges(
+  transaction: EntityManager,
+  locations: readonly ChangeLocation[],
+): Promise<ReadonlyMap<number, SingleChange>> {
+  const parameters = [locations.map(({ projectId }) => projectId), locations.map(({ index }) => index)];
+  const rows = locations.length === 0 ? [] : await transaction.query<Revision[]>(revisionsSql, parameters);
+  const byIndex = new Map<number, SingleChange & { readonly items: AppliedItem[] }>();
+  for (const { index: indexText, createdAt, createdBy, note, isSecretRotation, restoredBy, ...item } of rows) {
+    const index = Number(indexText);
+    const metadata: Omit<SingleChange, 'changeset' | 'items'> = {
+      index,
+      createdAt: new Date(createdAt).toISOString(),
+      createdBy,
+      note,
+      isSecretRotation,
+      restoredBy,
+    };
+    const change = byIndex.get(index) ?? { ...metadata, changeset: null, items: [] };
+    change.items.push({ ...item, previousVersion: item.operation === 'create' ? null : item.version - 1 });
+    byIndex.set(index, change);
+  }
+  return byIndex;
+}
+
+/** Loads the changes at the given locations, preserving their order. */
+export async function loadAppliedChanges(
+  transaction: EntityManager,
+  locations: readonly ChangeLocation[],
+): Promise<readonly AppliedChange[]> {
+  const indexes = locations.map(({ index }) => index);
+  const changesets = new Map(
+    (await loadChangesets(transaction, indexes, null)).map((changeset) => [changeset.index, changeset]),
+  );
+  const singleChanges = await loadSingleChanges(
+    transaction,
+    locations.filter(({ index }) => !changesets.has(index)),
+  );
+  const undoStatusOf = await loadUndoStatus(transaction, [...changesets.values(), ...singleChanges.values()]);
+  return locations.flatMap(({ index }) => {
+    const [changeset, single] = [changesets.get(index), singleChanges.get(index)];
+    if (!changeset) return single ? { ...single, ...undoStatusOf(single) } : [];
+    const { createdAt, createdBy, note } = changeset;
+    const items = changeset.items.filter(({ version, previousVersion }) => version !== previousVersion);
+    return { index, createdAt, createdBy, note, changeset, items, isSecretRotation: false, ...undoStatusOf(changeset) };
+  });
+}

@@ -1,0 +1,175 @@
+import { Inject, Injectable } from '@nestjs/common';
+import type { JsonText } from '@config-guardian/values';
+import { inBatches } from '../../common/batches';
+import type { Page } from '../../common/http/pagination/page';
+import type { RequestContext } from '../../common/http/request-context';
+import type { SearchResult } from '../../common/http/pagination/searched-page';
+import { toSearchedPage } from '../../common/http/pagination/searched-page';
+import { reject } from '../../common/problems/rejected';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
+import { TimeSlicer } from '../../common/time-slicer';
+import { ConfigHistory } from '../../content/configs/history/config-history';
+import { parseCursorKey } from '../../content/configs/config-list';
+import { plainDataMarkOf } from '../../content/configs/plain-data-mark';
+import type { HistoricalConfig } from '../../content/configs/point-in-time/historical-configs';
+import { HistoricalConfigs } from '../../content/configs/point-in-time/historical-configs';
+import type { HistoricalKey } from '../../content/configs/point-in-time/historical-keys';
+import { take, listKeysAt, joinByKey } from '../../content/configs/point-in-time/historical-keys';
+import { removalMarkOf } from '../../content/configs/removed-versions.rules';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { ResponseBudget } from '../../common/http/pagination/response-budget';
+import { History } from '../../storage/consensus/history';
+import { findChangedSecrets, noChangedSecrets } from '../../content/secrets/changed-secrets';
+import type { ChangedSecretsLookup } from '../../content/secrets/changed-secrets';
+import type { ComparedSide, SideContents } from './compared-sides';
+import { ComparedSides } from './compared-sides';
+import type { ComparedConfigDto, CompareQuery } from './comparison.dto';
+
+type ComparedConfig = Omit<ComparedConfigDto, 'changes'> & { readonly changes: JsonText };
+
+/** The entries for one key on the left and right sides. */
+type KeyPair = readonly [left: HistoricalKey | undefined, right: HistoricalKey | undefined];
+
+interface ConfigPair {
+  readonly key: string;
+  readonly left: HistoricalConfig | undefined;
+  readonly right: HistoricalConfig | undefined;
+}
+
+/** Upper limit on keys per batch. Batches start at the page size and double until the page is full. */
+const maxKeysPerBatch = 1_000;
+/** Limits how many contents are held in memory at a time. */
+const batchLimits = { items: 50, size: 4 * 1024 ** 2 } as const;
+
+/** Compares the configs of two projects, or of one project at two points in time. */
+@Injectable()
+export class ComparisonService {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly sides: ComparedSides,
+    private readonly historicalConfigs: HistoricalConfigs,
+    private readonly history: ConfigHistory,
+    private readonly log: History,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
+  ) {}
+
+  async compare(query: CompareQuery, context: RequestContext): Promise<Page<ComparedConfig>> {
+    const after = query.cursor === undefined ? undefined : parseCursorKey(query.cursor);
+    const left = await this.sides.find(query.left, 'left', after, context);
+    const right = await this.sides.find(query.right, 'right', after, context);
+    const limits = { limit: query.limit, maxBytes: this.settings.maxResponseBytes };
+    return toSearchedPage(this.#search(left, right, { ...query, after }, context), limits);
+  }
+
+  async *#search(
+    left: ComparedSide,
+    right: ComparedSide,
+    { limit, differing = false, markRemoved = false, ...range }: CompareQuery & { readonly after: string | undefined },
+    context: RequestContext,
+  ): AsyncGenerator<SearchResult<ComparedConfig>, void> {
+    const slicer = new TimeSlicer();
+    const changedSecretsIn = await this.#findChangedSecrets(left, right, context);
+    let { after } = range;
+    for (let batchSize = limit + 1; ; batchSize = Math.min(2 * batchSize, maxKeysPerBatch)) {
+      if (context.deadline.isExpired) reject('timeout');
+      const { state } = this.consensus;
+      const range = { prefix: '', after };
+      const keys = take(joinByKey(listKeysAt(state, left, range), listKeysAt(state, right, range)), batchSize);
+      const pairs = await this.#loadPairs(left, right, differing ? keys.filter(mayDiffer) : keys, context);
+      for (const batch of inBatches(pairs, batchLimits, (pair) => (pair.left?.bytes ?? 0) + (pair.right?.bytes ?? 0))) {
+        const [leftEntries, rightEntries] = [batch.map((pair) => pair.left), batch.map((pair) => pair.right)];
+        const leftContents = await this.sides.contentsOf(left, leftEntries, markRemoved);
+        const rightContents = await this.sides.contentsOf(right, rightEntries, markRemoved);
+        for (const pair of batch) {
+          const item = await this.#compare(
+            pair,
+            { side: left, contents: leftContents },
+            { side: right, contents: rightContents },
+            changedSecretsIn,
+            context,
+          );
+          yield { key: pair.key, item: item.differs || !differing ? item : undefined };
+          await slicer.next();
+        }
+      }
+      if (keys.length < batchSize) return;
+      after = keyOf(keys.at(-1));
+      await slicer.next();
+    }
+  }
+
+  /** Each project has its own secrets, so only two points in time of one project are comparable. */
+  async #findChangedSecrets(
+    left: ComparedSide,
+    right: ComparedSide,
+    { deadline }: RequestContext,
+  ): Promise<ChangedSecretsLookup> {
+    if (left.projectId !== right.projectId) return noChangedSecrets;
+    const indexes = [left, right].map(({ pointInTime }) => pointInTime?.index ?? Infinity);
+    const range = { projectId: left.projectId, after: Math.min(...indexes), upTo: Math.max(...indexes) };
+    return findChangedSecrets(this.consensus, this.log, range, deadline);
+  }
+
+  /** Loads both sides of each key, skipping keys that have no config on either side. */
+  async #loadPairs(
+    left: ComparedSide,
+    right: ComparedSide,
+    keys: readonly KeyPair[],
+    context: RequestContext,
+  ): Promise<readonly ConfigPair[]> {
+    const [leftEntries, rightEntries] = [
+      keys.flatMap(([leftKey]) => leftKey ?? []),
+      keys.flatMap(([, rightKey]) => rightKey ?? []),
+    ];
+    const leftConfigs = await this.historicalConfigs.find(left, leftEntries, context);
+    const rightConfigs = await this.historicalConfigs.find(right, rightEntries, context);
+    return keys.flatMap((keyPair) => {
+      const key = keyOf(keyPair);
+      const pair = { key, left: leftConfigs.get(key), right: rightConfigs.get(key) };
+      return pair.left || pair.right ? pair : [];
+    });
+  }
+
+  async #compare(
+    { key, left, right }: ConfigPair,
+    leftSource: { readonly side: ComparedSide; readonly contents: SideContents },
+    rightSource: { readonly side: ComparedSide; readonly contents: SideContents },
+    changedSecretsIn: ChangedSecretsLookup,
+    context: RequestContext,
+  ): Promise<ComparedConfig> {
+    const versions = [leftSource.contents.versionOf(left), rightSource.contents.versionOf(right)];
+    const mark = removalMarkOf(...versions);
+    const [before = null, after = null] = mark.contentRemoved ? [] : versions.map((version) => version?.content);
+    const budget = new ResponseBudget(this.settings.maxResponseBytes);
+    const changes = await this.history.diffContents(before, after, budget.remaining);
+    budget.spend(changes);
+    const changedOnRight = new Set(changedSecretsIn(after));
+    const changedSecrets = changedSecretsIn(before).filter((name) => changedOnRight.has(name));
+    const differs = mark.contentRemoved
+      ? left?.projectId !== right?.projectId || left?.version !== right?.version
+      : changes.text !== '[]' || left?.schemaId !== right?.schemaId || changedSecrets.length > 0;
+    const toSideDto = (config: HistoricalConfig | undefined, { side, contents }: typeof leftSource) =>
+      config
+        ? this.sides.toDto(side, config, differs && !mark.contentRemoved ? contents : undefined, budget, context)
+        : null;
+    return {
+      key,
+      differs,
+      left: await toSideDto(left, leftSource),
+      right: await toSideDto(right, rightSource),
+      ...mark,
+      ...plainDataMarkOf(versions[1], versions[0]),
+      changes,
+      ...(changedSecrets.length > 0 && { changedSecrets }),
+    };
+  }
+}
+
+const keyOf = (keyPair: KeyPair | undefined): string => (keyPair?.[0] ?? keyPair?.[1])?.key ?? '';
+
+/** Returns false if the in-memory state already shows that both sides are equal. */
+function mayDiffer([left, right]: KeyPair): boolean {
+  if (!left || !right || !('config' in left) || !('config' in right)) return true;
+  return left.config.content !== right.config.content || left.config.schemaId !== right.config.schemaId;
+}

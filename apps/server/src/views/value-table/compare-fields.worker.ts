@@ -1,0 +1,4 @@
+import { handleJobs } from '../../common/threads/thread-messages';
+import { compareFields } from './compare-fields';
+
+handleJobs(compareFields);
