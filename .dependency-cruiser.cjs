@@ -45,6 +45,7 @@ function layerRules(parent, folders) {
 module.exports = {
   forbidden: [
     ...layerRules('apps/server/src', Object.keys(serverGroups)),
+    ...Object.entries(serverGroups).flatMap(([group, folders]) => layerRules(`apps/server/src/${group}`, folders)),
     ...layerRules('apps/cli/src', cliGroups),
     { name: 'no-cycles', severity: 'error', from: {}, to: { circular: true } },
     {

@@ -1,10 +1,10 @@
+import { planUndo } from '@config-guardian/values';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { GCProfiler } from 'node:v8';
 import { patchContent, replacementPatch } from '../../apps/server/src/changes/changesets/patches/patch-content';
 import { previewDiff } from '../../apps/server/src/content/configs/diff/diff-preview';
-import { planUndo } from '../../apps/server/src/changes/undo/undo-planner';
 import { RawClient } from '../support/limits/raw-client';
 import { NodeProcess } from '../support/node-process';
 import { HealthProbe } from './health-probe';

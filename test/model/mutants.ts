@@ -1,6 +1,6 @@
 import type { Mutant } from '../sim/mutants';
 
-const planner = 'apps/server/src/changes/undo/undo-planner.ts';
+const planner = 'libs/values/src/merge/undo-planner.ts';
 const policy = 'apps/server/src/content/write-gate/write-policy.rules.ts';
 const gate = 'apps/server/src/content/write-gate/enforce-protection.rules.ts';
 const ownership = 'apps/server/src/content/write-gate/temporary-values.rules.ts';

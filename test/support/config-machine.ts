@@ -1,4 +1,4 @@
-import { changeRequestCoreFeature } from '../../apps/server/src/content/write-gate/write-gate.feature';
+import { writeGateFeature } from '../../apps/server/src/content/write-gate/write-gate.feature';
 import { Deadline } from '../../apps/server/src/common/deadline';
 import type { RequestContext } from '../../apps/server/src/common/http/request-context';
 import { Rejected } from '../../apps/server/src/common/problems/rejected';
@@ -17,7 +17,7 @@ import { rolesFeature } from '../../apps/server/src/access/roles/roles.feature';
 import { createSchema } from '../../apps/server/src/content/schemas/commands/create-schema.command';
 import { closureOf, versionOf } from '../../apps/server/src/content/schemas/schema.rules';
 import { schemasFeature } from '../../apps/server/src/content/schemas/schemas.feature';
-import { secretsCoreFeature } from '../../apps/server/src/content/secret-values/secret-values.feature';
+import { secretValuesFeature } from '../../apps/server/src/content/secret-values/secret-values.feature';
 import { secretsFeature } from '../../apps/server/src/content/secrets/secrets.feature';
 import { createFirstAdmin } from '../../apps/server/src/access/users/commands/create-first-admin.command';
 import { createUser } from '../../apps/server/src/access/users/commands/create-user.command';
@@ -38,8 +38,8 @@ export function aConfigMachine(...extraFeatures: readonly Feature[]): MachineWit
     rolesFeature,
     projectsFeature,
     schemasFeature,
-    changeRequestCoreFeature,
-    secretsCoreFeature,
+    writeGateFeature,
+    secretValuesFeature,
     configsFeature,
     secretsFeature,
     changesetsFeature,

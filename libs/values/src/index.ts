@@ -91,3 +91,6 @@ export { moveLines, textWriteOf } from './merge/inverse';
 export { mergeTextContents } from './merge/merge-lines';
 export { mergesByLines } from './merge/text-values';
 export { countLines } from './diff/text-edits';
+export { parseContent, parseInverse, serializeOrNull } from './merge/stored-values';
+export { planExpiry, planUndo } from './merge/undo-planner';
+export type { BaseContents, ConfigState, LeftAlone } from './merge/undo-planner';

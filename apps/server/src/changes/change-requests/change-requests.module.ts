@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { ChangesetsModule } from '../changeset-api/changesets.module';
+import { ChangesetApiModule } from '../changeset-api/changeset-api.module';
 import { ConfigsModule } from '../../content/configs/configs.module';
 import { EnvironmentsModule } from '../environments/environments.module';
 import { ApproversController } from './approvers.controller';
@@ -20,7 +20,7 @@ import { StoppedSchedules } from './stopped-schedules';
 import { TemporaryChangeExpiry } from './temporary-change-expiry';
 
 @Module({
-  imports: [ConfigsModule, ChangesetsModule, EnvironmentsModule],
+  imports: [ConfigsModule, ChangesetApiModule, EnvironmentsModule],
   controllers: [ProtectionsController, ChangeRequestsController, CommentsController, ApproversController],
   providers: [
     ChangeRequestContents,

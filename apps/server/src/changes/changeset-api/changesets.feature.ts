@@ -14,5 +14,5 @@ export const changesetsFeature: Feature = {
   commands: [applyChangesetV1, applyChangesetV2, expireChangesV3, applyChangeset, expireChanges],
   hashedHistory: changesetAuditHashes,
   tags: { Changesets: 'Change multiple configs atomically, and revert them with one request.' },
-  module: async () => (await import('./changesets.module.js')).ChangesetsModule,
+  module: async () => (await import('./changeset-api.module.js')).ChangesetApiModule,
 };

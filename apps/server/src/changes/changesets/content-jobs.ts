@@ -1,4 +1,4 @@
-import { planExpiry, planUndo } from '../undo/undo-planner';
+import { planExpiry, planUndo } from '@config-guardian/values';
 import { findOwnedPaths } from './owned-paths';
 import { findOverlaps, patchContent } from './patches/patch-content';
 import { findSpringWarnings } from './warnings/spring-warnings';

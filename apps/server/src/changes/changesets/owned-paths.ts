@@ -3,13 +3,14 @@ import {
   diffJson,
   isJsonArray,
   leavesOf,
+  parseContent,
+  parseInverse,
   pointerOf,
   rebaseInverse,
   tokensOf,
   valueAt,
 } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { parseContent, parseInverse } from '../../content/write-gate/temporary-values.rules';
 import { maxPatchOperations } from './patches/patch-content';
 
 export interface OwnedPathsInput {

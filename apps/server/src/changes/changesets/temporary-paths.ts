@@ -1,6 +1,13 @@
 // Finds the temporary values that a write affects. The functions are pure, and run on a worker thread if the input is large.
-import { inverseOf, leavesOf, maxQuotedLength, rebaseInverse, shorten } from '@config-guardian/values';
-import { parseContent, parseInverse } from '../../content/write-gate/temporary-values.rules';
+import {
+  inverseOf,
+  leavesOf,
+  maxQuotedLength,
+  parseContent,
+  parseInverse,
+  rebaseInverse,
+  shorten,
+} from '@config-guardian/values';
 
 interface WriteContents {
   /** The contents before and after the write, or null if the config does not exist. */

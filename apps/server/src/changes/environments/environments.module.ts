@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { ChangesetsModule } from '../changeset-api/changesets.module';
+import { ChangesetApiModule } from '../changeset-api/changeset-api.module';
 import { ConfigsModule } from '../../content/configs/configs.module';
 import { EnvironmentsController } from './environments.controller';
 import { EnvironmentsService } from './environments.service';
@@ -10,7 +10,7 @@ import { PromotionsService } from './promotions.service';
 import { SourceOverrides } from './source-overrides';
 
 @Module({
-  imports: [ConfigsModule, ChangesetsModule],
+  imports: [ConfigsModule, ChangesetApiModule],
   controllers: [EnvironmentsController, PromotionsController],
   providers: [EnvironmentsService, PromotedChanges, PromotionsService, SourceOverrides, TextMerge],
   exports: [PromotionsService, TextMerge],

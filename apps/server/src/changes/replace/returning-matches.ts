@@ -1,9 +1,16 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { applyInverse, jsonText, parseStored, rebaseInverse } from '@config-guardian/values';
+import {
+  applyInverse,
+  jsonText,
+  parseContent,
+  parseInverse,
+  parseStored,
+  rebaseInverse,
+  serializeOrNull,
+} from '@config-guardian/values';
 import type { PatchStep } from '@config-guardian/values';
 import { changeRequestsOf } from '../../content/write-gate/change-request.rules';
 import { changeRequests, temporaryValues } from '../../content/write-gate/tables/change-request.table';
-import { parseContent, parseInverse, serializeOrNull } from '../../content/write-gate/temporary-values.rules';
 import { ContentWorker } from '../changesets/content-worker';
 import { isTextGuard } from '../changesets/patches/patch-content';
 import type { RequestContext } from '../../common/http/request-context';

@@ -1,8 +1,8 @@
 import { Module } from '@nestjs/common';
-import { ChangesetsModule } from '../changeset-api/changesets.module';
+import { ChangesetApiModule } from '../changeset-api/changeset-api.module';
 import { ChangeRequestsModule } from '../change-requests/change-requests.module';
 import { SchemasModule } from '../../content/schemas/schemas.module';
-import { SecretsCoreModule } from '../../content/secret-values/secret-values.module';
+import { SecretValuesModule } from '../../content/secret-values/secret-values.module';
 import { MissingSchemas } from './missing-schemas';
 import { ProjectExport } from './project-export';
 import { ProjectImport } from './project-import';
@@ -10,7 +10,7 @@ import { TransferController } from './transfer.controller';
 import { YamlThread } from './yaml-thread';
 
 @Module({
-  imports: [ChangesetsModule, ChangeRequestsModule, SchemasModule, SecretsCoreModule],
+  imports: [ChangesetApiModule, ChangeRequestsModule, SchemasModule, SecretValuesModule],
   controllers: [TransferController],
   providers: [MissingSchemas, ProjectExport, ProjectImport, YamlThread],
 })

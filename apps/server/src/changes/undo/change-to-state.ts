@@ -1,9 +1,9 @@
+import type { ConfigState } from '@config-guardian/values';
 import { JsonText } from '@config-guardian/values';
 import type { ConfigName } from '../../content/configs/change-validator';
 import { baseVersionOf } from '../../content/configs/config-base.rules';
 import { configs } from '../../content/configs/tables/configs.table';
 import type { StateView } from '../../storage/consensus/state/state';
-import type { ConfigState } from './undo-planner';
 import type { ChangeInput } from '../changesets/change-input';
 import { lastVersionOf } from '../changesets/changeset.rules';
 

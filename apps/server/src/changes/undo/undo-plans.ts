@@ -1,3 +1,4 @@
+import type { BaseContents, ConfigState, LeftAlone } from '@config-guardian/values';
 import { Injectable } from '@nestjs/common';
 import { isDeepStrictEqual } from 'node:util';
 import { jsonText } from '@config-guardian/values';
@@ -19,7 +20,6 @@ import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
 import { environmentOf } from '../../access/projects/environment.rules';
 import { projects } from '../../access/projects/projects.table';
-import type { BaseContents, ConfigState, LeftAlone } from './undo-planner';
 import type { ChangeInput } from '../changesets/change-input';
 import { changeToState, currentStateOf, isSameState } from './change-to-state';
 import type { VersionedConfigState } from './change-to-state';

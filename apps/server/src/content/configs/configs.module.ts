@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { SchemasModule } from '../schemas/schemas.module';
-import { SecretsCoreModule } from '../secret-values/secret-values.module';
+import { SecretValuesModule } from '../secret-values/secret-values.module';
 import { ChangeValidator } from './change-validator';
 import { ConfigHistory } from './history/config-history';
 import { ConfigList } from './config-list';
@@ -20,7 +20,7 @@ import { SchemaChangesService } from './schema-changes/schema-changes.service';
 import { SchemaImpact } from './schema-changes/schema-impact';
 
 @Module({
-  imports: [SchemasModule, SecretsCoreModule],
+  imports: [SchemasModule, SecretValuesModule],
   controllers: [ConfigsController, ConfigSearchController, ConfigRevisionsController, SchemaChangesController],
   providers: [
     ConfigsService,

@@ -1,8 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
-import { applyInverse, followBase, moveLines } from '@config-guardian/values';
+import {
+  applyInverse,
+  followBase,
+  moveLines,
+  parseContent,
+  parseInverse,
+  serializeOrNull,
+} from '@config-guardian/values';
 import { temporaryValues } from '../write-gate/tables/change-request.table';
 import type { TemporaryValuesEntity } from '../write-gate/tables/temporary-values.entity';
-import { inExpiryOrder, parseContent, parseInverse, serializeOrNull } from '../write-gate/temporary-values.rules';
+import { inExpiryOrder } from '../write-gate/temporary-values.rules';
 import type { StateView } from '../../storage/consensus/state/state';
 import { environments } from '../../access/projects/projects.table';
 import { secretNamesIn } from '../secret-values/secret-references';

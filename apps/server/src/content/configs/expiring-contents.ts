@@ -1,5 +1,13 @@
-import { applyInverse, followBase, moveLines, rebaseInverse } from '@config-guardian/values';
-import { inExpiryOrder, parseContent, parseInverse, serializeOrNull } from '../write-gate/temporary-values.rules';
+import {
+  applyInverse,
+  followBase,
+  moveLines,
+  parseContent,
+  parseInverse,
+  rebaseInverse,
+  serializeOrNull,
+} from '@config-guardian/values';
+import { inExpiryOrder } from '../write-gate/temporary-values.rules';
 import type { OwnershipFields } from '../write-gate/temporary-values.rules';
 import type { StateView } from '../../storage/consensus/state/state';
 import { baseVersionOf } from './config-base.rules';

@@ -7,4 +7,4 @@ import { SecretValues } from './secret-values';
   providers: [SecretValues, SecretValidation, SecretReencryption],
   exports: [SecretValues, SecretValidation],
 })
-export class SecretsCoreModule {}
+export class SecretValuesModule {}

@@ -1,13 +1,13 @@
 import { Module } from '@nestjs/common';
 import { ConfigsModule } from '../configs/configs.module';
 import { SchemasModule } from '../schemas/schemas.module';
-import { SecretsCoreModule } from '../secret-values/secret-values.module';
+import { SecretValuesModule } from '../secret-values/secret-values.module';
 import { FutureUsage } from './future-usage';
 import { SecretsController } from './secrets.controller';
 import { SecretsService } from './secrets.service';
 
 @Module({
-  imports: [ConfigsModule, SchemasModule, SecretsCoreModule],
+  imports: [ConfigsModule, SchemasModule, SecretValuesModule],
   controllers: [SecretsController],
   providers: [SecretsService, FutureUsage],
 })

@@ -1,14 +1,15 @@
 // A temporary change owns the values that it wrote, until it expires or another write takes them over.
 import {
+  parseContent,
+  parseInverse,
+  parseStored,
+  serializeOrNull,
   applyInverses,
   findSecretReferences,
   inverseOf,
-  jsonText,
-  parseStored,
   rebaseInverse,
   textWriteOf,
 } from '@config-guardian/values';
-import type { Inverse, MaybeJson } from '@config-guardian/values';
 import { reject } from '../../common/problems/rejected';
 import type { ApplyContext, VersionChain } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
@@ -35,12 +36,6 @@ export interface OwnershipFields {
   /** The values that temporary changes own after this write, because it undoes a takeover. */
   readonly restores?: readonly (OriginalValues & { readonly requestId: string })[];
 }
-
-export const parseContent = (text: string | null | undefined): MaybeJson =>
-  text === null || text === undefined ? undefined : parseStored(text);
-export const parseInverse = (text: string | null): Inverse | undefined => parseContent(text) as Inverse | undefined;
-export const serializeOrNull = (value: Inverse | MaybeJson): string | null =>
-  value === undefined ? null : jsonText(value);
 
 export const temporaryValuesOf = (
   state: StateView,

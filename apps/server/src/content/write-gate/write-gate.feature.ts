@@ -25,7 +25,7 @@ import {
 /**
  * The change request and rollout tables that config and changeset rules depend on. Commands and routes are registered separately.
  */
-export const changeRequestCoreFeature: Feature = {
+export const writeGateFeature: Feature = {
   tables: [
     changeRequests,
     changeRequestProjects,

@@ -1,7 +1,7 @@
 import { Module } from '@nestjs/common';
 import { AuthModule } from '../../access/auth/auth.module';
 import { ProjectsModule } from '../../access/projects/projects.module';
-import { SecretsCoreModule } from '../../content/secret-values/secret-values.module';
+import { SecretValuesModule } from '../../content/secret-values/secret-values.module';
 import { DomainEvents } from '../../storage/consensus/domain-events';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
@@ -32,7 +32,7 @@ import { WatchStreams } from './watch/watch-streams';
 import { Watchers } from './watch/watchers';
 
 @Module({
-  imports: [AuthModule, ProjectsModule, SecretsCoreModule],
+  imports: [AuthModule, ProjectsModule, SecretValuesModule],
   controllers: [ReadController, SpringController, WatchController, MemberWatchController],
   providers: [
     ApiKeyUsage,

@@ -1,10 +1,10 @@
 import { Module } from '@nestjs/common';
 import { ChangeRequestsModule } from '../../changes/change-requests/change-requests.module';
-import { ChangesetsModule } from '../../changes/changeset-api/changesets.module';
+import { ChangesetsModule } from '../../changes/changesets/changesets.module';
 import { InstancesModule } from '../instances/instances.module';
 import { ProjectsModule } from '../../access/projects/projects.module';
 import { ReadModule } from '../read/read.module';
-import { SecretsCoreModule } from '../../content/secret-values/secret-values.module';
+import { SecretValuesModule } from '../../content/secret-values/secret-values.module';
 import { CandidateFrames } from './candidate-frames';
 import { HealthReports } from './health-reports';
 import { HealthReportsController } from './health-reports.controller';
@@ -18,7 +18,7 @@ import { RolloutsService } from './rollouts.service';
 import { SafeguardsController } from './safeguards.controller';
 
 @Module({
-  imports: [ChangeRequestsModule, ChangesetsModule, InstancesModule, ProjectsModule, ReadModule, SecretsCoreModule],
+  imports: [ChangeRequestsModule, ChangesetsModule, InstancesModule, ProjectsModule, ReadModule, SecretValuesModule],
   controllers: [HealthReportsController, RolloutsController, SafeguardsController],
   providers: [
     CandidateFrames,

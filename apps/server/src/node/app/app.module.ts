@@ -36,6 +36,7 @@ import { tracesTarget } from '../../common/settings/otlp-target';
 import { RedisModule } from '../../storage/redis/redis.module';
 import { TelemetryModule } from '../telemetry/telemetry.module';
 import { SsoSignInModule } from '../../access/console/sso/sso-sign-in.module';
+import { ReplaceModule } from '../../changes/replace/replace.module';
 import { TransferModule } from '../../changes/transfer/transfer.module';
 import { UndoModule } from '../../changes/undo/undo.module';
 import { ValueTableModule } from '../../views/value-table/value-table.module';
@@ -52,6 +53,7 @@ const hotPathModules = [HealthModule, ReadModule, ConfigsModule];
 const remainingModules = [
   TransferModule,
   ComparisonModule,
+  ReplaceModule,
   ValueTableModule,
   ActivityModule,
   OverviewModule,

@@ -1,7 +1,7 @@
 import type { Type } from '@nestjs/common';
 import { authFeature } from '../../access/auth/auth.feature';
 import { changeRequestsFeature } from '../../changes/change-requests/change-requests.feature';
-import { changeRequestCoreFeature } from '../../content/write-gate/write-gate.feature';
+import { writeGateFeature } from '../../content/write-gate/write-gate.feature';
 import { changesetsFeature } from '../../changes/changeset-api/changesets.feature';
 import { cliLoginFeature } from '../../access/cli-login/cli-login.feature';
 import { clusterFeature } from '../cluster/cluster.feature';
@@ -14,7 +14,7 @@ import { retentionFeature } from '../../changes/retention/retention.feature';
 import { rolesFeature } from '../../access/roles/roles.feature';
 import { rolloutsFeature } from '../../delivery/rollouts/rollouts.feature';
 import { schemasFeature } from '../../content/schemas/schemas.feature';
-import { secretsCoreFeature } from '../../content/secret-values/secret-values.feature';
+import { secretValuesFeature } from '../../content/secret-values/secret-values.feature';
 import { secretsFeature } from '../../content/secrets/secrets.feature';
 import { ssoFeature } from '../../access/sso/sso.feature';
 import { tokensFeature } from '../../access/tokens/tokens.feature';
@@ -31,8 +31,8 @@ const features: readonly Feature[] = [
   ssoFeature,
   cliLoginFeature,
   schemasFeature,
-  changeRequestCoreFeature,
-  secretsCoreFeature,
+  writeGateFeature,
+  secretValuesFeature,
   configsFeature,
   secretsFeature,
   changesetsFeature,

@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { ChangesetsModule } from '../../changes/changeset-api/changesets.module';
+import { ChangesetsModule } from '../../changes/changesets/changesets.module';
 import { ConfigsModule } from '../../content/configs/configs.module';
 import { EnvironmentsModule } from '../../changes/environments/environments.module';
 import { ActivityController } from './activity.controller';

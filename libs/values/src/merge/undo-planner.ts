@@ -1,20 +1,13 @@
 // Computes every inverse of a config change: undo, revert and expiry. The functions are pure, and run on a worker thread
 // if the contents are large.
-import {
-  applyInverse,
-  applyInverses,
-  countLines,
-  followBase,
-  inverseOf,
-  leavesOf,
-  maxQuotedLength,
-  rebaseInverse,
-  shorten,
-  textOf,
-} from '@config-guardian/values';
-import type { Inverse, MaybeJson } from '@config-guardian/values';
-import type { OriginalValues } from '../../content/write-gate/tables/temporary-values.entity';
-import { parseContent, parseInverse, serializeOrNull } from '../../content/write-gate/temporary-values.rules';
+import { countLines } from '../diff/text-edits';
+import { maxQuotedLength, shorten } from '../text/shorten';
+import { applyInverse, applyInverses, followBase, inverseOf, leavesOf, rebaseInverse } from './inverse';
+import type { Inverse } from './inverse';
+import type { MaybeJson } from './merge-documents';
+import { parseContent, parseInverse, serializeOrNull } from './stored-values';
+import type { OriginalValues } from './stored-values';
+import { textOf } from '../json/templates';
 
 /** A config at one version. `content` is canonical JSON. It is null, like `schemaId`, if the config does not exist. */
 export interface ConfigState {

@@ -1,0 +1,13 @@
+import { Module } from '@nestjs/common';
+import { ConfigsModule } from '../../content/configs/configs.module';
+import { ChangesetsModule } from '../changesets/changesets.module';
+import { PartialUndos } from './partial-undos';
+import { ProposedChanges } from './proposed-changes';
+import { UndoPlans } from './undo-plans';
+
+@Module({
+  imports: [ConfigsModule, ChangesetsModule],
+  providers: [UndoPlans, PartialUndos, ProposedChanges],
+  exports: [UndoPlans, PartialUndos, ProposedChanges],
+})
+export class UndoPlansModule {}
