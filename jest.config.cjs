@@ -51,7 +51,7 @@ const shared = {
     '^fast-check$': '<rootDir>/test/support/seeded-fast-check.cjs',
     '^@config-guardian/client$': '<rootDir>/libs/client/src/index.ts',
     // Dynamic imports name the compiled file.
-    '^(\\./(?:[\\w-]+/)*[\\w-]+\\.(?:module|later))\\.js$': '$1',
+    '^(\\./(?:[\\w-]+/)*[\\w-]+\\.module)\\.js$': '$1',
     '^@config-guardian/database-log$': '<rootDir>/libs/database-log/src/index.ts',
     '^@config-guardian/protocols$': '<rootDir>/libs/protocols/src/index.ts',
     '^@config-guardian/raft$': '<rootDir>/libs/raft/src/index.ts',

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 
 const require = createRequire(import.meta.url);
 require('../test/sim/register.cjs');
-const { createProgramWithCompletion } = require('../apps/cli/src/program.later.ts');
+const { createProgramWithCompletion } = require('../apps/cli/src/program.ts');
 const { renderReference } = require('../apps/cli/src/commands/reference/cli-reference.ts');
 
 const reference = renderReference(await createProgramWithCompletion([]));

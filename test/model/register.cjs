@@ -8,6 +8,6 @@ process.setSourceMapsEnabled(false);
 
 // Dynamic imports name the compiled file.
 const resolve = Module._resolveFilename;
-Module._resolveFilename = (name, ...rest) => resolve(name.replace(/^(\..*\.(?:module|later))\.js$/, '$1'), ...rest);
+Module._resolveFilename = (name, ...rest) => resolve(name.replace(/^(\..*\.module)\.js$/, '$1'), ...rest);
 
 exports.load = load;

@@ -1,4 +1,4 @@
-import { createProgram as cg } from '../../apps/cli/src/program.later';
+import { createProgram as cg } from '../../apps/cli/src/program';
 import { program as operator } from '../../apps/server/src/node/operator/program';
 import type { CommandSignatures } from './compare-commands';
 import { commandsOf } from './compare-commands';

@@ -1,6 +1,6 @@
 import type { Browser, Page } from 'playwright-core';
 import type { OpenPort } from '../../apps/cli/src/agent/http/listener';
-import { openPort } from '../../apps/cli/src/agent/http/open-port.later';
+import { openPort } from '../../apps/cli/src/agent/http/open-port';
 import { launchChromium, withoutChromium } from '../support/documentation-page';
 import { waitTimeoutMs } from '../support/eventually';
 import { FakeAgentValues } from '../support/fake-agent-values';

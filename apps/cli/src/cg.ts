@@ -1,5 +1,3 @@
-import { agentCommand } from './agent/agent.command';
-import { createRootCommand } from './terminal/define-command';
 import { disableDebuggerSignal } from './terminal/no-debugger';
 import { runUnderInit } from './processes/init-process';
 import { run } from './run';
@@ -9,9 +7,4 @@ disableDebuggerSignal();
 // precede the command name, so all arguments are searched. A false match is harmless.
 if (process.argv.includes('agent') || process.argv.includes('run')) runUnderInit();
 
-void run(process.argv.slice(2), async (args) =>
-  // The agent runs for months, so it saves memory by not loading the other commands.
-  args[0] === 'agent'
-    ? createRootCommand().addCommand(agentCommand())
-    : (await import('./program.later.js')).createProgramFor(args),
-);
+void run(process.argv.slice(2));

@@ -1,4 +1,4 @@
-import { createProgram, createProgramFor } from './program.later';
+import { createProgram, createProgramFor } from './program';
 
 // Jest cannot load this ES module. It only adds the completion commands.
 jest.mock('@bomb.sh/tab/commander', () => jest.fn());

@@ -1,26 +1,26 @@
-import type { Command } from 'commander';
 import { CommanderError } from 'commander';
+import { agentCommand } from './agent/agent.command';
 import { ApiError } from './api/api-error';
 import { ConnectionError } from './api/connection-error';
 import { exitOnOutputError } from './commands/shared/new-secret';
 import { exitOnSignals } from './terminal/signals';
 import { exitCodes, CommandError } from './terminal/command-error';
+import { createRootCommand } from './terminal/define-command';
 import type { Lines } from './terminal/terminal-text';
 import { printMessage } from './terminal/terminal-text';
 import { FormatError } from './files/file-format';
 import { describeSystemError } from './files/system-error';
-
-/** Loads the commands that these arguments may need. */
-type LoadProgram = (args: readonly string[]) => Promise<Command>;
+import { createProgramFor } from './program';
 
 /** Runs a command. Data goes to stdout and errors go to stderr. */
-export async function run(args: readonly string[], loadProgram: LoadProgram): Promise<void> {
+export async function run(args: readonly string[]): Promise<void> {
   exitOnSignals();
   exitOnOutputError();
   // A closed stderr must not abort the command halfway.
   process.stderr.on('error', () => undefined);
   try {
-    const root = await loadProgram(args);
+    // The agent runs for months, so it saves memory by not loading the list of commands.
+    const root = args[0] === 'agent' ? createRootCommand().addCommand(agentCommand()) : await createProgramFor(args);
     if (args.length === 0) root.outputHelp();
     else await root.parseAsync(args[0] === '--version' ? ['-V'] : args, { from: 'user' });
   } catch (error) {

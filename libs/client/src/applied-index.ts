@@ -2,8 +2,8 @@ import type { LiveValues } from './live-values';
 
 /**
  * The log index up to which the service has applied every change. By default this is the index of the values, because
- * listeners run synchronously. With the `saysApplied` option (`isManual`), it is the index that the service has
- * confirmed by calling `sayApplied`.
+ * listeners run synchronously. With the `reportsApplied` option (`isManual`), it is the index that the service has
+ * confirmed by calling `reportApplied`.
  */
 export class AppliedIndex {
   #confirmedIndex = 0;
@@ -25,7 +25,7 @@ export class AppliedIndex {
     return confirmed >= lastChangeIndex ? index : confirmed;
   }
 
-  /** Whether the service has confirmed this index. Always true without `saysApplied`. */
+  /** Whether the service has confirmed this index. Always true without `reportsApplied`. */
   hasConfirmed(index: number): boolean {
     return !this.isManual || (this.#hasConfirmedAny && this.#confirmedIndex >= index);
   }

@@ -78,7 +78,7 @@ class Session implements ConfigSession {
     const nodes = new Nodes(settings.urls, random);
     const reads = new ProjectReads(requests, apiKey, clock, keys);
     const backoff = new Backoff(random);
-    const applied = (this.#applied = new AppliedIndex(values, settings.saysApplied));
+    const applied = (this.#applied = new AppliedIndex(values, settings.reportsApplied));
     const reports = new AppliedReports(settings, requests, nodes, apiKey, runtime, applied);
     const trials = (this.trials = new Trials(values, warn));
     const identity = { app: settings.app, instance: settings.instance, client: reports.clientId };
@@ -140,15 +140,15 @@ class Session implements ConfigSession {
     return this.#confirmations.confirm(key);
   }
 
-  sayApplied(index: number): void {
-    this.#requireManual('sayApplied');
+  reportApplied(index: number): void {
+    this.#requireManual('reportApplied');
     this.#applied.confirm(index);
     this.#reports.scheduleReport();
     this.#health.update();
   }
 
-  sayFailed(reason: string): void {
-    this.#requireManual('sayFailed');
+  reportFailed(reason: string): void {
+    this.#requireManual('reportFailed');
     if (this.#applied.problem === reason) return;
     this.#applied.problem = reason;
     this.#reports.scheduleReport();
@@ -168,7 +168,7 @@ class Session implements ConfigSession {
 
   #requireManual(method: string): void {
     if (!this.#applied.isManual)
-      throw new ConfigError('invalid-option', `${method} requires the saysApplied option of connect.`);
+      throw new ConfigError('invalid-option', `${method} requires the reportsApplied option of connect.`);
   }
 
   /** Lets a service that reads its configs only at startup try the candidates too. */

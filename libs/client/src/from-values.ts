@@ -21,8 +21,8 @@ export class SettableConfigs<Configs extends object = AnyConfigs> extends LiveCo
     super(values, {
       trials: new Trials(values, warn),
       confirm: () => Promise.resolve(),
-      sayApplied: () => undefined,
-      sayFailed: () => undefined,
+      reportApplied: () => undefined,
+      reportFailed: () => undefined,
       close: () => Promise.resolve(),
     });
     this.#liveValues = values;

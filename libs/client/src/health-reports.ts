@@ -78,7 +78,7 @@ export class HealthReports {
     return rejections.every(([, { delivered }]) => delivered?.startsWith('rejected'));
   }
 
-  /** With `saysApplied`, a service that was told about the candidates is healthy once it has confirmed them. */
+  /** With `reportsApplied`, a service that was told about the candidates is healthy once it has confirmed them. */
   #isHealthy({ candidates, index }: Trial): boolean {
     const { applied, listeners } = this.deps;
     if (candidates.size === 0 || !applied.hasConfirmed(0)) return false;

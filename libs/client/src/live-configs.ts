@@ -47,8 +47,8 @@ export interface ConfigSession {
   readonly trials: Trials;
   /** Resolves once the values are as recent as those of a quorum. */
   confirm(key: string): Promise<void>;
-  sayApplied(index: number): void;
-  sayFailed(reason: string): void;
+  reportApplied(index: number): void;
+  reportFailed(reason: string): void;
   close(): Promise<void>;
 }
 
@@ -167,19 +167,29 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
 
   /**
    * Reports that everything up to this log index has been applied. Pass the `index` of a change, or `status.index` for
-   * all values. Requires the `saysApplied` option.
+   * all values. Requires the `reportsApplied` option.
    */
-  sayApplied(index: number): void {
-    this.#session.sayApplied(index);
+  reportApplied(index: number): void {
+    this.#session.reportApplied(index);
   }
 
   /**
    * Reports why the latest changes are not applied. `cg wait` and the instance list show the reason to all project
-   * members until the next `sayApplied`, so it must not contain secrets. Until then, the instance does not count as
-   * healthy in a rollout. Requires the `saysApplied` option.
+   * members until the next `reportApplied`, so it must not contain secrets. Until then, the instance does not count as
+   * healthy in a rollout. Requires the `reportsApplied` option.
    */
+  reportFailed(reason: string): void {
+    this.#session.reportFailed(String(reason));
+  }
+
+  /** @deprecated Use `reportApplied`. */
+  sayApplied(index: number): void {
+    this.reportApplied(index);
+  }
+
+  /** @deprecated Use `reportFailed`. */
   sayFailed(reason: string): void {
-    this.#session.sayFailed(String(reason));
+    this.reportFailed(reason);
   }
 
   /** Closes the connection and removes all listeners and candidates. The last published values remain readable. */

@@ -32,9 +32,11 @@ export interface ConnectOptions<Configs extends object = AnyConfigs> {
    */
   readonly proxy?: string | null;
   /**
-   * If true, a change counts as applied only once the service calls `sayApplied`. By default, it counts once its
+   * If true, a change counts as applied only once the service calls `reportApplied`. By default, it counts once its
    * listeners have been called.
    */
+  readonly reportsApplied?: boolean;
+  /** @deprecated Use `reportsApplied`. */
   readonly saysApplied?: boolean;
   /** If false, this instance never gets the candidates of a staged rollout. Defaults to true. */
   readonly rollouts?: boolean;
@@ -55,7 +57,7 @@ export interface Settings {
   readonly tls: NonNullable<ConnectOptions['tls']>;
   /** The proxy of each node that has one. */
   readonly proxies: ReadonlyMap<URL, URL>;
-  readonly saysApplied: boolean;
+  readonly reportsApplied: boolean;
   readonly rollouts: boolean;
   readonly warn: (message: string) => void;
 }
@@ -71,6 +73,7 @@ const knownOptions: Readonly<Record<keyof ConnectOptions, true>> = {
   defaults: true,
   tls: true,
   proxy: true,
+  reportsApplied: true,
   saysApplied: true,
   rollouts: true,
   warn: true,
@@ -98,6 +101,7 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
     tls = {},
     proxy,
     saysApplied = false,
+    reportsApplied = saysApplied,
     rollouts = true,
     warn = emitWarning,
   } = options;
@@ -105,7 +109,7 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
   if (cacheFile !== null && !isNonEmptyString(cacheFile)) rejectOption('cacheFile', cacheFile, 'a file path');
   if (typeof waitMs !== 'number' || !(waitMs >= 1 && waitMs <= maxWaitMs))
     rejectOption('waitMs', waitMs, `a number of milliseconds from 1 to ${maxWaitMs}`);
-  if (typeof saysApplied !== 'boolean') rejectOption('saysApplied', saysApplied, 'true or false');
+  if (typeof reportsApplied !== 'boolean') rejectOption('reportsApplied', reportsApplied, 'true or false');
   if (typeof rollouts !== 'boolean') rejectOption('rollouts', rollouts, 'true or false');
   if (typeof warn !== 'function') rejectOption('warn', warn, 'a function that takes a string');
   const urls = parseUrls(options.urls);
@@ -120,7 +124,7 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
     waitMs,
     tls,
     defaults: parseDefaults(defaults ?? {}),
-    saysApplied,
+    reportsApplied,
     rollouts,
     warn,
   };

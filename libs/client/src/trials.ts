@@ -47,7 +47,7 @@ export class Trials {
   /** Replaces all offers. */
   offer({ index, offers }: RolloutOffers): void {
     if (offers.length === 0 && this.#offered.size === 0) return;
-    // This gives the candidates a later index than the previous change, so that `sayApplied` can tell them apart.
+    // This gives the candidates a later index than the previous change, so that `reportApplied` can tell them apart.
     this.values.advanceTo(index);
     const previous = this.#offered;
     const changed: Trial[] = [];

@@ -261,15 +261,15 @@ describe('applied-index reports', () => {
     expect(node.openRequestCount).toBe(0);
   });
 
-  it('follow sayApplied if saysApplied is set', async () => {
+  it('follow reportApplied if reportsApplied is set', async () => {
     const node = await fixture.startNode({ a: 1 });
-    const config = await fixture.connect({ saysApplied: true });
+    const config = await fixture.connect({ reportsApplied: true });
     await waitForStream(node);
     const reported = () => node.requestsTo('/v1/watch/applied').map(({ body }) => JSON.parse(body).index);
     const appliedHeaders = () => node.requestsTo('/v1/watch').map(({ headers }) => headers['x-config-applied']);
     const confirm = async (index: number): Promise<void> => {
       const before = reported().length;
-      config.sayApplied(index);
+      config.reportApplied(index);
       await eventually('it was reported', async () => {
         await advance(second);
         return reported().length > before;
@@ -296,6 +296,8 @@ describe('applied-index reports', () => {
     await confirm(7);
     expect(reported()).toEqual([10, 10, 11, 15, 0, 7]);
     const defaultClient = await fixture.connect();
-    expect(() => defaultClient.sayApplied(7)).toThrow('sayApplied requires the saysApplied option of connect.');
+    expect(() => defaultClient.reportApplied(7)).toThrow(
+      'reportApplied requires the reportsApplied option of connect.',
+    );
   });
 });

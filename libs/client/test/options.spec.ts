@@ -16,7 +16,7 @@ describe('options', () => {
       { keys: ['a b'] },
       'keys: expected config keys made of ASCII letters, digits, dots, hyphens and underscores, got "a b"',
     ],
-    [{ saysApplied: 'yes' }, 'saysApplied: expected true or false, got "yes"'],
+    [{ reportsApplied: 'yes' }, 'reportsApplied: expected true or false, got "yes"'],
     [{ waitMs: 0 }, 'waitMs: expected a number of milliseconds from 1 to 600000, got 0'],
     [{ defaults: { a: () => 1 } }, 'a: expected a JSON-serializable value'],
   ])('rejects %j with the expected form', async (overrides, message) => {

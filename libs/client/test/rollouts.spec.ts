@@ -231,19 +231,29 @@ describe('a rejection', () => {
   });
 });
 
-describe('with saysApplied', () => {
-  it('a candidate is healthy once confirmed, and its publication needs no second confirmation', async () => {
+describe('with reportsApplied', () => {
+  it('accepts the deprecated names', async () => {
     const config = await connect({ saysApplied: true });
+    const reportApplied = jest.spyOn(config, 'reportApplied');
+    const reportFailed = jest.spyOn(config, 'reportFailed');
+    config.sayApplied(10);
+    config.sayFailed('the pool is down');
+    expect(reportApplied).toHaveBeenCalledWith(10);
+    expect(reportFailed).toHaveBeenCalledWith('the pool is down');
+  });
+
+  it('a candidate is healthy once confirmed, and its publication needs no second confirmation', async () => {
+    const config = await connect({ reportsApplied: true });
     const indexes: number[] = [];
     config.on('a', ({ index }) => indexes.push(index));
     node.index += 1;
     node.offer([rollout({ a: 2 })]);
     await reported({ status: 'starting' });
-    config.sayApplied(10);
+    config.reportApplied(10);
     fixture.clock.advance(5_000);
     await eventually(() => bodies('applied').length > 0);
     expect(bodies('health').map(({ status }) => status)).not.toContain('healthy');
-    config.sayApplied(indexes[0]!);
+    config.reportApplied(indexes[0]!);
     await reported({ status: 'healthy' });
     node.change({ a: 2 });
     node.offer([]);
@@ -253,21 +263,21 @@ describe('with saysApplied', () => {
 
   it('a failure interrupts the health of a confirmed candidate until the next confirmation', async () => {
     node.offer([rollout({ a: 2 })]);
-    const config = await connect({ saysApplied: true });
-    config.sayApplied(10);
+    const config = await connect({ reportsApplied: true });
+    config.reportApplied(10);
     await reported({ status: 'healthy' });
     fixture.clock.advance(1_000);
     node.requests.length = 0;
-    config.sayFailed('the pool is down');
+    config.reportFailed('the pool is down');
     await reported({ status: 'starting' });
-    config.sayApplied(10);
+    config.reportApplied(10);
     expect(await reported({ status: 'healthy' })).toMatchObject({ healthyMs: 0 });
   });
 
   it('a failure is reported without its reason to a node that rejects the field', async () => {
-    const config = await connect({ saysApplied: true });
+    const config = await connect({ reportsApplied: true });
     node.reportStatus = (body) => (body.includes('problem') ? 400 : 204);
-    config.sayFailed('the pool does not start');
+    config.reportFailed('the pool does not start');
     fixture.clock.advance(1);
     await eventually(() => bodies('applied').length === 2);
     expect(bodies('applied').map(({ problem }) => problem)).toEqual(['the pool does not start', undefined]);

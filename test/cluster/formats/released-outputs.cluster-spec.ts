@@ -79,7 +79,7 @@ describeUnless(withoutRelease('0.3.0'), 'a value that the agent of 0.3.0 could w
       const written = inputs.flatMap((json, n) => (released[n] == null ? [] : [{ json, expected: released[n] }]));
       expect(written.length).toBeGreaterThan(1_000);
       for (const { json, expected } of written) {
-        const text = await outputFormats[format](json, () => undefined);
+        const text = outputFormats[format](json, () => undefined);
         expect([seed, json, format === 'yaml' ? withoutNewQuotes(text, expected) : text]).toEqual([
           seed,
           json,

@@ -65,7 +65,7 @@ const unlessWarned = <Value>(
 
 describe('YAML is read back by', () => {
   let samples: readonly WrittenSample<unknown>[];
-  beforeAll(async () => (samples = await writeSamples('yaml', documents)));
+  beforeAll(() => (samples = writeSamples('yaml', documents)));
 
   itUnless(withoutTools('python3'), 'PyYAML', () => expectToRead(samples, (files) => readers.python('yaml', files)));
   itUnless(withoutTools('ruby'), 'Psych', () => expectToRead(samples, (files) => readers.ruby(files)));
@@ -74,21 +74,21 @@ describe('YAML is read back by', () => {
 });
 
 describe('TOML is read back by', () => {
-  itUnless(withoutTools('python3'), 'tomllib', async () =>
-    expectToRead(await writeSamples('toml', documents, hasNull), (files) => readers.python('toml', files)),
+  itUnless(withoutTools('python3'), 'tomllib', () =>
+    expectToRead(writeSamples('toml', documents, hasNull), (files) => readers.python('toml', files)),
   );
 });
 
 describe('properties are read back by', () => {
-  itUnless(withoutTools('java', 'mvn'), 'java.util.Properties', async () =>
-    expectToRead(await writeSamples('properties', objects), (files) => readers.java('properties', files)),
+  itUnless(withoutTools('java', 'mvn'), 'java.util.Properties', () =>
+    expectToRead(writeSamples('properties', objects), (files) => readers.java('properties', files)),
   );
 
-  itUnless(withoutTools('java', 'mvn'), "Spring Boot's Binder, with :spring", async () => {
+  itUnless(withoutTools('java', 'mvn'), "Spring Boot's Binder, with :spring", () => {
     // A name that is already in Spring's notation, such as a[0], is a path and not a map key.
     const names = trickyStrings.filter((name) => /^[^[\]]+$/.test(name));
     const maps = [...objectsOf(names, 1), { '/api/v1': 'a', '/api/v2': 'b', '/[a-z]+/[[x]]': 'c', 'a.b': 'd' }];
-    const samples = await writeSamples(
+    const samples = writeSamples(
       'spring',
       maps.map((map) => ({ map })),
     );
@@ -101,26 +101,26 @@ describe('properties are read back by', () => {
 
 describe('a .env file is read back by', () => {
   for (const shell of ['sh', 'bash'])
-    itUnless(withoutTools(shell), `${shell}, with :sh and without a dialect`, async () => {
+    itUnless(withoutTools(shell), `${shell}, with :sh and without a dialect`, () => {
       const samples = [
-        ...(await writeSamples('sh', variableSets, (value) => hasNul(withShellNames(value)))),
-        ...unlessWarned(await writeSamples('env', variableSets, hasNul), /^A shell fails/),
+        ...writeSamples('sh', variableSets, (value) => hasNul(withShellNames(value))),
+        ...unlessWarned(writeSamples('env', variableSets, hasNul), /^A shell fails/),
       ];
       expectShellToRead(shell, samples);
       count(samples);
     });
 
-  itUnless(withoutTools('python3'), 'python-dotenv, with :dotenv and wherever there is no warning', async () => {
-    const portable = unlessWarned(await writeSamples('env', variableSets, hasNul), /^(?:Only a shell|python-dotenv)/);
-    expectToRead([...(await writeSamples('dotenv', variableSets, hasNul)), ...portable], (files) =>
+  itUnless(withoutTools('python3'), 'python-dotenv, with :dotenv and wherever there is no warning', () => {
+    const portable = unlessWarned(writeSamples('env', variableSets, hasNul), /^(?:Only a shell|python-dotenv)/);
+    expectToRead([...writeSamples('dotenv', variableSets, hasNul), ...portable], (files) =>
       readers.python('dotenv', files),
     );
   });
 
-  itUnless(withoutTools('go'), 'Docker, with :docker and wherever there is no warning', async () => {
+  itUnless(withoutTools('go'), 'Docker, with :docker and wherever there is no warning', () => {
     const longestLine = { A: 'a'.repeat(65_533), B: 'b' };
-    const samples = await writeSamples('docker', [...variableSets, longestLine], hasValueLike(/[\0\n]|\r$/));
-    const portable = unlessWarned(await writeSamples('env', variableSets, hasNul), /^Docker/);
+    const samples = writeSamples('docker', [...variableSets, longestLine], hasValueLike(/[\0\n]|\r$/));
+    const portable = unlessWarned(writeSamples('env', variableSets, hasNul), /^Docker/);
     expectToRead([...samples, ...portable], (files) => readers.go('docker', files));
   });
 });

@@ -11,8 +11,8 @@ const objects = fc.sample(
 );
 
 describe('a file that is written for a service', () => {
-  itUnless(requiredInCi(withoutPyYaml), 'is read back by PyYAML', async () => {
-    const samples = await writeSamples('yaml', objects);
+  itUnless(requiredInCi(withoutPyYaml), 'is read back by PyYAML', () => {
+    const samples = writeSamples('yaml', objects);
     expect(readWithPyYaml(samples.map(({ text }) => text))).toEqual(samples.map(({ value }) => ({ value })));
   });
 });

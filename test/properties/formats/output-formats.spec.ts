@@ -21,23 +21,26 @@ const objects = fc.sample(
 );
 
 describe('a file that is written for a service', () => {
-  itUnless(withoutTools('sh'), 'is read back by sh, with :sh and without a dialect', async () => {
+  itUnless(withoutTools('sh'), 'is read back by sh, with :sh and without a dialect', () => {
     const values = fc.sample(variables, count);
-    expectShellToRead('sh', await writeSamples('sh', values, (value) => hasNul(withShellNames(value))));
-    expectShellToRead('sh', await writeSamples('env', values.map(withShellNames), hasNul));
+    expectShellToRead(
+      'sh',
+      writeSamples('sh', values, (value) => hasNul(withShellNames(value))),
+    );
+    expectShellToRead('sh', writeSamples('env', values.map(withShellNames), hasNul));
   });
 
-  it('is read back by Node as .env, unless a warning says that only a shell can', async () => {
-    for (const { value, text, warnings } of await writeSamples('env', fc.sample(variables, count), hasNul))
+  it('is read back by Node as .env, unless a warning says that only a shell can', () => {
+    for (const { value, text, warnings } of writeSamples('env', fc.sample(variables, count), hasNul))
       if (!warnings.some((warning) => warning.startsWith('Only a shell'))) expect({ ...parseEnv(text) }).toEqual(value);
   });
 
-  it('is read back with :dotenv by the documented rules of python-dotenv', async () => {
+  it('is read back with :dotenv by the documented rules of python-dotenv', () => {
     const unquote = (text: string): string =>
       text.startsWith('"')
         ? text.slice(1, -1).replace(/\\([\\"nr])/g, (_, char: string) => ({ n: '\n', r: '\r' })[char] ?? char)
         : text.replace(/^'|'$/g, '').replaceAll('\\\\', '\\');
-    for (const { value, text } of await writeSamples('dotenv', fc.sample(variables, count), hasNul)) {
+    for (const { value, text } of writeSamples('dotenv', fc.sample(variables, count), hasNul)) {
       const entries = [...text.matchAll(/([\w.-]+)=('[^']*'|"(?:\\"|[^"])*"|[^\n]*)\n/gy)].map(([, name, raw = '']) => [
         name,
         unquote(raw).replace(/\$\{[^}:]*(?::-([^}]*))?\}/g, '$1'),
@@ -46,27 +49,27 @@ describe('a file that is written for a service', () => {
     }
   });
 
-  it('has one literal line for each variable with :docker', async () => {
-    for (const { value, text } of await writeSamples('docker', fc.sample(variables, count), hasValueLike(/[\0\n]|\r$/)))
+  it('has one literal line for each variable with :docker', () => {
+    for (const { value, text } of writeSamples('docker', fc.sample(variables, count), hasValueLike(/[\0\n]|\r$/)))
       expect(text.split(/\r?\n/).slice(0, -1)).toEqual(Object.entries(value).map((entry) => entry.join('=')));
   });
 
-  it('is read back as TOML', async () => {
-    for (const { value, text } of await writeSamples('toml', objects))
+  it('is read back as TOML', () => {
+    for (const { value, text } of writeSamples('toml', objects))
       expect(JSON.parse(jsonText(readToml(text)))).toEqual(value);
   });
 
-  it('is read back as properties', async () => {
-    for (const { value, text } of await writeSamples('properties', objects))
+  it('is read back as properties', () => {
+    for (const { value, text } of writeSamples('properties', objects))
       expect(readProperties(text).value).toEqual(value);
   });
 
-  it('has a map key in brackets with :spring, unless Spring keeps all of its characters', async () => {
+  it('has a map key in brackets with :spring, unless Spring keeps all of its characters', () => {
     const keys = fc.sample(
       trickyStrings.filter((key) => /^[^[\]]+$/.test(key)),
       count,
     );
-    for (const { value, text } of await writeSamples(
+    for (const { value, text } of writeSamples(
       'spring',
       keys.map((key) => ({ map: { [key]: key } })),
     )) {
@@ -76,7 +79,7 @@ describe('a file that is written for a service', () => {
     }
   });
 
-  it('is the string itself as text', async () => {
-    for (const { value, text } of await writeSamples('text', fc.sample(trickyStrings, count))) expect(text).toBe(value);
+  it('is the string itself as text', () => {
+    for (const { value, text } of writeSamples('text', fc.sample(trickyStrings, count))) expect(text).toBe(value);
   });
 });

@@ -33,18 +33,17 @@ export interface WrittenSample<Value> {
 }
 
 /** Writes each value. Fails unless the format rejects exactly the values that match `isRejected`. */
-export async function writeSamples<Value>(
+export function writeSamples<Value>(
   format: OutputFormat,
   values: readonly Value[],
   isRejected: (value: Value) => boolean = () => false,
-): Promise<readonly WrittenSample<Value>[]> {
+): readonly WrittenSample<Value>[] {
   const samples: WrittenSample<Value>[] = [];
   for (const value of values) {
     const warnings: string[] = [];
-    const write = async (): Promise<string> =>
-      outputFormats[format](JSON.stringify(value), (warning) => warnings.push(warning));
-    if (isRejected(value)) await expect(write()).rejects.toThrow(FormatError);
-    else samples.push({ value, text: await write(), warnings });
+    const write = (): string => outputFormats[format](JSON.stringify(value), (warning) => warnings.push(warning));
+    if (isRejected(value)) expect(write).toThrow(FormatError);
+    else samples.push({ value, text: write(), warnings });
   }
   expect(samples.length).toBeGreaterThan(values.length / 3);
   return samples;

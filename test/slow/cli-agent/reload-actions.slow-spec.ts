@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { eventually } from '../../support/eventually';
 import { itUnless, withoutProc } from '../../support/skip-reasons';
-import { CommandAction } from '../../../apps/cli/src/agent/reload/command-action.later';
+import { CommandAction } from '../../../apps/cli/src/agent/reload/command-action';
 import { findProcesses } from '../../../apps/cli/src/agent/reload/processes';
 import { SignalAction } from '../../../apps/cli/src/agent/reload/signal-action';
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { eventually } from '../../support/eventually';
 import { AgentLog } from '../../../apps/cli/src/agent/agent-log';
-import { Service } from '../../../apps/cli/src/agent/service.later';
+import { Service } from '../../../apps/cli/src/agent/service';
 
 const folder = mkdtempSync(join(tmpdir(), 'agent-service-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -2,9 +2,13 @@ import type { Command } from 'commander';
 import { Option } from 'commander';
 import { defineCommand } from '../terminal/define-command';
 import { abortCommand } from '../terminal/command-error';
+import { runAgent } from './agent';
+import { checkAgent } from './http/check-agent';
 import type { AgentOption } from './settings/agent-options';
 import { agentOptions, fileOption } from './settings/agent-options';
 import type { Flags } from './settings/merge-options';
+import { parseSettings, resolveCheckAddress } from './settings/parse-settings';
+import { writeOnce } from './write-once';
 
 const describeUnexpectedArgument = (word: string): string =>
   `Unexpected argument "${word}". Put the command to run after --, for example: cg agent --safe-env --restart -- ${word} ...`;
@@ -34,18 +38,13 @@ export function agentCommand(): Command {
       const serviceCommand = argv.includes('--') ? argv.slice(argv.indexOf('--') + 1) : [];
       const [unexpected] = words.slice(0, words.length - serviceCommand.length);
       if (unexpected !== undefined) abortCommand('failed', describeUnexpectedArgument(unexpected));
-      const { resolveCheckAddress, parseSettings } = await import('./settings/parse-settings.later.js');
       if (flags['check'] === true) {
-        const { checkAgent } = await import('./http/check-agent.later.js');
-        process.stdout.write(`${await checkAgent(await resolveCheckAddress(flags, process.env))}\n`);
+        process.stdout.write(`${await checkAgent(resolveCheckAddress(flags, process.env))}\n`);
         return;
       }
-      const settings = await parseSettings(flags, process.env, serviceCommand.length > 0 ? serviceCommand : undefined);
-      const runAgent = settings.once
-        ? (await import('./write-once.later.js')).writeOnce
-        : (await import('./agent.later.js')).runAgent;
+      const settings = parseSettings(flags, process.env, serviceCommand.length > 0 ? serviceCommand : undefined);
       // Exit explicitly, so that pending connection attempts do not keep the process alive.
-      process.exit(await runAgent(settings));
+      process.exit(await (settings.once ? writeOnce(settings) : runAgent(settings)));
     });
   // Without `--`, the service's options (such as `sh -c`) are reported as unknown agent options. Explain the real
   // problem.

@@ -1,4 +1,4 @@
-import { HealthCheck } from './health-check.later';
+import { HealthCheck } from './health-check';
 
 let reasons: string[];
 let health: HealthCheck;

@@ -103,12 +103,12 @@ export class WatchedProjects implements AgentValues {
 
   /** Reports to the server that the service has applied everything up to these positions. */
   reportApplied(positions: LogPositions): void {
-    for (const [n, live] of this.#projects.entries()) live.sayApplied(positions[n] ?? 0);
+    for (const [n, live] of this.#projects.entries()) live.reportApplied(positions[n] ?? 0);
   }
 
   /** Reports why the latest changes are not applied. Viewers can read the reason, so it must not quote any output. */
   reportFailure(reason: string): void {
-    for (const live of this.#projects) live.sayFailed(reason);
+    for (const live of this.#projects) live.reportFailed(reason);
   }
 
   /**
@@ -193,7 +193,7 @@ export class WatchedProjects implements AgentValues {
       app,
       tls,
       waitMs,
-      saysApplied: true,
+      reportsApplied: true,
       // Without a child or a health check, the agent would vouch for a service that may be dead.
       rollouts: !once && (service !== undefined || health !== undefined),
       apiKey: () => readFile(apiKeyFile, 'utf8'),

@@ -1,9 +1,9 @@
 import type { OutputFormat } from './output-formats';
 import { outputFormats, parseOutputPath } from './output-formats';
 
-async function write(format: OutputFormat, value: unknown): Promise<readonly string[]> {
+function write(format: OutputFormat, value: unknown): readonly string[] {
   const warnings: string[] = [];
-  const text = await outputFormats[format](JSON.stringify(value), (warning) => warnings.push(warning));
+  const text = outputFormats[format](JSON.stringify(value), (warning) => warnings.push(warning));
   return [text, ...warnings];
 }
 
@@ -35,12 +35,10 @@ describe('outputFormats', () => {
     ['sh', ["A='it'\\''s$5'\nB='p$ss${x}w0rd'\n", `${invalid}, /log-level.`]],
     ['dotenv', ['A="it\'s$5"\nB="p$ss${:-$}{x}w0rd"\nlog-level=info\n', `${invalid}.`]],
     ['docker', ["A=it's$5\nB=p$ss${x}w0rd\nlog-level=info\n", `${invalid}.`]],
-  ] as const)('writes variables for %s', async (format, expected) =>
-    expect(await write(format, variables)).toEqual(expected),
-  );
+  ] as const)('writes variables for %s', (format, expected) => expect(write(format, variables)).toEqual(expected));
 
-  it('names the fields, but not the values, on which the readers of a .env file differ', async () => {
-    const [text, ...warnings] = await write('env', variables);
+  it('names the fields, but not the values, on which the readers of a .env file differ', () => {
+    const [text, ...warnings] = write('env', variables);
     expect(text).toBe("A='it'\\''s$5'\nB='p$ss${x}w0rd'\nlog-level=info\n");
     expect(warnings.map((warning) => warning.replace(/ \(append.*\)/, ''))).toEqual([
       `${invalid}.`,
@@ -51,29 +49,29 @@ describe('outputFormats', () => {
     ]);
   });
 
-  it('starts no line with a name inside a value that only a shell can read', async () => {
-    const [text] = await write('env', { A: "'$\nPATH=.\rHOME=." });
+  it('starts no line with a name inside a value that only a shell can read', () => {
+    const [text] = write('env', { A: "'$\nPATH=.\rHOME=." });
     expect(text?.match(/^\w+/gm)).toEqual(['A']);
   });
 
-  it('writes map keys in brackets for Spring, and lets the later of two values win', async () => {
+  it('writes map keys in brackets for Spring, and lets the later of two values win', () => {
     const value = {
       'server.port': 1,
       routes: { '/api/v1.0': 'a', '[/b]': 'b' },
       'routes./c': 'c',
       server: { port: 2 },
     };
-    expect(await write('spring', value)).toEqual([
+    expect(write('spring', value)).toEqual([
       'server.port=2\nroutes[/api/v1.0]=a\nroutes[/b]=b\nroutes[/c]=c\n',
       'Two values map to the property server.port. Using the later one.',
     ]);
   });
 
-  it('quotes every YAML string that does not start like a word', async () => {
+  it('quotes every YAML string that does not start like a word', () => {
     const quoted = ['80,443', ':8080', 'yEs', '0X1F', '2001-1-1', 'oﬀ', '30s'];
     const plain = ['info', 'two words', 'https://example.com/a', '/var/log', 'Zürich'];
     const lines = [...quoted.map((text) => `"${text}"`), ...plain].map((text) => `- ${text}\n`);
-    expect(await write('yaml', [...quoted, ...plain, '-----BEGIN\nend\n'])).toEqual([
+    expect(write('yaml', [...quoted, ...plain, '-----BEGIN\nend\n'])).toEqual([
       `${lines.join('')}- |\n  -----BEGIN\n  end\n`,
     ]);
   });
@@ -87,6 +85,6 @@ describe('outputFormats', () => {
     ['sh', { a: '\0' }, '/a contains a NUL'],
     ['spring', { a: { 'b]': 1 } }, 'unmatched bracket'],
   ] as const)('rejects a value that %s cannot represent (%#)', (format, value, message) =>
-    expect(write(format, value)).rejects.toThrow(message),
+    expect(() => write(format, value)).toThrow(message),
   );
 });

@@ -1,26 +1,18 @@
 import { formatOfFileName, indentJson, parseStored } from '@config-guardian/values';
+import { writeToml } from '@config-guardian/values/formats';
+import { yamlText } from '@config-guardian/values/yaml';
 import type { EnvDialect } from './env-dialects';
 import { envText } from './env-dialects';
-import { FormatError } from './file-format';
+import { FormatError, withFormatErrors } from './file-format';
 import { propertiesText, springPropertiesText } from './properties-text';
 
 /** Converts JSON to file content. Throws `FormatError` if the format cannot represent the value. */
-type Serializer = (json: string, warn: (message: string) => void) => string | Promise<string>;
+type Serializer = (json: string, warn: (message: string) => void) => string;
 
 function requireWellFormed(text: string): string {
   if (text.isWellFormed()) return text;
   throw new FormatError('A string contains an unpaired surrogate, which UTF-8 cannot encode.');
 }
-
-const yaml: Serializer = async (json) => {
-  const { yamlText } = await import('@config-guardian/values/yaml');
-  return yamlText(parseStored(json));
-};
-
-const toml: Serializer = async (json) => {
-  const { tomlText } = await import('./toml-text.later.js');
-  return requireWellFormed(tomlText(parseStored(json)));
-};
 
 const env =
   (dialect: EnvDialect): Serializer =>
@@ -35,11 +27,12 @@ const text: Serializer = (json) => {
   );
 };
 
-/** The formats of files that are written for a service. YAML and TOML load on demand, because the agent runs for months. */
+/** The formats of files that are written for a service. */
 export const outputFormats = {
   json: (json) => `${indentJson(json)}\n`,
-  yaml,
-  toml,
+  yaml: (json) => yamlText(parseStored(json)),
+  // Unlike `tomlFile.write`, this accepts an empty object, because an output is never read back.
+  toml: (json) => requireWellFormed(withFormatErrors(() => writeToml(parseStored(json)))),
   env: (json, warn) => envText(parseStored(json), 'env', warn),
   sh: env('sh'),
   dotenv: env('dotenv'),

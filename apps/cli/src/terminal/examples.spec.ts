@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { createProgram } from '../program.later';
+import { createProgram } from '../program';
 import { getExamples, isComment } from './examples';
 
 // Jest cannot load this ES module. It only adds `cg completion`, which the spec of the CLI reference covers.

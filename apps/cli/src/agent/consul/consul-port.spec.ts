@@ -7,7 +7,7 @@ import { FakeAgentValues } from '../../../../../test/support/fake-agent-values';
 import { sendRaw } from '../../../../../test/support/raw-http';
 import { AgentLog } from '../agent-log';
 import type { AgentConfig } from '../agent-values';
-import { type ConsulPort, type ConsulSettings, openConsulPort } from './consul-port.later';
+import { type ConsulPort, type ConsulSettings, openConsulPort } from './consul-port';
 
 class ValuesWithCandidates extends FakeAgentValues {
   readonly candidates = new Map<string, string>();

@@ -7,7 +7,7 @@ import { OpenFeature } from '@openfeature/server-sdk';
 import { FakeAgentValues } from '../../../../../test/support/fake-agent-values';
 import { readResponse } from '../../../../../test/support/raw-http';
 import type { OpenPort } from './listener';
-import { openPort } from './open-port.later';
+import { openPort } from './open-port';
 
 const checkout = '{"port":8080,"id":12345678901234567890,"list":["EUR"],"a/b c":"x","é":true,"none":null}';
 const flags = '/ofrep/v1/evaluate/flags';

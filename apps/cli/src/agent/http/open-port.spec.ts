@@ -2,9 +2,9 @@ import { FakeAgentValues } from '../../../../../test/support/fake-agent-values';
 import type { RawResponse } from '../../../../../test/support/raw-http';
 import { sendRaw } from '../../../../../test/support/raw-http';
 import { rejectWebPages } from './browser-guard';
-import { checkAgent } from './check-agent.later';
+import { checkAgent } from './check-agent';
 import type { OpenPort } from './listener';
-import { openPort } from './open-port.later';
+import { openPort } from './open-port';
 
 const checkoutJson = '{"id":12345678901234567890,"rate":1.0,"text":"é \\u2028"}';
 

@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { FakeAgentValues } from '../../../../../test/support/fake-agent-values';
-import { checkAgent } from './check-agent.later';
+import { checkAgent } from './check-agent';
 import type { OpenPort } from './listener';
-import { openPort } from './open-port.later';
+import { openPort } from './open-port';
 
 describe('agent Unix socket', () => {
   const folder = mkdtempSync(join(tmpdir(), 'agent-socket-'));

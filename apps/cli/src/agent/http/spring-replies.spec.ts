@@ -1,6 +1,6 @@
 import { FakeAgentValues } from '../../../../../test/support/fake-agent-values';
 import type { OpenPort } from './listener';
-import { openPort } from './open-port.later';
+import { openPort } from './open-port';
 
 describe("Spring's protocol on the agent's port", () => {
   let values: FakeAgentValues;

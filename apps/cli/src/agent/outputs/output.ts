@@ -44,7 +44,7 @@ export interface Output {
 }
 
 /** Renders the file's content, or returns undefined if the config does not exist. */
-export async function renderFile(file: FileSettings, values: AgentValues, log: AgentLog): Promise<string | undefined> {
+export function renderFile(file: FileSettings, values: AgentValues, log: AgentLog): string | undefined {
   const { key, tokens, path, format, safeEnv } = file;
   const config = values.get(key);
   if (!config) return undefined;
@@ -61,7 +61,7 @@ export async function renderFile(file: FileSettings, values: AgentValues, log: A
     json = jsonText(safeEnv ? withoutUnsafeVariables(value) : value);
   }
   try {
-    return await outputFormats[format](json, warn);
+    return outputFormats[format](json, warn);
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
     throw new Error(`Cannot write ${source} to ${path}: ${error.message} A .json file supports any value.`);

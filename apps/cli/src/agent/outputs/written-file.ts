@@ -89,7 +89,7 @@ export class WrittenFile implements Output {
     const { key, path } = this.file;
     const version = formatVersion(key, values);
     this.holdsCandidate = values.get(key)?.isCandidate ?? false;
-    const text = await renderFile(this.file, values, this.log);
+    const text = renderFile(this.file, values, this.log);
     // A file that the agent did not write may have any encoding.
     const existing = await unlessMissing(path, readFile(path));
     if (text === undefined) return this.#handleMissingConfig(existing !== undefined, values);

@@ -96,9 +96,7 @@ export class WrittenFolder implements Output {
     const versions = new Map(files.map(({ key, path }) => [path, formatVersion(key, values)]));
     this.holdsCandidate = files.some(({ key }) => values.get(key)?.isCandidate);
     // All values are read in the same tick, so they form a consistent snapshot.
-    const rendered = await Promise.all(
-      files.map(async (file) => [file.path, await renderFile(file, values, this.log)] as const),
-    );
+    const rendered = files.map((file) => [file.path, renderFile(file, values, this.log)] as const);
     makeFolder(this.#path);
     const [currentGeneration, existing] = await this.#readCurrent();
     const [texts, isComplete] = this.#desiredContents(files, rendered, existing);

@@ -1,5 +1,5 @@
 import type { LogFormat } from '../agent-log';
-import type { ConsulSettings } from '../consul/consul-port.later';
+import type { ConsulSettings } from '../consul/consul-port';
 import type { OutputFormat } from '../../files/output-formats';
 import type { PortSettings } from '../http/listener';
 

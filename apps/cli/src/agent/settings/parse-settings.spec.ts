@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Flags } from './merge-options';
-import { parseSettings } from './parse-settings.later';
+import { parseSettings } from './parse-settings';
 
 const folder = mkdtempSync(join(tmpdir(), 'agent-settings-'));
 const config = join(folder, 'agent.yaml');
@@ -20,16 +20,16 @@ function parseFile(
 }
 
 describe('parseSettings', () => {
-  it('reads pointers and formats from a config file, also for a directory', async () => {
+  it('reads pointers and formats from a config file, also for a directory', () => {
     const text = 'safeEnv: true\nwriteDir: /etc/shop\nwrite:\n  tls#/a~1b: tls.key\n  db: /etc/db.env:sh\n';
-    const { files, folder: directory } = await parseFile(text, { ...valid, write: undefined });
+    const { files, folder: directory } = parseFile(text, { ...valid, write: undefined });
     expect(files).toEqual([{ key: 'db', path: '/etc/db.env', format: 'sh', safeEnv: true }]);
     expect(directory?.files).toEqual([{ key: 'tls', tokens: ['a/b'], path: 'tls.key', format: 'text' }]);
   });
 
-  it('gives the same result for flags, environment variables and a config file', async () => {
+  it('gives the same result for flags, environment variables and a config file', () => {
     const flags = { ...valid, keys: 'app,mail', signal: ['HUP:nginx'], spread: '2s', mode: '0640', reload: ['a, b'] };
-    const fromFlags = await parseSettings(flags, {}, undefined);
+    const fromFlags = parseSettings(flags, {}, undefined);
     expect(fromFlags).toMatchObject({
       projects: [{ urls: ['http://127.0.0.1:8080'], apiKeyFile: '/run/key', keys: ['app', 'mail'] }],
       files: [{ key: 'app', path: '/etc/shop/app.json', format: 'json' }],
@@ -51,7 +51,7 @@ describe('parseSettings', () => {
       CG_AGENT_MODE: '640',
       CG_AGENT_RELOAD: 'a, b',
     };
-    expect(await parseSettings({}, variables, undefined)).toEqual(fromFlags);
+    expect(parseSettings({}, variables, undefined)).toEqual(fromFlags);
     const text = `url: http://127.0.0.1:8080
 apiKeyFile: /run/key
 app: shop
@@ -63,17 +63,17 @@ reload: a, b
 spread: 2s
 mode: "0640"
 `;
-    expect(await parseFile(text)).toEqual(fromFlags);
-    expect(await parseFile(text, { spread: '1s' }, { CG_AGENT_SPREAD: '3s', CG_AGENT_MODE: '0600' })).toEqual({
+    expect(parseFile(text)).toEqual(fromFlags);
+    expect(parseFile(text, { spread: '1s' }, { CG_AGENT_SPREAD: '3s', CG_AGENT_MODE: '0600' })).toEqual({
       ...fromFlags,
       spreadMs: 1_000,
       mode: 0o600,
     });
   });
 
-  it('reads the Consul port, its upstream and its map', async () => {
+  it('reads the Consul port, its upstream and its map', () => {
     const text = 'consul: 127.0.0.1:8500\nconsulKeys:\n  - {path: "config/a,b", config: a-b}\n';
-    const { consul } = await parseFile(text, { ...valid, write: undefined, consulUpstream: 'http://127.0.0.1:8501/' });
+    const { consul } = parseFile(text, { ...valid, write: undefined, consulUpstream: 'http://127.0.0.1:8501/' });
     expect(consul).toEqual({
       listen: '127.0.0.1:8500',
       allowRemote: false,
@@ -93,11 +93,11 @@ mode: "0640"
       ':4: consulKeys: "b/c" is not a valid config key.',
     ],
     ['consul: 127.0.0.1:8500\nconsulKeys:\n  - {path: a,b/, config: a}', 'quote a path that contains a comma'],
-  ])('rejects the Consul options %j', async (text, message) => {
-    await expect(parseFile(text, valid)).rejects.toThrow(message);
+  ])('rejects the Consul options %j', (text, message) => {
+    expect(() => parseFile(text, valid)).toThrow(message);
   });
 
-  it('accepts several projects in a config file, each with its own API key', async () => {
+  it('accepts several projects in a config file, each with its own API key', () => {
     const text = `app: shop
 url: [http://127.0.0.1:1, http://127.0.0.1:2]
 writeDir: /etc/shop
@@ -108,7 +108,7 @@ projects:
     url: http://127.0.0.1:3
     keys: [mail]
 `;
-    expect(await parseFile(text)).toMatchObject({
+    expect(parseFile(text)).toMatchObject({
       projects: [
         { urls: ['http://127.0.0.1:1', 'http://127.0.0.1:2'], apiKeyFile: '/run/shop', keys: undefined },
         { urls: ['http://127.0.0.1:3'], apiKeyFile: '/run/shared', keys: ['mail'] },
@@ -151,20 +151,20 @@ projects:
     [{ keys: 'mail' }, 'Cannot write app to /etc/shop/app.json: --keys only includes mail.'],
     [{ restart: true }, '--restart requires a command after --.'],
     [{ ca: '/no/such.pem' }, '--ca: cannot read /no/such.pem: no such file or directory.'],
-  ])('rejects %j with a helpful message', async (overrides, message) => {
-    await expect(parseSettings({ ...valid, ...overrides }, {}, undefined)).rejects.toThrow(message);
+  ])('rejects %j with a helpful message', (overrides, message) => {
+    expect(() => parseSettings({ ...valid, ...overrides }, {}, undefined)).toThrow(message);
   });
 
-  it('accepts comma-separated files and expands ~ in paths', async () => {
+  it('accepts comma-separated files and expands ~ in paths', () => {
     const flags = { ...valid, write: ['app=~/app.json,mail=/etc/mail.env'], cacheDir: '~/cache' };
-    expect(await parseSettings(flags, {}, undefined)).toMatchObject({
+    expect(parseSettings(flags, {}, undefined)).toMatchObject({
       files: [{ path: join(homedir(), 'app.json') }, { path: '/etc/mail.env' }],
       cacheDir: join(homedir(), 'cache'),
     });
   });
 
-  it('does not print an API key that was passed instead of a path', async () => {
-    await expect(parseSettings({ ...valid, apiKeyFile: 'cfg_secret' }, {}, undefined)).rejects.toThrow(
+  it('does not print an API key that was passed instead of a path', () => {
+    expect(() => parseSettings({ ...valid, apiKeyFile: 'cfg_secret' }, {}, undefined)).toThrow(
       new Error('--api-key-file must be the path of a file, not the API key itself.'),
     );
   });
@@ -184,17 +184,17 @@ projects:
     ['app: [shop\n', ':'],
     ['- 1\n', ' must contain a mapping of options, such as "app: checkout".'],
     ['app: shop\nonce: maybe\nurl: http://a\napiKeyFile: /k\n', ':2: once must be true or false, not "maybe".'],
-  ])('reports the line of the error in the config file %j', async (text, message) => {
-    await expect((async () => parseFile(text))()).rejects.toThrow(config + message);
+  ])('reports the line of the error in the config file %j', (text, message) => {
+    expect(() => parseFile(text)).toThrow(config + message);
   });
 
-  it('accepts the config file of a long-running agent with --once', async () => {
+  it('accepts the config file of a long-running agent with --once', () => {
     const text = 'url: http://a\napiKeyFile: /k\napp: shop\nwriteDir: /etc/shop\nreload: x\nrestart: true\n';
-    expect(await parseFile(text, { once: true })).toMatchObject({ once: true, restart: true });
+    expect(parseFile(text, { once: true })).toMatchObject({ once: true, restart: true });
   });
 
-  it('reports a missing config file', async () => {
-    await expect(parseSettings({ config: '/no/agent.yaml' }, {}, undefined)).rejects.toThrow(
+  it('reports a missing config file', () => {
+    expect(() => parseSettings({ config: '/no/agent.yaml' }, {}, undefined)).toThrow(
       'Cannot read /no/agent.yaml: no such file or directory.',
     );
   });

@@ -88,7 +88,7 @@ export const runCommand = (): Command =>
         requireSecretValues(secrets, project, mount !== undefined);
         const variables = { ...process.env, ...buildVariables(configs, secrets, out, options) };
         const mountPath =
-          mount === undefined ? undefined : await writeMount(mount, configs, keys.length === 1, safeEnv === true, out);
+          mount === undefined ? undefined : writeMount(mount, configs, keys.length === 1, safeEnv === true, out);
         const warning = initWarning();
         if (warning !== undefined) out.message(warning);
         let result: ProgramResult;
@@ -155,13 +155,13 @@ function buildVariables(
 }
 
 /** Writes the configs to a file that only this user can read, and returns its path. Never replaces an existing file. */
-async function writeMount(
+function writeMount(
   mount: string,
   configs: readonly StoredConfig[],
   isSingleConfig: boolean,
   safeEnv: boolean,
   out: Output,
-): Promise<string> {
+): string {
   const { path: file, format } =
     parseOutputPath(mount) ?? abortCommand('failed', `--mount must be ${outputPathSyntax}, not "${mount}".`);
   const contentByKey: Record<string, JsonValue> = {};
@@ -170,7 +170,7 @@ async function writeMount(
   let descriptor: number | undefined;
   try {
     const json = jsonText(safeEnv && isEnvFormat(format) ? withoutUnsafeVariables(value) : value);
-    const text = await outputFormats[format](json, (warning) => out.message(`${file}: ${warning}`));
+    const text = outputFormats[format](json, (warning) => out.message(`${file}: ${warning}`));
     descriptor = openSync(file, 'wx', 0o600);
     writeFileSync(descriptor, text);
     return file;

@@ -4,9 +4,9 @@ import { AgentLog } from './agent-log';
 import { FileSync } from './file-sync';
 import { WatchedProjects } from './watched-projects';
 import { formatSeconds } from './backoff';
-import { CommandAction } from './reload/command-action.later';
+import { CommandAction } from './reload/command-action';
 import { NoSuchProcessError, SignalAction } from './reload/signal-action';
-import { createValidation } from './reload/validation.later';
+import { createValidation } from './reload/validation';
 import type { AgentSettings } from './settings/agent-settings';
 
 /** Implements `--once`, for an init container, a cron job or systemd's ExecStartPre. Resolves with the exit code. */

@@ -8,22 +8,23 @@ import { abortCommand } from '../../terminal/command-error';
 import { isKey } from '../../api/config-path';
 import { systemErrorReason } from '../../files/system-error';
 import { isEnvFormat, outputPathSyntax, parseOutputPath } from '../../files/output-formats';
-import type { ConsulSettings } from '../consul/consul-port.later';
+import type { ConsulSettings } from '../consul/consul-port';
 import type { PortSettings } from '../http/listener';
 import { parseListenAddress } from '../http/listen-address';
 import type { AgentSettings, FileSettings, ProjectSettings, SignalSettings } from './agent-settings';
+import { parseConsulKeys, parseUpstream } from './consul-options';
 import type { RawOption, RawOptions } from './raw-option';
 import { rejectOption } from './raw-option';
 import type { Flags } from './merge-options';
 import { mergeOptions } from './merge-options';
 
 /** Parses and validates all options. An invalid one fails the command with its source and the expected form. */
-export async function parseSettings(
+export function parseSettings(
   flags: Flags,
   variables: NodeJS.ProcessEnv,
   service: readonly string[] | undefined,
-): Promise<AgentSettings> {
-  const input = await mergeOptions(flags, variables);
+): AgentSettings {
+  const input = mergeOptions(flags, variables);
   const safeEnv = parseBoolean(input.safeEnv);
   const files = parseFiles(input.write).map((file) =>
     safeEnv && isEnvFormat(file.format) ? { ...file, safeEnv } : file,
@@ -50,7 +51,7 @@ export async function parseSettings(
     spreadMs: parseDuration(input.spread) ?? 5_000,
     reloadTimeoutMs: parseDuration(input.reloadTimeout) ?? 60_000,
     port: parsePort(input.listen, input.allowRemote),
-    consul: await parseConsul(input),
+    consul: parseConsul(input),
     once: parseBoolean(input.once),
     waitMs: parseDuration(input.wait) ?? 30_000,
     service,
@@ -165,14 +166,13 @@ function parsePort(input?: RawOption, allowRemoteInput?: RawOption): PortSetting
   return listen === undefined ? undefined : { listen, allowRemote };
 }
 
-async function parseConsul(input: RawOptions): Promise<ConsulSettings | undefined> {
+function parseConsul(input: RawOptions): ConsulSettings | undefined {
   const port = parsePort(input.consul, input.allowRemote);
   const dependent = input.consulUpstream ?? input.consulKeys;
   // The map may be in a file that an init container shares, which runs with --once and opens no port.
   if (!port && dependent && !parseBoolean(input.once))
     abortCommand('failed', `${dependent.source} requires --consul ADDRESS.`);
   if (!port) return undefined;
-  const { parseConsulKeys, parseUpstream } = await import('./consul-options.later.js');
   return { ...port, upstream: parseUpstream(input.consulUpstream, port), map: parseConsulKeys(input) };
 }
 
@@ -186,8 +186,8 @@ function parseHealth({ health, healthTimeout }: RawOptions): AgentSettings['heal
 }
 
 /** Returns the address that `--check` connects to. */
-export async function resolveCheckAddress(flags: Flags, variables: NodeJS.ProcessEnv): Promise<string> {
-  const { listen } = await mergeOptions(flags, variables);
+export function resolveCheckAddress(flags: Flags, variables: NodeJS.ProcessEnv): string {
+  const { listen } = mergeOptions(flags, variables);
   return parseString(listen) ?? '127.0.0.1:8016';
 }
 

@@ -6,15 +6,15 @@ import { initWarning } from '../processes/init-process';
 import { describeUnsafeVariables } from '../processes/unsafe-variables';
 import { AgentLog } from './agent-log';
 import { Backoff, formatSeconds } from './backoff';
-import type { ConsulPort, openConsulPort } from './consul/consul-port.later';
+import { type ConsulPort, openConsulPort } from './consul/consul-port';
 import { type Validation, type WriteResult, FileSync } from './file-sync';
-import type { HealthCheck } from './health-check.later';
-import type { openPort } from './http/open-port.later';
-import type { CommandAction } from './reload/command-action.later';
+import { HealthCheck } from './health-check';
+import { openPort } from './http/open-port';
+import { CommandAction } from './reload/command-action';
 import { type ReloadAction, ReloadScheduler } from './reload/reload-scheduler';
 import { SignalAction } from './reload/signal-action';
-import type { createValidation } from './reload/validation.later';
-import type { Service, ServiceVariables } from './service.later';
+import { createValidation } from './reload/validation';
+import { Service, type ServiceVariables } from './service';
 import type { AgentSettings } from './settings/agent-settings';
 import { Wakeup } from './wakeup';
 import { type LogPositions, WatchedProjects } from './watched-projects';
@@ -42,30 +42,8 @@ const readingTimeMs = 1_000;
 const startupMs = 60_000;
 const validationFailure = '--validate failed, so its files stay as they were';
 
-/**
- * Runs the agent and resolves with its exit code. Optional features are loaded on demand, because the agent runs for
- * months.
- */
-export async function runAgent(settings: AgentSettings): Promise<number> {
-  const { service, commands, validateCommands, health, port, consul } = settings;
-  return new Agent(settings, {
-    ...(service && (await import('./service.later.js'))),
-    ...(commands.length > 0 && (await import('./reload/command-action.later.js'))),
-    ...(validateCommands.length > 0 && (await import('./reload/validation.later.js'))),
-    ...(health && (await import('./health-check.later.js'))),
-    ...(port && (await import('./http/open-port.later.js'))),
-    ...(consul && (await import('./consul/consul-port.later.js'))),
-  }).run();
-}
-
-interface OptionalModules {
-  readonly Service?: typeof Service;
-  readonly CommandAction?: typeof CommandAction;
-  readonly createValidation?: typeof createValidation;
-  readonly HealthCheck?: typeof HealthCheck;
-  readonly openPort?: typeof openPort;
-  readonly openConsulPort?: typeof openConsulPort;
-}
+/** Runs the agent and resolves with its exit code. */
+export const runAgent = (settings: AgentSettings): Promise<number> => new Agent(settings).run();
 
 /** Values that are written to the files but not yet reported to the server as applied. */
 interface UnreportedWrite {
@@ -108,10 +86,7 @@ class Agent {
   /** When the service was last started or reloaded. */
   #loadedAt = -Infinity;
 
-  constructor(
-    private readonly settings: AgentSettings,
-    private readonly modules: OptionalModules,
-  ) {
+  constructor(private readonly settings: AgentSettings) {
     const { service, restart, stopTimeoutMs, spreadMs, health } = settings;
     const log = (this.#log = new AgentLog(settings.log));
     this.#projects = new WatchedProjects(settings, log, (keys) => {
@@ -123,12 +98,12 @@ class Agent {
     const variables = (): ServiceVariables =>
       restart ? this.#buildServiceVariables() : { variables: {}, fieldsWithNul: [] };
     const onCrash = (reason: string): void => this.#projects.rejectCandidates(reason);
-    this.#service = service && modules.Service && new modules.Service(service, variables, stopTimeoutMs, log, onCrash);
-    this.#validate = modules.createValidation?.(settings, this.#shutdown.signal);
+    this.#service = service && new Service(service, variables, stopTimeoutMs, log, onCrash);
+    this.#validate =
+      settings.validateCommands.length > 0 ? createValidation(settings, this.#shutdown.signal) : undefined;
     this.#health =
       health &&
-      modules.HealthCheck &&
-      new modules.HealthCheck(health, {
+      new HealthCheck(health, {
         onProbe: (error) => this.#onProbe(error),
         onUnhealthy: (reason) => this.#onUnhealthy(reason),
       });
@@ -149,12 +124,12 @@ class Agent {
         if (warning !== undefined && (service || commands.length > 0)) this.#log.warn(warning);
         // Open the port first, so that health probes get a response before the configs are loaded.
         const onSpringRead = (): void => void (this.#hasSpringClient = true);
-        const port = portSettings && (await this.modules.openPort?.(portSettings, this.#projects, onSpringRead));
+        const port = portSettings && (await openPort(portSettings, this.#projects, onSpringRead));
         if (port) this.#log.info(`Listening on ${port.address}.`);
         signal.addEventListener('abort', () => this.#wakeup.notify());
         void this.#service?.ended.then(() => this.#shutdown.abort());
         try {
-          this.#consulPort = consul && (await this.modules.openConsulPort?.(consul, this.#projects, this.#log));
+          this.#consulPort = consul && (await openConsulPort(consul, this.#projects, this.#log));
           if (this.#consulPort) this.#log.info(`Serving Consul KV on ${this.#consulPort.address}.`);
           if (await this.#projects.connect(signal)) await this.#watch(signal);
           return this.#service?.isStarted ? await this.#service.ended : 0;
@@ -186,7 +161,7 @@ class Agent {
     // The signal of the running agent has been aborted.
     const { signal } = new AbortController();
     if (this.#files.hasMarkedFile) {
-      const validate = this.modules.createValidation?.(this.settings, signal);
+      const validate = this.#validate && createValidation(this.settings, signal);
       const { problems, hasChanged } = await this.#files.write(this.#projects, validate);
       for (const problem of problems) this.#log.warn(problem);
       this.#mayRunStaleCandidate ||= hasChanged;
@@ -372,10 +347,10 @@ class Agent {
 
   #createActions(): readonly ReloadAction[] {
     const { signals, commands, reloadTimeoutMs, restart } = this.settings;
-    const [service, { CommandAction: Command }] = [this.#service, this.modules];
+    const service = this.#service;
     const isNeeded = (changedAt: number): boolean => !service?.hasStartedSince(changedAt);
     const restarts = [
-      ...(Command ? commands.map((command) => new Command(command, reloadTimeoutMs, { isNeeded })) : []),
+      ...commands.map((command) => new CommandAction(command, reloadTimeoutMs, { isNeeded })),
       ...(restart && service ? [service] : []),
     ];
     const actions: readonly ReloadAction[] = [

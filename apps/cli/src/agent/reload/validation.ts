@@ -1,6 +1,6 @@
 import type { Validation } from '../file-sync';
 import type { AgentSettings } from '../settings/agent-settings';
-import { CommandAction } from './command-action.later';
+import { CommandAction } from './command-action';
 
 /** Runs the commands of `--validate` in order, up to the first that fails. Returns undefined if there are none. */
 export function createValidation(
