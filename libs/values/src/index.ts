@@ -2,7 +2,7 @@ export { canonicalText } from './json/canonical-text';
 export { compareDecimals, decimalOf, decimalText, isExactNumber, isMultiple, isIntegerDecimal } from './json/decimal';
 export type { Decimal } from './json/decimal';
 export { indentedChunks, indentJson } from './json/indent-json';
-export { isSameJsonValue } from './json/json-equality';
+export { isSameJsonValue, sortedJsonText } from './json/json-equality';
 export { appendToken, escapeToken, pointerOf, tokensOf, unescapeToken, valueAt } from './json/json-pointer';
 export { startPosition, malformedAt, MalformedJson, positionOf, assertValidSyntax } from './json/json-scanner';
 export type { JsonProblem, TextPosition } from './json/json-scanner';
@@ -32,6 +32,7 @@ export {
 } from './json/secret-references';
 export type { SecretReferenceSite } from './json/secret-references';
 export { shortenPair, truncate } from './text/excerpts';
+export { formatCount, pluralize } from './text/plurals';
 export { describeNotUtf8 } from './text/not-utf8';
 export { maxQuotedLength, shorten, sliceWellFormed } from './text/shorten';
 export { describeOuterWhitespace } from './text/outer-whitespace';
@@ -49,6 +50,7 @@ export {
   parseWallClock,
   wallClockText,
 } from './time/wall-clock';
+export { Backoff, backoffMs, withJitter } from './time/backoff';
 export type { OffsetAt } from './time/wall-clock';
 export { alignItems } from './diff/item-alignment';
 export { diffJson } from './diff/json-diff';
@@ -61,15 +63,7 @@ export { mergeLists } from './merge/merge-lists';
 export { applyPatch, PatchMismatch } from './diff/apply-patch';
 export { summarizePatch } from './diff/patch-summary';
 export type { PatchStep } from './diff/apply-patch';
-export {
-  applyInverse,
-  applyInverses,
-  followBase,
-  inverseOf,
-  isSameValue,
-  leavesOf,
-  rebaseInverse,
-} from './merge/inverse';
+export { applyInverse, applyInverses, followBase, inverseOf, leavesOf, rebaseInverse } from './merge/inverse';
 export type { Inverse } from './merge/inverse';
 export { diffLines, lineEdits, splitLines } from './diff/line-diff';
 export type { LineEdit, LineHunk } from './diff/line-diff';

@@ -1,11 +1,11 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { parseStored } from '@config-guardian/values';
+import { Backoff, parseStored } from '@config-guardian/values';
 import { type Signal, withSignalHandler, isStopSignal } from '../terminal/signals';
 import { toConfigVariables } from '../processes/config-variables';
 import { initWarning } from '../processes/init-process';
 import { describeUnsafeVariables } from '../processes/unsafe-variables';
 import { AgentLog } from './agent-log';
-import { Backoff, formatSeconds } from './backoff';
+import { formatSeconds } from './delays';
 import { type ConsulPort, openConsulPort } from './consul/consul-port';
 import { type Validation, type WriteResult, FileSync } from './file-sync';
 import { HealthCheck } from './health-check';

@@ -1,6 +1,6 @@
 import { get as httpGet } from 'node:http';
 import { get as httpsGet } from 'node:https';
-import { formatSeconds, sleep } from './backoff';
+import { formatSeconds, sleep } from './delays';
 import type { HealthSettings } from './settings/agent-settings';
 
 const intervalMs = 2_000;

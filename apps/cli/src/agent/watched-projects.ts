@@ -3,11 +3,12 @@ import type { ConnectOptions, LiveConfigs, Status } from '@config-guardian/clien
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { Backoff, formatCount } from '@config-guardian/values';
 import { abortCommand } from '../terminal/command-error';
 import { systemErrorReason } from '../files/system-error';
 import type { AgentLog } from './agent-log';
 import type { AgentConfig, AgentValues } from './agent-values';
-import { Backoff, sleep, formatSeconds } from './backoff';
+import { sleep, formatSeconds } from './delays';
 import type { AgentSettings, ProjectSettings } from './settings/agent-settings';
 
 /** How long to wait for a node at startup before falling back to the cache. */
@@ -139,7 +140,7 @@ export class WatchedProjects implements AgentValues {
     this.#wasDisconnected = source !== 'live';
     const { length } = this.keys();
     const suffix = source === 'live' ? '' : ', using cached values';
-    this.log.info(`Watching ${length} config${length === 1 ? '' : 's'}${suffix}.`);
+    this.log.info(`Watching ${formatCount(length, 'config')}${suffix}.`);
     return true;
   }
 

@@ -3,7 +3,7 @@ import { exitCodes } from '../terminal/command-error';
 import { AgentLog } from './agent-log';
 import { FileSync } from './file-sync';
 import { WatchedProjects } from './watched-projects';
-import { formatSeconds } from './backoff';
+import { formatSeconds } from './delays';
 import { CommandAction } from './reload/command-action';
 import { NoSuchProcessError, SignalAction } from './reload/signal-action';
 import { createValidation } from './reload/validation';

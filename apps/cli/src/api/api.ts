@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as wait } from 'node:timers/promises';
-import { jsonText, parseStored } from '@config-guardian/values';
+import { backoffMs, jsonText, parseStored } from '@config-guardian/values';
 import type { StreamBlock } from '../../../../libs/client/src/event-parser';
 import type { Page } from './api-schemas';
 import type { Progress } from '../terminal/progress';
@@ -146,12 +146,10 @@ export class Api {
           throw responseLostAt === undefined ? apiError : new ConnectionError(apiError.message, true);
       }
       const retryAfterSeconds = response instanceof ConnectionError ? 0 : Number(response.headers['retry-after'] ?? 0);
-      const backoffMs = Math.min(
-        200 * 2 ** attempt,
-        responseLostAt === undefined ? maxBackoffMs : lostResponseRetry.maxBackoffMs,
-      );
+      const maxDelayMs = responseLostAt === undefined ? maxBackoffMs : lostResponseRetry.maxBackoffMs;
+      const delayMs = backoffMs(attempt, 200, maxDelayMs);
       // Add jitter, so that clients that failed together do not retry together.
-      await wait(Math.min(Math.max(retryAfterSeconds * 1_000, backoffMs), maxBackoffMs) * (1 + Math.random() / 4));
+      await wait(Math.min(Math.max(retryAfterSeconds * 1_000, delayMs), maxBackoffMs) * (1 + Math.random() / 4));
     }
   }
 

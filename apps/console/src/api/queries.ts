@@ -1,5 +1,6 @@
 import type { InfiniteData, QueryKey } from '@tanstack/react-query';
 import { hashKey, infiniteQueryOptions, queryOptions, QueryClient } from '@tanstack/react-query';
+import { backoffMs } from '@config-guardian/values';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
 import { withParamFallback } from './older-nodes';
@@ -15,7 +16,7 @@ export const queryClient = new QueryClient({
       staleTime: 10_000,
       networkMode: 'always',
       retry: (count, error) => error instanceof Problem && error.isTemporary && count < 20,
-      retryDelay: (count) => Math.min(500 * 2 ** count, 5_000),
+      retryDelay: (count) => backoffMs(count, 500, 5_000),
     },
     mutations: { networkMode: 'always' },
   },

@@ -1,4 +1,5 @@
 import {
+  formatCount,
   isJsonArray,
   isJsonObject,
   jsonText,
@@ -90,17 +91,18 @@ export function annotatedNames(
 }
 
 const maxDescriptionLength = 120;
-const countOf = ({ length }: readonly unknown[], noun: string): string => `${length} ${noun}${length === 1 ? '' : 's'}`;
 
 /** Describes a value on one line. */
 export function describeValue(value: MaybeJson, isPlainData: boolean): string {
   if (value === undefined) return 'not set';
   if (typeof value === 'boolean') return value ? 'on' : 'off';
-  if (isJsonArray(value)) return countOf(value, 'item');
-  if (typeof value === 'string' && value.includes('\n')) return countOf(splitLines(value), 'line');
+  if (isJsonArray(value)) return formatCount(value.length, 'item');
+  if (typeof value === 'string' && value.includes('\n')) return formatCount(splitLines(value).length, 'line');
   if (typeof value === 'string' && !needsQuotes(value)) return truncate(value, maxDescriptionLength);
   if (!isJsonObject(value)) return truncate(jsonText(value), maxDescriptionLength);
   const [secret, template] = [referencedSecretName(value), isPlainData ? undefined : templateText(value)];
   if (secret !== undefined) return `secret ${secret}`;
-  return template === undefined ? countOf(Object.keys(value), 'field') : `template ${describeValue(template, false)}`;
+  return template === undefined
+    ? formatCount(Object.keys(value).length, 'field')
+    : `template ${describeValue(template, false)}`;
 }

@@ -1,4 +1,4 @@
-import { isSameValue, isJsonArray, isJsonObject, jsonText } from '@config-guardian/values';
+import { isJsonArray, isJsonObject, isSameJsonValue, jsonText } from '@config-guardian/values';
 import type { JsonValue, MaybeJson } from '@config-guardian/values';
 import { Modal } from '@mantine/core';
 import { lazy, Suspense, useRef, useState } from 'react';
@@ -31,7 +31,7 @@ export function OtherValues({ path, label, json, isGroup = false }: AnnotatedFie
         const { id, name, status, content, isPlainData } = environment;
         const value = valueAtPath(content, path);
         if (isGroup && (status !== 'loaded' || isJsonObject(value))) return <span key={id} />;
-        const differs = status === 'loaded' && !isSameValue(own, value);
+        const differs = status === 'loaded' && !isSameJsonValue(own, value);
         const text = status === 'loaded' ? describeValue(value, isPlainData) : statusLabels[status];
         return (
           <span key={id} data-environment={name} data-differs={differs || undefined} title={text}>

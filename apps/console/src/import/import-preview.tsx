@@ -1,6 +1,7 @@
 import { Button, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
+import { formatCount } from '@config-guardian/values';
 import { Problem } from '../api/problem';
 import { queryClient } from '../api/queries';
 import { AffectedRequestsWarning } from '../publishing/dry-run-warnings';
@@ -18,7 +19,6 @@ import { applyImport, prepareRequestItems } from './import-plan';
 import type { ImportPlan } from './import-plan';
 
 const pageSize = 20;
-const countConfigs = (count: number): string => (count === 1 ? '1 config' : `${count} configs`);
 const queryKeys = [['project'], ['schemas'], ['activity']];
 
 interface ImportPreviewProps {
@@ -40,7 +40,7 @@ export function ImportPreview({ plan, onBack, onClose }: ImportPreviewProps) {
       const ids = changesets.flatMap((changeset) => ('id' in changeset ? changeset.id : []));
       const count = changesets.reduce((sum, changeset) => sum + changeset.items.length, 0);
       onClose();
-      notifySuccess(`Imported ${countConfigs(count)}.`, {
+      notifySuccess(`Imported ${formatCount(count, 'config')}.`, {
         label: 'Undo import',
         run: () => void undoChangesets(ids, { queryKeys, successMessage: 'Undid the import.' }),
       });
@@ -56,7 +56,7 @@ export function ImportPreview({ plan, onBack, onClose }: ImportPreviewProps) {
   });
   const buildRequests = async () =>
     (await prepareRequestItems(plan)).map((batch) => ({
-      title: `Import ${countConfigs(batch.length)}`,
+      title: `Import ${formatCount(batch.length, 'config')}`,
       items: batch,
       ...(note && { note }),
     }));
@@ -100,7 +100,7 @@ export function ImportPreview({ plan, onBack, onClose }: ImportPreviewProps) {
           items.length === 0
             ? 'Nothing to import'
             : rejectedCount > 0
-              ? `${countConfigs(rejectedCount)} would be rejected`
+              ? `${formatCount(rejectedCount, 'config')} would be rejected`
               : undefined
         }
         changes={items}

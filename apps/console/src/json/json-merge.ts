@@ -1,7 +1,6 @@
 import {
   isJsonObject,
   isSameJsonValue,
-  isSameValue,
   jsonText,
   mergeDocuments,
   mergeLists,
@@ -68,14 +67,14 @@ export function merge(
   const repeated = new Map<string, Conflict>();
   for (const path of writtenPaths) {
     const tokens = tokensOf(path) ?? [];
-    if (isSameValue(valueAt(base, tokens), valueAt(theirs, tokens))) continue;
+    if (isSameJsonValue(valueAt(base, tokens), valueAt(theirs, tokens))) continue;
     // List positions shift, and a removed object has no fields, so these conflict as a whole.
     const end = tokens.findIndex((_token, depth) =>
       [base, theirs].some((side) => !isJsonObject(valueAt(side, tokens.slice(0, depth)))),
     );
     const outer = end === -1 ? tokens : tokens.slice(0, end);
     const [pointer, value] = [pointerOf(outer), valueAt(mine, outer)];
-    if (isSameValue(valueAt(base, outer), value))
+    if (isSameJsonValue(valueAt(base, outer), value))
       repeated.set(pointer, {
         pointer,
         base: toText(value),

@@ -2,6 +2,7 @@ import {
   diffJson,
   isJsonArray,
   isJsonObject,
+  isSameJsonValue,
   jsonText,
   mergesByLines,
   parseStored,
@@ -21,10 +22,6 @@ const exactText = (value: JsonValue): JsonText => new JsonText(jsonText(value));
 const replace = (path: string, value: JsonValue): PatchOperation => ({ op: 'replace', path, value: exactText(value) });
 const findValue = (document: JsonValue, path: string): MaybeJson => valueAt(document, tokensOf(path) ?? []);
 const parentOf = (path: string): string => pointerOf((tokensOf(path) ?? []).slice(0, -1));
-const isSame = (one: MaybeJson, other: MaybeJson): boolean =>
-  one === undefined || other === undefined
-    ? one === other
-    : diffJson(one, other, { maxBytes: Infinity }).patch.length === 0;
 
 /**
  * The JSON Patch that turns one JSON text into another. Numbers keep every digit. The edit of a text config is one
@@ -51,8 +48,8 @@ export function editPatch(
   const unchanged = earlier.flatMap(({ op, path, value }) => {
     const current = findValue(base, path);
     const setsValue = op === 'replace' || (op === 'add' && isJsonObject(findValue(base, parentOf(path))));
-    if (!setsValue || !value || current === undefined || !isSame(current, findValue(edited, path))) return [];
-    return diff.length === 0 || isSame(current, parseStored(value.text)) ? replace(path, current) : [];
+    if (!setsValue || !value || current === undefined || !isSameJsonValue(current, findValue(edited, path))) return [];
+    return diff.length === 0 || isSameJsonValue(current, parseStored(value.text)) ? replace(path, current) : [];
   });
   return [...unchanged, ...diff];
 }

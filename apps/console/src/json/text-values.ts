@@ -1,4 +1,4 @@
-import { splitLines, textOf } from '@config-guardian/values';
+import { formatCount, splitLines, textOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 
 /** A string or a template. */
@@ -43,5 +43,5 @@ export function summarizeText(json: string, isPlainData = false): string | undef
   const value = textChangeOf(undefined, json, isPlainData)?.after;
   if (!value) return undefined;
   const { length } = splitLines(value.text);
-  return `a ${value.isTemplate ? 'template' : 'text'} of ${length} ${length === 1 ? 'line' : 'lines'}`;
+  return `a ${value.isTemplate ? 'template' : 'text'} of ${formatCount(length, 'line')}`;
 }

@@ -1,4 +1,4 @@
-import { truncate } from '@config-guardian/values';
+import { formatCount, truncate } from '@config-guardian/values';
 import { retryWrite } from '../api/retry-write';
 import { hasCode, messageOf } from '../api/problem';
 import type { ChangeRequestInput, ChangeRequestDetail } from '../api/change-requests';
@@ -11,8 +11,6 @@ const maxTitleLength = 200;
 
 /** Truncates a change request title to the maximum length. */
 export const truncateTitle = (title: string): string => truncate(title, maxTitleLength);
-
-export const formatApprovals = (count: number): string => (count === 1 ? '1 approval' : `${count} approvals`);
 
 function RequestStatusText({ request }: { request: ChangeRequestDetail }) {
   const { state, publishAt, until, timeZone, approvalsNeeded, approvals } = request;
@@ -27,7 +25,7 @@ function RequestStatusText({ request }: { request: ChangeRequestDetail }) {
   return (
     <>
       {missingApprovals > 0
-        ? `Your change request is waiting for ${formatApprovals(missingApprovals)}`
+        ? `Your change request is waiting for ${formatCount(missingApprovals, 'approval')}`
         : 'Your change request is pending'}
       {publishAt !== null && (
         <>

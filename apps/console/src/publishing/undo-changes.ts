@@ -1,5 +1,6 @@
 // The server plans every undo. The console only shows the plan and sends it back.
 import type { QueryKey } from '@tanstack/react-query';
+import { pluralize } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/client';
 import { api, dataOf } from '../api/client';
 import { hasCode, messageOf } from '../api/problem';
@@ -43,8 +44,7 @@ const reasons: Readonly<Record<ApiSchemas['LeftAloneDto']['reason'], string>> = 
 export function describeLeftAlone(part: LeftAlone): string {
   if (part.reason === 'project-deleted') return 'a deleted project keeps the change if it is restored';
   const { key, pointer, reason, lines = [] } = part;
-  if (lines.length > 0)
-    return `${key} (${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}) ${reasons[reason]}`;
+  if (lines.length > 0) return `${key} (${pluralize(lines.length, 'line')} ${lines.join(', ')}) ${reasons[reason]}`;
   return `${key}${pointer === '' || reason === 'deleted' ? '' : ` › ${formatPointer(pointer)}`} ${reasons[reason]}`;
 }
 

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { formatCount } from '@config-guardian/values';
 import { instancesQuery } from '../api/queries';
 import { CurrentEnvironment } from './current-environment';
 
@@ -16,16 +17,14 @@ export function useAreInstancesLoaded(projectId: string): boolean | undefined {
 }
 
 export const formatInstanceCount = (count: number, target = 'it'): string =>
-  count === 0 ? 'No services connected' : `${count} ${count === 1 ? 'instance' : 'instances'} running ${target}`;
+  count === 0 ? 'No services connected' : `${formatCount(count, 'instance')} running ${target}`;
 
 /** Shows the target environment and its instance count next to a publish button. */
 export const PublishTarget = ({ projectId }: { projectId: string }) => (
   <span className="audience">
     <CurrentEnvironment projectId={projectId} />
     <InstanceCount projectId={projectId}>
-      {(count) =>
-        count === 0 ? formatInstanceCount(count) : `${count} ${count === 1 ? 'instance' : 'instances'} connected`
-      }
+      {(count) => (count === 0 ? formatInstanceCount(count) : `${formatCount(count, 'instance')} connected`)}
     </InstanceCount>
   </span>
 );

@@ -2,6 +2,7 @@ import { Button, Group, Modal, Stack, TextInput } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
+import { formatCount } from '@config-guardian/values';
 import type { DeletionPreview } from '../api/deletion';
 import { deletionPreviewQuery } from '../api/deletion';
 import { QueryView } from '../ui/query-view';
@@ -69,9 +70,7 @@ function Confirmation({ kind, preview, children, footer, onConfirm, onClose }: C
         {kind === 'config' && <ConfigImpact {...preview} />}
         {children}
         {changeRequests !== undefined && (
-          <p className="error">
-            {changeRequests} open change {changeRequests === 1 ? 'request' : 'requests'} cannot be published without it.
-          </p>
+          <p className="error">{formatCount(changeRequests, 'open change request')} cannot be published without it.</p>
         )}
         <RestoreNote {...preview} />
         {requiresName && (
@@ -159,18 +158,17 @@ function ConfigImpact({ instances, environments, unreachableNodes }: DeletionPre
   );
 }
 
-const formatConfigCount = (count: number): string => `${count} ${count === 1 ? 'config' : 'configs'}`;
-
 const ProjectImpact = ({ configs, instances, environments, unreachableNodes }: DeletionPreview) => (
   <>
     <InstanceUsage count={instances} unreachableNodes={unreachableNodes} />
     <div>
       This also deletes
       <ul className="changes">
-        <li>{formatConfigCount(configs)} in this project</li>
+        <li>{formatCount(configs, 'config')} in this project</li>
         {environments.map((environment) => (
           <li key={environment.projectId}>
-            <EnvironmentBadge project={{ environment: environment.name }} /> {formatConfigCount(environment.configs)},{' '}
+            <EnvironmentBadge project={{ environment: environment.name }} />{' '}
+            {formatCount(environment.configs, 'config')},{' '}
             {environment.instances === 0 ? 'no services' : `${environment.instances} running`}
           </li>
         ))}

@@ -1,6 +1,7 @@
 import { Alert } from '@mantine/core';
 import { useDidUpdate } from '@mantine/hooks';
 import { useRouterState } from '@tanstack/react-router';
+import { formatCount } from '@config-guardian/values';
 import { login } from '../api/login';
 import { useSubject } from '../api/subject';
 import { ssoUrl } from '../screens/sign-in/sso-result';
@@ -25,9 +26,9 @@ export function ShortSessions() {
   if (shortSessions === 0) return null;
   return (
     <Alert color="orange" icon={<Icon name="alert" />} role="status" mb="md">
-      There is no refresh token from {provider?.name} for {shortSessions} {shortSessions === 1 ? 'user' : 'users'}, so
-      their sessions and API tokens work only for 15 minutes after each sign-in. If signing in again does not help,
-      allow the refresh_token grant and the offline_access scope at the identity provider.
+      There is no refresh token from {provider?.name} for {formatCount(shortSessions, 'user')}, so their sessions and
+      API tokens work only for 15 minutes after each sign-in. If signing in again does not help, allow the refresh_token
+      grant and the offline_access scope at the identity provider.
     </Alert>
   );
 }

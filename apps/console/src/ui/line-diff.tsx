@@ -1,4 +1,4 @@
-import { diffLines, sliceWellFormed } from '@config-guardian/values';
+import { diffLines, formatCount, sliceWellFormed } from '@config-guardian/values';
 import type { LineHunk } from '@config-guardian/values';
 import { Fragment, useMemo, useState } from 'react';
 import type { TextChange } from '../json/text-values';
@@ -95,7 +95,7 @@ export function LineDiff({ hunks }: { readonly hunks: readonly ShownHunk[] }) {
       {hiddenCount > 0 ? (
         <div className="line-diff-gap">
           <button type="button" className="link" onClick={() => setVisibleCount(visibleCount + pageSize)}>
-            and {hiddenCount} more {hiddenCount === 1 ? 'line' : 'lines'}
+            and {formatCount(hiddenCount, 'more line')}
           </button>
         </div>
       ) : (

@@ -1,5 +1,6 @@
 import type { Entry, Position, Proposal, RawNode, RefusalReason } from '@config-guardian/raft';
 import { nodeOf } from '@config-guardian/raft';
+import { backoffMs } from '../backoff';
 import type { Clock } from '../clock';
 import type { ProposalResult } from '../replicated-log';
 import { LogError } from '../replicated-log';
@@ -175,8 +176,8 @@ export class Proposer<Result> {
   }
 
   private retry(pending: PendingProposal<Result>, mayBeLogged: boolean): void {
-    const backoffMs = Math.min(MAX_BACKOFF_MS, INITIAL_BACKOFF_MS * 2 ** Math.min(pending.attemptCount, 10));
-    pending.attempt = { state: 'waiting', notBefore: this.options.clock.monotonic() + backoffMs };
+    const delayMs = backoffMs(pending.attemptCount, INITIAL_BACKOFF_MS, MAX_BACKOFF_MS);
+    pending.attempt = { state: 'waiting', notBefore: this.options.clock.monotonic() + delayMs };
     pending.mayBeLogged = mayBeLogged;
     this.queue.push(pending);
   }

@@ -1,4 +1,5 @@
 import type { Message } from '@config-guardian/raft';
+import { backoffMs } from '../backoff';
 import type { DialledSession } from './dialled-session';
 import type { DialContext } from './dial-attempt';
 import { DialAttempt } from './dial-attempt';
@@ -132,8 +133,7 @@ export class PeerLink {
 
   private nextBackoffMs(): number {
     const { backOffMinMs, backOffMaxMs } = this.context.limits;
-    const maxMs = Math.min(backOffMaxMs, backOffMinMs * 2 ** this.consecutiveFailures);
-    this.consecutiveFailures += 1;
+    const maxMs = backoffMs(this.consecutiveFailures++, backOffMinMs, backOffMaxMs);
     return maxMs * (0.5 + this.events.random() / 2);
   }
 

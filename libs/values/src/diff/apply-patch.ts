@@ -1,7 +1,8 @@
 import { compareDecimals, decimalOf } from '../json/decimal';
+import { isSameJsonValue } from '../json/json-equality';
 import { pointerOf, tokensOf, valueAt } from '../json/json-pointer';
 import { jsonText, RawNumber } from '../json/json-text';
-import { getOwnField, isJsonArray, isJsonObject, setOwnField } from '../json/json-value';
+import { isJsonArray, isJsonObject, setOwnField } from '../json/json-value';
 import type { JsonValue } from '../json/json-value';
 
 /** The supported operations of JSON Patch (RFC 6902). */
@@ -45,7 +46,7 @@ export function applyPatch(
     const [parent, current] = [valueAt(document, parentTokens), valueAt(document, tokens)];
     if (step.op !== 'add' && current === undefined) fail('does not exist');
     if (step.op === 'test') {
-      if (!isEqual(current ?? null, step.value)) fail('does not have the expected value');
+      if (!isSameJsonValue(current, step.value, isEqualScalar)) fail('does not have the expected value');
       continue;
     }
     const isInsertionOrRemoval = token !== undefined && isJsonArray(parent) && step.op !== 'replace';
@@ -86,13 +87,5 @@ function shiftPath(
 const isNumber = (value: JsonValue): boolean => typeof value === 'number' || value instanceof RawNumber;
 
 /** RFC 6902, section 4.6: unlike elsewhere, numbers are compared by value, so 1.0 equals 1. */
-function isEqual(a: JsonValue, b: JsonValue | undefined): boolean {
-  if (b === undefined) return false;
-  if (isNumber(a) && isNumber(b)) return compareDecimals(decimalOf(jsonText(a)), decimalOf(jsonText(b))) === 0;
-  if (isJsonArray(a)) return isJsonArray(b) && a.length === b.length && a.every((item, n) => isEqual(item, b[n]));
-  if (!isJsonObject(a) || !isJsonObject(b)) return a === b;
-  const fields = Object.entries(a);
-  return (
-    fields.length === Object.keys(b).length && fields.every(([name, field]) => isEqual(field, getOwnField(b, name)))
-  );
-}
+const isEqualScalar = (a: JsonValue, b: JsonValue): boolean =>
+  isNumber(a) && isNumber(b) ? compareDecimals(decimalOf(jsonText(a)), decimalOf(jsonText(b))) === 0 : a === b;

@@ -18,6 +18,12 @@ export class StructuralIds {
     return this.#lookUp(value).id;
   }
 
+  /** Has the same result as `isSameJsonValue`. */
+  isSame(a: JsonValue | undefined, b: JsonValue | undefined): boolean {
+    if (typeof a !== 'object' && typeof b !== 'object') return a === b;
+    return a !== undefined && b !== undefined && (a === b || this.idOf(a) === this.idOf(b));
+  }
+
   bytesOf(value: JsonValue): number {
     return this.#lookUp(value).bytes;
   }

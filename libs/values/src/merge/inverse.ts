@@ -26,10 +26,6 @@ export type Inverse =
 const isLineInverse = (inverse: Inverse | undefined): inverse is LineInverse =>
   inverse !== undefined && 'lines' in inverse;
 
-/** Compares values that may be absent. */
-export const isSameValue = (a: MaybeJson, b: MaybeJson): boolean =>
-  a === undefined || b === undefined ? a === b : isSameJsonValue(a, b);
-
 /** Returns undefined if there are no entries. */
 function toFields(entries: readonly (readonly [string, Inverse | undefined])[]): Inverse | undefined {
   const fields: Record<string, Inverse> = {};
@@ -43,7 +39,7 @@ export const inverseOf = (original: MaybeJson, changed: MaybeJson): Inverse | un
 
 function inverseOfValue(original: MaybeJson, changed: MaybeJson): Inverse | undefined {
   if (!hasFields(original) || !hasFields(changed))
-    return isSameValue(original, changed) ? undefined : original === undefined ? {} : { value: original };
+    return isSameJsonValue(original, changed) ? undefined : original === undefined ? {} : { value: original };
   return toFields([
     ...Object.entries(original).map(
       ([name, value], position) =>
@@ -191,7 +187,7 @@ export function rebaseInverse(
     const mayBeRestored =
       (parts.overwritten !== undefined || mayBeMovedBack) &&
       (textOf(before)?.length ?? 0) + growth === textOf(after)?.length;
-    if (mayBeRestored && isSameValue(applyInverse(inverse, before), after))
+    if (mayBeRestored && isSameJsonValue(applyInverse(inverse, before), after))
       return { overwritten: inverse, conflicts: [] };
     return { ...parts, conflicts: conflicts.length > 0 ? [''] : [], ...(write && { conflictOffsets: conflicts }) };
   }
@@ -249,9 +245,9 @@ class Rebase {
         overwritten: toFields(parts.map(({ name, overwritten }) => [name, overwritten])),
       };
     }
-    if (written.length === 0 && isSameValue(before, after)) return { remaining: inverse };
+    if (written.length === 0 && isSameJsonValue(before, after)) return { remaining: inverse };
     const original = applyInverse(inverse, before);
-    if (isSameValue(original, after)) return { overwritten: inverse };
+    if (isSameJsonValue(original, after)) return { overwritten: inverse };
     const isList = isJsonArray(original) && isJsonArray(before) && isJsonArray(after);
     const list = isList && written.every(({ length }) => length > 0) && this.#splitList(original, write as Write<List>);
     if (list) return list;

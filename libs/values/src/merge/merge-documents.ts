@@ -53,7 +53,7 @@ export function mergeDocuments(base: MaybeJson, parent: MaybeJson, derived: Mayb
     permanentValue: MaybeJson,
     pointer: string,
   ): MaybeJson => {
-    if (isSame(ids, value, before)) return parentValue;
+    if (ids.isSame(value, before)) return parentValue;
     if (
       isJsonObject(before) &&
       isJsonObject(parentValue) &&
@@ -65,15 +65,15 @@ export function mergeDocuments(base: MaybeJson, parent: MaybeJson, derived: Mayb
         const [baseField, parentField, derivedField, permanentField] = [before, parentValue, value, permanentValue].map(
           (object) => fieldOf(object, name),
         );
-        const mergesFields = hasFields(permanentField) && !isSame(ids, parentField, derivedField);
+        const mergesFields = hasFields(permanentField) && !ids.isSame(parentField, derivedField);
         const mergeBase = mergesFields ? mergeBaseOf(baseField, parentField, derivedField) : baseField;
         const result = merge(mergeBase, parentField, derivedField, permanentField, appendToken(pointer, name));
         if (result !== undefined) setOwnField(merged, name, result);
       }
       return merged;
     }
-    const matchesParent = isSame(ids, value, parentValue);
-    if (matchesParent || !isSame(ids, parentValue, before))
+    const matchesParent = ids.isSame(value, parentValue);
+    if (matchesParent || !ids.isSame(parentValue, before))
       (matchesParent ? ended : kept).push({ pointer, value, parentValue });
     return matchesParent ? parentValue : value;
   };
@@ -99,7 +99,7 @@ export function overridesIn(base: MaybeJson, derived: MaybeJson): readonly Overr
   const ids = new StructuralIds();
   const overrides: Override[] = [];
   const compare = (parentValue: MaybeJson, value: MaybeJson, pointer: string): void => {
-    if (isSame(ids, value, parentValue)) return;
+    if (ids.isSame(value, parentValue)) return;
     if (isJsonObject(parentValue) && isJsonObject(value) && isSameKind(parentValue, value))
       for (const name of namesOf(parentValue, value))
         compare(getOwnField(parentValue, name), getOwnField(value, name), appendToken(pointer, name));
@@ -116,10 +116,6 @@ function kindOf(object: JsonObject): 'object' | 'secret' | 'template' {
 
 /** A secret reference or a template must not gain the fields of an object, or an object become one by losing them. */
 const isSameKind = (...objects: readonly JsonObject[]): boolean => new Set(objects.map(kindOf)).size === 1;
-
-/** Ignores field order. Numbers are compared as written. */
-const isSame = (ids: StructuralIds, a: MaybeJson, b: MaybeJson): boolean =>
-  a === undefined || b === undefined ? a === b : ids.idOf(a) === ids.idOf(b);
 
 const namesOf = (...objects: readonly JsonObject[]): Iterable<string> =>
   new Set(objects.flatMap((object) => Object.keys(object)));

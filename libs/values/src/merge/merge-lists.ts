@@ -1,7 +1,7 @@
 import { alignItems } from '../diff/item-alignment';
 import { StructuralIds } from '../diff/structural-ids';
 import { isJsonArray, isJsonObject } from '../json/json-value';
-import type { JsonObject, JsonValue } from '../json/json-value';
+import type { JsonObject } from '../json/json-value';
 import type { MaybeJson } from './merge-documents';
 
 /** An entry that both sides changed. */
@@ -36,8 +36,6 @@ const isObjectList = (value: MaybeJson): value is Entries =>
 export function mergeLists(base: MaybeJson, theirs: MaybeJson, mine: MaybeJson): MergedList | undefined {
   if (!isObjectList(base) || !isObjectList(theirs) || !isObjectList(mine)) return undefined;
   const ids = new StructuralIds();
-  const isSame = (a: JsonValue | undefined, b: JsonValue | undefined): boolean =>
-    a === undefined || b === undefined ? a === b : ids.idOf(a) === ids.idOf(b);
   const [theirEdits, myEdits] = [theirs, mine].map((side) => trackEdits(ids, base, side)) as [ListEdits, ListEdits];
   const added = new Set([...theirEdits.added.values()].flat().map((entry) => ids.idOf(entry)));
   if ([...myEdits.added.values()].flat().some((entry) => added.has(ids.idOf(entry)))) return undefined;
@@ -47,9 +45,9 @@ export function mergeLists(base: MaybeJson, theirs: MaybeJson, mine: MaybeJson):
     items.push(...(theirEdits.added.get(index) ?? []), ...(myEdits.added.get(index) ?? []));
     const [baseEntry, theirEntry, myEntry] = [base[index], theirEdits.baseEntries[index], myEdits.baseEntries[index]];
     if (baseEntry === undefined) break;
-    const isUnchangedByThem = isSame(theirEntry, baseEntry);
+    const isUnchangedByThem = ids.isSame(theirEntry, baseEntry);
     const entry = isUnchangedByThem ? myEntry : theirEntry;
-    if (!isUnchangedByThem && !isSame(myEntry, baseEntry) && !isSame(myEntry, theirEntry)) {
+    if (!isUnchangedByThem && !ids.isSame(myEntry, baseEntry) && !ids.isSame(myEntry, theirEntry)) {
       if (theirEntry === undefined || myEntry === undefined) return undefined;
       conflicts.push({ index: items.length, base: baseEntry, theirs: theirEntry, mine: myEntry });
     }

@@ -1,6 +1,7 @@
+import { Backoff } from '@config-guardian/values';
 import type { AgentLog } from '../agent-log';
 import { Wakeup } from '../wakeup';
-import { Backoff, sleep, formatSeconds } from '../backoff';
+import { sleep, formatSeconds } from '../delays';
 
 /** A reaction to a change: sending a signal, running a command or restarting the service. */
 export interface ReloadAction {

@@ -1,4 +1,4 @@
-import { patchesForReplacement, shorten } from '@config-guardian/values';
+import { formatCount, patchesForReplacement, shorten } from '@config-guardian/values';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { isPolicyError } from '../../api/policy-errors';
@@ -11,7 +11,6 @@ import { approvalHint, applyOrOpenRequest, isApprovalError } from '../change-req
 import type { RequestDraft } from '../change-requests/open-request';
 import type { Context } from '../shared/command';
 import { abortCommand, exitCodes } from '../../terminal/command-error';
-import { formatCount } from '../shared/output';
 import { loadProjectLabels } from '../projects/project-labels';
 import { requireOneRollout } from '../change-requests/stages/start-rollout';
 

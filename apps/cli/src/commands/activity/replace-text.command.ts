@@ -1,11 +1,12 @@
 import type { Command } from 'commander';
+import { formatCount } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
 import { withChangeOptions } from '../change-requests/change-options';
 import { shortId } from '../change-requests/change-request';
 import { formatTime } from '../../terminal/time-arguments';
 import { defineCommand, withContext } from '../shared/command';
-import { formatCount, formatShortValue } from '../shared/output';
+import { formatShortValue } from '../shared/output';
 import { hangingIndent } from '../../terminal/terminal-text';
 import { placeholderNames } from '../shared/templates';
 import { applyProposal } from './proposal';

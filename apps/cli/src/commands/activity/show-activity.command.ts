@@ -1,9 +1,9 @@
 import { Option } from 'commander';
 import type { Command } from 'commander';
+import { formatCount } from '@config-guardian/values';
 import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
 import type { Api, Query } from '../../api/api';
 import { defineCommand, withContext, parsePositiveInteger } from '../shared/command';
-import { formatCount } from '../shared/output';
 import { hangingIndent } from '../../terminal/terminal-text';
 import { describePreviewedChange } from '../shared/describe-changes';
 import { shortId } from '../change-requests/change-request';

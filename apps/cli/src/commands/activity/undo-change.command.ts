@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { pluralize } from '@config-guardian/values';
 import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
 import { withChangeOptions } from '../change-requests/change-options';
 import { defineCommand, withContext, parsePositiveInteger } from '../shared/command';
@@ -36,7 +37,7 @@ async function undoChange(context: Context, change: number, options: Confirmable
   const projectLabelOf = await loadProjectLabels(context.api, [...items, ...leftAlone]);
   const inProject = (id: string): string => (projectLabelOf ? ` in ${projectLabelOf(id)}` : '');
   for (const { projectId, key, pointer, reason, lines = [] } of leftAlone) {
-    const lineList = lines.length === 0 ? '' : ` (${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')})`;
+    const lineList = lines.length === 0 ? '' : ` (${pluralize(lines.length, 'line')} ${lines.join(', ')})`;
     context.out.message(
       `Leaving ${key}${pointer && `#${pointer}`}${lineList}${inProject(projectId)} alone: ${reasons[reason]}.`,
     );

@@ -1,4 +1,4 @@
-import { shorten } from '@config-guardian/values';
+import { formatCount, shorten } from '@config-guardian/values';
 import { ApiError } from '../../api/api-error';
 import type { InputError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
@@ -214,7 +214,7 @@ function describeOpened(request: ChangeRequestDetails, targetFlags: string): rea
       ...(request.isLive ? [`To end it early, run: cg requests expire ${id}${targetFlags}`] : []),
       ...splitNotes,
     ];
-  const approvals = approvalsNeeded === 1 ? '1 approval' : `${approvalsNeeded} approvals`;
+  const approvals = formatCount(approvalsNeeded, 'approval');
   const nextStep =
     approvalsNeeded > 0
       ? `It needs ${approvals}: cg approve ${id}`

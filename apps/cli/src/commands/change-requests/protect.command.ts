@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
+import { formatCount } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Api } from '../../api/api';
 import { defineCommand, withContext, parsePositiveInteger } from '../shared/command';
@@ -95,7 +96,7 @@ async function removeProtection(api: Api, project: Project, projectLabel: string
 }
 
 function describeProtection(projectLabel: string, { approvals, undoHours, emergency }: Protection): string {
-  const required = approvals === 1 ? '1 approval' : `${approvals} approvals`;
+  const required = formatCount(approvals, 'approval');
   const undo =
     undoHours === 0
       ? 'Undoing a change also requires approval.'

@@ -3,7 +3,14 @@ import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { formatOfFileName, isSameJsonValue, mergeDocuments, mergeTextContents, textOf } from '@config-guardian/values';
+import {
+  formatOfFileName,
+  isSameJsonValue,
+  mergeDocuments,
+  mergeTextContents,
+  pluralize,
+  textOf,
+} from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { ApiError } from '../../api/api-error';
@@ -181,7 +188,7 @@ function mergeConcurrentChange(current: StoredConfig, original: StoredConfig, ed
   if (text) {
     const lines = text.conflicts.map(({ line }) => line);
     if (lines.length === 0) return text.content;
-    return abortWithConflict(`${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')} of ${key}`);
+    return abortWithConflict(`${pluralize(lines.length, 'line')} ${lines.join(', ')} of ${key}`);
   }
   // The response does not say which values are temporary, so any added object may be.
   const permanent = current.until ? null : current.content;

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { isSameJsonValue } from '@config-guardian/values';
+import { formatCount, isSameJsonValue } from '@config-guardian/values';
 import { applyProposal } from '../activity/proposal';
 import type { ConfirmableOptions, Proposal } from '../activity/proposal';
 import type { ApiSchemas } from '../../api/api-schemas';
@@ -10,7 +10,6 @@ import type { ChangesetItem } from '../change-requests/open-request';
 import { defineCommand, asOfOption, withContext, parsePositiveInteger } from '../shared/command';
 import type { Context } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
-import { formatCount } from '../shared/output';
 import { remindToPromote } from '../shared/sibling-environments';
 import type { Project } from '../../api/find-project';
 import { removalLabels } from '../shared/removed-content';

@@ -1,12 +1,12 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { Option } from 'commander';
+import { formatCount } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { defineCommand, parseDurationMs, withContext, parsePositiveInteger } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
-import { formatCount } from '../shared/output';
 import { escapeControls, hangingIndent } from '../../terminal/terminal-text';
 import type { Project } from '../../api/find-project';
 import { requireKey } from '../../api/config-path';

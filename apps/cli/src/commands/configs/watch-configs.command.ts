@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Command } from 'commander';
-import { isSameJsonValue, jsonText, parseStored, findSecretReferences } from '@config-guardian/values';
+import { findSecretReferences, formatCount, isSameJsonValue, jsonText, parseStored } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { yamlText } from '@config-guardian/values/yaml';
 import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
@@ -8,7 +8,6 @@ import { ApiError } from '../../api/api-error';
 import { ConnectionError } from '../../api/send-request';
 import { defineCommand, withContext } from '../shared/command';
 import type { Output } from '../shared/output';
-import { formatCount } from '../shared/output';
 import { requireKey } from '../../api/config-path';
 import { changesBetween, describeInOneLine } from '../shared/describe-changes';
 

@@ -1,10 +1,9 @@
-import { isSameJsonValue, tokensOf, valueAt } from '@config-guardian/values';
+import { formatCount, isSameJsonValue, tokensOf, valueAt } from '@config-guardian/values';
 import type { Command } from 'commander';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Context } from '../shared/command';
 import { defineCommand, withContext } from '../shared/command';
 import type { Output } from '../shared/output';
-import { formatCount } from '../shared/output';
 import { configUrlPath } from '../shared/stored-config';
 import { describeInstances, countBaseInstances, previewDeletion } from '../deletions/deletion-preview';
 import { remindToPromote } from '../shared/sibling-environments';

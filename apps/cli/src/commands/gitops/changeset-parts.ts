@@ -1,4 +1,4 @@
-import { jsonText } from '@config-guardian/values';
+import { formatCount, jsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { errorMessage, isDirectWriteError } from '../../api/policy-errors';
 import type { ChangeOptions } from '../change-requests/change-options';
@@ -7,7 +7,6 @@ import type { ChangesetItem } from '../change-requests/open-request';
 import { isApprovalError } from '../change-requests/open-request';
 import { abortCommand, CommandError } from '../../terminal/command-error';
 import type { Output } from '../shared/output';
-import { formatCount } from '../shared/output';
 import { toLines } from '../../terminal/terminal-text';
 import type { Project } from '../../api/find-project';
 import type { Step } from './plan';

@@ -1,12 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isSameJsonValue } from '@config-guardian/values';
+import { formatCount, isSameJsonValue } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Context } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
-import { formatCount } from '../shared/output';
 import { FormatError } from '../../files/file-format';
 import { readConfigFile } from '../../files/file-formats';
 import type { Project } from '../../api/find-project';

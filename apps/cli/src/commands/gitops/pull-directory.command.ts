@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
+import { formatCount } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { Option } from 'commander';
 import type { Context } from '../shared/command';
 import { defineCommand, asOfOption, withContext } from '../shared/command';
-import { formatCount } from '../shared/output';
 import { abortCommand } from '../../terminal/command-error';
 import type { Lines } from '../../terminal/terminal-text';
 import { hangingIndent, toLines } from '../../terminal/terminal-text';

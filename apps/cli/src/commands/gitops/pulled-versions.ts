@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isJsonArray, isJsonObject, jsonText, getOwnField, parseStored } from '@config-guardian/values';
+import { jsonText, parseStored, sortedJsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { abortCommand } from '../../terminal/command-error';
@@ -285,12 +285,5 @@ function readStateFile(file: string): StateFile {
 
 /** The hash does not depend on field order. */
 function hashOf(value: JsonValue): string {
-  return createHash('sha256').update(canonicalJson(value)).digest('base64url');
-}
-
-function canonicalJson(value: JsonValue): string {
-  if (isJsonArray(value)) return `[${value.map(canonicalJson).join()}]`;
-  if (!isJsonObject(value)) return jsonText(value);
-  const names = Object.keys(value).sort();
-  return `{${names.map((name) => `${JSON.stringify(name)}:${canonicalJson(getOwnField(value, name) ?? null)}`).join()}}`;
+  return createHash('sha256').update(sortedJsonText(value)).digest('base64url');
 }

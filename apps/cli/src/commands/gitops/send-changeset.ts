@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { referencedSecretName, tokensOf, valueAt } from '@config-guardian/values';
+import { formatCount, referencedSecretName, tokensOf, valueAt } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { InputError } from '../../api/api-error';
@@ -7,7 +7,6 @@ import type { ApiSchemas } from '../../api/api-schemas';
 import { errorMessage, isDirectWriteError } from '../../api/policy-errors';
 import type { ChangesetItem } from '../change-requests/open-request';
 import { abortCommand } from '../../terminal/command-error';
-import { formatCount } from '../shared/output';
 import { findSchema } from '../configs/find-schema';
 import { decodeConfigFile, fileFormats } from '../../files/file-formats';
 import { yamlFile } from '../../files/yaml-file';

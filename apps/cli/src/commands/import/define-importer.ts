@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
+import { formatCount } from '@config-guardian/values';
 import type { Context } from '../shared/command';
 import { withContext } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
-import { formatCount } from '../shared/output';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { FormatError } from '../../files/file-format';
 import { parseConfigFile, parseDirectory } from '../gitops/local-configs';

@@ -1,13 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { InvalidArgumentError } from 'commander';
-import { isJsonArray, isJsonObject, jsonText, parseStored } from '@config-guardian/values';
+import { formatCount, isJsonArray, isJsonObject, jsonText, parseStored } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { ConfigSet } from '@config-guardian/protocols';
 import { sendRequest } from '../../api/send-request';
 import { resolveAccess, resolveServer } from '../../api/access';
 import type { Context } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
-import { formatCount } from '../shared/output';
 import { readConfigs } from '../shared/stored-config';
 import { readDirectory, valueLike } from '../gitops/local-configs';
 import type { Project } from '../../api/find-project';

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { pluralize } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { promptFor, readLine, requireConfirmation } from '../../terminal/prompt';
 import { shortId } from '../change-requests/change-request';
@@ -76,7 +77,7 @@ async function readValueToFind(): Promise<string> {
 }
 
 const formatVersions = (versions: readonly number[]): string =>
-  `${versions.length === 1 ? 'version' : 'versions'} ${versions.join(', ')}`;
+  `${pluralize(versions.length, 'version')} ${versions.join(', ')}`;
 
 const projectLabelOf = ({ projectId, projectName, environment }: Copy): string =>
   environment === null ? (projectName ?? projectId) : `${projectName}/${environment}`;

@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
 import { InvalidArgumentError } from 'commander';
+import { formatCount } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { requireConfirmation } from '../../terminal/prompt';
 import { defineCommand, defineGroup, parsePositiveInteger, withContext } from '../shared/command';
 import type { Context } from '../shared/command';
-import { formatCount } from '../shared/output';
 import { allEnvironmentsOption, changeEach, environmentsBelow } from '../shared/sibling-environments';
 import type { Project } from '../../api/find-project';
 import { findProject } from '../../api/find-project';

@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
+import { formatCount } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { shortId } from '../change-requests/change-request';
 import { defineCommand, withContext } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
-import { formatCount } from '../shared/output';
 import type { Output } from '../shared/output';
 import { allEnvironmentsOption, changeEach, environmentsBelow } from '../shared/sibling-environments';
 import { findProject } from '../../api/find-project';

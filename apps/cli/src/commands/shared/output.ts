@@ -96,9 +96,6 @@ export class Output {
   }
 }
 
-/** Pluralizes a count: `1 config`, `2 configs`. */
-export const formatCount = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
-
 /** Formats a value on one line, truncated. */
 export const formatShortValue = (value: JsonValue | undefined): string =>
   truncate(jsonText(value ?? null), maxLengthOf(value));

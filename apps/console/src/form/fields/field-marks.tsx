@@ -1,4 +1,4 @@
-import { isSameValue, isJsonObject, jsonText, pointerOf } from '@config-guardian/values';
+import { isJsonObject, isSameJsonValue, jsonText, pointerOf } from '@config-guardian/values';
 import type { MaybeJson } from '@config-guardian/values';
 import { Link } from '@tanstack/react-router';
 import type { MouseEvent } from 'react';
@@ -36,7 +36,7 @@ export function FieldMarks({ path, label, json, isGroup = false }: AnnotatedFiel
   const pointer = pointerOf(path);
   const isHere = (other: string): boolean => (isGroup ? other === pointer : isWithin(other, pointer));
   const published = valueAtPath(annotations.published, path);
-  const equalsDraft = (value: MaybeJson): boolean => isSameValue(value, json && exactValueOf(json));
+  const equalsDraft = (value: MaybeJson): boolean => isSameJsonValue(value, json && exactValueOf(json));
   // A new object is marked once, instead of in each of its fields.
   const isInNewObject = path.length > 0 && !isJsonObject(valueAtPath(annotations.published, path.slice(0, -1)));
   const isEdited = !isInNewObject && (isGroup ? !isJsonObject(published) : !equalsDraft(published));

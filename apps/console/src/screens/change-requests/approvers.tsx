@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Fragment, useState } from 'react';
 import type { ReactNode } from 'react';
+import { formatCount } from '@config-guardian/values';
 import type { ChangeRequest } from '../../api/change-requests';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
@@ -99,7 +100,7 @@ function Requirement({ project, isExpanded }: { readonly project: ProjectApprove
       <Person id={id} name={name} />
     </b>
   ));
-  if (unnamed > 0) choices.push(unnamed === 1 ? '1 other member' : `${unnamed} other members`);
+  if (unnamed > 0) choices.push(formatCount(unnamed, 'other member'));
   if (administratorCount > 0)
     choices.push(administratorCount === 1 ? 'a system administrator' : `${administratorCount} system administrators`);
   const lastSeparator = missing === 1 ? ' or ' : ' and ';

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { formatCount } from '@config-guardian/values';
 import { api, dataOf } from '../../api/client';
 import { cluster, currentUserQuery } from '../../api/queries';
 import { useChange } from '../../api/use-change';
@@ -29,7 +30,7 @@ export function ClusterScreen() {
         data &&
         (data.leaderId === null
           ? `Connected to ${data.nodeId}, which has no leader and cannot accept writes. If this persists, check the other nodes, or their PostgreSQL if they share one. This list may be incomplete.`
-          : `Connected to ${data.nodeId}. Leader: ${data.leaderId === data.nodeId ? 'this node' : data.leaderId}. The cluster has ${data.members.length} ${data.members.length === 1 ? 'node' : 'nodes'}.`)
+          : `Connected to ${data.nodeId}. Leader: ${data.leaderId === data.nodeId ? 'this node' : data.leaderId}. The cluster has ${formatCount(data.members.length, 'node')}.`)
       }
     >
       <QueryView query={clusterQuery}>

@@ -3,6 +3,7 @@ import { useDisclosure, useHotkeys } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { lazy, memo, Suspense } from 'react';
+import { formatCount } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/client';
 import { projectPermissionsQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
@@ -15,7 +16,6 @@ import { goToFirstError } from '../../form/errors/first-error';
 import '../../form/form.css';
 import { ImportButton, importInto } from '../../import/import-button';
 import { templateIn } from '../../json/secret-references';
-import { formatApprovals } from '../../publishing/request-notices';
 import { useProtection } from '../../publishing/use-protection';
 import { SecretsProvider } from '../../secrets/secrets-provider';
 import { useAreInstancesLoaded } from '../../shell/connected-instances';
@@ -220,7 +220,9 @@ const ConfigActions = memo(function ConfigActions(props: Omit<ConfigEditorProps,
 const ConfigSummary = memo(function ConfigSummary({ current }: { current: ApiSchemas['ConfigDto'] }) {
   const { schemaId, schemaName, version, updatedAt, updatedBy, updatedByName } = current;
   const { approvals, safeguards } = useProtection(current.projectId);
-  const requirements = [approvals > 0 && formatApprovals(approvals), safeguards?.stages && 'a rollout'].filter(Boolean);
+  const requirements = [approvals > 0 && formatCount(approvals, 'approval'), safeguards?.stages && 'a rollout'].filter(
+    Boolean,
+  );
   return (
     <>
       Version {version} by <Person id={updatedBy} name={updatedByName} />, <RelativeTime time={updatedAt} />

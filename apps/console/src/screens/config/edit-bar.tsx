@@ -1,5 +1,6 @@
 import { ActionIcon, Button, Group, Tooltip } from '@mantine/core';
 import { useId } from 'react';
+import { formatCount } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/client';
 import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../document/edit-session';
@@ -24,8 +25,6 @@ interface EditBarProps {
   /** Jumps to the first error. */
   readonly onGoToError: () => void;
 }
-
-const pluralize = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /**
  * The bar below the editor. It shows the number of changes and errors, and has the button that opens the review
@@ -83,12 +82,12 @@ export function EditBar({
         </Tooltip>
       </Group>
       <span role="status" className="edit-bar-state" id={`${id}-state`}>
-        {changes === undefined ? 'Invalid JSON' : isUnchanged ? disabledReason : pluralize(changes.length, 'change')}
+        {changes === undefined ? 'Invalid JSON' : isUnchanged ? disabledReason : formatCount(changes.length, 'change')}
         {errors.length > 0 && (
           <>
             {', '}
             <button type="button" className="link error" onClick={onGoToError}>
-              {pluralize(errors.length, 'error')}
+              {formatCount(errors.length, 'error')}
             </button>
           </>
         )}

@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { memo, use, useState } from 'react';
+import { formatCount } from '@config-guardian/values';
 import { allFieldsQuery } from '../../api/values';
 import type { ValueField, ValueRow } from '../../api/values';
 import type { Draft } from '../../document/drafts';
@@ -67,7 +68,7 @@ export const ConfigRows = memo(({ row, drafts }: { row: ValueRow; drafts: readon
 
 const summarize = (row: ValueRow, countsFields: boolean): string =>
   [
-    countsFields && `${row.fieldCount} ${row.fieldCount === 1 ? 'field' : 'fields'}`,
+    countsFields && formatCount(row.fieldCount, 'field'),
     row.differingCount > 0 &&
       (isSingleValue(row) ? 'differs' : `${row.differingCount} ${row.differingCount === 1 ? 'differs' : 'differ'}`),
     row.schemaDiffers && 'schemas differ',

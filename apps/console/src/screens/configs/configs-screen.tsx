@@ -3,6 +3,7 @@ import { useMediaQuery } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useParams, useSearch } from '@tanstack/react-router';
 import { lazy, Suspense, useDeferredValue, useEffect, useState } from 'react';
+import { formatCount, pluralize } from '@config-guardian/values';
 import { currentUserQuery, environmentsQuery, projectPermissionsQuery, queryClient } from '../../api/queries';
 import { valuesRevisionQuery } from '../../api/values';
 import type { ValueColumn, ValuesFilter } from '../../api/values';
@@ -127,9 +128,7 @@ function FilteredTable({ projectId, readable, openDialog }: Pick<TableScope, 'pr
       {drafts.length > 0 && (
         // The bar is shown below the table, but precedes it so that Tab reaches it without passing every row.
         <div className="drafts-bar" role="region" aria-label="Drafts">
-          <span role="status">
-            {drafts.length} unpublished {drafts.length === 1 ? 'draft' : 'drafts'}
-          </span>
+          <span role="status">{formatCount(drafts.length, 'unpublished draft')}</span>
           {hasEnvironments &&
             readable
               .filter(({ id }) => drafts.some((draft) => draft.projectId === id))
@@ -152,7 +151,7 @@ function FilteredTable({ projectId, readable, openDialog }: Pick<TableScope, 'pr
             <div aria-busy={list.isPlaceholderData}>
               <div className="values-legend">
                 <span>
-                  {page.total.toLocaleString('en')} {page.total === 1 ? 'config' : 'configs'}
+                  {page.total.toLocaleString('en')} {pluralize(page.total, 'config')}
                   {page.filter.differing && ' compared'}
                 </span>
                 {pages.some(({ hasAllMarks }) => !hasAllMarks) && (

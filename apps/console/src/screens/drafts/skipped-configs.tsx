@@ -1,6 +1,7 @@
 import { Alert, Checkbox } from '@mantine/core';
 import { useState } from 'react';
 import type { ReactNode } from 'react';
+import { formatCount } from '@config-guardian/values';
 import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';
 
@@ -16,7 +17,7 @@ export function SkippedConfigs({ keys = [], children }: SkippedConfigsProps) {
   const [acceptedNames, setAcceptedNames] = useState('');
   if (keys.length === 0) return children;
   const names = keys.join(', ');
-  const title = `${keys.length === 1 ? '1 config' : `${keys.length} configs`} cannot be rolled back`;
+  const title = `${formatCount(keys.length, 'config')} cannot be rolled back`;
   return (
     <>
       <Alert color="orange" icon={<Icon name="alert" />} title={title}>

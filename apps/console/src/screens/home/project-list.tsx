@@ -1,5 +1,6 @@
 import { useInfiniteQuery, useQueries } from '@tanstack/react-query';
 import { Link, useNavigate } from '@tanstack/react-router';
+import { formatCount } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/client';
 import { lastChangesQuery, overviewQuery } from '../../api/overview';
 import { byStage, EnvironmentBadge, environmentNameOf, listedNameOf } from '../../ui/environment';
@@ -136,7 +137,7 @@ function Services({ status, showsEnvironment }: { status: Status; showsEnvironme
       )}
       {instanceCount > 0 ? (
         <>
-          {instanceCount} {instanceCount === 1 ? 'instance' : 'instances'} of <UserText>{apps.join(', ')}</UserText>
+          {formatCount(instanceCount, 'instance')} of <UserText>{apps.join(', ')}</UserText>
           {appCount > apps.length && ` and ${appCount - apps.length} more`}
         </>
       ) : (

@@ -1,6 +1,7 @@
 import { Alert, Button, Checkbox, Group, Modal, Stack, Text } from '@mantine/core';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
+import { pluralize } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
@@ -27,7 +28,7 @@ const dryRunQuery = (config: DraftKey, versions: readonly number[]) =>
   });
 
 const formatVersions = (versions: readonly number[]): string =>
-  `${versions.length === 1 ? 'version' : 'versions'} ${versions.join(', ')}`;
+  `${pluralize(versions.length, 'version')} ${versions.join(', ')}`;
 
 interface EraseDialogProps {
   readonly config: DraftKey;

@@ -1,5 +1,6 @@
 import { Title } from '@mantine/core';
 import { useState } from 'react';
+import { formatCount } from '@config-guardian/values';
 import { isActive } from '../../api/rollouts';
 import type { Rollout } from '../../api/rollouts';
 import { revealBidiControls, UserText } from '../../ui/user-text';
@@ -109,7 +110,7 @@ export function InstanceGrids({ rollout }: { readonly rollout: Rollout }) {
       {apps.length === 0 && <p>No connected instance takes part at the moment.</p>}
       {bystanderCount > 0 && (
         <details className="bystanders">
-          <summary>{bystanderCount === 1 ? '1 instance' : `${bystanderCount} instances`} cannot take part</summary>
+          <summary>{formatCount(bystanderCount, 'instance')} cannot take part</summary>
           <p className="hint">
             Older clients, clients that poll, and agents without a child process or a health check keep the published
             values. They switch together when the rollout finishes.

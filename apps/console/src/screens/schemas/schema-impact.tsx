@@ -2,6 +2,7 @@ import { Alert, Loader } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
+import { formatCount } from '@config-guardian/values';
 import { api, dataOf } from '../../api/client';
 import { JsonText } from '../../json/json-text';
 import { formatPointer } from '../../json/pointer-labels';
@@ -23,7 +24,7 @@ function summarizeImpact(invalidCount: number, checkedCount: number): string {
 
 /** For configs that the user cannot access, only the count is known. */
 const describeInaccessibleConfigs = (count: number): string =>
-  `This schema is used by ${count === 1 ? '1 config' : `${count} configs`} that you cannot access, so you can ` +
+  `This schema is used by ${formatCount(count, 'config')} that you cannot access, so you can ` +
   'only loosen it. Any other change needs a system administrator.';
 
 interface SchemaImpactProps {

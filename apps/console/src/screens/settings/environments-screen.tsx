@@ -2,6 +2,7 @@ import { Button, Group, Modal } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
+import { formatCount } from '@config-guardian/values';
 import { projectProtectionQuery } from '../../api/change-requests';
 import { projectPermissionsQuery } from '../../api/queries';
 import { safeguardsQuery } from '../../api/rollouts';
@@ -88,7 +89,7 @@ function EnvironmentRow({ project }: { project: Project }) {
           {({ approvals }) => (
             <TextLink to="/projects/$projectId/protection" params={{ projectId }} className="place-name">
               {approvals > 0 && <Icon name="protection" size={15} />}
-              {approvals === 0 ? 'Not protected' : `${approvals} ${approvals === 1 ? 'approval' : 'approvals'}`}
+              {approvals === 0 ? 'Not protected' : formatCount(approvals, 'approval')}
             </TextLink>
           )}
         </QueryView>

@@ -3,10 +3,11 @@ import { JsonText } from '@config-guardian/values';
 import { In } from 'typeorm';
 import type { EntityManager } from 'typeorm';
 import { setImmediate } from 'node:timers/promises';
+import { diffContents } from '../../content/configs/diff/text-diff';
+import { contentJobs } from '../changesets/content-jobs';
 import { ChangesetItemEntity } from '../changesets/tables/changeset-item.entity';
 import { ChangesetWriter } from '../changesets/changeset-writer';
 import { isUnchangedSince, lastVersionOf } from '../changesets/changeset.rules';
-import { ContentWorker } from '../changesets/content-worker';
 import { isTextGuard, replacementPatch } from '../changesets/patches/patch-content';
 import { projectsVisibleTo } from '../changesets/visible-projects';
 import type { VisibleProjects } from '../changesets/visible-projects';
@@ -96,7 +97,6 @@ export class ChangeRequestReader {
     private readonly history: History,
     private readonly configHistory: ConfigHistory,
     private readonly contents: ChangeRequestContents,
-    private readonly worker: ContentWorker,
     private readonly writer: ChangesetWriter,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes' | 'maxDepth'>,
   ) {}
@@ -177,7 +177,7 @@ export class ChangeRequestReader {
       const shownPatch = preview && isTextGuard(item.guards) ? replacementPatch(preview.content) : patch;
       const changes = mark.contentRemoved
         ? new JsonText('[]')
-        : await this.configHistory.diffContents(before?.content ?? null, content, budget.remaining);
+        : await diffContents(before?.content ?? null, content, budget.remaining);
       budget.spend([changes, new JsonText(content ?? 'null'), new JsonText(shownPatch ?? 'null')]);
       const schema = schemaId === null ? undefined : state.of(schemas).get(schemaId);
       // A secret rotation does not make the item outdated.
@@ -214,13 +214,13 @@ export class ChangeRequestReader {
     if (!row) return undefined;
     const content = state.of(configs).get(projectId, key)?.content ?? null;
     const isShared = temporaryValuesOf(state, row).length > 1;
-    const paths = await this.worker.run('findOwnedPaths', { inverse: row.inverse, content, isShared });
+    const paths = await contentJobs.findOwnedPaths({ inverse: row.inverse, content, isShared });
     return { paths, schema: row.schemaId !== null };
   }
 
   /** Returns undefined if the patch does not fit the current content. */
   async #preview(item: RequestItemEntity, changeRequest: ChangeRequestEntity, { content, version }: ConfigEntity) {
-    const result = await this.worker.run('patchContent', {
+    const result = await contentJobs.patchContent({
       content,
       patch: item.patch ?? '',
       maxDepth: this.settings.maxDepth,

@@ -11,7 +11,7 @@ import type { InputError } from '../../common/problems/rejected';
 import { ConfigHistory } from '../../content/configs/history/config-history';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
-import { TextMerge } from '../environments/merge/text-merge';
+import { runMerge } from '../environments/merge/merge-reply';
 import { hasTemplates } from '../../content/secret-values/secret.rules';
 import { templatesIn } from '../../content/secret-values/templates';
 import { baseVersionField, toChangeInput } from './change-request-contents';
@@ -25,7 +25,6 @@ export class ChangeRequestRebaser {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: ConfigHistory,
-    private readonly textMerge: TextMerge,
     private readonly validator: ItemValidator,
   ) {}
 
@@ -109,7 +108,7 @@ export class ChangeRequestRebaser {
       expectedVersion === 0 ? undefined : await this.history.revision(projectId, key, expectedVersion, context);
     // The schema of a deleted config is no base for its re-creation.
     const base = revision?.content === null ? undefined : revision;
-    const { content: mergedContent, kept } = await this.textMerge.merge({
+    const { content: mergedContent, kept } = await runMerge({
       base: base?.content ?? null,
       parent: current.content,
       current: content,

@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { JsonText } from '@config-guardian/values';
 import type { EntityManager } from 'typeorm';
-import { ContentWorker } from '../changesets/content-worker';
+import { contentJobs } from '../changesets/content-jobs';
 import { Rejected } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
@@ -28,7 +28,6 @@ export class InvalidItems {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly validator: ChangeValidator,
-    private readonly worker: ContentWorker,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxDepth'>,
   ) {}
 
@@ -60,7 +59,7 @@ export class InvalidItems {
         maxDepth: this.settings.maxDepth,
         guards: guardsOf(item, changeRequest),
       };
-    const result = input ? await this.worker.run('patchContent', input) : item;
+    const result = input ? await contentJobs.patchContent(input) : item;
     // A patch that does not fit is reported as outdated.
     if ('error' in result || result.content === null || schemaId === null) return false;
     try {

@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { isUnchangedSince } from '../changesets/changeset.rules';
-import { ContentWorker } from '../changesets/content-worker';
+import { contentJobs } from '../changesets/content-jobs';
 import { maxPublishDelayMs } from '../changesets/publication.rules';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
@@ -35,7 +35,6 @@ const updateHint = 'Update it before publishing.';
 export class OutdatedItems {
   constructor(
     private readonly consensus: ConsensusService,
-    private readonly worker: ContentWorker,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxDepth'>,
   ) {}
 
@@ -60,7 +59,7 @@ export class OutdatedItems {
     const current = state.of(configs).get(projectId, key);
     if (reason !== undefined || !current || isUnchanged) return reason;
     const guarding = { isScheduled: changeRequest.publishAt !== null, expected: guards };
-    const result = await this.worker.run('patchContent', {
+    const result = await contentJobs.patchContent({
       content: current.content,
       patch,
       maxDepth: this.settings.maxDepth,
@@ -86,7 +85,7 @@ export class OutdatedItems {
     for (let offset = 0; publishAt !== null; offset++) {
       const [write] = await transaction.query<EmergencyWrite[]>(emergencyWritesSql, [projectId, key, index, offset]);
       if (!write) break;
-      const [path] = await this.worker.run('findOverlaps', {
+      const [path] = await contentJobs.findOverlaps({
         before: write.before ?? 'null',
         after: write.after ?? 'null',
         namedPaths: JSON.parse(write.paths) as readonly string[],

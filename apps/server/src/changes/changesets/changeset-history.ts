@@ -12,7 +12,7 @@ import { ResponseBudget } from '../../common/http/pagination/response-budget';
 import { reject } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
-import { ConfigHistory } from '../../content/configs/history/config-history';
+import { diffContents } from '../../content/configs/diff/text-diff';
 import { ConfigRevisionEntity } from '../../content/configs/tables/config-revision.entity';
 import { plainDataMarkOf } from '../../content/configs/plain-data-mark';
 import type { PlainDataMark } from '../../content/configs/plain-data-mark';
@@ -109,7 +109,6 @@ export class ChangesetHistory {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
-    private readonly configHistory: ConfigHistory,
     @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
@@ -148,7 +147,7 @@ export class ChangesetHistory {
       const mark = removalMarkOf(after, before);
       const changes = mark.contentRemoved
         ? new JsonText('[]')
-        : await this.configHistory.diffContents(before?.content ?? null, after?.content ?? null, budget.remaining);
+        : await diffContents(before?.content ?? null, after?.content ?? null, budget.remaining);
       budget.spend(changes);
       const { state } = this.consensus;
       const previousSchema = before && namedSchema(state, before);

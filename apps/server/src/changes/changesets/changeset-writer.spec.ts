@@ -3,10 +3,8 @@ import { addConfig, addSchema, aConfigMachine } from '../../../../../test/suppor
 import { aConsensus, aContext } from '../../../../../test/support/consensus';
 import type { Settings } from '../../common/settings/settings';
 import type { ChangeValidator, ConfigName, SerializedContent } from '../../content/configs/change-validator';
-import type { ConfigHistory } from '../../content/configs/history/config-history';
 import type { ChangeInput } from './change-input';
 import { ChangesetWriter } from './changeset-writer';
-import type { ContentWorker } from './content-worker';
 import type { ExpiryWarnings } from './warnings/expiry-warnings';
 import { ItemValidator } from './item-validator';
 import type { PatchQueue } from './patches/patch-queue';
@@ -36,16 +34,14 @@ describe('ChangesetWriter', () => {
       },
     } as unknown as ChangeValidator;
     const { consensus } = aConsensus(machine);
-    const itemValidator = new ItemValidator(consensus, validator, {} as ContentWorker, {} as Settings);
+    const itemValidator = new ItemValidator(consensus, validator, {} as Settings);
     const writer = new ChangesetWriter(
       consensus,
       itemValidator,
       {} as PatchQueue,
       {} as PendingChanges,
-      {} as ConfigHistory,
       {} as Settings,
       {} as ExpiryWarnings,
-      {} as ContentWorker,
     );
 
     let [turns, isWritten] = [0, false];

@@ -2,6 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import { JsonText } from '@config-guardian/values';
+import { diffContents } from '../../content/configs/diff/text-diff';
 import { previewPolicy, toChangesetFields, toCommandFields } from '../../content/write-gate/change-intent';
 import type { IntentInput } from '../../content/write-gate/change-intent';
 import type { ChangeIntent } from '../../content/write-gate/change-intent.rules';
@@ -12,7 +13,6 @@ import { Rejected, reject } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import type { SerializedContent } from '../../content/configs/change-validator';
-import { ConfigHistory } from '../../content/configs/history/config-history';
 import { configs } from '../../content/configs/tables/configs.table';
 import { plainDataMarkOf } from '../../content/configs/plain-data-mark';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -33,7 +33,7 @@ import {
 } from './changeset.rules';
 import type { ChangesetItem, PinnedItem } from './changeset.rules';
 import { applyChangeset, applyChangesetV2 } from './commands/apply-changeset.command';
-import { ContentWorker } from './content-worker';
+import { contentJobs } from './content-jobs';
 import { targetSchema } from './dry-run-item';
 import type { SimulatedItem, DryRunItem, SizedDryRunItem } from './dry-run-item';
 import { ExpiryWarnings } from './warnings/expiry-warnings';
@@ -70,10 +70,8 @@ export class ChangesetWriter {
     private readonly validator: ItemValidator,
     private readonly patches: PatchQueue,
     private readonly pending: PendingChanges,
-    private readonly history: ConfigHistory,
     @Inject(SETTINGS) private readonly settings: Settings,
     private readonly expiryWarnings: ExpiryWarnings,
-    private readonly worker: ContentWorker,
   ) {}
 
   /** Applies all items atomically. For a retried request, the result has only `id` and `index`. */
@@ -243,7 +241,7 @@ export class ChangesetWriter {
     try {
       const simulated = await (simulation ?? this.simulate(item, context));
       const { content, version, currentContent, bytes, newSchema = schema, sizeRejection, rejection } = simulated;
-      const changes = await this.history.diffContents(currentContent, content, budget.remaining);
+      const changes = await diffContents(currentContent, content, budget.remaining);
       const errors = [sizeRejection, rejection].flatMap((each) => (each ? errorsAt(pointer, each) : []));
       const warnings =
         version === previousVersion
@@ -269,7 +267,7 @@ export class ChangesetWriter {
     budget: ResponseBudget,
   ): Promise<Pick<DryRunItem, 'springWarnings'>> {
     if (content === null || !hasFlatNames(content)) return {};
-    const warnings = await this.worker.run('findSpringWarnings', { key, content });
+    const warnings = await contentJobs.findSpringWarnings({ key, content });
     if (warnings.length === 0) return {};
     return { springWarnings: budget.trySpend(warnings) ? warnings : [`${key} has duplicate Spring properties.`] };
   }

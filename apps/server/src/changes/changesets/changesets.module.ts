@@ -2,7 +2,6 @@ import { Module } from '@nestjs/common';
 import { ConfigsModule } from '../../content/configs/configs.module';
 import { ChangesetHistory } from './changeset-history';
 import { ChangesetWriter } from './changeset-writer';
-import { ContentWorker } from './content-worker';
 import { ItemValidator } from './item-validator';
 import { PatchQueue } from './patches/patch-queue';
 import { ExpiryWarnings } from './warnings/expiry-warnings';
@@ -11,23 +10,7 @@ import { PendingChanges } from './warnings/pending-changes';
 /** Validates and writes changesets. Their routes are in `changeset-api/`, because they also need undo plans. */
 @Module({
   imports: [ConfigsModule],
-  providers: [
-    ChangesetWriter,
-    ChangesetHistory,
-    ContentWorker,
-    ItemValidator,
-    ExpiryWarnings,
-    PatchQueue,
-    PendingChanges,
-  ],
-  exports: [
-    ChangesetWriter,
-    ChangesetHistory,
-    ContentWorker,
-    ItemValidator,
-    ExpiryWarnings,
-    PatchQueue,
-    PendingChanges,
-  ],
+  providers: [ChangesetWriter, ChangesetHistory, ItemValidator, ExpiryWarnings, PatchQueue, PendingChanges],
+  exports: [ChangesetWriter, ChangesetHistory, ItemValidator, ExpiryWarnings, PatchQueue, PendingChanges],
 })
 export class ChangesetsModule {}

@@ -15,7 +15,7 @@ import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { ChangeInput } from './change-input';
 import { requireExpectedVersion, requireValidBaseVersion } from './changeset.rules';
 import type { ChangesetItem, PinnedItem } from './changeset.rules';
-import { ContentWorker } from './content-worker';
+import { contentJobs } from './content-jobs';
 
 /** Validates one requested change against the current state, and turns it into an item of a command. */
 @Injectable()
@@ -23,7 +23,6 @@ export class ItemValidator {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly validator: ChangeValidator,
-    private readonly worker: ContentWorker,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxDepth'>,
   ) {}
 
@@ -104,7 +103,7 @@ export class ItemValidator {
     const current = requireConfig(state, item.projectId, item.key);
     const patch = jsonText(item.patch);
     const input = { content: current.content, patch, maxDepth: this.settings.maxDepth, guards: item.guards };
-    const result = await this.worker.run('patchContent', input);
+    const result = await contentJobs.patchContent(input);
     if ('error' in result) return reject(result.code, { errors: [result.error] });
     const earlier = state.of(temporaryChanges).get(item.projectId, item.key);
     if (earlier && result.content === current.content && !item.guards?.isScheduled)

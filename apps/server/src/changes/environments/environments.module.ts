@@ -3,7 +3,6 @@ import { ChangesetApiModule } from '../changeset-api/changeset-api.module';
 import { ConfigsModule } from '../../content/configs/configs.module';
 import { EnvironmentsController } from './environments.controller';
 import { EnvironmentsService } from './environments.service';
-import { TextMerge } from './merge/text-merge';
 import { PromotedChanges } from './promoted-changes';
 import { PromotionsController } from './promotions.controller';
 import { PromotionsService } from './promotions.service';
@@ -12,7 +11,7 @@ import { SourceOverrides } from './source-overrides';
 @Module({
   imports: [ConfigsModule, ChangesetApiModule],
   controllers: [EnvironmentsController, PromotionsController],
-  providers: [EnvironmentsService, PromotedChanges, PromotionsService, SourceOverrides, TextMerge],
-  exports: [PromotionsService, TextMerge],
+  providers: [EnvironmentsService, PromotedChanges, PromotionsService, SourceOverrides],
+  exports: [PromotionsService],
 })
 export class EnvironmentsModule {}

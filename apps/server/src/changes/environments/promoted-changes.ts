@@ -5,8 +5,8 @@ import { JsonText } from '@config-guardian/values';
 import { inBatches } from '../../common/batches';
 import type { ProjectVersionLookup } from '../../content/configs/history/config-versions';
 import { ConfigVersions } from '../../content/configs/history/config-versions';
+import { runMerge } from './merge/merge-reply';
 import type { OverrideText } from './merge/merge-texts';
-import { TextMerge } from './merge/text-merge';
 import type { PlannedConfig } from './promotion-plan';
 
 /**
@@ -26,10 +26,7 @@ const batchLimits = { items: 100, size: 4 * 1024 ** 2 } as const;
 /** Computes the changes of a promotion, one config at a time. */
 @Injectable()
 export class PromotedChanges {
-  constructor(
-    private readonly versions: ConfigVersions,
-    private readonly textMerge: TextMerge,
-  ) {}
+  constructor(private readonly versions: ConfigVersions) {}
 
   /** Yields the same changes on every call, because the plan refers to immutable versions. */
   async *compute(
@@ -72,7 +69,7 @@ export class PromotedChanges {
     }
     if (sourceContent === baseContent && (sourceContent === null || source?.schemaId === base?.schemaId))
       return noChange;
-    const { content, kept, ended } = await this.textMerge.merge({
+    const { content, kept, ended } = await runMerge({
       base: baseContent,
       parent: sourceContent,
       current: current.content,

@@ -12,7 +12,6 @@ import type { ConfigVersions } from '../../content/configs/history/config-versio
 import type { ConfigRevisionEntity } from '../../content/configs/tables/config-revision.entity';
 import { configRevisions, configs } from '../../content/configs/tables/configs.table';
 import { createEnvironment } from './commands/create-environment.command';
-import { mergeTexts } from './merge/merge-texts';
 import type { OverrideText } from './merge/merge-texts';
 import { PromotedChanges } from './promoted-changes';
 import { planPromotion } from './promotion-plan';
@@ -159,7 +158,7 @@ class RealSystem {
   readonly #history: ConfigRevisionEntity[] = [];
   #changesets = 0;
 
-  constructor(private readonly merge: typeof mergeTexts) {
+  constructor() {
     addSchema(this.machine, 's');
     for (const environmentId of environments) {
       const environment = { projectId: 'p1', environmentId, name: environmentId, description: null };
@@ -196,8 +195,7 @@ class RealSystem {
     const plan = await planPromotion(this.machine.state, promotion);
     const read: ConfigVersions['read'] = async () => (key, version) =>
       version === null ? null : (this.revision('parent', key, version) ?? null);
-    const merge = async (request: Parameters<typeof mergeTexts>[0]) => this.merge(request);
-    const changes = new PromotedChanges({ read } as ConfigVersions, { merge } as never);
+    const changes = new PromotedChanges({ read } as ConfigVersions);
     const items: ChangeInput[] = [];
     const report: Record<keyof PromotionReport, ReportedOverride[]> = { kept: [], ended: [] };
     for await (const { key, change, kept, ended } of changes.compute(plan, promotion)) {
@@ -262,9 +260,9 @@ async function perform(system: RealSystem, model: Model, action: Step): Promise<
 const sequences = fc.array(step, { maxLength: 40, size: 'max' });
 
 /** The property: after every update, deletion, rollback and promotion, the implementation agrees with the model. */
-const matchesModel = (merge: typeof mergeTexts) =>
+const matchesModel = () =>
   fc.asyncProperty(sequences, async (steps) => {
-    const [system, model] = [new RealSystem(merge), new Model()];
+    const [system, model] = [new RealSystem(), new Model()];
     for (const action of steps) {
       await perform(system, model, action);
       for (const project of projects) {
@@ -283,5 +281,5 @@ const matchesModel = (merge: typeof mergeTexts) =>
 
 describe('promotion', () => {
   it('matches the model after any sequence of updates, deletions, rollbacks and promotions', () =>
-    fc.assert(matchesModel(mergeTexts), { numRuns: cases(20) }));
+    fc.assert(matchesModel(), { numRuns: cases(20) }));
 });

@@ -25,9 +25,9 @@ import { environments } from '../../access/projects/projects.table';
 import { projectRole } from '../../access/roles/roles.permissions';
 import { createEnvironment } from './commands/create-environment.command';
 import { parseExpectedConfigs, parseIncludedOverrides, planExpected } from './expected-configs';
+import { runMerge } from './merge/merge-reply';
 import { toOverrideView } from './merge/merge-texts';
 import type { OverrideView } from './merge/merge-texts';
-import { TextMerge } from './merge/text-merge';
 import { OverrideReport } from './override-report';
 import type { ConfigOverride } from './override-report';
 import { PromotedChanges } from './promoted-changes';
@@ -65,7 +65,6 @@ export class PromotionsService {
     private readonly promotedChanges: PromotedChanges,
     private readonly sourceOverrides: SourceOverrides,
     private readonly versions: ConfigVersions,
-    private readonly textMerge: TextMerge,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
@@ -153,7 +152,7 @@ export class PromotionsService {
     const base = versions(key, baseVersion)?.content ?? null;
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     budget.spend([new JsonText(content), new JsonText(base ?? 'null')]);
-    const { kept } = await this.textMerge.merge({ base, current: content, maxBytes: budget.remaining });
+    const { kept } = await runMerge({ base, current: content, maxBytes: budget.remaining });
     return mapInSlices(kept, toOverrideView);
   }
 

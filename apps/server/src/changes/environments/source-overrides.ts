@@ -19,8 +19,8 @@ import { hasSameContentAs } from '../../content/configs/config.rules';
 import { configBases, configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { isTargetUnchanged } from './expected-configs';
+import { runMerge } from './merge/merge-reply';
 import { isAtOrBelow } from './merge/merge-texts';
-import { TextMerge } from './merge/text-merge';
 import { OverrideReport } from './override-report';
 import type { ConfigOverride } from './override-report';
 import { PromotedChanges } from './promoted-changes';
@@ -43,7 +43,6 @@ export class SourceOverrides {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly versions: ConfigVersions,
-    private readonly textMerge: TextMerge,
     private readonly promotedChanges: PromotedChanges,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
@@ -76,7 +75,7 @@ export class SourceOverrides {
         await slicer.next();
         const base = versions(key, baseVersion)?.content ?? null;
         if (base === current) continue;
-        const { kept } = await this.textMerge.merge({ base, current, maxBytes: this.settings.maxResponseBytes });
+        const { kept } = await runMerge({ base, current, maxBytes: this.settings.maxResponseBytes });
         const included = include.filter((override) => override.key === key);
         const left = kept.filter(({ pointer }) => !included.some((other) => isAtOrBelow(pointer, other.pointer)));
         await report.add(key, left, []);
@@ -143,7 +142,7 @@ export class SourceOverrides {
 
     const maxBytes = this.settings.maxResponseBytes;
     const take = overrides.map(({ pointer }) => pointer);
-    const merged = await this.textMerge.merge({ base: base?.content ?? null, current: source.content, take, maxBytes });
+    const merged = await runMerge({ base: base?.content ?? null, current: source.content, take, maxBytes });
     for (const override of overrides)
       if (!merged.kept.some(({ pointer, combines }) => combines || isAtOrBelow(pointer, override.pointer))) {
         const path = shorten(`${key}#${override.pointer}`, maxQuotedLength);

@@ -11,7 +11,7 @@ import {
 import type { PatchStep } from '@config-guardian/values';
 import { changeRequestsOf } from '../../content/write-gate/change-request.rules';
 import { changeRequests, temporaryValues } from '../../content/write-gate/tables/change-request.table';
-import { ContentWorker } from '../changesets/content-worker';
+import { contentJobs } from '../changesets/content-jobs';
 import { isTextGuard } from '../changesets/patches/patch-content';
 import type { RequestContext } from '../../common/http/request-context';
 import { SETTINGS } from '../../common/settings/settings';
@@ -44,7 +44,6 @@ export class ReturningMatches {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
-    private readonly worker: ContentWorker,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxContentBytes' | 'maxDepth'>,
   ) {}
 
@@ -108,7 +107,7 @@ export class ReturningMatches {
   ): Promise<string | null> {
     if (patch === null) return content;
     if (current === null || !isTextGuard(guards)) return valuesWrittenBy(patch);
-    const merged = await this.worker.run('patchContent', {
+    const merged = await contentJobs.patchContent({
       content: (await this.#replace(current, replacement)) ?? current,
       patch,
       maxDepth: this.settings.maxDepth,

@@ -5,7 +5,7 @@ import { ErrorList } from '../../common/problems/input-errors';
 import type { InputError } from '../../common/problems/rejected';
 import { Rejected, reject } from '../../common/problems/rejected';
 import { keyPattern } from '../../content/configs/config.rules';
-import { largeBodyParser, largeBodyBytes } from '../../common/json/large-body-parser';
+import { readLargeBody, largeBodyBytes } from '../../common/json/large-body-parser';
 import { maxVersion } from '../../content/schemas/expected-version';
 import type { FilePart } from './file-part';
 
@@ -70,7 +70,7 @@ async function parsePart({ path, text, position }: FilePart, limits: ParseLimits
     // A config entry has the same shape as a request body, so a large entry is parsed by the worker that parses large
     // bodies, and its content stays text.
     const isLongConfig = path.length === 2 && path[0] === 'configs' && text.length >= largeBodyBytes;
-    if (isLongConfig) return (await largeBodyParser.read({ bytes: Buffer.from(text), ...limits })) as JsonValue;
+    if (isLongConfig) return (await readLargeBody({ bytes: Buffer.from(text), ...limits })) as JsonValue;
     return parseReceived(text, limits);
   } catch (error) {
     if (error instanceof Rejected && error.code === 'malformed-json') assertValidSyntax(text, position);

@@ -3,18 +3,10 @@ import { cases } from '../../../../../test/support/cases';
 import { jsonTexts } from '../../../../../test/support/json-texts';
 import { MalformedJson } from '@config-guardian/values';
 import { Rejected } from '../../common/problems/rejected';
+import { stopJobThreads } from '../../common/threads/jobs';
 import { splitFile } from './file-parts';
-import type { RetainedAnchor } from './yaml-messages';
-import { handleYamlRequest } from './yaml-messages';
-import type { YamlThread } from './yaml-thread';
 
-/** Runs the YAML worker's code inline, without starting a thread. */
-const thread = {
-  read: (mappings: readonly string[], anchors: readonly RetainedAnchor[], maxAnchorChars: number) => {
-    const reply = handleYamlRequest({ kind: 'read', mappings, anchors, maxAnchorChars });
-    return Promise.resolve(reply.kind === 'read' ? reply.mappings : []);
-  },
-} as unknown as YamlThread;
+afterAll(stopJobThreads);
 
 async function* inChunks(text: string, size: number): AsyncGenerator<string, void> {
   for (let at = 0; at < text.length; at += size) yield text.slice(at, at + size);
@@ -22,7 +14,7 @@ async function* inChunks(text: string, size: number): AsyncGenerator<string, voi
 
 async function read(text: string, size = 7, type = ''): Promise<readonly (readonly [string, string, number])[]> {
   const parts: [string, string, number][] = [];
-  for await (const { path, text: value, position } of splitFile(inChunks(text, size), type, thread))
+  for await (const { path, text: value, position } of splitFile(inChunks(text, size), type))
     parts.push([path.join(' / '), value, position.line]);
   return parts;
 }
@@ -46,7 +38,7 @@ it.each([
     yield prefix;
     for (const chunk = filler.repeat(1024 ** 2); ; chunksRead++) yield chunk;
   }
-  await expect(splitFile(endless(), '', thread).next()).rejects.toMatchObject({
+  await expect(splitFile(endless(), '').next()).rejects.toMatchObject({
     message: expect.stringMatching(message),
   });
   expect(chunksRead).toBeLessThan(40);

@@ -2,7 +2,6 @@ import { reject } from '../../common/problems/rejected';
 import type { FilePart } from './file-part';
 import { jsonParts } from './json-parts';
 import { yamlParts } from './yaml-parts';
-import type { YamlThread } from './yaml-thread';
 
 /** Enough text to detect the format. */
 const sniffLength = 200;
@@ -14,11 +13,7 @@ const yamlStart = /^(?:#|---|%YAML|(["']?)[\w-]+\1[ \t]*:(?:\s|$))/;
  * Splits a file into its parts (see `FilePart`). The format is detected from the content. If that is ambiguous,
  * `mediaType` decides.
  */
-export async function* splitFile(
-  chunks: AsyncIterable<string>,
-  mediaType: string,
-  thread: YamlThread,
-): AsyncGenerator<FilePart, void> {
+export async function* splitFile(chunks: AsyncIterable<string>, mediaType: string): AsyncGenerator<FilePart, void> {
   const rest = chunks[Symbol.asyncIterator]();
   let head = '';
   while (head.trimStart().length < sniffLength) {
@@ -29,7 +24,7 @@ export async function* splitFile(
   }
   if (head.trim() === '') reject('malformed-file', 'The file is empty.');
   const allChunks = { [Symbol.asyncIterator]: () => prepend(head, rest) };
-  yield* isYaml(head.trimStart(), mediaType) ? yamlParts(allChunks, thread) : jsonParts(allChunks);
+  yield* isYaml(head.trimStart(), mediaType) ? yamlParts(allChunks) : jsonParts(allChunks);
 }
 
 const isYaml = (text: string, mediaType: string): boolean =>

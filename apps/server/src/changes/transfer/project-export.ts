@@ -11,8 +11,7 @@ import { closureOf } from '../../content/schemas/schema.rules';
 import { hasTemplates } from '../../content/secret-values/secret.rules';
 import type { FileFormat, ProjectFile } from './project-file';
 import { jsonFile, yamlFile } from './project-file';
-import type { YamlEntry } from './yaml-messages';
-import { YamlThread } from './yaml-thread';
+import type { YamlEntry } from './yaml-jobs';
 
 const contentTypes: Readonly<Record<FileFormat, string>> = {
   json: 'application/json; charset=utf-8',
@@ -22,10 +21,7 @@ const contentTypes: Readonly<Record<FileFormat, string>> = {
 /** Streams a project's configs as a file suitable for version control. */
 @Injectable()
 export class ProjectExport {
-  constructor(
-    private readonly consensus: ConsensusService,
-    private readonly yaml: YamlThread,
-  ) {}
+  constructor(private readonly consensus: ConsensusService) {}
 
   /** The response keeps streaming after this returns. A later error can only abort it. */
   send(projectId: string, prefix: string, format: FileFormat, response: Response): void {
@@ -40,7 +36,7 @@ export class ProjectExport {
       'X-Config-Index': String(appliedIndex),
     });
     if (response.req.method === 'HEAD') return void response.end();
-    const text = format === 'json' ? jsonFile(file) : yamlFile(file, this.yaml);
+    const text = format === 'json' ? jsonFile(file) : yamlFile(file);
     // Errors are ignored: either the client has disconnected, or it can tell that the file is truncated.
     pipeline(Readable.from(text), response, () => undefined);
   }

@@ -1,8 +1,8 @@
 import { TimeSlicer } from '../../common/time-slicer';
 import { indentedChunks } from '@config-guardian/values';
 import { isTooDeepToIndent } from './indentation';
-import type { YamlEntry } from './yaml-messages';
-import type { YamlThread } from './yaml-thread';
+import { writeYamlEntries } from './yaml-jobs';
+import type { YamlEntry } from './yaml-jobs';
 
 /** The contents of an export file, in order. */
 export interface ProjectFile {
@@ -41,11 +41,8 @@ export async function* jsonFile({ project, ...sections }: ProjectFile): AsyncGen
   yield '\n}\n';
 }
 
-export async function* yamlFile(
-  { project, ...sections }: ProjectFile,
-  thread: YamlThread,
-): AsyncGenerator<string, void> {
-  const [head = ''] = await thread.write([['project', JSON.stringify(project)]]);
+export async function* yamlFile({ project, ...sections }: ProjectFile): AsyncGenerator<string, void> {
+  const [head = ''] = await writeYamlEntries([['project', JSON.stringify(project)]]);
   yield `format: 1\n${head}`;
   for (const [section, entries] of Object.entries(sections)) {
     let [batch, characters, isEmpty] = [[] as YamlEntry[], 0, true];
@@ -55,10 +52,10 @@ export async function* yamlFile(
       batch.push(entry);
       characters += entry[1].length;
       if (characters < chunkChars) continue;
-      yield (await thread.write(batch, yamlEntryIndent)).join('');
+      yield (await writeYamlEntries(batch, yamlEntryIndent)).join('');
       [batch, characters] = [[], 0];
     }
     if (isEmpty) yield `${section}: {}\n`;
-    else yield (await thread.write(batch, yamlEntryIndent)).join('');
+    else yield (await writeYamlEntries(batch, yamlEntryIndent)).join('');
   }
 }

@@ -39,7 +39,6 @@ import type { MissingSchema } from './missing-schemas';
 import { ReceivedFile } from './received-file';
 import { SpooledConfigs } from './spooled-configs';
 import type { ImportQuery } from './transfer.dto';
-import { YamlThread } from './yaml-thread';
 
 export interface ImportResponse {
   /** Only in a dry run: whether the import would currently succeed. */
@@ -71,7 +70,6 @@ export class ProjectImport {
     private readonly series: ChangesetSeries,
     private readonly requests: ChangeRequestsService,
     private readonly spool: Spool,
-    private readonly yaml: YamlThread,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxDepth'>,
   ) {}
 
@@ -111,7 +109,7 @@ export class ProjectImport {
     const schemas = new FileSchemas(() => this.consensus.state);
     const timeSlicer = new TimeSlicer();
     try {
-      const parts = splitFile(file.text(), headers['content-type'] ?? '', this.yaml);
+      const parts = splitFile(file.text(), headers['content-type'] ?? '');
       // The content is nested one level deep in its config entry.
       for await (const entry of parseEntries(parts, { maxDepth: this.settings.maxDepth, outerLevels: 1 })) {
         if (entry.kind === 'schema') schemas.add(entry.name, entry.content, this.checks.schemaText(entry.content));

@@ -1,4 +1,4 @@
-import { parseStored, StructuralIds } from '@config-guardian/values';
+import { isSameJsonValue, parseStored } from '@config-guardian/values';
 
 /** An order-independent checksum. Different checksums prove that two texts have different values. */
 function checksum(text: string): number {
@@ -14,6 +14,5 @@ function checksum(text: string): number {
 export function isSameValue(a: string, b: string): boolean {
   if (a === b) return true;
   if (a.length !== b.length || checksum(a) !== checksum(b)) return false;
-  const ids = new StructuralIds();
-  return ids.idOf(parseStored(a)) === ids.idOf(parseStored(b));
+  return isSameJsonValue(parseStored(a), parseStored(b));
 }

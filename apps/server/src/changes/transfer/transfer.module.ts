@@ -7,11 +7,10 @@ import { MissingSchemas } from './missing-schemas';
 import { ProjectExport } from './project-export';
 import { ProjectImport } from './project-import';
 import { TransferController } from './transfer.controller';
-import { YamlThread } from './yaml-thread';
 
 @Module({
   imports: [ChangesetApiModule, ChangeRequestsModule, SchemasModule, SecretValuesModule],
   controllers: [TransferController],
-  providers: [MissingSchemas, ProjectExport, ProjectImport, YamlThread],
+  providers: [MissingSchemas, ProjectExport, ProjectImport],
 })
 export class TransferModule {}

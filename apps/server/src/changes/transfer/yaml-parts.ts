@@ -1,8 +1,8 @@
 import { canonicalText, isJsonObject, parseStored } from '@config-guardian/values';
 import { reject } from '../../common/problems/rejected';
 import { type FilePart, maxPartChars, sections } from './file-part';
-import type { RetainedAnchor } from './yaml-messages';
-import type { YamlThread } from './yaml-thread';
+import { readYamlMappings } from './yaml-jobs';
+import type { RetainedAnchor } from './yaml-jobs';
 
 /** Limits the total size of anchored values, which are held in memory while the file is read. */
 const maxAnchorChars = 16 * 1024 ** 2;
@@ -55,13 +55,17 @@ const batchChars = 64 * 1024;
  * Splits streaming YAML into its parts (see `FilePart`), based on indentation. Rejects with `malformed-file` and the
  * line of the error.
  */
-export async function* yamlParts(chunks: AsyncIterable<string>, thread: YamlThread): AsyncGenerator<FilePart, void> {
+export async function* yamlParts(chunks: AsyncIterable<string>): AsyncGenerator<FilePart, void> {
   const anchors = new YamlAnchors();
   const file = { lines: 0 };
   let [batch, characters] = [[] as Mapping[], 0];
   async function* parseBatch(): AsyncGenerator<FilePart, void> {
     const texts = batch.map(({ text }) => text);
-    const parsed = await thread.read(texts, anchors.referencedBy(texts), anchors.remainingChars);
+    const parsed = await readYamlMappings({
+      mappings: texts,
+      anchors: anchors.referencedBy(texts),
+      maxAnchorChars: anchors.remainingChars,
+    });
     for (const [index, mapping] of parsed.entries()) {
       const { section, line } = batch[index] as Mapping;
       if ('line' in mapping)

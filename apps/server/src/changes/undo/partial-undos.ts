@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { formatCount } from '@config-guardian/values';
 import type { RequestContext } from '../../common/http/request-context';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -76,7 +77,7 @@ export class PartialUndos {
       },
     );
     if (remainingConfigs === 0) return undefined;
-    const remainder = remainingConfigs === 1 ? '1 other config' : `${remainingConfigs} other configs`;
+    const remainder = formatCount(remainingConfigs, 'other config');
     const message = `This undoes only part of the approved change "${title}", which stays in ${remainder}. No reviewer has approved that combination.`;
     return { changesetId, title, remainingConfigs, message };
   }

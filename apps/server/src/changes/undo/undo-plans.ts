@@ -21,13 +21,13 @@ import { History } from '../../storage/consensus/history';
 import { environmentOf } from '../../access/projects/environment.rules';
 import { projects } from '../../access/projects/projects.table';
 import type { ChangeInput } from '../changesets/change-input';
+import { contentJobs } from '../changesets/content-jobs';
 import { changeToState, currentStateOf, isSameState } from './change-to-state';
 import type { VersionedConfigState } from './change-to-state';
 import { ChangesetHistory } from '../changesets/changeset-history';
 import type { ItemWithRevisions } from '../changesets/changeset-history';
 import type { UndoneChange } from '../changesets/changeset-payload';
 import { isUnchangedSince } from '../changesets/changeset.rules';
-import { ContentWorker } from '../changesets/content-worker';
 import { tryEach } from '../changesets/item-errors';
 import { projectsVisibleTo } from '../changesets/visible-projects';
 import { requireNotRemoved } from '../../content/configs/removed-versions.rules';
@@ -77,7 +77,6 @@ export class UndoPlans {
     private readonly history: History,
     private readonly changesets: ChangesetHistory,
     private readonly versions: ConfigVersions,
-    private readonly worker: ContentWorker,
   ) {}
 
   /** Loads a change by its log index or changeset ID. Items in deleted projects are left out. */
@@ -216,7 +215,7 @@ export class UndoPlans {
       current.baseVersion === owned.promotedVersion
         ? undefined
         : await this.#loadBase(owned, owned.baseVersion, current);
-    const { target, valueCount } = await this.worker.run('planExpiry', { owned, current, base, only });
+    const { target, valueCount } = await contentJobs.planExpiry({ owned, current, base, only });
     const planned = {
       releases: owned.requestId,
       ...(isUnchangedSince(state, owned, owned.version) && { isExactUndo: true }),
@@ -255,7 +254,7 @@ export class UndoPlans {
     // Undoing a promotion brings back the old base's values on purpose.
     const base =
       before.baseVersion === after.baseVersion ? await this.#loadBase(item, before.baseVersion, current) : undefined;
-    const { target, leftAlone, restores } = await this.worker.run('planUndo', {
+    const { target, leftAlone, restores } = await contentJobs.planUndo({
       before,
       after,
       current,

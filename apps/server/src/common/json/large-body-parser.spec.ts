@@ -2,12 +2,14 @@ import fc from 'fast-check';
 import { JsonText, jsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { Rejected } from '../problems/rejected';
+import { stopJobThreads } from '../threads/jobs';
 import { splitBody } from './body-parts';
-import { LargeBodyParser } from './large-body-parser';
+import { readLargeBody } from './large-body-parser';
 import { readBody } from './read-body';
 
-const parser = new LargeBodyParser();
-const read = (text: string, maxDepth = 10) => parser.read({ bytes: Buffer.from(text), maxDepth });
+afterAll(stopJobThreads);
+
+const read = (text: string, maxDepth = 10) => readLargeBody({ bytes: Buffer.from(text), maxDepth });
 
 describe('a large body', () => {
   it('parses to the same values as a small one, with contents left as JSON text', async () => {

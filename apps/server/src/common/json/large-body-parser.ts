@@ -1,41 +1,40 @@
 import { JsonText, setOwnField } from '@config-guardian/values';
 import { Rejected, reject } from '../problems/rejected';
-import { toPoolRejection } from '../threads/pool-rejection';
-import { workerEntry } from '../threads/worker-entry';
-import { JobLimitError, WorkerPool } from '../threads/worker-pool';
+import { defineJobs } from '../threads/jobs';
+import { JobLimitError } from '../threads/worker-pool';
 import { TimeSlicer } from '../time-slicer';
+import { splitBody } from './body-parts';
 import type { BodyParts, ListPart, ReadBodyRequest } from './body-parts';
-import type { ReadBodyReply } from './body.worker';
+import { readBody } from './read-body';
 
 /** Parsing a body of this size can take tens of milliseconds. Larger bodies are parsed on a worker thread. */
 export const largeBodyBytes = 64 * 1024;
 
-const parseLimitMs = 10_000;
-const poolOptions = { size: 1, wallLimitMs: 20_000, maxWaiting: 64, maxHeapMb: 512 };
+const jobOptions = { cpuLimitMs: 10_000, wallLimitMs: 20_000, maxWaiting: 64, alwaysUsesThread: true };
+const jobs = defineJobs(__filename, { readParts }, jobOptions);
 
 /**
  * Parses large bodies on a worker thread, because an object with 100,000 fields takes hundreds of milliseconds.
  * Contents are returned as `JsonText`; code that needs the value of a large one also runs on a worker thread.
+ * Rejects with the same problems as `readBody`, or with `overloaded`.
  */
-export class LargeBodyParser {
-  readonly #pool = new WorkerPool<ReadBodyRequest, ReadBodyReply>({
-    entry: workerEntry(__dirname, 'body.worker'),
-    ...poolOptions,
+export async function readLargeBody(request: ReadBodyRequest): Promise<unknown> {
+  const reply = await jobs.readParts(request).catch((error: unknown) => {
+    if (!(error instanceof JobLimitError)) throw error;
+    return reject('payload-too-large', `Parsing the request body was aborted: ${error.reason}.`);
   });
-
-  /** Rejects with the same problems as `readBody`, or with `overloaded`. */
-  async read(request: ReadBodyRequest): Promise<unknown> {
-    const reply = await this.#pool.run(request, [parseLimitMs]).catch((error: unknown) => {
-      if (error instanceof JobLimitError)
-        return reject('payload-too-large', `Parsing the request body was aborted: ${error.reason}.`);
-      throw toPoolRejection(error);
-    });
-    if (reply.kind === 'rejected') throw new Rejected(reply.code, reply.detail);
-    return assembleBody(reply.parts);
-  }
+  return 'parts' in reply ? assembleBody(reply.parts) : reject(reply.code, reply.detail);
 }
 
-export const largeBodyParser = new LargeBodyParser();
+/** Returns a rejection as data, because throwing it would terminate the thread. */
+function readParts(request: ReadBodyRequest): { readonly parts: BodyParts } | Pick<Rejected, 'code' | 'detail'> {
+  try {
+    return { parts: splitBody(readBody(request)) };
+  } catch (error) {
+    if (error instanceof Rejected) return { code: error.code, detail: error.detail };
+    throw error;
+  }
+}
 
 async function assembleBody(parts: BodyParts): Promise<unknown> {
   if (parts === null) return [];

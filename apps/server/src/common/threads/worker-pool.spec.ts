@@ -4,7 +4,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import threads from 'node:worker_threads';
 import { eventually } from '../../../../../test/support/eventually';
 import { workerEntry } from './worker-entry';
-import { JobLimitError, JobStarvedError, PoolFullError, WorkerPool } from './worker-pool';
+import { JobLimitError, JobStarvedError, PoolOverloadedError, WorkerPool } from './worker-pool';
 
 /** Milliseconds of CPU time per phase. Negative values sleep instead, and Infinity exhausts memory. */
 type Job = readonly number[];
@@ -69,7 +69,7 @@ describe('WorkerPool', () => {
     const strictPool = createPool(300);
     await expect(runShortJob(strictPool)).resolves.toBe(1);
     const starvedJob = expect(strictPool.run([-60_000], [60_000])).rejects.toThrow(JobStarvedError);
-    const queuedJob = expect(strictPool.run([1], [60_000])).rejects.toThrow(PoolFullError);
+    const queuedJob = expect(strictPool.run([1], [60_000])).rejects.toThrow(PoolOverloadedError);
     jest.spyOn(threads, 'Worker').mockImplementation(createWorker);
     await Promise.all([starvedJob, queuedJob]);
     jest.restoreAllMocks();

@@ -1,4 +1,5 @@
 import { Worker } from 'node:worker_threads';
+import { Rejected } from '../problems/rejected';
 import { ThreadClock } from './thread-clock';
 import type { ThreadMessage } from './thread-messages';
 
@@ -11,6 +12,7 @@ const youngHeapMb = 12;
 export interface WorkerPoolOptions {
   /** A module for `Worker`: a file, or source text with `eval`. */
   readonly entry: { readonly source: string; readonly eval: boolean };
+  readonly workerData?: string;
   readonly size: number;
   /** The maximum wall-clock time of a job, however busy the machine is. Time in the queue does not count. */
   readonly wallLimitMs: number;
@@ -25,11 +27,14 @@ export class JobLimitError extends Error {
   }
 }
 
-/** The machine was too busy to finish the job in time, and its thread was terminated. The result is unknown. */
-export class JobStarvedError extends Error {}
+export class PoolOverloadedError extends Rejected {
+  constructor(detail: string) {
+    super('overloaded', { detail, retryAfterSeconds: 1 });
+  }
+}
 
-export class PoolFullError extends Error {}
-export class PoolClosedError extends Error {}
+/** The machine was too busy to finish the job in time, and its thread was terminated. The result is unknown. */
+export class JobStarvedError extends PoolOverloadedError {}
 
 interface Job<Request, Reply> {
   readonly request: Request;
@@ -76,7 +81,7 @@ export class WorkerPool<Request, Reply> {
   run(request: Request, limitsMs: readonly number[], group: string | null = null): Promise<Reply> {
     if (this.isClosed) return Promise.reject(stoppingError());
     if (this.queue.length >= this.options.maxWaiting)
-      return Promise.reject(new PoolFullError('Too many tasks of this kind are queued.'));
+      return Promise.reject(new PoolOverloadedError('Too many tasks of this kind are queued.'));
     return new Promise((resolve, reject) => {
       this.queue.push({ request, group, limitsMs, resolve, reject });
       this.dispatch();
@@ -123,10 +128,11 @@ export class WorkerPool<Request, Reply> {
   }
 
   private createWorker(): Worker | undefined {
-    const { entry, maxHeapMb } = this.options;
+    const { entry, workerData, maxHeapMb } = this.options;
     try {
       return new Worker(entry.source, {
         eval: entry.eval,
+        workerData,
         // The thread gets no environment variables, because they contain secrets.
         env: {},
         resourceLimits: { maxOldGenerationSizeMb: maxHeapMb, maxYoungGenerationSizeMb: youngHeapMb, stackSizeMb: 8 },
@@ -139,7 +145,7 @@ export class WorkerPool<Request, Reply> {
   /** No new thread could be started. Existing threads take over the queue; if there are none, the queued jobs fail. */
   private handleStartFailure(): void {
     if (this.threads.size > 0) return;
-    const error = new PoolFullError('The machine does not have the resources to start another thread.');
+    const error = new PoolOverloadedError('The machine does not have the resources to start another thread.');
     for (const job of this.queue.splice(0)) job.reject(error);
   }
 
@@ -250,4 +256,5 @@ export class WorkerPool<Request, Reply> {
   }
 }
 
-const stoppingError = (): PoolClosedError => new PoolClosedError('The node is shutting down.');
+const stoppingError = (): Rejected =>
+  new Rejected('not-ready', { detail: 'The node is shutting down.', retryAfterSeconds: 1 });

@@ -1,5 +1,4 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { OnModuleDestroy } from '@nestjs/common';
 import { inversesOf } from '../write-gate/temporary-values.rules';
 import type { Deadline } from '../../common/deadline';
 import { SETTINGS } from '../../common/settings/settings';
@@ -7,8 +6,6 @@ import type { Settings } from '../../common/settings/settings';
 import type { Page } from '../../common/http/pagination/page';
 import { decodeCursor, encodeCursor, toPage, rejectCursor } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
-import { LargeJobPool } from '../../common/threads/large-job-pool';
-import { workerEntry } from '../../common/threads/worker-entry';
 import { TimeSlicer } from '../../common/time-slicer';
 import { JsonText, jsonText } from '@config-guardian/values';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -20,7 +17,7 @@ import type { ListConfigsQuery } from './configs.dto';
 import { configs } from './tables/configs.table';
 import type { KeyRange } from './search/config-search';
 import { ConfigSearch, toListOptions } from './search/config-search';
-import { permanentContentOf } from './permanent-content';
+import { listJobs } from './permanent-content';
 import type { TemporaryContent } from './permanent-content';
 
 type ConfigItem = ConfigView & {
@@ -29,17 +26,9 @@ type ConfigItem = ConfigView & {
   readonly isTemporary?: true;
 };
 
-const maxWaitingJobs = 64;
-
 /** Lists and searches the configs of one project, from the in-memory state. */
 @Injectable()
-export class ConfigList implements OnModuleDestroy {
-  readonly #pool = new LargeJobPool(
-    workerEntry(__dirname, 'permanent-content.worker'),
-    permanentContentOf,
-    maxWaitingJobs,
-  );
-
+export class ConfigList {
   constructor(
     private readonly consensus: ConsensusService,
     @Inject(SETTINGS) private readonly settings: Settings,
@@ -50,10 +39,6 @@ export class ConfigList implements OnModuleDestroy {
     const range = { projectId, prefix, after: cursor === undefined ? undefined : parseCursorKey(cursor) };
     if (q === '') return this.#toPage(this.#listRange(range), query, context);
     return this.#toPage(await this.#search(range, q, limit, context.deadline), query, context);
-  }
-
-  async onModuleDestroy(): Promise<void> {
-    await this.#pool.close();
   }
 
   #listRange(range: KeyRange): Iterable<ConfigEntity> {
@@ -101,7 +86,7 @@ export class ConfigList implements OnModuleDestroy {
   }
 
   async #permanentFieldsOf(job: TemporaryContent): Promise<Partial<ConfigItem>> {
-    const permanent = await this.#pool.run(job);
+    const permanent = await listJobs.permanentContentOf(job);
     if (permanent === null) return { isTemporary: true };
     return permanent === job.content ? {} : { permanentContent: new JsonText(permanent) };
   }

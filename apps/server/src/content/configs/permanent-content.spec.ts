@@ -6,6 +6,7 @@ import {
   aConfigMachine,
   consensusOf,
 } from '../../../../../test/support/config-machine';
+import { stopJobThreads } from '../../common/threads/jobs';
 import { temporaryValues } from '../write-gate/tables/change-request.table';
 import { parseSettings } from '../../common/settings/settings';
 import { WorkerPool } from '../../common/threads/worker-pool';
@@ -32,6 +33,6 @@ it('computes large permanent contents in a worker thread, and counts them toward
     expect(await read(nextCursor ?? '')).toMatchObject({ items: [{ key: 'b' }], nextCursor: null });
   } finally {
     run.mockRestore();
-    await list.onModuleDestroy();
+    await stopJobThreads();
   }
 });

@@ -1,5 +1,6 @@
 import { applyInverse, jsonText, moveLines, parseStored } from '@config-guardian/values';
 import type { Inverse, MaybeJson } from '@config-guardian/values';
+import { defineJobs } from '../../common/threads/jobs';
 
 export interface TemporaryContent {
   readonly content: string;
@@ -16,3 +17,5 @@ export function permanentContentOf({ content, inverses }: TemporaryContent): str
   );
   return permanent === undefined ? null : jsonText(permanent);
 }
+
+export const listJobs = defineJobs(__filename, { permanentContentOf }, { maxWaiting: 64 });

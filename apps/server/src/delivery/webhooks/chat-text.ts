@@ -1,4 +1,4 @@
-import { truncate } from '@config-guardian/values';
+import { formatCount, truncate } from '@config-guardian/values';
 import type { EventChange, WebhookEvent } from './webhook-message';
 
 /** Display names for the IDs in an event. */
@@ -78,7 +78,7 @@ function describeEvent(
         ? `${requestLabel} was closed without restoring any value, so its values may still be live`
         : `${requestLabel} has ended, which changed ${keys}`;
     case 'rollout.started':
-      return `${actorLabel} started ${rolloutLabel}, which changes ${keys} ${rollout?.isUnstaged ? 'without stages' : `in ${pluralize(rollout?.stageCount ?? 0, 'stage')}`}`;
+      return `${actorLabel} started ${rolloutLabel}, which changes ${keys} ${rollout?.isUnstaged ? 'without stages' : `in ${formatCount(rollout?.stageCount ?? 0, 'stage')}`}`;
     case 'rollout.halted':
       return `${actorLabel} halted ${rolloutLabel} at stage ${rollout?.stage} of ${rollout?.stageCount}`;
     case 'rollout.finished':
@@ -102,17 +102,15 @@ function describeEvent(
   }
 }
 
-const pluralize = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
-
 const describeProtection = ({ approvals, undoHours, emergency }: NonNullable<WebhookEvent['protection']>): string =>
-  `${pluralize(approvals, 'approval')}, undo for ${pluralize(undoHours, 'hour')}, emergency changes by ${emergency}`;
+  `${formatCount(approvals, 'approval')}, undo for ${formatCount(undoHours, 'hour')}, emergency changes by ${emergency}`;
 
 const describeSafeguards = ({
   requiresStages,
   checkCount,
   sizeGuard,
 }: NonNullable<WebhookEvent['safeguards']>): string =>
-  `stages ${requiresStages ? 'required' : 'optional'}, ${pluralize(checkCount, 'check')}, size guard ${sizeGuard ? 'on' : 'off'}`;
+  `stages ${requiresStages ? 'required' : 'optional'}, ${formatCount(checkCount, 'check')}, size guard ${sizeGuard ? 'on' : 'off'}`;
 
 function describeChange({ key, operation, version }: EventChange): string {
   switch (operation) {

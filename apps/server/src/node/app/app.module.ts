@@ -1,8 +1,9 @@
-import type { DynamicModule } from '@nestjs/common';
+import type { DynamicModule, OnModuleDestroy } from '@nestjs/common';
 import { Module } from '@nestjs/common';
 import { APP_FILTER, APP_GUARD, APP_INTERCEPTOR, Reflector } from '@nestjs/core';
 import { PinoLogger } from 'nestjs-pino';
 import { join } from 'node:path';
+import { stopJobThreads } from '../../common/threads/jobs';
 import { ActivityModule } from '../../views/activity/activity.module';
 import { AuditModule } from '../../storage/audit/audit.module';
 import { AccessGuard } from '../../access/auth/access.guard';
@@ -70,7 +71,7 @@ const remainingModules = [
 
 /** The composition root: all modules, plus the global filter, guard and interceptor. */
 @Module({})
-export class AppModule {
+export class AppModule implements OnModuleDestroy {
   static async with({ settings, onFatal, log, windowLength }: AppOptions): Promise<DynamicModule> {
     const { consensus, nodeId, dataDir, heartbeatMs, electionMs } = settings;
     return {
@@ -119,5 +120,9 @@ export class AppModule {
         },
       ],
     };
+  }
+
+  async onModuleDestroy(): Promise<void> {
+    await stopJobThreads();
   }
 }

@@ -1,3 +1,4 @@
+import { formatCount } from '@config-guardian/values';
 import { clusterMembers } from '../cluster/cluster-members.table';
 import { reject } from '../../common/problems/rejected';
 import { configs } from '../../content/configs/tables/configs.table';
@@ -5,8 +6,6 @@ import type { StateView } from '../../storage/consensus/state/state';
 import { projects } from '../../access/projects/projects.table';
 import { schemas } from '../../content/schemas/schemas.table';
 import { users } from '../../access/users/users.table';
-
-const pluralize = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /**
  * Rejects unless the whole state can be replaced without losing data: the cluster has one node, no projects, schemas or
@@ -23,6 +22,6 @@ export function requireEmptyCluster(state: StateView, memberCount: number): void
   ] as const;
   const exceededCounts = counts.filter(([count, allowed]) => count > allowed);
   if (exceededCounts.length === 0) return;
-  const summary = exceededCounts.map(([count, , noun]) => pluralize(count, noun)).join(', ');
+  const summary = exceededCounts.map(([count, , noun]) => formatCount(count, noun)).join(', ');
   reject('cluster-not-empty', `The cluster has ${summary}. A backup is restored into a new cluster of one node.`);
 }

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { DataSource } from 'typeorm';
+import { backoffMs } from '@config-guardian/values';
 import { errorText, isTransient } from './transient-error';
 
 /** This node cannot use its database. The message tells the operator what to do. */
@@ -25,16 +26,17 @@ class StandbyError extends Error {}
 /** Connects, retrying for up to `waitMs` in case the database is starting at the same time as this node. */
 export async function openDatabase(dataSource: DataSource, { waitMs, onRetry }: OpenOptions): Promise<void> {
   const deadline = Date.now() + waitMs;
-  for (let backoffMs = initialBackoffMs; ; backoffMs = Math.min(2 * backoffMs, maxBackoffMs)) {
+  for (let retry = 0; ; retry++) {
     try {
       if (!dataSource.isInitialized) await dataSource.initialize();
       return await requireCompatible(dataSource);
     } catch (error) {
       const isRetryable = error instanceof StandbyError || (isTransient(error) && !isStatementPooling(error));
       if (!isRetryable) throw unusableError(dataSource, error);
-      if (Date.now() + backoffMs >= deadline) throw unreachableError(dataSource, waitMs, error);
+      const delayMs = backoffMs(retry, initialBackoffMs, maxBackoffMs);
+      if (Date.now() + delayMs >= deadline) throw unreachableError(dataSource, waitMs, error);
       onRetry?.(errorText(error));
-      await delay(backoffMs);
+      await delay(delayMs);
     }
   }
 }

@@ -1,3 +1,4 @@
+import { formatCount } from '@config-guardian/values';
 import { listNames } from '../../common/problems/list-names';
 import { kidOf } from '../../common/string-cipher';
 import type { StringCipher } from '../../common/string-cipher';
@@ -66,7 +67,7 @@ export function describeUndecryptable(values: readonly Undecryptable[], keys: re
   if (values.length === 0) return undefined;
   const parts = values.map(({ noun, kid, count }) => {
     const cause = keys.some((key) => key.kid === kid) ? 'has a different value' : 'is missing';
-    return `${count} ${noun}${count === 1 ? '' : 's'} (key "${kid}" ${cause})`;
+    return `${formatCount(count, noun)} (key "${kid}" ${cause})`;
   });
   const hint = values.some(({ kid }) => kid.startsWith('generated-'))
     ? ' A generated key is in DATA_DIR/secrets-keys of the node that created it.'

@@ -1,6 +1,7 @@
 import { isIP } from 'node:net';
 import { Redis } from 'ioredis';
 import type { ChainableCommander } from 'ioredis';
+import { backoffMs, withJitter } from '@config-guardian/values';
 import type { Circuit } from '../../common/resilience/circuit';
 import { inSpan } from '../../common/tracing';
 
@@ -40,7 +41,7 @@ export class RedisConnection {
       disconnectTimeout: disconnectTimeoutMs,
       connectionName: name,
       disableClientInfo: true,
-      retryStrategy: (times) => backoffMs(times),
+      retryStrategy: (times) => withJitter(backoffMs(times, 50, maxBackoffMs), Math.random),
       ...tlsOptions(url, ca),
     });
     for (const event of ['ready', 'close']) this.#client.on(event, () => (this.#hasFirstAttemptEnded = true));
@@ -149,6 +150,3 @@ function dropStaleTimer(client: Redis): void {
   clearTimeout(timers.socketTimeoutTimer);
   timers.socketTimeoutTimer = undefined;
 }
-
-/** Exponential backoff with jitter, so that nodes that lost the same Redis do not reconnect together. */
-const backoffMs = (attempt: number): number => Math.min(maxBackoffMs, 50 * 2 ** attempt) * (0.5 + Math.random() / 2);

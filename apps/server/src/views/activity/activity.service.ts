@@ -1,5 +1,6 @@
 import { isProductionName } from '@config-guardian/values';
 import { Inject, Injectable } from '@nestjs/common';
+import { previewChanges } from '../../content/configs/diff/text-diff';
 import { configsOwnedBy } from '../../content/write-gate/temporary-values.rules';
 import type { AppliedItem } from '../../changes/changesets/changeset-payload';
 import { lastVersionOf } from '../../changes/changesets/changeset.rules';
@@ -14,7 +15,6 @@ import { reject } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { TimeSlicer } from '../../common/time-slicer';
-import { ConfigHistory } from '../../content/configs/history/config-history';
 import { ConfigVersions } from '../../content/configs/history/config-versions';
 import type { VersionLookup } from '../../content/configs/history/config-versions';
 import { maxPreviewChanges } from '../../content/configs/diff/diff-preview';
@@ -56,7 +56,6 @@ export class ActivityService {
     private readonly history: History,
     private readonly pointsInTime: PointInTimeResolver,
     private readonly versions: ConfigVersions,
-    private readonly configHistory: ConfigHistory,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
@@ -189,7 +188,7 @@ export class ActivityService {
         continue;
       }
       const contents = { before: before?.content ?? null, after: after?.content ?? null };
-      const diff = await this.configHistory.previewDiff({ ...contents, limit: remaining });
+      const diff = await previewChanges({ ...contents, limit: remaining });
       remaining -= diff.changes.length;
       hasMore ||= diff.hasMore;
       dtos.push({ ...item, changes: diff.changes, ...plainDataMarkOf(after, before) });

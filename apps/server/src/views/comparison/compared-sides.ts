@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { runMerge } from '../../changes/environments/merge/merge-reply';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { ConfigVersions } from '../../content/configs/history/config-versions';
@@ -7,7 +8,6 @@ import type { HistoricalConfig } from '../../content/configs/point-in-time/histo
 import type { ProjectAtTime } from '../../content/configs/point-in-time/historical-keys';
 import { PointInTimeResolver } from '../../content/configs/point-in-time/point-in-time';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
-import { TextMerge } from '../../changes/environments/merge/text-merge';
 import { sourceVersionOf } from '../../changes/environments/promotion-plan';
 import { environmentOf } from '../../access/projects/environment.rules';
 import { actorName } from '../../access/roles/actor-name.rules';
@@ -36,7 +36,6 @@ export class ComparedSides {
     private readonly consensus: ConsensusService,
     private readonly pointsInTime: PointInTimeResolver,
     private readonly versions: ConfigVersions,
-    private readonly textMerge: TextMerge,
   ) {}
 
   /** Parses `ID` or `ID@TIME`. Only keys greater than `after` are compared. */
@@ -123,7 +122,7 @@ export class ComparedSides {
     const base = contents.baseOf(config);
     if (base?.contentRemoved) return {};
     const mergeInput = { base: base?.content ?? null, current: contents.versionOf(config)?.content ?? null };
-    const { kept } = await this.textMerge.merge({ ...mergeInput, maxBytes: budget.remaining });
+    const { kept } = await runMerge({ ...mergeInput, maxBytes: budget.remaining });
     // `ownValues` is the API's name for overrides.
     const ownValues = kept.map(({ pointer }) => pointer);
     budget.spend(ownValues);

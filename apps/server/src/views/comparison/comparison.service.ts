@@ -9,7 +9,7 @@ import { reject } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { TimeSlicer } from '../../common/time-slicer';
-import { ConfigHistory } from '../../content/configs/history/config-history';
+import { diffContents } from '../../content/configs/diff/text-diff';
 import { parseCursorKey } from '../../content/configs/config-list';
 import { plainDataMarkOf } from '../../content/configs/plain-data-mark';
 import type { HistoricalConfig } from '../../content/configs/point-in-time/historical-configs';
@@ -49,7 +49,6 @@ export class ComparisonService {
     private readonly consensus: ConsensusService,
     private readonly sides: ComparedSides,
     private readonly historicalConfigs: HistoricalConfigs,
-    private readonly history: ConfigHistory,
     private readonly log: History,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
@@ -142,7 +141,7 @@ export class ComparisonService {
     const mark = removalMarkOf(...versions);
     const [before = null, after = null] = mark.contentRemoved ? [] : versions.map((version) => version?.content);
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
-    const changes = await this.history.diffContents(before, after, budget.remaining);
+    const changes = await diffContents(before, after, budget.remaining);
     budget.spend(changes);
     const changedOnRight = new Set(changedSecretsIn(after));
     const changedSecrets = changedSecretsIn(before).filter((name) => changedOnRight.has(name));

@@ -13,6 +13,7 @@ import {
   textOf,
 } from '@config-guardian/values';
 import type { Inverse, JsonObject, MaybeJson, PatchStep } from '@config-guardian/values';
+import { defineJobs } from '../../common/threads/jobs';
 import type { ValueFieldDto, ValueMarkDto, ValueRowDto } from './value-table.dto';
 
 /** Describes the fields that a mark applies to. All strings are canonical JSON, and null is a missing config. */
@@ -52,13 +53,11 @@ export function compareFields({ cells, q, onlyDiffering, maxFields, maxBytes }: 
   const marks = cells.map(({ sources }) => sources.flatMap((source) => resolveMark(source, parse)));
   const pendingMarks = marks.flat().filter(({ mark }) => mark.requestId !== undefined);
   const ids = new StructuralIds();
-  const isSame = (a: MaybeJson, b: MaybeJson): boolean =>
-    a === b || (typeof a === 'object' && typeof b === 'object' && ids.idOf(a) === ids.idOf(b));
   const firstPresent = contents.findIndex((content) => content !== undefined);
   const all = Array.from(firstPresent < 0 ? [] : splitFields(contents, ''), ({ pointer, values }, position) => ({
     pointer,
     position,
-    differs: values.some((value, column) => contents[column] !== undefined && !isSame(value, values[firstPresent])),
+    differs: values.some((value, column) => contents[column] !== undefined && !ids.isSame(value, values[firstPresent])),
     values,
   }));
   const differing = all.filter(({ differs }) => differs);
@@ -76,7 +75,7 @@ export function compareFields({ cells, q, onlyDiffering, maxFields, maxBytes }: 
   for (const { field } of ranked.slice(0, maxFields)) {
     const values = field.values.map((value, column) => ({
       ...summarizeValue(value),
-      variant: field.values.findIndex((other) => isSame(value, other)),
+      variant: field.values.findIndex((other) => ids.isSame(value, other)),
       marks: (marks[column] ?? []).flatMap(({ covers }, position) => (covers(field.pointer) ? position : [])),
     }));
     bytes += Buffer.byteLength(JSON.stringify({ ...field, values }));
@@ -163,3 +162,5 @@ function pointersOf(scope: MarkScope, parse: Parse): readonly string[] {
       return (JSON.parse(scope.patch) as readonly PatchStep[]).flatMap((step) => (step.op === 'test' ? [] : step.path));
   }
 }
+
+export const tableJobs = defineJobs(__filename, { compareFields });

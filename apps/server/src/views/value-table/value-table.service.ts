@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { OnModuleDestroy } from '@nestjs/common';
 import { createHash } from 'node:crypto';
+import { lengthOf } from '../../common/threads/jobs';
 import { changeRequestsOf } from '../../content/write-gate/change-request.rules';
 import { temporaryValues } from '../../content/write-gate/tables/change-request.table';
 import { encodeCursor } from '../../common/http/pagination/page';
@@ -8,8 +8,6 @@ import type { RequestContext } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
-import { LargeJobPool, lengthOf } from '../../common/threads/large-job-pool';
-import { workerEntry } from '../../common/threads/worker-entry';
 import { TimeSlicer } from '../../common/time-slicer';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -21,14 +19,13 @@ import { roleOf } from '../../access/roles/roles.permissions';
 import { activeRolloutsIn } from '../../content/write-gate/rollout.rules';
 import { namedSchema } from '../../content/schemas/named-schema';
 import { requireActor } from '../../access/users/users.permissions';
-import { compareFields } from './compare-fields';
+import { tableJobs } from './compare-fields';
 import { listKeys } from './key-listing';
 import type { KeyListing } from './key-listing';
 import { MarkSources, readCell } from './mark-sources';
 import type { CellState, LoadedMarks } from './mark-sources';
 import type { ValueColumnDto, ValueRowDto, ValuesQuery, ValuesRevisionDto, ValueTableDto } from './value-table.dto';
 
-const maxWaiting = 32;
 /** A page ends once it has this many characters of contents to compare. */
 const maxPageLength = 4 * 1024 ** 2;
 /** Comparing more characters for one config could exceed the worker's limits. */
@@ -51,9 +48,7 @@ interface TableScope {
 
 /** Lists the values of a base project and its environments side by side. */
 @Injectable()
-export class ValueTableService implements OnModuleDestroy {
-  readonly #pool = new LargeJobPool(workerEntry(__dirname, 'compare-fields.worker'), compareFields, maxWaiting);
-
+export class ValueTableService {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly marks: MarkSources,
@@ -89,10 +84,6 @@ export class ValueTableService implements OnModuleDestroy {
     ]);
     const revision = createHash('sha256').update(JSON.stringify(parts)).digest('base64url').slice(0, 16);
     return { revision, environments };
-  }
-
-  async onModuleDestroy(): Promise<void> {
-    await this.#pool.close();
   }
 
   get #maxBytes(): number {
@@ -193,7 +184,7 @@ export class ValueTableService implements OnModuleDestroy {
           differingCount: 0,
           marks: inputs.map(({ sources }) => sources.map(({ mark }) => mark)),
         }
-      : await this.#pool.run({
+      : await tableJobs.compareFields({
           cells: inputs,
           q: query.q ?? '',
           onlyDiffering: query.differing ?? false,

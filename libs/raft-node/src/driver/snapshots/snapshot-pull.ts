@@ -1,6 +1,7 @@
 import { mkdir, open, readFile, rename, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
+import { backoffMs } from '../../backoff';
 import type { Clock } from '../../clock';
 import { DiskSpaceGuard } from '../../disk/disk-space-guard';
 import type { Transport } from '../../transport/transport';
@@ -125,7 +126,7 @@ export class SnapshotPull {
     const { transport, clock, manifest } = this.options;
     const body = Buffer.from(JSON.stringify(request));
     const startedAt = clock.monotonic();
-    for (let backoffMs = INITIAL_BACKOFF_MS; ; backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS)) {
+    for (let retry = 0; ; retry++) {
       if (this.isCancelled) throw new Error('superseded by another snapshot');
       try {
         return decodePart(
@@ -135,7 +136,8 @@ export class SnapshotPull {
         const isTransient =
           error instanceof RangeError || (error instanceof PeerError && transientErrorCodes.has(error.code));
         if (!isTransient || clock.monotonic() - startedAt > PROGRESS_TIMEOUT_MS) throw error;
-        await new Promise<void>((resolve) => clock.after(backoffMs, resolve));
+        const delayMs = backoffMs(retry, INITIAL_BACKOFF_MS, MAX_BACKOFF_MS);
+        await new Promise<void>((resolve) => clock.after(delayMs, resolve));
       }
     }
   }

@@ -1,9 +1,9 @@
+import { formatCount } from '@config-guardian/values';
 import { ApiError } from '../../../api/api-error';
 import type { ApiSchemas } from '../../../api/api-schemas';
 import { shortId } from '../change-request';
 import { formatTime } from '../../../terminal/time-arguments';
 import { abortCommand } from '../../../terminal/command-error';
-import { formatCount } from '../../shared/output';
 import { formatCheck, formatSeconds, formatStages } from './stages';
 
 export type Rollout = ApiSchemas['RolloutDto'];

@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
+import { formatCount } from '@config-guardian/values';
 import type { Api } from '../../../api/api';
 import { ApiError } from '../../../api/api-error';
 import type { ApiSchemas } from '../../../api/api-schemas';
 import type { ChangeRequestDetails } from '../change-request';
 import { describeItems, shortId } from '../change-request';
 import { abortCommand } from '../../../terminal/command-error';
-import { formatCount } from '../../shared/output';
 import type { RolloutContext } from './follow-rollout';
 import {
   awaitChangeRequest,

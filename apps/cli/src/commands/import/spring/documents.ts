@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
+import { formatCount } from '@config-guardian/values';
 import { abortCommand } from '../../../terminal/command-error';
-import { formatCount } from '../../shared/output';
 import { FormatError } from '../../../files/file-format';
 import type { ImportNote } from '../import-result';
 import type { Activation } from './activation';

@@ -1,9 +1,9 @@
 import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
+import { formatCount } from '@config-guardian/values';
 import type { Context } from '../../shared/command';
 import { defineCommand } from '../../shared/command';
 import { abortCommand } from '../../../terminal/command-error';
-import { formatCount } from '../../shared/output';
 import { importFolderName } from '../../gitops/proposed-schemas';
 import type { ImportOptions } from '../define-importer';
 import { withImporter } from '../define-importer';

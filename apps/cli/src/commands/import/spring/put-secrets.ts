@@ -1,11 +1,10 @@
 // Copies decrypted values from the old server to the project's secrets. They exist only in this process's memory.
 import { appendFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { getOwnField } from '@config-guardian/values';
+import { formatCount, getOwnField } from '@config-guardian/values';
 import type { SpringPropertySource } from '@config-guardian/protocols';
 import type { Context } from '../../shared/command';
 import { abortCommand } from '../../../terminal/command-error';
-import { formatCount } from '../../shared/output';
 import { listSecrets, secretsPath } from '../../shared/secrets';
 import { readIfExists } from '../write-folder';
 import { activationOf } from './activation';

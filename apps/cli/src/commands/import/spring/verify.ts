@@ -1,10 +1,9 @@
-import { jsonText, RawNumber, textOf } from '@config-guardian/values';
+import { formatCount, jsonText, RawNumber, textOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { springEnvironment } from '@config-guardian/protocols';
 import type { SpringPropertySource } from '@config-guardian/protocols';
 import { abortCommand } from '../../../terminal/command-error';
 import type { Output } from '../../shared/output';
-import { formatCount } from '../../shared/output';
 import type { Verification, VerifyTarget } from '../verification';
 import { compareTexts, maskSecrets, toConfigSet } from '../verification';
 import { isActivationProperty } from './activation';

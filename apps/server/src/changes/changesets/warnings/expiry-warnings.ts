@@ -9,7 +9,7 @@ import { lastChangeIndexOf } from '../../../content/configs/config.rules';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import type { ChangeInput } from '../change-input';
-import { ContentWorker } from '../content-worker';
+import { contentJobs } from '../content-jobs';
 import type { SimulatedItem } from '../dry-run-item';
 import type { ExpiryWarningDto } from './expiry-warning.dto';
 
@@ -65,7 +65,6 @@ export class ExpiryWarnings {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
-    private readonly worker: ContentWorker,
   ) {}
 
   async find(
@@ -90,7 +89,7 @@ export class ExpiryWarnings {
     const isPromotion = !item.planned && item.baseVersion !== undefined && item.baseVersion !== baseVersion;
     for (const { requestId, inverse, promotedVersion } of temporaryValuesOf(state, item)) {
       if (requestId === item.planned?.releases) continue;
-      const path = await this.worker.run('findTakenPath', { inverse, before, after, writtenPaths });
+      const path = await contentJobs.findTakenPath({ inverse, before, after, writtenPaths });
       const replacesPromotion = isPromotion && promotedVersion !== null && promotedVersion === baseVersion;
       if (path === null && !replacesPromotion) continue;
       const change = describeChange(requestId, state.of(changeRequests).get(requestId)?.title ?? '');
@@ -131,7 +130,7 @@ export class ExpiryWarnings {
       const [taken] = isTakeover ? await query<{ inverse: string | null }>(takenSql, requestId, index) : [];
       const end = taken ?? { content: await contentAt(ended.version) };
       const temporary = await contentAt(ended.version - 1);
-      const path = await this.worker.run('findRevivedPath', { end, temporary, before, after });
+      const path = await contentJobs.findRevivedPath({ end, temporary, before, after });
       if (path === null) continue;
       const until = this.consensus.state.of(changeRequests).get(requestId)?.until;
       const canRegainExpiry = taken !== undefined && Date.parse(until ?? '') > this.consensus.now;

@@ -6,7 +6,7 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
 import type { AffectedRequestDto } from '../changesets.dto';
-import { ContentWorker } from '../content-worker';
+import { contentJobs } from '../content-jobs';
 
 const itemsSql =
   'SELECT index, patch, guards FROM request_items WHERE index = ANY ($1) AND project_id = $2 AND key = $3 ORDER BY index';
@@ -18,7 +18,6 @@ export class PendingChanges {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
-    private readonly worker: ContentWorker,
   ) {}
 
   /** `before` and `after` are the config's contents, or null if it does not exist. */
@@ -41,9 +40,7 @@ export class PendingChanges {
     const patchItems = before === null || after === null ? [] : items.filter(({ patch }) => patch !== null);
     const patches = patchItems.map(({ patch, guards }) => ({ patch: patch ?? '', guards }));
     const overlaps =
-      patches.length === 0
-        ? []
-        : await this.worker.run('findOverlaps', { before: before ?? '', after: after ?? '', patches });
+      patches.length === 0 ? [] : await contentJobs.findOverlaps({ before: before ?? '', after: after ?? '', patches });
     const affected = items.flatMap((item) => {
       const changeRequest = byIndex.get(Number(item.index));
       if (!changeRequest) return [];

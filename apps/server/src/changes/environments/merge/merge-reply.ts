@@ -1,4 +1,5 @@
 import { inBatches } from '../../../common/batches';
+import { defineJobs } from '../../../common/threads/jobs';
 import { mapInSlices } from '../../../common/time-slicer';
 import { mergeTexts } from './merge-texts';
 import type { MergedTexts, MergeRequest, OverrideText } from './merge-texts';
@@ -29,10 +30,16 @@ export const encodeReply = ({ content, kept, ended }: MergedTexts): MergeReply =
   ended: encode(ended),
 });
 
-export const mergeToReply = (request: MergeRequest): MergeReply => encodeReply(mergeTexts(request));
+const mergeToReply = (request: MergeRequest): MergeReply => encodeReply(mergeTexts(request));
 
 export const decodeReply = async ({ content, kept, ended }: MergeReply): Promise<MergedTexts> => ({
   content,
   kept: await decode(kept),
   ended: await decode(ended),
 });
+
+const jobs = defineJobs(__filename, { mergeToReply });
+
+/** Like `mergeTexts`, but merges large contents in a worker thread. */
+export const runMerge = async (request: MergeRequest): Promise<MergedTexts> =>
+  decodeReply(await jobs.mergeToReply(request));

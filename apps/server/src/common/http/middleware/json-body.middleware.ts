@@ -1,6 +1,6 @@
 import express from 'express';
 import type { NextFunction, Request, RequestHandler, Response } from 'express';
-import { largeBodyParser, largeBodyBytes } from '../../json/large-body-parser';
+import { readLargeBody, largeBodyBytes } from '../../json/large-body-parser';
 import { readBody } from '../../json/read-body';
 import { Rejected } from '../../problems/rejected';
 import { sendProblem } from '../problem-details.filter';
@@ -159,7 +159,7 @@ function parse(request: Request, response: Response, next: NextFunction, limits:
   const fail = (error: unknown): void =>
     error instanceof Rejected ? sendProblem(request, response, error) : next(error);
   const input = { bytes, maxDepth: limits.maxDepth, outerLevels: limits.outerLevels };
-  if (bytes.length >= largeBodyBytes) return void largeBodyParser.read(input).then(accept, fail);
+  if (bytes.length >= largeBodyBytes) return void readLargeBody(input).then(accept, fail);
   let body: unknown;
   try {
     body = readBody(input);

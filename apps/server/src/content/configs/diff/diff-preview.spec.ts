@@ -1,11 +1,11 @@
-import { TextDiff } from './text-diff';
+import { stopJobThreads } from '../../../common/threads/jobs';
+import { previewChanges } from './text-diff';
 
-const diff = new TextDiff();
-afterAll(() => diff.close());
+afterAll(stopJobThreads);
 
 async function changesOf(...values: readonly unknown[]) {
   const [before = null, after = null] = values.map((value) => (value === undefined ? null : JSON.stringify(value)));
-  return (await diff.preview({ before, after, limit: 5 })).changes;
+  return (await previewChanges({ before, after, limit: 5 })).changes;
 }
 
 const long = Array.from({ length: 90_000 }, (_, n) => `line ${n}\n`).join('');

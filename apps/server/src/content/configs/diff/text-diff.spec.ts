@@ -1,16 +1,16 @@
+import { stopJobThreads } from '../../../common/threads/jobs';
 import { WorkerPool } from '../../../common/threads/worker-pool';
-import { TextDiff } from './text-diff';
+import { serializeDiff } from './text-diff';
 import type { JsonDiff } from '@config-guardian/values';
 
 const maxBytes = 8 * 1024 ** 2;
 
-describe('TextDiff', () => {
-  const diff = new TextDiff();
-  afterAll(() => diff.close());
+describe('serializeDiff', () => {
+  afterAll(stopJobThreads);
 
   const between = async (from: unknown, to: unknown) => {
     const [before, after] = [JSON.stringify(from), JSON.stringify(to)];
-    const text = Buffer.from(await diff.between({ before, after, maxBytes })).toString('utf8');
+    const text = Buffer.from(await serializeDiff({ before, after, maxBytes })).toString('utf8');
     return { text, ...(JSON.parse(`{${text}}`) as JsonDiff) };
   };
 

@@ -1,66 +1,62 @@
-import { JsonText, parseStored } from '@config-guardian/values';
-import { workerEntry } from '../../../common/threads/worker-entry';
-import { toPoolRejection } from '../../../common/threads/pool-rejection';
-import { JobLimitError, JobStarvedError, WorkerPool } from '../../../common/threads/worker-pool';
+import type { JsonDiff } from '@config-guardian/values';
+import { diffJson, JsonText, jsonText, parseStored } from '@config-guardian/values';
+import { defineJobs } from '../../../common/threads/jobs';
+import { JobLimitError, JobStarvedError } from '../../../common/threads/worker-pool';
+import { previewDiff } from './diff-preview';
 import type { DiffPreview, PreviewRequest } from './diff-preview';
-import type { DiffJob, DiffRequest } from './diff-text';
-import { replacementText, runDiffJob } from './diff-text';
 
-/** Inputs up to this combined length are diffed on the main thread, which takes a few milliseconds at most. */
-const maxInlineLength = 16 * 1024;
-const timeoutMs = 5000;
-const poolOptions = { size: 1, wallLimitMs: 8000, maxWaiting: 32, maxHeapMb: 512 };
+export interface DiffRequest {
+  /** `before` and `after` are canonical JSON. */
+  readonly before: string;
+  readonly after: string;
+  readonly maxBytes: number;
+}
 
-/** Diffs canonical JSON texts. Large ones are diffed in a worker thread, so that they do not block other requests. */
-export class TextDiff {
-  readonly #pool = new WorkerPool<DiffJob, Uint8Array>({
-    entry: workerEntry(__dirname, 'diff.worker'),
-    ...poolOptions,
-  });
+const diffOf = ({ before, after, maxBytes }: DiffRequest): JsonDiff =>
+  diffJson(parseStored(before), parseStored(after), { maxBytes });
 
-  /**
-   * Returns the `patch` and `changes` fields as JSON text or bytes. A diff that exceeds the time or memory limit is
-   * reported as one replacement. Rejects with `overloaded` if the queue is full, and with `not-ready` after `close`.
-   */
-  async between(request: DiffRequest): Promise<string | Uint8Array> {
-    if (request.before === request.after) return '"patch":[],"changes":[]';
-    return (await this.#run(request)) ?? replacementText(request);
-  }
+/** Results are JSON text, because a message between threads would not keep exact numbers. */
+const jobs = defineJobs(__filename, {
+  patchAndChanges(request: DiffRequest): Uint8Array {
+    const { patch, changes } = diffOf(request);
+    // Encode here, so that the main thread only has to forward the bytes.
+    return new TextEncoder().encode(`"patch":${jsonText(patch)},"changes":${jsonText(changes)}`);
+  },
+  changes: (request: DiffRequest): string => jsonText(diffOf(request).changes),
+  preview: (request: PreviewRequest): string => jsonText(previewDiff(request)),
+});
 
-  /** Returns the first few changes, without long values. Has the same limits as `between`. */
-  async preview(request: PreviewRequest): Promise<DiffPreview> {
-    const { before, after, limit } = request;
-    if (before === after) return { changes: [], hasMore: false };
-    const preview = await this.#run(request);
-    if (preview !== undefined) return parseStored(Buffer.from(preview).toString()) as unknown as DiffPreview;
-    const kind = before === null ? 'added' : after === null ? 'removed' : 'changed';
-    return { changes: limit === 0 ? [] : [{ pointer: '', kind, isCut: true }], hasMore: limit === 0 };
-  }
+/** A diff that exceeds the time or memory limit is reported as one replacement of the whole content. */
+function ignoreExceededLimit(error: unknown): undefined {
+  if (!(error instanceof JobLimitError || error instanceof JobStarvedError)) throw error;
+}
 
-  /** Returns undefined if the job exceeds the time or memory limit. */
-  async #run(job: DiffJob): Promise<string | Uint8Array | undefined> {
-    if ((job.before?.length ?? 0) + (job.after?.length ?? 0) <= maxInlineLength) return runDiffJob(job);
-    try {
-      return await this.#pool.run(job, [timeoutMs]);
-    } catch (error) {
-      if (error instanceof JobLimitError || error instanceof JobStarvedError) return undefined;
-      throw toPoolRejection(error);
-    }
-  }
+const replacementChanges = (before: string, after: string): string =>
+  `[{"pointer":"","kind":"changed","before":${before},"after":${after}}]`;
 
-  /** Returns only the list of changes. `before` is null for a creation, and `after` is null for a deletion. */
-  async changes(before: string | null, after: string | null, maxBytes: number): Promise<JsonText> {
-    if (before === null || after === null) {
-      const [kind, side, text] = before === null ? ['added', 'after', after] : ['removed', 'before', before];
-      return new JsonText(text === null ? '[]' : `[{"pointer":"","kind":"${kind}","${side}":${text}}]`);
-    }
-    if (before === after) return new JsonText('[]');
-    const diff = await this.between({ before, after, maxBytes, withoutPatch: true });
-    const text = typeof diff === 'string' ? diff : Buffer.from(diff).toString();
-    return new JsonText(text.slice('"changes":'.length));
-  }
+/** Returns the `patch` and `changes` fields as JSON text or bytes, without the enclosing braces. */
+export async function serializeDiff(request: DiffRequest): Promise<string | Uint8Array> {
+  const { before, after } = request;
+  if (before === after) return '"patch":[],"changes":[]';
+  const diff = await jobs.patchAndChanges(request).catch(ignoreExceededLimit);
+  return diff ?? `"patch":[{"op":"replace","path":"","value":${after}}],"changes":${replacementChanges(before, after)}`;
+}
 
-  close(): Promise<void> {
-    return this.#pool.close();
-  }
+/** Returns only the list of changes. `before` is null for a creation, and `after` is null for a deletion. */
+export async function diffContents(before: string | null, after: string | null, maxBytes: number): Promise<JsonText> {
+  if (before === after) return new JsonText('[]');
+  if (before === null) return new JsonText(`[{"pointer":"","kind":"added","after":${after}}]`);
+  if (after === null) return new JsonText(`[{"pointer":"","kind":"removed","before":${before}}]`);
+  const changes = await jobs.changes({ before, after, maxBytes }).catch(ignoreExceededLimit);
+  return new JsonText(changes ?? replacementChanges(before, after));
+}
+
+/** Returns the first few changes, without long values. */
+export async function previewChanges(request: PreviewRequest): Promise<DiffPreview> {
+  const { before, after, limit } = request;
+  if (before === after) return { changes: [], hasMore: false };
+  const preview = await jobs.preview(request).catch(ignoreExceededLimit);
+  if (preview !== undefined) return parseStored(preview) as unknown as DiffPreview;
+  const kind = before === null ? 'added' : after === null ? 'removed' : 'changed';
+  return { changes: limit === 0 ? [] : [{ pointer: '', kind, isCut: true }], hasMore: limit === 0 };
 }

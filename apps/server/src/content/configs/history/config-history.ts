@@ -1,15 +1,12 @@
 import { Inject, Injectable, StreamableFile } from '@nestjs/common';
-import type { OnModuleDestroy } from '@nestjs/common';
 import type { Repository } from 'typeorm';
 import { SETTINGS } from '../../../common/settings/settings';
 import type { Settings } from '../../../common/settings/settings';
 import type { RequestContext } from '../../../common/http/request-context';
 import { Deadline } from '../../../common/deadline';
 import { maxPreviewChanges } from '../diff/diff-preview';
-import type { DiffPreview, PreviewRequest } from '../diff/diff-preview';
 import { TimeSlicer } from '../../../common/time-slicer';
-import { TextDiff } from '../diff/text-diff';
-import type { JsonText } from '@config-guardian/values';
+import { previewChanges, serializeDiff } from '../diff/text-diff';
 import { reject } from '../../../common/problems/rejected';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
@@ -52,9 +49,7 @@ const versionWithTemplatesSql =
 
 /** Reads the versions of a config, including a deleted one. They are stored only in PostgreSQL. */
 @Injectable()
-export class ConfigHistory implements OnModuleDestroy {
-  readonly #diff = new TextDiff();
-
+export class ConfigHistory {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
@@ -116,7 +111,7 @@ export class ConfigHistory implements OnModuleDestroy {
     after: string | null | undefined,
   ): Promise<Pick<RevisionItemDto, 'changes' | 'hasMoreChanges'>> {
     if (before === undefined || after === undefined) return {};
-    const preview = await this.previewDiff({ before, after, limit: maxPreviewChanges });
+    const preview = await previewChanges({ before, after, limit: maxPreviewChanges });
     return { changes: preview.changes, hasMoreChanges: preview.hasMore };
   }
 
@@ -132,25 +127,11 @@ export class ConfigHistory implements OnModuleDestroy {
     const before = await this.requireContent(projectId, key, from, context);
     const after = await this.requireContent(projectId, key, to, context);
     const contents = { before: before.content, after: after.content };
-    const diff = await this.#diff.between({ ...contents, maxBytes: this.settings.maxResponseBytes });
+    const diff = await serializeDiff({ ...contents, maxBytes: this.settings.maxResponseBytes });
     const [previousSchema, schema] = [before, after].map((revision) => namedSchema(this.consensus.state, revision));
     const header = JSON.stringify({ from, to, previousSchema, schema, ...plainDataMarkOf(after, before) });
     const parts = [`${header.slice(0, -1)},`, diff, '}'].map((part) => Buffer.from(part));
     return new StreamableFile(Buffer.concat(parts), { type: 'application/json; charset=utf-8' });
-  }
-
-  /** Diffs two canonical JSON texts. `before` is null for a creation, and `after` is null for a deletion. */
-  diffContents(before: string | null, after: string | null, maxBytes: number): Promise<JsonText> {
-    return this.#diff.changes(before, after, maxBytes);
-  }
-
-  previewDiff(request: PreviewRequest): Promise<DiffPreview> {
-    return this.#diff.preview(request);
-  }
-
-  /** The diff worker thread would otherwise keep the process alive. */
-  async onModuleDestroy(): Promise<void> {
-    await this.#diff.close();
   }
 
   /** Returns the canonical JSON of a version. Rejects as not found if the version is a deletion. */

@@ -4,7 +4,7 @@ import type { DeletionPreviewDto } from '../../../common/http/deletion-preview';
 import { unusedPreview } from '../../../common/http/deletion-preview';
 import { requirePrecondition, withEtagInRejection } from '../../../common/http/precondition';
 import type { RequestContext } from '../../../common/http/request-context';
-import { JsonText, parseStored } from '@config-guardian/values';
+import { formatCount, JsonText, parseStored } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { reject } from '../../../common/problems/rejected';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
@@ -267,14 +267,12 @@ function rejectIfBreaking({ breaks, brokenCount, hidden }: Impact): void {
   reject('schema-breaks-configs', { detail: sentences.join(' '), breaks, ...(hidden > 0 && { hidden }) });
 }
 
-const countConfigs = (count: number): string => (count === 1 ? '1 config' : `${count} configs`);
-
 function describeBreaks(breaks: Impact['breaks'], count: number): readonly string[] {
   const truncationNote = breaks.length < count ? `; "breaks" lists the first ${breaks.length}` : '';
   const [deletedProjectName] = breaks.flatMap(({ deletedProject }) => deletedProject ?? []);
   const deletedProjectsNote = `Configs of deleted projects, such as ${JSON.stringify(deletedProjectName)}, count for as long as those projects can be restored.`;
   return [
-    `${countConfigs(count)} would no longer be valid${truncationNote}.`,
+    `${formatCount(count, 'config')} would no longer be valid${truncationNote}.`,
     ...(deletedProjectName === undefined ? [] : [deletedProjectsNote]),
     ...(breaks.some(({ afterExpiryOf }) => afterExpiryOf)
       ? ['The values that temporary changes will restore count too.']
@@ -286,6 +284,6 @@ const describeHidden = (count: number): readonly string[] =>
   count === 0
     ? []
     : [
-        `The schema is also used by ${countConfigs(count)} whose values you cannot read, so you can only relax ` +
+        `The schema is also used by ${formatCount(count, 'config')} whose values you cannot read, so you can only relax ` +
           'it. Ask a system administrator to make other changes.',
       ];

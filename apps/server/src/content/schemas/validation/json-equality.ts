@@ -1,4 +1,4 @@
-import { isJsonArray, isJsonObject, getOwnField } from '@config-guardian/values';
+import { sortedJsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { numberKey } from './exact-numbers';
 
@@ -7,10 +7,5 @@ import { numberKey } from './exact-numbers';
  * 1.0 equals 1.
  */
 export function equalityKey(value: JsonValue): string {
-  if (isJsonArray(value)) return `[${value.map(equalityKey).join(',')}]`;
-  if (isJsonObject(value)) {
-    const names = Object.keys(value).sort();
-    return `{${names.map((name) => `${JSON.stringify(name)}:${equalityKey(getOwnField(value, name) ?? null)}`).join(',')}}`;
-  }
-  return typeof value === 'number' ? numberKey(value) : JSON.stringify(value);
+  return sortedJsonText(value, (scalar) => (typeof scalar === 'number' ? numberKey(scalar) : JSON.stringify(scalar)));
 }

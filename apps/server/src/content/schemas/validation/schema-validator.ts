@@ -2,7 +2,6 @@ import { canonicalText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { reject } from '../../../common/problems/rejected';
 import { workerEntry } from '../../../common/threads/worker-entry';
-import { toPoolRejection } from '../../../common/threads/pool-rejection';
 import { JobLimitError, WorkerPool } from '../../../common/threads/worker-pool';
 import { FastPath } from './fast-path';
 import { hasUnknownStrings } from './unknown-strings';
@@ -135,7 +134,7 @@ export class SchemaValidator {
       const reply = await this.pool.run(request, [this.options.compileLimitMs]);
       if (reply.kind !== 'stack-exhausted') return reply;
     } catch (error) {
-      if (!(error instanceof JobLimitError)) throw toPoolRejection(error);
+      if (!(error instanceof JobLimitError)) throw error;
       return { kind: 'schema-refused', detail: { detail: `Schema compilation was aborted: ${error.reason}.` } };
     }
     return {
@@ -158,7 +157,7 @@ export class SchemaValidator {
       return await this.pool.run(request, request.bundle ? [compileLimitMs, limitMs] : [limitMs], request.key);
     } catch (error) {
       if (error instanceof JobLimitError) reject('validation-cut-off', `Validation was aborted: ${error.reason}.`);
-      throw toPoolRejection(error);
+      throw error;
     }
   }
 }

@@ -1,5 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import type { Socket } from 'node:net';
+import { backoffMs } from '@config-guardian/values';
 import type { KeyPair } from '../../../common/tls/key-pair';
 import type { Backend } from './connection-balancer';
 import { ConnectionHandoff } from './connection-handoff';
@@ -170,6 +171,6 @@ export class RestartDelay {
   /** `wasLast` is true if no other worker is alive. */
   next(uptimeMs: number, wasLast: boolean): number {
     if (uptimeMs >= stableUptimeMs) this.#earlyExits = 0;
-    return Math.min(wasLast ? maxDelayIfLastMs : maxDelayMs, minDelayMs * 2 ** this.#earlyExits++);
+    return backoffMs(this.#earlyExits++, minDelayMs, wasLast ? maxDelayIfLastMs : maxDelayMs);
   }
 }

@@ -1,4 +1,5 @@
 import { isNativeError } from 'node:util/types';
+import { Backoff } from '@config-guardian/values';
 import { errorText, isServerResponse, isTransient } from '../../database/transient-error';
 import type { PersisterOptions } from './options';
 import { Alarm } from './waiters';
@@ -8,15 +9,16 @@ type RetryOptions = Pick<PersisterOptions, 'initialBackoffMs' | 'maxBackoffMs' |
 /** The retry policy: wait indefinitely for an unavailable database, but give up on one that keeps rejecting a batch. */
 export class PersisterRetries {
   readonly #alarm: Alarm;
-  #backoffMs = 0;
+  readonly #backoff: Backoff;
   #rejections = 0;
 
   constructor(private readonly options: RetryOptions) {
     this.#alarm = new Alarm(options.clock);
+    this.#backoff = new Backoff(options.initialBackoffMs, options.maxBackoffMs, options.random);
   }
 
   reset(): void {
-    this.#backoffMs = 0;
+    this.#backoff.reset();
     this.#rejections = 0;
   }
 
@@ -30,9 +32,7 @@ export class PersisterRetries {
 
   /** Half of the pause is random jitter, so that nodes that lost a database together do not all reconnect at once. */
   async pause(): Promise<void> {
-    const { initialBackoffMs, maxBackoffMs } = this.options;
-    this.#backoffMs = Math.min(maxBackoffMs, Math.max(initialBackoffMs, this.#backoffMs * 2));
-    await this.#alarm.sleep(this.#backoffMs * (0.5 + this.options.random() / 2));
+    await this.#alarm.sleep(this.#backoff.next());
   }
 
   /** Ends the current pause, or makes the next one return immediately. */

@@ -1,4 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
+import { backoffMs } from '@config-guardian/values';
 import { EmbeddedPostgresError, externalDatabaseHint } from './embedded-postgres.error';
 import { Postmaster } from './postmaster';
 import type { PostmasterExit } from './postmaster';
@@ -59,17 +60,16 @@ export class SupervisedServer {
 
   private async supervise(first: Postmaster): Promise<void> {
     let postmaster: Postmaster | undefined = first;
-    let backoffMs = initialBackoffMs;
+    let restarts = 0;
     while (!this.stopping.signal.aborted) {
       if (postmaster !== undefined) {
         const startedAt = performance.now();
         const exit = await this.watch(postmaster);
         if (this.stopping.signal.aborted) return;
-        if (performance.now() - startedAt > stableAfterMs) backoffMs = initialBackoffMs;
+        if (performance.now() - startedAt > stableAfterMs) restarts = 0;
         this.reportExit(exit);
       }
-      if (!(await this.pause(backoffMs))) return;
-      backoffMs = Math.min(backoffMs * 2, maxBackoffMs);
+      if (!(await this.pause(backoffMs(restarts++, initialBackoffMs, maxBackoffMs)))) return;
       postmaster = await this.relaunch();
     }
   }

@@ -1,7 +1,9 @@
 import { canonicalText, isJsonObject, jsonText, parseStored } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
 import type { Anchor } from '@config-guardian/values/yaml';
 import { readYaml, YamlSyntaxError, yamlText } from '@config-guardian/values/yaml';
+import { reject } from '../../common/problems/rejected';
+import { defineJobs } from '../../common/threads/jobs';
+import { JobLimitError } from '../../common/threads/worker-pool';
 import { isTooDeepToIndent } from './indentation';
 
 /** A mapping entry with its value as JSON text. */
@@ -10,17 +12,13 @@ export type YamlEntry = readonly [name: string, text: string];
 /** An anchor from an earlier mapping, with its value as JSON text, or null if the value was too large to retain. */
 export type RetainedAnchor = readonly [name: string, text: string | null, depth: number];
 
-/** Requests to the YAML worker. */
-export type YamlRequest =
-  | {
-      readonly kind: 'read';
-      readonly mappings: readonly string[];
-      /** The anchors that the mappings may reference. */
-      readonly anchors: readonly RetainedAnchor[];
-      /** The maximum total size of the new anchors to return, in characters. */
-      readonly maxAnchorChars: number;
-    }
-  | { readonly kind: 'write'; readonly entries: readonly YamlEntry[]; readonly indent: string };
+interface ParseRequest {
+  readonly mappings: readonly string[];
+  /** The anchors that the mappings may reference. */
+  readonly anchors: readonly RetainedAnchor[];
+  /** The maximum total size of the new anchors to return, in characters. */
+  readonly maxAnchorChars: number;
+}
 
 export interface YamlMapping {
   readonly entries: readonly YamlEntry[];
@@ -34,23 +32,32 @@ export interface MappingError {
   readonly column: number | null;
 }
 
-export type YamlReply =
-  | { readonly kind: 'read'; readonly mappings: readonly (YamlMapping | MappingError)[] }
-  | { readonly kind: 'written'; readonly texts: readonly string[] };
+/** The limits are sized for a 2 MiB content. */
+const jobOptions = { cpuLimitMs: 20_000, wallLimitMs: 60_000, alwaysUsesThread: true };
+const jobs = defineJobs(__filename, { parse, serialize }, jobOptions);
 
-/** Runs in the YAML worker: converts JSON entries to YAML, or parses YAML mappings into JSON entries. */
-export function handleYamlRequest(request: YamlRequest): YamlReply {
-  if (request.kind === 'write') {
-    const textOf = ([name, text]: YamlEntry): string => {
-      const yaml = yamlText(
-        { [name]: parseStored(text) } as JsonValue,
-        isTooDeepToIndent(text) ? { flowLevel: 1 } : {},
-      );
-      // Do not indent empty lines.
-      return yaml.replace(/^(?=.)/gm, request.indent);
-    };
-    return { kind: 'written', texts: request.entries.map(textOf) };
-  }
+/** Serializes each entry as a separate mapping that ends with a line break. */
+export const writeYamlEntries = (entries: readonly YamlEntry[], indent = ''): Promise<readonly string[]> =>
+  jobs.serialize({ entries, indent }).catch(rethrowLimitAsTooLarge);
+
+/** Returns the entries and anchors of each mapping, or its parse error. */
+export const readYamlMappings = (request: ParseRequest): Promise<readonly (YamlMapping | MappingError)[]> =>
+  jobs.parse(request).catch(rethrowLimitAsTooLarge);
+
+function rethrowLimitAsTooLarge(error: unknown): never {
+  if (!(error instanceof JobLimitError)) throw error;
+  reject('payload-too-large', `Processing this YAML takes too long: ${error.message}. Send it as JSON instead.`);
+}
+
+function serialize(request: { readonly entries: readonly YamlEntry[]; readonly indent: string }): readonly string[] {
+  return request.entries.map(([name, text]) => {
+    const yaml = yamlText({ [name]: parseStored(text) }, isTooDeepToIndent(text) ? { flowLevel: 1 } : {});
+    // Do not indent empty lines.
+    return yaml.replace(/^(?=.)/gm, request.indent);
+  });
+}
+
+function parse(request: ParseRequest): readonly (YamlMapping | MappingError)[] {
   const knownAnchors = new Map<string, Anchor | undefined>();
   for (const [name, text, depth] of request.anchors)
     knownAnchors.set(name, text === null ? undefined : { value: parseStored(text), size: text.length, depth });
@@ -71,5 +78,5 @@ export function handleYamlRequest(request: YamlRequest): YamlReply {
       return { message: error.message, line: error.line, column: error.column };
     }
   };
-  return { kind: 'read', mappings: request.mappings.map(read) };
+  return request.mappings.map(read);
 }

@@ -1,4 +1,0 @@
-import { handleJobs } from '../../../common/threads/thread-messages';
-import { mergeToReply } from './merge-reply';
-
-handleJobs(mergeToReply);

@@ -1,4 +1,0 @@
-import { handleJobs } from '../../common/threads/thread-messages';
-import { permanentContentOf } from './permanent-content';
-
-handleJobs(permanentContentOf);

@@ -1,4 +1,0 @@
-import { handleJobs } from '../../common/threads/thread-messages';
-import { compareFields } from './compare-fields';
-
-handleJobs(compareFields);
