@@ -38,9 +38,45 @@ const rawHtml = [
   },
 ];
 
+const sentenceName = '/^(cause|detail|message|note|problem|reason|summary|title|warning)$/';
+const isSentence = (path) =>
+  `:matches(${['name', 'property.name', 'expression.property.name', 'left.name', 'left.property.name'].map((name) => `[${path}.${name}=${sentenceName}]`).join(', ')})`;
+const sentenceMatches = [
+  `CallExpression[callee.property.name=/^(startsWith|endsWith|includes|indexOf|match|replace|replaceAll|split)$/]${isSentence('callee.object')}[arguments.0.raw=/[a-z]{3}/]`,
+  `CallExpression[callee.property.name=/^(test|exec)$/]${isSentence('arguments.0')}:matches([callee.object.raw=/[a-z]{3}/], [callee.object.name])`,
+  `BinaryExpression[operator=/^[!=]==$/]${isSentence('left')}[right.raw=/[a-z] [a-z]/]`,
+];
+
+/** A separate rule, because each `no-restricted-syntax` below replaces the earlier ones for its files. */
+const noSentenceMatching = {
+  create: (context) => ({
+    [sentenceMatches.join(', ')]: (node) =>
+      context.report({ node, message: 'Rewording this text would change behavior. Use a code or a field.' }),
+  }),
+};
+
 export default [
   {
     ignores: ['dist', 'node_modules', 'data', 'apps/*/src/api/api-types.ts', '**/*.cjs', '**/*.mjs', '**/*.spec.ts'],
+  },
+  {
+    files: ['apps/*/src/**/*.{ts,tsx}', 'libs/{client,nestjs,openfeature}/src/**/*.ts'],
+    ignores: [
+      '**/*.spec.tsx',
+      // These parse frozen text that releases have stored.
+      'apps/server/src/common/problems/released-messages.ts',
+      'apps/cli/src/commands/gitops/{applied,merged}-commits.ts',
+      // These match errors of Node, OpenSSL, PostgreSQL and Redis.
+      'apps/server/src/storage/{database,redis}/**',
+      'apps/server/src/**/{fetch-backup,key-pair,unreadable-requests}.ts',
+      'apps/cli/src/**/{listener,send-request}.ts',
+      // These only shorten a message for display.
+      'apps/cli/src/api/policy-errors.ts',
+      'apps/console/src/api/import.ts',
+    ],
+    languageOptions: { parser },
+    plugins: { local: { rules: { 'no-sentence-matching': noSentenceMatching } } },
+    rules: { 'local/no-sentence-matching': 'error' },
   },
   {
     files: [

@@ -34553,6 +34553,14 @@ components:
           type: boolean
           example: true
           description: Present if its author can no longer make the change. Another editor can reopen it as their own.
+        hasConflict:
+          type: boolean
+          example: true
+          description: Present if a patch no longer applies to its config, which `update` cannot resolve.
+        reopenedAs:
+          type: string
+          example: 9d2c7b1a-6e4f-4a38-b5d0-7f1e3c8a2b64
+          description: The ID of the copy. Present if the change request was withdrawn by reopening it.
         isSeen:
           type: boolean
           example: true
@@ -35174,6 +35182,14 @@ components:
           type: boolean
           example: true
           description: Present if its author can no longer make the change. Another editor can reopen it as their own.
+        hasConflict:
+          type: boolean
+          example: true
+          description: Present if a patch no longer applies to its config, which `update` cannot resolve.
+        reopenedAs:
+          type: string
+          example: 9d2c7b1a-6e4f-4a38-b5d0-7f1e3c8a2b64
+          description: The ID of the copy. Present if the change request was withdrawn by reopening it.
         isSeen:
           type: boolean
           example: true

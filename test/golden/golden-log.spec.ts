@@ -3,9 +3,11 @@ import { join } from 'node:path';
 import type { Feature } from '../../apps/server/src/storage/consensus/command.registry';
 import { commandName } from '../../apps/server/src/storage/consensus/command';
 import { encodeEnvelope } from '../../apps/server/src/storage/consensus/envelope';
+import { Rejected } from '../../apps/server/src/common/problems/rejected';
+import type { RejectionDetail } from '../../apps/server/src/common/problems/rejected';
 import { createRegistry } from '../support/every-feature';
 import type { GoldenEntry } from './golden-log';
-import { bytesOf, envelopeOf, goldenLines, isEntry, replayGolden } from './golden-log';
+import { bytesOf, envelopeOf, goldenLines, isEntry, replayGolden, rewordableSince } from './golden-log';
 import { goldenSteps } from './golden-steps';
 
 /** These commands cannot be rejected: for them, a missing row is not an error. */
@@ -35,6 +37,9 @@ const neverRejected = new Set([
 ]);
 
 const neverApplied = new Set(['outcome.reject@1']);
+
+/** Where the golden log ended in the newest release, and that release's cluster version. */
+const released = { lastIndex: 506, clusterVersion: 4 };
 
 const lines = goldenLines();
 const entries = lines.filter(isEntry);
@@ -68,6 +73,15 @@ describe('the golden log', () => {
       expect({ name, outcomes: [...(recorded.get(name) ?? [])].sort() }).toEqual({ name, outcomes: expected });
     }
     expect([...recorded.keys()].sort()).toEqual(registered.sort());
+  });
+
+  it('has no unreleased command that could be proposed at a released cluster version', () => {
+    const envelopes = entries
+      .filter(({ index }) => index <= released.lastIndex)
+      .flatMap((entry) => envelopeOf(entry) ?? []);
+    const releasedNames = new Set(envelopes.map(({ type, version }) => commandName(type, version)));
+    const proposable = createRegistry().commands.filter(({ since = 1 }) => since <= released.clusterVersion);
+    expect(new Set(proposable.map(({ type, version }) => commandName(type, version)))).toEqual(releasedNames);
   });
 
   it('uses a registry that contains the commands of every feature folder', async () => {
@@ -118,5 +132,40 @@ describe('the golden log', () => {
     expect(() => replayWithChange(replaceInData('"version":1', '"version":2'))).toThrow(
       'which this build does not support',
     );
+  });
+});
+
+describe('a changed rejection', () => {
+  /** Replays the log as if every command had this `since`, and changes the rejections of all rules and permissions. */
+  function differencesAfter(change: (detail: RejectionDetail) => RejectionDetail, since: number): readonly string[] {
+    function withChange<Result>(run: () => Result): Result {
+      try {
+        return run();
+      } catch (error) {
+        throw error instanceof Rejected ? new Rejected(error.code, change(error.detail)) : error;
+      }
+    }
+    const [original, registry] = [createRegistry(), createRegistry()];
+    registry.checkPermission = (...input) => withChange(() => original.checkPermission(...input));
+    registry.command = (type, version) => {
+      const command = original.command(type, version);
+      return command && { ...command, since, apply: (...input) => withChange(() => command.apply(...input)) };
+    };
+    return replayGolden(lines, registry).differences;
+  }
+
+  const reword = (detail: RejectionDetail): RejectionDetail => ({
+    ...detail,
+    detail: 'Reworded.',
+    errors: detail.errors?.map((error) => ({ ...error, message: 'reworded' })),
+  });
+
+  it('keeps every state hash and passes if a new command only rewords it', () => {
+    expect(differencesAfter(reword, rewordableSince)).toEqual([]);
+  });
+
+  it('is detected if a parameter differs, or an older command rewords it', () => {
+    expect(differencesAfter((detail) => ({ ...detail, currentVersion: 99 }), rewordableSince)).not.toEqual([]);
+    expect(differencesAfter(reword, rewordableSince - 1)).not.toEqual([]);
   });
 });

@@ -50,18 +50,26 @@ export interface GoldenReplay {
   readonly differences: readonly string[];
 }
 
+/** Commands from this cluster version on can reword their rejections. Only the code and the parameters are frozen. */
+export const rewordableSince = 5;
+
+const omitSentences = (field: string, value: unknown): unknown =>
+  typeof value === 'string' && ['detail', 'message', 'cause'].includes(field) ? undefined : value;
+
 /** Applies the log to this build's state machine and compares the results with the recorded ones. */
-export function replayGolden(lines: readonly GoldenLine[]): GoldenReplay {
-  const machine = new StateMachine(createRegistry());
+export function replayGolden(lines: readonly GoldenLine[], registry = createRegistry()): GoldenReplay {
+  const machine = new StateMachine(registry);
   const differences: string[] = [];
   for (const line of lines) {
     if (isEntry(line)) {
       const { index, term, at, outcome, duplicate } = line;
       const applied = machine.apply({ index, term, at, data: bytesOf(line) });
+      const rejected = outcome?.status === 'rejected' ? envelopeOf(line) : undefined;
+      const since = (rejected && registry.command(rejected.type, rejected.version)?.since) ?? 1;
       const [expected, actual] = [
         { outcome, duplicate },
         { outcome: applied.outcome, duplicate: applied.duplicate },
-      ].map((result) => JSON.stringify(result));
+      ].map((result) => JSON.stringify(result, since >= rewordableSince ? omitSentences : undefined));
       if (expected !== actual) differences.push(`entry ${index}: ${actual} instead of ${expected}`);
     } else if (machine.position.index !== line.hashAt || machine.hash !== line.stateHash) {
       differences.push(`state hash at ${machine.position.index}: ${machine.hash} instead of ${line.stateHash}`);

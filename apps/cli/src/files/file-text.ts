@@ -19,7 +19,7 @@ export function decodeFile(bytes: Buffer, encoding = detectEncoding(bytes)): Fil
   } catch {
     throw new FormatError(
       encoding === 'utf-8'
-        ? describeNotUtf8(bytes).replace(/^The body/, 'The file')
+        ? describeNotUtf8(bytes, 1, 'file')
         : `The file looks like ${encoding.toUpperCase()} but is not valid in that encoding. Save it as UTF-8.`,
     );
   }

@@ -2,9 +2,9 @@
  * Describes bytes that are not UTF-8: their probable encoding, the first invalid byte, and what to do. Some editors and
  * PowerShell save in other encodings.
  */
-export function describeNotUtf8(bytes: Uint8Array, firstLine = 1): string {
+export function describeNotUtf8(bytes: Uint8Array, firstLine = 1, source: 'body' | 'file' = 'body'): string {
   if (bytes[0] === 0x1f && bytes[1] === 0x8b)
-    return 'The body is compressed with gzip: add the header "Content-Encoding: gzip".';
+    return `The ${source} is compressed with gzip: add the header "Content-Encoding: gzip".`;
   const offset = firstInvalidByte(bytes);
   let [line, lineStart] = [firstLine, 0];
   for (let end = bytes.indexOf(lineFeed); end >= 0 && end < offset; end = bytes.indexOf(lineFeed, lineStart)) {
@@ -12,10 +12,10 @@ export function describeNotUtf8(bytes: Uint8Array, firstLine = 1): string {
     lineStart = end + 1;
   }
   const wideEncoding = wideEncodingOf(bytes);
-  if (wideEncoding) return `The body is ${wideEncoding}, at least from line ${line} on. Save the file as UTF-8.`;
+  if (wideEncoding) return `The ${source} is ${wideEncoding}, at least from line ${line} on. Save the file as UTF-8.`;
   const invalidByte = `0x${(bytes[offset] ?? 0).toString(16).padStart(2, '0').toUpperCase()}`;
   const position = `line ${line}, byte ${offset - lineStart + 1} (offset ${offset})`;
-  return `The body is not UTF-8: found ${invalidByte} at ${position}. Save the file as UTF-8.`;
+  return `The ${source} is not UTF-8: found ${invalidByte} at ${position}. Save the file as UTF-8.`;
 }
 
 const lineFeed = 0x0a;

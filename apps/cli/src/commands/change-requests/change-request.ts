@@ -110,15 +110,16 @@ function describeNextAction(request: ChangeRequestDetails): readonly string[] {
     : [];
 }
 
-function explainState(request: ChangeRequest): string {
-  const { state, problem, replacedBy } = request;
+function explainState(request: ChangeRequestDetails): string {
+  const { state, problem, replacedBy, events } = request;
   if (replacedBy) {
     const { index, title, requestId: id } = replacedBy;
     const change = id === null ? `change ${index}` : `change request ${shortId({ id })}`;
     return `replaced by ${change}${title === null ? '' : ` (${title})`} before it expired. Its values may still be live.`;
   }
-  // The server starts the reason for a rejection with "Rejected: ", which would repeat the state.
-  const reason = state === 'rejected' ? problem?.replace(/^Rejected: /, '') : problem;
+  // After a rejection, `problem` would repeat the state, so show only the reviewer's note.
+  const rejection = state === 'rejected' ? events.findLast(({ type }) => type === 'rejected') : undefined;
+  const reason = rejection?.note ?? problem;
   return `${describeState(request)}${reason ? `: ${withFlagNames(reason)}` : ''}`;
 }
 
@@ -176,7 +177,7 @@ function describeProjectApprovals(
 
 /** A hint for a change request that is outdated. An update cannot resolve a conflict, which `problem` explains. */
 export const describeUpdateHint = (request: ChangeRequest): string =>
-  request.problem?.endsWith('open a new one.')
+  request.hasConflict
     ? `To withdraw it, run: cg withdraw ${shortId(request)}`
     : `Its author can update it with: cg requests update ${shortId(request)}`;
 

@@ -121,8 +121,7 @@ function describeApproval(request: ChangeRequestDetails): string {
   if (block) abortCommand('differs', `Approved, but it cannot be published. ${block}`);
   const rolloutStep = describeRolloutStep(request, shortId(request))?.join(' ');
   if (rolloutStep && (request.rollout || !publishOnApproval)) return `Approved. ${rolloutStep}`;
-  // If the scheduled time is all that it waits for, `problem` names that time.
-  if (state === 'approved' && publishAt !== null && (problem === null || problem.includes(publishAt)))
+  if (state === 'approved' && publishAt !== null && !request.isBehind && !request.needsAuthor)
     return `Approved. ${request.stages ? 'Its rollout starts' : 'It will be published'} on ${formatTime(publishAt, timeZone)}.`;
   if (problem !== null) abortCommand('differs', `Approved, but it cannot be published. ${problem}`);
   if (publishOnApproval)

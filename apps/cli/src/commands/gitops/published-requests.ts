@@ -32,12 +32,8 @@ export async function catchUpWithRequests(
 
 /** Returns what a change request has changed, even if that has expired since, or `pending` if it can still be published. */
 async function fetchOutcome(api: Api, id: string): Promise<PublishedItems | 'pending'> {
-  const { state, isLive, problem } = await api.get<ChangeRequest>(`/v1/requests/${id}`);
-  if (state === 'withdrawn') {
-    // Only this note links to the copy. It is part of the server's state hash, so its wording never changes.
-    const copyId = /^Reopened as the change request ([0-9a-f-]{36})\.$/.exec(problem ?? '')?.[1];
-    return copyId === undefined ? [] : fetchOutcome(api, copyId);
-  }
+  const { state, isLive, reopenedAs } = await api.get<ChangeRequest>(`/v1/requests/${id}`);
+  if (state === 'withdrawn') return reopenedAs === undefined ? [] : fetchOutcome(api, reopenedAs);
   if (state !== 'published' && state !== 'ended' && !isLive) return 'pending';
   return (await api.get<ApiSchemas['ChangesetDto']>(`/v1/changesets/${id}`)).items;
 }

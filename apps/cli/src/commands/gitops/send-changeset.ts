@@ -108,7 +108,7 @@ function describeErrors(errors: readonly InputError[], steps: readonly Step[], t
     const { path, format, bytes, value } = step.local;
     if (field !== 'content') return `${path}: ${message}`;
     // In a project without any secret, the server validates a reference as an ordinary object.
-    const secret = message.endsWith('is object') ? referencedSecretName(valueAt(value, tokens)) : undefined;
+    const secret = isTypeError(error) ? referencedSecretName(valueAt(value, tokens)) : undefined;
     const hint =
       secret === undefined ? '' : `, because its secret is missing. ${missingSecretHint(secret, targetFlags)}`;
     if (secret === undefined && isTypeError(error) && hasProposedSchema(step.local))

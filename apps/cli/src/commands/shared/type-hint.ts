@@ -1,6 +1,6 @@
 import type { InputError } from '../../api/api-error';
 
-export const isTypeError = ({ message }: InputError): boolean => /^must be .*, is \w+$/.test(message);
+export const isTypeError = ({ types }: InputError): boolean => types !== undefined;
 
 export const inferredTypeHint = (schemaName: string): string =>
   'A schema that cg import proposed or --infer-schema created has the types of the first values. To allow another ' +

@@ -98,7 +98,9 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
     queryFn: () => planTakeover(request.id),
   });
   const { items = [], rest = [] } = query.data ?? {};
-  const title = `${isExtension ? 'Extend' : 'Make permanent'}: ${request.title.replace(/^Extend: /, '')}`;
+  const extensionPrefix = 'Extend: ';
+  const subject = request.title.slice(request.title.startsWith(extensionPrefix) ? extensionPrefix.length : 0);
+  const title = (isExtension ? extensionPrefix : 'Make permanent: ') + subject;
   const buildChangeset = () => ({ title: truncateTitle(title), note: note || null, items });
   const checkResult = async (successMessage?: string): Promise<void> => {
     const latest = await fetchRequest(request.id).catch(() => null);

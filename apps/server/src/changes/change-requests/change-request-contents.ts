@@ -11,7 +11,7 @@ import type { StateView } from '../../storage/consensus/state/state';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
 import { RequestEventEntity } from '../../content/write-gate/tables/request-event.entity';
 import { RequestItemEntity } from '../../content/write-gate/tables/request-item.entity';
-import { OutdatedItems } from './outdated-items';
+import { OutdatedItems, type OutdatedReason } from './outdated-items';
 
 export interface ChangeRequestContent {
   readonly note: string | null;
@@ -46,9 +46,9 @@ export class ChangeRequestContents {
     items: readonly RequestItemEntity[],
     deadline: Deadline,
     check: 'findReason' | 'findVoidingWrite' = 'findReason',
-  ): Promise<readonly (string | undefined)[]> {
+  ): Promise<readonly (OutdatedReason | undefined)[]> {
     return this.history.at(this.consensus.appliedIndex, deadline, async (transaction) => {
-      const reasons: (string | undefined)[] = [];
+      const reasons: (OutdatedReason | undefined)[] = [];
       for (const item of items) reasons.push(await this.outdated[check](transaction, changeRequest, item));
       return reasons;
     });

@@ -26,7 +26,7 @@ import { RequestEventEntity } from '../../content/write-gate/tables/request-even
 import type { RequestItemEntity } from '../../content/write-gate/tables/request-item.entity';
 import { withVisibleProblem } from './event-notes';
 import { InvalidItems } from './invalid-items';
-import { isLate, OutdatedItems } from './outdated-items';
+import { isLate, OutdatedItems, type OutdatedReason } from './outdated-items';
 import { loadReviewSummaries, withReviewSummary } from './review-summaries';
 
 /** Finds the newest closed change requests of the given projects, with one index scan per project. */
@@ -192,14 +192,8 @@ export class ChangeRequestList {
         if (!changedItems.get(index)?.push({ ...row, index })) changedItems.set(index, [{ ...row, index }]);
       }
       for (const changeRequest of batch) {
-        let outdatedReason: string | undefined;
-        for (const item of changedItems.get(changeRequest.contentIndex) ?? []) {
-          const reason = await this.outdated.findReason(transaction, changeRequest, item);
-          outdatedReason =
-            reason &&
-            ((visible?.has(item.projectId) ?? true) ? reason : 'An item in a project that you cannot see is outdated.');
-          if (outdatedReason !== undefined) break;
-        }
+        const items = changedItems.get(changeRequest.contentIndex) ?? [];
+        const outdatedReason = await this.#findOutdatedReason(transaction, changeRequest, items, visible);
         const isInvalid = outdatedReason === undefined && (await this.invalid.hasAny(transaction, changeRequest));
         const view = toActiveView(this.consensus.state, context, changeRequest, {
           now,
@@ -217,6 +211,20 @@ export class ChangeRequestList {
       [from, size] = [from + size, Math.min(2 * size, maxBatchSize)];
     }
     return entries;
+  }
+
+  async #findOutdatedReason(
+    transaction: EntityManager,
+    changeRequest: ChangeRequestEntity,
+    items: readonly RequestItemEntity[],
+    visible: VisibleProjects,
+  ): Promise<OutdatedReason | undefined> {
+    for (const item of items) {
+      const reason = await this.outdated.findReason(transaction, changeRequest, item);
+      const isVisible = visible === null || visible.has(item.projectId);
+      if (reason) return isVisible ? reason : { message: 'An item in a project that you cannot see is outdated.' };
+    }
+    return undefined;
   }
 }
 

@@ -94,7 +94,7 @@ export class ChangeRequestPublisher {
     const verify = async (): Promise<void> => {
       if (!items.some(({ patch }) => patch)) return;
       const reasons = await this.contents.findOutdated(changeRequest, items, context.deadline, 'findVoidingWrite');
-      tryEach(reasons, (reason) => reason === undefined || reject('version-conflict', reason));
+      tryEach(reasons, (reason) => reason && reject('version-conflict', reason.message));
     };
     return { title, note, confirm: confirm === true, ...changes, request: { id, isDue, verify } };
   }

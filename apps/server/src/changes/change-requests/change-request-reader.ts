@@ -51,6 +51,7 @@ import { RequestEventEntity } from '../../content/write-gate/tables/request-even
 import { RequestItemEntity } from '../../content/write-gate/tables/request-item.entity';
 import { temporaryValuesOf } from '../../content/write-gate/temporary-values.rules';
 import { rewordEventNote, filterEventNote, withVisibleProblem } from './event-notes';
+import type { OutdatedReason } from './outdated-items';
 import { loadReviewSummaries, withReviewSummary } from './review-summaries';
 import { removalMarkOf } from '../../content/configs/removed-versions.rules';
 import type { Removable } from '../../content/configs/removed-versions.rules';
@@ -151,7 +152,7 @@ export class ChangeRequestReader {
     { replacedRevisions, items: allItems }: StoredHistory,
     items: readonly RequestItemEntity[],
     pending: ChangeRequestEntity | undefined,
-    outdatedReasons: readonly (string | undefined)[],
+    outdatedReasons: readonly (OutdatedReason | undefined)[],
     context: RequestContext,
   ): Promise<readonly ItemView[]> {
     const views: ItemView[] = [];

@@ -1,19 +1,17 @@
 import { findAuthorProblem } from '../changesets/publication.rules';
 import type { VisibleProjects } from '../changesets/visible-projects';
 import type { Caller } from '../../common/caller';
-import { inCurrentWording } from '../../common/problems/released-messages';
+import { inCurrentWording, parseReopenedNote } from '../../common/problems/released-messages';
 import type { StateView } from '../../storage/consensus/state/state';
 import { projects } from '../../access/projects/projects.table';
 import { actorName } from '../../access/roles/actor-name.rules';
 import { roleIn } from '../../access/roles/role.rules';
-import type { RolloutState } from '../../content/write-gate/tables/rollout.entity';
 import { activeRolloutOf, publicStateOf } from '../../content/write-gate/rollout.rules';
 import { rollouts } from '../../content/write-gate/tables/rollouts.table';
 import { checksOf, stagesOf } from '../../content/write-gate/stages.rules';
-import type { Check, Stage } from '../../content/write-gate/stages.rules';
 import { requireActor } from '../../access/users/users.permissions';
 import { mayEdit, mayReopen, mayWithdraw } from './author-access.rules';
-import type { ProjectApprovalsDto, PublicChangeRequestState, ReplacingChangeDto } from './change-request.dto';
+import type { PersonDto, RequestDto } from './change-request.dto';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
 import {
   approversOf,
@@ -32,11 +30,7 @@ import {
 import type { ClosedRequestEntity } from '../../content/write-gate/tables/closed-request.entity';
 import { configsOwnedBy } from '../../content/write-gate/temporary-values.rules';
 import { rewordProblem } from './event-notes';
-
-interface Person {
-  readonly id: string;
-  readonly name: string | null;
-}
+import type { OutdatedReason } from './outdated-items';
 
 /** `update` rebases the change request, and `seen` acknowledges an emergency change. */
 export type ChangeRequestAction =
@@ -52,43 +46,7 @@ export type ChangeRequestAction =
   | 'reopen';
 
 /** A change request as returned in API lists. */
-export interface ChangeRequestView {
-  readonly id: string;
-  readonly title: string;
-  readonly state: PublicChangeRequestState;
-  /** Whether it is a temporary change that still owns values. */
-  readonly isLive: boolean;
-  readonly hash: string;
-  readonly projectIds: readonly string[];
-  readonly authors: readonly Person[];
-  readonly approvals: readonly Person[];
-  readonly rejectedBy?: Person;
-  readonly withdrawnBy?: Person;
-  readonly replacedBy?: ReplacingChangeDto;
-  readonly commentCount?: number;
-  readonly approvalsNeeded: number;
-  readonly projectApprovals: readonly ProjectApprovalsDto[];
-  readonly publishAt: string | null;
-  /** When a temporary change expires. */
-  readonly until: string | null;
-  readonly timeZone: string | null;
-  readonly publishOnApproval: boolean;
-  readonly confirm?: boolean;
-  readonly stages?: readonly Stage[];
-  readonly checks?: readonly Check[];
-  readonly rollout?: { readonly state: Exclude<RolloutState, 'finishing'>; readonly reason: string | null };
-  readonly reverts: number | null;
-  readonly emergency: string | null;
-  /** Why the change request cannot be published now, or why it was closed. */
-  readonly problem: string | null;
-  readonly isBehind: boolean;
-  readonly isInvalid?: true;
-  readonly needsAuthor?: true;
-  /** False for an emergency change that has not been acknowledged yet. */
-  readonly isSeen: boolean;
-  readonly createdAt: string;
-  readonly createdBy: string | null;
-  readonly createdByName: string | null;
+export interface ChangeRequestView extends Omit<RequestDto, 'actions'> {
   readonly actions: readonly ChangeRequestAction[];
 }
 
@@ -101,7 +59,7 @@ function commonFields(
   projectIds: readonly string[],
 ) {
   const { id, title, hash, publishAt, until, timeZone, emergency, createdAt, createdBy } = changeRequest;
-  const toPerson = (userId: string): Person => ({ id: userId, name: actorName(state, caller, userId, projectIds) });
+  const toPerson = (userId: string): PersonDto => ({ id: userId, name: actorName(state, caller, userId, projectIds) });
   // Hide co-authors who have no role in the projects. The API accepts any email address as a co-author, so listing
   // them would reveal which addresses have accounts.
   const isListed = (userId: string): boolean =>
@@ -131,10 +89,12 @@ export function toClosedView(
   changeRequest: ClosedRequestEntity,
   projectIds: readonly string[],
 ): ChangeRequestView {
-  const closedState = changeRequest.state;
   const problem = rewordProblem(changeRequest);
-  const closedFields = {
-    state: closedState,
+  const reopenedAs = changeRequest.state === 'withdrawn' && problem !== null && parseReopenedNote(problem);
+  const existingIds = projectIds.filter((projectId) => state.of(projects).get(projectId));
+  return {
+    ...commonFields(state, caller, changeRequest, existingIds.length > 0 ? existingIds : projectIds),
+    state: changeRequest.state,
     isLive: false,
     approvalsNeeded: 0,
     projectApprovals: [],
@@ -142,18 +102,14 @@ export function toClosedView(
     isBehind: false,
     isSeen: true,
     actions: [],
-  };
-  const existingIds = projectIds.filter((projectId) => state.of(projects).get(projectId));
-  return {
-    ...commonFields(state, caller, changeRequest, existingIds.length > 0 ? existingIds : projectIds),
-    ...closedFields,
+    ...(reopenedAs && { reopenedAs }),
   };
 }
 
 export interface ViewContext {
   readonly now: string;
   /** Why an item is outdated, if any is. */
-  readonly outdatedReason: string | undefined;
+  readonly outdatedReason: OutdatedReason | undefined;
   /** Whether an item fails validation. A single change request reports that in the `errors` of its items instead. */
   readonly isInvalid?: boolean;
   /** The projects that the caller can see. */
@@ -203,6 +159,7 @@ export function toActiveView(
     ...commonFields(state, caller, { ...changeRequest, approvals: joinIds(approvers) }, projectIds),
     ...status,
     isBehind,
+    ...(outdatedReason?.isConflict && { hasConflict: true }),
     ...(isInvalid && { isInvalid }),
     ...(needsAuthor && { needsAuthor }),
     isSeen: changeRequest.emergency === null,
@@ -249,7 +206,7 @@ function findBlocker(
   if (activeRolloutOf(stateView, changeRequest.id)) return 'Its rollout is in progress.';
   const authorProblem = findAuthorProblem(stateView, changeRequest);
   if (authorProblem !== undefined) return authorProblem;
-  if (outdatedReason !== undefined) return outdatedReason;
+  if (outdatedReason !== undefined) return outdatedReason.message;
   if (isInvalid) return 'It no longer passes validation, because a schema or secret has changed.';
   if (missingApprovals > 0)
     return missingApprovals === 1 ? 'One more approval is needed.' : `${missingApprovals} more approvals are needed.`;

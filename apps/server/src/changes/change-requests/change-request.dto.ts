@@ -225,6 +225,18 @@ export class RequestDto {
   })
   readonly needsAuthor?: boolean;
 
+  @ApiPropertyOptional({
+    example: true,
+    description: 'Present if a patch no longer applies to its config, which `update` cannot resolve.',
+  })
+  readonly hasConflict?: boolean;
+
+  @ApiPropertyOptional({
+    example: '9d2c7b1a-6e4f-4a38-b5d0-7f1e3c8a2b64',
+    description: 'The ID of the copy. Present if the change request was withdrawn by reopening it.',
+  })
+  readonly reopenedAs?: string;
+
   @ApiProperty({ example: true, description: 'False for an emergency change that has not been acknowledged yet.' })
   readonly isSeen: boolean;
 

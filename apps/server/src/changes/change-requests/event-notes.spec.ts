@@ -1,3 +1,4 @@
+import { deletedProjectProblem } from '../../content/write-gate/change-request.rules';
 import { filterNote, rewordEventNote, rewordProblem } from './event-notes';
 
 const items = [
@@ -18,6 +19,8 @@ describe('filterNote', () => {
     ['It has 0 of 1 approvals.', 'It has 0 of 1 approvals.'],
     ['Changed since, and left as it is: ledger, cart, It', 'Changed since, and left as it is: cart'],
     ['Changed since, and left as it is: ledger', null],
+    ['Its config ledger is invalid.', redactedNote],
+    [deletedProjectProblem, deletedProjectProblem],
     ['A message of a later release about ledger', redactedNote],
   ])('turns %j into %j for a member of one project, and keeps it for a member of both', (note, expected) => {
     expect(filterNote(note, items, new Set(['shop']))).toBe(expected);

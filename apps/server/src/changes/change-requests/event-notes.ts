@@ -2,7 +2,13 @@ import type { EntityManager } from 'typeorm';
 import type { ClosedRequestEntity } from '../../content/write-gate/tables/closed-request.entity';
 import type { RequestEventEntity } from '../../content/write-gate/tables/request-event.entity';
 import type { VisibleProjects } from '../changesets/visible-projects';
-import { inCurrentWording } from '../../common/problems/released-messages';
+import { deletedProjectProblem } from '../../content/write-gate/change-request.rules';
+import {
+  inCurrentWording,
+  noteInCurrentWording,
+  parseEventNote,
+  unrevertedKeysPrefix,
+} from '../../common/problems/released-messages';
 
 type EventWithNote = Pick<RequestEventEntity, 'requestId' | 'index' | 'note'> & { readonly type: string };
 
@@ -17,13 +23,6 @@ const itemsAtIndexSql = `SELECT project_id AS "projectId", key FROM request_item
   ) ORDER BY place`;
 
 const redactedNote = 'The reason concerns a project that you cannot see.';
-const unrevertedKeysPrefix = 'Changed since, and left as it is: ';
-const itemErrorPattern = /^\/items\/(\d+)/;
-const alreadyTemporaryPattern = /^(\S+) has a value that ends already/;
-/** Matches failures of the change request as a whole, such as missing approvals. */
-const generalFailurePattern = /^(It|Its|The token) /;
-/** The recorded responses in `test/released` require this event note to keep its stored wording. */
-const missedSchedulePattern = /^It was to be published at /;
 
 /**
  * Filters an event's note for a caller who can see only some projects. When a change request fails or expires, the
@@ -39,7 +38,9 @@ export async function filterEventNote(
   if (note === null || visibleProjects === null) return note;
   // A change request that could not be published immediately is withdrawn with the error as its note.
   const isGenerated =
-    type === 'failed' || type === 'ended' || (type === 'withdrawn' && alreadyTemporaryPattern.test(note));
+    type === 'failed' ||
+    type === 'ended' ||
+    (type === 'withdrawn' && parseEventNote(note).kind === 'already-temporary');
   if (!isGenerated) return note;
   return filterNote(note, await transaction.query<ItemName[]>(itemsAtIndexSql, [requestId, index]), visibleProjects);
 }
@@ -51,18 +52,24 @@ export function filterNote(
   visibleProjects: ReadonlySet<string>,
 ): string | null {
   const hiddenItems = items.filter(({ projectId }) => !visibleProjects.has(projectId));
-  if (hiddenItems.length === 0) return note;
+  if (hiddenItems.length === 0 || note === deletedProjectProblem) return note;
   // Notes do not qualify keys with their project, so a key that also exists in a hidden project is ambiguous.
   const isVisibleKey = (key: string): boolean => hiddenItems.every((item) => item.key !== key);
-  if (note.startsWith(unrevertedKeysPrefix)) {
-    const keys = note.slice(unrevertedKeysPrefix.length).split(', ').filter(isVisibleKey);
-    return keys.length === 0 ? null : unrevertedKeysPrefix + keys.join(', ');
+  const parsed = parseEventNote(note);
+  switch (parsed.kind) {
+    case 'unreverted-keys': {
+      const keys = parsed.keys.filter(isVisibleKey);
+      return keys.length === 0 ? null : unrevertedKeysPrefix + keys.join(', ');
+    }
+    case 'item-error':
+      return visibleProjects.has(items[parsed.position]?.projectId ?? '') ? note : redactedNote;
+    case 'already-temporary':
+      return isVisibleKey(parsed.key) ? note : redactedNote;
+    case 'request-failure':
+      return note;
+    case 'unknown':
+      return redactedNote;
   }
-  const [, position] = itemErrorPattern.exec(note) ?? [];
-  if (position !== undefined)
-    return visibleProjects.has(items[Number(position)]?.projectId ?? '') ? note : redactedNote;
-  const [, key] = alreadyTemporaryPattern.exec(note) ?? [];
-  return (key === undefined ? generalFailurePattern.test(note) : isVisibleKey(key)) ? note : redactedNote;
 }
 
 /**
@@ -76,7 +83,7 @@ export function rewordEventNote({
 }: Pick<RequestEventEntity, 'type' | 'actorId' | 'note'>): string | null {
   // If a withdrawal has an actor, that user may have typed the note.
   const isGenerated = type === 'failed' || type === 'ended' || (type === 'withdrawn' && actorId === null);
-  return note !== null && isGenerated && !missedSchedulePattern.test(note) ? inCurrentWording(note) : note;
+  return note !== null && isGenerated ? noteInCurrentWording(note) : note;
 }
 
 /** Like `rewordEventNote`, for the `problem` of a closed change request. After a withdrawal, that may be a user's note. */

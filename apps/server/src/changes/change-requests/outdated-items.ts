@@ -28,6 +28,12 @@ interface EmergencyWrite {
   readonly paths: string;
 }
 
+export interface OutdatedReason {
+  readonly message: string;
+  /** Set if the item's patch no longer applies, so that rebasing cannot help. */
+  readonly isConflict?: true;
+}
+
 const updateHint = 'Update it before publishing.';
 
 /** Decides whether the approval of an item still holds for the current state of its config. */
@@ -43,16 +49,18 @@ export class OutdatedItems {
     transaction: EntityManager,
     changeRequest: ChangeRequestEntity,
     item: RequestItemEntity,
-  ): Promise<string | undefined> {
+  ): Promise<OutdatedReason | undefined> {
     const { state, now } = this.consensus;
     const { projectId, key, patch, guards } = item;
     // The item was checked when the rollout started, and any write since then would have halted it.
     if (activeRolloutOf(state, changeRequest.id)) return undefined;
     const isUnchanged = isUnchangedSince(state, item, item.expectedVersion);
     if (!patch || !guards)
-      return isUnchanged ? undefined : `A config has changed since this change request was written. ${updateHint}`;
+      return isUnchanged
+        ? undefined
+        : { message: `A config has changed since this change request was written. ${updateHint}` };
     if (isLate(changeRequest, now))
-      return 'Its scheduled time passed more than 15 minutes ago. It needs a new time and a new approval.';
+      return { message: 'Its scheduled time passed more than 15 minutes ago. It needs a new time and a new approval.' };
     // An emergency patch of the current value stops a schedule without creating a version.
     if (isUnchanged && changeRequest.publishAt === null) return undefined;
     const reason = await this.findVoidingWrite(transaction, changeRequest, item);
@@ -65,9 +73,9 @@ export class OutdatedItems {
       maxDepth: this.settings.maxDepth,
       guards: guarding,
     });
-    return 'error' in result
-      ? `${key}: ${result.error.message}. Withdraw the change request and open a new one.`
-      : undefined;
+    if (!('error' in result)) return undefined;
+    const message = `${key}: ${result.error.message}. Withdraw the change request and open a new one.`;
+    return { message, isConflict: true };
   }
 
   /** Checks what the guards of a patch cannot see: a deletion, another schema, and an emergency write to a scheduled path. */
@@ -75,12 +83,12 @@ export class OutdatedItems {
     transaction: EntityManager,
     { publishAt }: ChangeRequestEntity,
     { index, projectId, key, schemaId, patch, guards }: RequestItemEntity,
-  ): Promise<string | undefined> {
+  ): Promise<OutdatedReason | undefined> {
     if (!patch) return undefined;
     const current = this.consensus.state.of(configs).get(projectId, key);
     if (!current || (await transaction.query<unknown[]>(deletionSql, [projectId, key, index])).length > 0)
-      return `${key} was deleted after this change request was written. ${updateHint}`;
-    if (current.schemaId !== schemaId) return `${key} has another schema now. ${updateHint}`;
+      return { message: `${key} was deleted after this change request was written. ${updateHint}` };
+    if (current.schemaId !== schemaId) return { message: `${key} has another schema now. ${updateHint}` };
     // One write at a time, because the contents can be large.
     for (let offset = 0; publishAt !== null; offset++) {
       const [write] = await transaction.query<EmergencyWrite[]>(emergencyWritesSql, [projectId, key, index, offset]);
@@ -91,7 +99,8 @@ export class OutdatedItems {
         namedPaths: JSON.parse(write.paths) as readonly string[],
         patches: [{ patch, guards }],
       });
-      if (typeof path === 'string') return `${key}: ${path || 'The content'} was set in an emergency. ${updateHint}`;
+      if (typeof path === 'string')
+        return { message: `${key}: ${path || 'The content'} was set in an emergency. ${updateHint}` };
     }
     return undefined;
   }

@@ -184,7 +184,3 @@ export const hashProjectIds = (projectIds: readonly string[]): string =>
 
 /** Appends the hash to an audit summary, so that the audit log's hash chain also covers the items. */
 export const appendSummaryHash = (summary: string, digest: string): string => `${summary} (sha256 ${digest})`;
-
-/** Extracts the hash that `appendSummaryHash` added. */
-export const extractSummaryHash = (summary: string): string | undefined =>
-  / \(sha256 ([0-9a-f]{64})\)$/.exec(summary)?.[1];

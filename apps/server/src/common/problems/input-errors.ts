@@ -14,8 +14,13 @@ export function shortenError<E extends InputError>(error: E): E {
 /** The last entry of a list when validation stopped early. */
 const stoppedEarlyError: InputError = { message: 'validation stopped here; there may be more errors' };
 
-/** The number of errors that an entry represents: a list that was already truncated ends with "and 250 more". */
-const countOf = ({ message }: InputError): number => Number(/^and (\d+) more$/.exec(message)?.[1] ?? 1);
+const describeOmitted = (count: number): string => `and ${count} more`;
+
+/** The number of errors that an entry represents: the last entry of a truncated list counts the omitted ones. */
+function countOf({ message }: InputError): number {
+  const count = Number(/\d+/.exec(message)?.[0] ?? 1);
+  return message === describeOmitted(count) ? count : 1;
+}
 
 /**
  * Collects input errors in constant memory: keeps the first hundred, shortened, and counts the rest. Use it wherever
@@ -44,7 +49,7 @@ export class ErrorList<E extends InputError = InputError> {
 
   /** Returns the collected errors, followed by an entry that counts the omitted ones. */
   toArray(): readonly (E | InputError)[] {
-    return this.#omittedCount > 0 ? [...this.#errors, { message: `and ${this.#omittedCount} more` }] : this.#errors;
+    return this.#omittedCount > 0 ? [...this.#errors, { message: describeOmitted(this.#omittedCount) }] : this.#errors;
   }
 
   /** Returns the errors for a caller that stopped validating because the list is full. The last entry reports that. */

@@ -21,7 +21,7 @@ export interface InputError {
   readonly rolloutId?: string;
 }
 
-/** Formats the first error as a sentence. */
+/** Formats the first error as a sentence. The location must come first, because stored notes are filtered by it. */
 export function describeErrors(errors: readonly InputError[] | undefined): string | undefined {
   const first = errors?.[0];
   if (!first) return undefined;

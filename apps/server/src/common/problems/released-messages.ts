@@ -1,9 +1,27 @@
-/**
- * Current wording for the messages of released commands. A rejection is stored in the replicated state, and nodes of
- * different releases must compute the same state hash, so `apply` can never change its text. Responses translate it.
- * `%` stands for a variable part, and the parts keep their order.
- */
-const currentWording: Readonly<Record<string, string>> = {
+// The only module that parses the server's own sentences. Commands up to cluster version 4 stored some facts only as
+// text, in outcomes, event notes and audit summaries. That text is frozen: existing rows contain it, and the state hash
+// covers the summaries and some notes. A new command stores what programs need in fields, and adds nothing here.
+
+/** Maps released messages to their current wording. `%` stands for a variable part, and the parts keep their order. */
+type Wording = Readonly<Record<string, string>>;
+
+/** Failures of a change request as a whole. They quote nothing from its projects, so all of its readers may see them. */
+const requestFailureWording: Wording = {
+  'It is published already.': 'The change request is already published.',
+  'It is published.': 'The change request is already published.',
+  'It was rejected: its author can edit it.': 'The change request was rejected. Its author can edit it to reopen it.',
+  'It waits until %.': 'The change request is scheduled for %.',
+  'It was to be published at %, and nothing could be done then.':
+    'The change request was scheduled for %, but could not be published within 15 minutes of that time.',
+  'Its end, %, has passed.': 'The expiry time of the change request, %, has passed.',
+  'The token that left it was revoked.': 'The API token that opened the change request was revoked.',
+  'Its author is suspended until they sign in with SSO again.':
+    'The author is suspended until they sign in with SSO again.',
+  'Its author may not change this any more.': 'The author no longer has the roles to make this change.',
+  'It has % of % approvals.': 'The change request has % of % required approvals.',
+};
+
+const currentWording: Wording = {
   'Somebody has allowed this already: begin anew.': 'This login was already approved. Run cg login again.',
   'The user of this account was deleted here. For a day, an administrator can bring it back.':
     'The user of this SSO account was deleted. An administrator can restore the user within 24 hours.',
@@ -24,18 +42,7 @@ const currentWording: Readonly<Record<string, string>> = {
   'This token was revoked.': 'This API token was revoked.',
   'The token % expired at %: its user can make another one.': 'The API token % expired at %. Create a new one.',
 
-  'It is published already.': 'The change request is already published.',
-  'It is published.': 'The change request is already published.',
-  'It was rejected: its author can edit it.': 'The change request was rejected. Its author can edit it to reopen it.',
-  'It waits until %.': 'The change request is scheduled for %.',
-  'It was to be published at %, and nothing could be done then.':
-    'The change request was scheduled for %, but could not be published within 15 minutes of that time.',
-  'Its end, %, has passed.': 'The expiry time of the change request, %, has passed.',
-  'The token that left it was revoked.': 'The API token that opened the change request was revoked.',
-  'Its author is suspended until they sign in with SSO again.':
-    'The author is suspended until they sign in with SSO again.',
-  'Its author may not change this any more.': 'The author no longer has the roles to make this change.',
-  'It has % of % approvals.': 'The change request has % of % required approvals.',
+  ...requestFailureWording,
   '% has a value that ends already, by request %.': '% already has a temporary change, from change request %.',
   'Changed since, and left as it is: %': 'Modified after publishing, so not reverted: %',
   'Nobody approves their own request, administrators neither.':
@@ -109,16 +116,118 @@ const currentWording: Readonly<Record<string, string>> = {
     '% deliveries are already queued for a retry. Redeliver one of them instead.',
 };
 
-const translations = Object.entries(currentWording).map(([released, current]) => ({
-  pattern: new RegExp(`^${released.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replaceAll('%', '(.{1,2000}?)')}$`),
-  current,
-}));
+const toPattern = (released: string): RegExp =>
+  new RegExp(`^${released.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replaceAll('%', '(.{1,2000}?)')}$`);
+
+const translations = Object.entries(currentWording).map(
+  ([released, current]) => [toPattern(released), current] as const,
+);
+const requestFailurePatterns = Object.keys(requestFailureWording).map(toPattern);
 
 /** Returns the current wording of a message. Any other text is returned unchanged. */
 export function inCurrentWording(message: string): string {
-  for (const { pattern, current } of translations) {
+  for (const [pattern, current] of translations) {
     const parts = pattern.exec(message)?.slice(1);
     if (parts) return current.replaceAll('%', () => inCurrentWording(parts.shift() ?? ''));
   }
   return message;
 }
+
+/** The recorded responses in `test/released` require the note about a missed schedule to keep its stored wording. */
+export const noteInCurrentWording = (note: string): string =>
+  note.startsWith('It was to be published at ') ? note : inCurrentWording(note);
+
+type ParsedNote =
+  | { readonly kind: 'unreverted-keys'; readonly keys: readonly string[] }
+  | { readonly kind: 'item-error'; readonly position: number }
+  | { readonly kind: 'already-temporary'; readonly key: string }
+  | { readonly kind: 'request-failure' | 'unknown' };
+
+export const unrevertedKeysPrefix = 'Changed since, and left as it is: ';
+
+/** Parses the note that the server stored when a change request failed or expired. */
+export function parseEventNote(note: string): ParsedNote {
+  if (note.startsWith(unrevertedKeysPrefix))
+    return { kind: 'unreverted-keys', keys: note.slice(unrevertedKeysPrefix.length).split(', ') };
+  const position = /^\/items\/(\d+)/.exec(note)?.[1];
+  if (position !== undefined) return { kind: 'item-error', position: Number(position) };
+  const key = /^(\S+) has a value that ends already/.exec(note)?.[1];
+  if (key !== undefined) return { kind: 'already-temporary', key };
+  return { kind: requestFailurePatterns.some((pattern) => pattern.test(note)) ? 'request-failure' : 'unknown' };
+}
+
+/** Returns the ID of the copy, if `request.open@2` withdrew a change request with this note in order to reopen it. */
+export const parseReopenedNote = (note: string): string | undefined =>
+  /^Reopened as the change request ([0-9a-f-]{36})\.$/.exec(note)?.[1];
+
+/** The audit summaries of `protection.set@1` are the only history of a project's protection. */
+export function parseProtectionSummary(
+  summary: string,
+): { approvals: number; undoHours: number; emergency: string } | undefined {
+  const [, approvals, undoHours, emergency] =
+    /^protect project: (\d+) approvals, undo for (\d+) hours, emergencies by (\w+)$/.exec(summary) ?? [];
+  return emergency ? { approvals: Number(approvals), undoHours: Number(undoHours), emergency } : undefined;
+}
+
+/** The audit summaries of `safeguards.set@1` are the only history of a project's safeguards. */
+export function parseSafeguardsSummary(
+  summary: string,
+): { requiresStages: boolean; checkCount: number; sizeGuard: boolean } | undefined {
+  const [, stages, checks, sizeGuard] =
+    /^set safeguards: stages (\S+), (\d+) checks, size guard (on|off)$/.exec(summary) ?? [];
+  if (stages === undefined) return undefined;
+  return { requiresStages: stages !== 'optional', checkCount: Number(checks), sizeGuard: sizeGuard === 'on' };
+}
+
+/** The hash at the end of a summary. It is needed to verify the chain, but is noise for readers. */
+const hashSuffix = / \(sha256 ([0-9a-f]{64})\)$/;
+
+export const extractSummaryHash = (summary: string): string | undefined => hashSuffix.exec(summary)?.[1];
+
+const gracePeriodSummary = /^(replace the API key, the old one works )(\d+) s( more)$/;
+
+/**
+ * Current wording for stored summaries. Summaries whose sentence is in a release's recorded responses cannot be listed
+ * here, such as "sign in with the company account", "bring shop back" and "replace the API key at once".
+ */
+const summaryWording: readonly (readonly [stored: RegExp, current: string])[] = [
+  [/^remove deleted (project|environment|schema) (.+) for good$/, 'permanently delete $1 $2'],
+  [/^remove a deleted (user|webhook) for good$/, 'permanently delete $1'],
+  [/^encrypt (\d+) secrets anew$/, 're-encrypt $1 secrets'],
+  [/^purge (\d+) expired logins$/, 'purge $1 expired sessions'],
+  [
+    /^end a login of user (\S+), because a refresh token of it was used twice$/,
+    'end a session of user $1, because its refresh token was reused',
+  ],
+  [
+    /^end the logins of a user whom the provider refuses$/,
+    'end the sessions of a user whom the identity provider rejects',
+  ],
+  [
+    /^revoke the tokens for programs of a user whom the provider has refused for a week$/,
+    'revoke the API tokens of a user whom the identity provider has rejected for a week',
+  ],
+];
+
+const units = [
+  ['day', 86_400],
+  ['hour', 3_600],
+  ['minute', 60],
+  ['second', 1],
+] as const;
+
+/** Formats a duration in the largest unit that gives a whole number. */
+function formatDuration(seconds: number): string {
+  const [unit, secondsPerUnit] =
+    units.find(([, unitSeconds]) => seconds % unitSeconds === 0) ?? (['second', 1] as const);
+  return new Intl.NumberFormat('en', { style: 'unit', unit, unitDisplay: 'long' }).format(seconds / secondsPerUnit);
+}
+
+export const summaryInCurrentWording = (summary: string): string =>
+  summaryWording
+    .reduce((reworded, [stored, current]) => reworded.replace(stored, current), summary)
+    .replace(hashSuffix, '')
+    .replace(
+      gracePeriodSummary,
+      (_all, before: string, seconds: string, after: string) => before + formatDuration(Number(seconds)) + after,
+    );

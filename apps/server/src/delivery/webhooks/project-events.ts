@@ -1,6 +1,7 @@
 import type { EntityManager } from 'typeorm';
 import type { RequestEventType } from '../../content/write-gate/tables/request-event.entity';
 import { filterEventNote } from '../../changes/change-requests/event-notes';
+import { parseProtectionSummary, parseSafeguardsSummary } from '../../common/problems/released-messages';
 import type { RolloutEventType } from '../../content/write-gate/tables/rollout.entity';
 import type { EventChangeRequest, EventRollout, WebhookEvent } from './webhook-message';
 import type { EventType } from './webhook.rules';
@@ -193,21 +194,11 @@ export async function readProjectEvents(
   return { events: complete.sort((a, b) => a.index - b.index), upTo: end };
 }
 
-/** Audit summaries are the only history of these settings. They are part of the hash chain, so their format is frozen. */
-const protectionSummary = /^protect project: (\d+) approvals, undo for (\d+) hours, emergencies by (\w+)$/;
-const safeguardsSummary = /^set safeguards: stages (\S+), (\d+) checks, size guard (on|off)$/;
-
 function detailsOf(type: EventType, row: AuditedRow): Partial<WebhookEvent> {
   if (type.startsWith('webhook.')) return { webhookId: row.subject_id };
   if (type === 'secret.rotated') return { secret: { name: row.subject_id, version: Number(row.version_after) } };
-  const [, stages, checks, sizeGuard] = safeguardsSummary.exec(row.summary) ?? [];
-  if (stages !== undefined)
-    return {
-      safeguards: { requiresStages: stages !== 'optional', checkCount: Number(checks), sizeGuard: sizeGuard === 'on' },
-    };
-  const [, approvals, undoHours, emergency] = protectionSummary.exec(row.summary) ?? [];
-  if (emergency === undefined) return {};
-  return { protection: { approvals: Number(approvals), undoHours: Number(undoHours), emergency } };
+  if (type === 'safeguards.changed') return { safeguards: parseSafeguardsSummary(row.summary) };
+  return type === 'protection.changed' ? { protection: parseProtectionSummary(row.summary) } : {};
 }
 
 /** Webhooks that do not subscribe to change request events get the plain `config.changed` event instead. */
