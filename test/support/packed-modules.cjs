@@ -17,6 +17,8 @@ const sourceHashOf = (text) => text.slice(-66);
 /** If `directory` has no code cache yet, the process writes one when it exits. */
 exports.use = (directory) => {
   if (!isMainThread) return;
+  // V8 rejects code that was cached under other flags, and the server changes this one while it loads.
+  require('../../dist/apps/server/src/common/garbage-collection.js').disablePretenuring();
   const codeFile = join(directory, 'code');
   const hasCodeCache = existsSync(codeFile);
   const code = hasCodeCache ? deserialize(readFileSync(codeFile)) : new Map();
@@ -30,13 +32,9 @@ exports.use = (directory) => {
   };
   const { links, own } = JSON.parse(readFileSync(join(directory, 'links.json'), 'utf8'));
   const projectFiles = new Set(own);
-  const packages = {
-    ...compile(readFileSync(join(directory, 'packages.js'), 'latin1'), join(directory, 'packages.js')),
-    ...compile(
-      readFileSync(join(directory, 'packages-in-unicode.js'), 'utf8'),
-      join(directory, 'packages-in-unicode.js'),
-    ),
-  };
+  // The names are relative, because the directory is renamed after its code cache is written.
+  const compileBundle = (name, encoding) => compile(readFileSync(join(directory, name), encoding), name);
+  const packages = { ...compileBundle('packages.js', 'latin1'), ...compileBundle('packages-in-unicode.js', 'utf8') };
 
   const resolveFilename = Module._resolveFilename;
   Module._resolveFilename = function (request, parent, isMain, options) {
