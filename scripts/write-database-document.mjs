@@ -7,8 +7,6 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const require = createRequire(import.meta.url);
 require('reflect-metadata');
 const { databaseDocument } = require('../dist/apps/server/src/storage/database/database-document.js');
+const { entityFiles } = require('../dist/apps/server/src/storage/database/entity-files.js');
 
-writeFileSync(
-  `${root}docs/internals/database.md`,
-  await databaseDocument([`${root}dist/apps/server/src/**/*.entity.js`]),
-);
+writeFileSync(`${root}docs/internals/database.md`, await databaseDocument([entityFiles]));

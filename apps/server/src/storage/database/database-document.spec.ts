@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { getMetadataArgsStorage } from 'typeorm';
 import { databaseDocument } from './database-document';
+import { entityFiles } from './entity-files';
 
-const entityFiles = join(__dirname, '../../**/*.entity.ts');
 const documentPath = join(__dirname, '../../../../../docs/internals/database.md');
 
 const isSubclassOf = (child: unknown, parent: unknown): boolean =>
