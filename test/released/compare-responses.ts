@@ -9,6 +9,8 @@ const ignoredFields: readonly {
   readonly path: RegExp;
   /** Limits the exception to responses whose recorded text matches. */
   readonly text?: RegExp;
+  /** Limits the exception to releases before 0.4.0. */
+  readonly isCorrection?: true;
   readonly fields: RegExp;
   readonly reason: string;
 }[] = [
@@ -26,8 +28,9 @@ const ignoredFields: readonly {
   { path: /\/promotions$/, fields: /^changesets\.items\.errors\.message$/, reason: 'it is human-readable text' },
   {
     path: /\/last-changes/,
+    isCorrection: true,
     fields: /^items\.(key|version|operation)$/,
-    reason: 'any config of the last changeset may be returned',
+    reason: 'these recordings have the last key of a changeset instead of the first',
   },
   { path: /^\/ready/, fields: /^checks\.\w+\.detail$/, reason: 'it is human-readable text' },
   {
@@ -98,7 +101,11 @@ export function responseDifferences(
   const isCompared = (field: string): boolean =>
     !(isProblem && problemTextFields.test(field)) &&
     !ignoredFields.some(
-      (rule) => rule.path.test(path) && rule.fields.test(field) && (rule.text?.test(released.text) ?? true),
+      (rule) =>
+        (needsCorrections || !rule.isCorrection) &&
+        rule.path.test(path) &&
+        rule.fields.test(field) &&
+        (rule.text?.test(released.text) ?? true),
     );
   const read = type === 'application/yaml' ? (text: string): unknown => parse(text) : parseWithExactNumbers;
   const correction = needsCorrections ? corrections.find(({ text }) => text.test(released.text)) : undefined;

@@ -12,13 +12,14 @@ import type { LastChangeDto } from './last-changes.dto';
 /**
  * Makes one index lookup per project or environment, regardless of the number of revisions, and keeps the newest per
  * project. Results stay in the requested order, because clients of earlier releases received them that way.
+ * The revisions of a changeset share one index, so the first key represents it.
  */
 const newestPerProjectSql = `SELECT DISTINCT ON (project) project, project_id AS "sourceId", key, version, operation,
     created_at AS "createdAt", created_by AS "createdBy"
   FROM unnest($1::text[], $2::integer[]) AS sources(id, project), LATERAL (
-    SELECT * FROM config_revisions WHERE project_id = sources.id ORDER BY mod_index DESC LIMIT 1
+    SELECT * FROM config_revisions WHERE project_id = sources.id ORDER BY mod_index DESC, key LIMIT 1
   ) AS newest
-  ORDER BY project, mod_index DESC`;
+  ORDER BY project, mod_index DESC, key, project_id`;
 
 interface LastChangeRow extends Pick<ConfigRevisionEntity, 'key' | 'version' | 'operation' | 'createdBy'> {
   /** The project's position in the request. */
