@@ -49,14 +49,8 @@ export class ReadConfirmer {
   /** True if the last round returned no new entries. */
   #isIdle = false;
   #session: Session | undefined;
-  #confirmedAt = -Infinity;
 
   constructor(private readonly options: ReadConfirmerOptions) {}
-
-  /** When the latest successful round was sent, from `performance.now()`. */
-  get confirmedAt(): number {
-    return this.#confirmedAt;
-  }
 
   /** Resolves with an index that covers every write acknowledged before this call. */
   readIndex(deadlineMs: number): Promise<number> {
@@ -110,11 +104,10 @@ export class ReadConfirmer {
   }
 
   async #runRound(session: Session): Promise<void> {
-    const startedAt = (this.#lastRoundStartedAt = performance.now());
+    this.#lastRoundStartedAt = performance.now();
     const reads = this.#pendingReads.splice(0);
     try {
       const index = await this.#confirm(session);
-      this.#confirmedAt = startedAt;
       for (const { resolve } of reads) resolve(index);
     } catch (error) {
       // The connection failed. Requeue the reads, so that the next connection can serve them before their deadlines.

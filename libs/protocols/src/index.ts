@@ -1,8 +1,8 @@
 export type { ConfigSet } from './config-set';
 export { compareConsulKeys, consulEntries, entriesOfConfig, sortEntries } from './consul/entries';
 export type { ConsulEntry, RenderDocument } from './consul/entries';
-export { consulForms, defaultConsulMap, InvalidConsulMap, parseConsulMap } from './consul/key-map';
-export type { ConsulForm, ConsulMap, ConsulMapping } from './consul/key-map';
+export { defaultConsulMap, InvalidConsulMap, parseConsulMap } from './consul/key-map';
+export type { ConsulMap, ConsulMapping } from './consul/key-map';
 export { entriesIn, kvAnswer } from './consul/answers';
 export type { KvAnswer, UpstreamEntry } from './consul/answers';
 export { mappingsIn, ownershipOf, ownsKey, rangesOfTransaction } from './consul/ownership';
@@ -17,12 +17,11 @@ export {
   validateRead,
 } from './consul/requests';
 export type { Blocking, ConsulTarget, KeyRange, KvQuery } from './consul/requests';
-export { parseProfileDocumentKey, profileDocumentKey, resourceKey } from './spring/config-keys';
+export { profileDocumentKey, resourceKey } from './spring/config-keys';
 export { effectiveProperties, springEnvironment } from './spring/environment';
 export type { SpringEnvironment, SpringPropertySource, SpringQuery } from './spring/environment';
 export { describeDuplicateProperties } from './spring/duplicate-properties';
 export { flattenProperties } from './spring/flatten';
-export type { SpringProperties } from './spring/flatten';
 export { activeProfiles } from './spring/profiles';
 export { parseSpringRequest } from './spring/request';
 export type { SpringRequest } from './spring/request';

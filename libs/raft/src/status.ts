@@ -16,7 +16,6 @@ export interface MemberStatus {
   readonly recentActive: boolean;
   readonly pendingSnapshot: number;
   readonly inflightMsgs: number;
-  readonly inflightBytes: number;
 }
 
 export interface Status {
@@ -68,6 +67,6 @@ function memberStatus(raft: RaftState, member: MemberId, progress: Progress): Me
   const { state, match, next, recentActive, pendingSnapshot, inflights } = progress;
   const paused = progress.paused || state === 'snapshot' || (state === 'replicate' && inflights.full());
   const learner = isLearner(raft.configuration, member);
-  const inflight = { inflightMsgs: inflights.count, inflightBytes: inflights.bytes };
-  return { member, state, match, next, learner, paused, recentActive, pendingSnapshot, ...inflight };
+  const inflightMsgs = inflights.count;
+  return { member, state, match, next, learner, paused, recentActive, pendingSnapshot, inflightMsgs };
 }

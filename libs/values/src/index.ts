@@ -66,9 +66,8 @@ export type { PatchStep } from './diff/apply-patch';
 export { applyInverse, applyInverses, followBase, inverseOf, leavesOf, rebaseInverse } from './merge/inverse';
 export type { Inverse } from './merge/inverse';
 export { diffLines, lineEdits, splitLines } from './diff/line-diff';
-export type { LineEdit, LineHunk } from './diff/line-diff';
-export { mergeLines } from './merge/merge-lines';
-export type { LineConflict, MergedLines } from './merge/merge-lines';
+export type { LineHunk } from './diff/line-diff';
+export type { LineConflict } from './merge/merge-lines';
 export {
   escapedPlaceholderStart,
   hasTemplateConstructs,
@@ -84,7 +83,6 @@ export { FileFormatError } from './formats/file-format-error';
 export { moveLines, textWriteOf } from './merge/inverse';
 export { mergeTextContents } from './merge/merge-lines';
 export { mergesByLines } from './merge/text-values';
-export { countLines } from './diff/text-edits';
 export { parseContent, parseInverse, serializeOrNull } from './merge/stored-values';
 export { planExpiry, planUndo } from './merge/undo-planner';
 export type { BaseContents, ConfigState, LeftAlone } from './merge/undo-planner';

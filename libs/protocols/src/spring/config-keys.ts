@@ -6,14 +6,6 @@
 /** The key of a file's profile document (`spring.config.activate.on-profile`): `orders.on.docker`. */
 export const profileDocumentKey = (fileKey: string, profile: string): string => `${fileKey}.on.${profile}`;
 
-/** The inverse of `profileDocumentKey`. Returns undefined for the key of a whole file. */
-export function parseProfileDocumentKey(
-  key: string,
-): { readonly fileKey: string; readonly profile: string } | undefined {
-  const [, fileKey, profile] = /^(.+?)\.on\.(.+)$/.exec(key) ?? [];
-  return fileKey === undefined || profile === undefined ? undefined : { fileKey, profile };
-}
-
 /**
  * The key of a text resource is its path, including the extension, with `__` for each `/`, which a key cannot contain:
  * `nginx/site.conf` is `nginx__site.conf`. A profile-specific resource is an ordinary one with `-PROFILE` before its

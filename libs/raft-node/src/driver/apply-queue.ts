@@ -34,10 +34,6 @@ export class ApplyQueue<Result> {
     return this.running === undefined;
   }
 
-  async waitUntilIdle(): Promise<void> {
-    while (this.running !== undefined) await this.running;
-  }
-
   /** Drops the queued entries and applies nothing until `resume`, because a snapshot is replacing them. */
   suspend(): void {
     this.isSuspended = true;

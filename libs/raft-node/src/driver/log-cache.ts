@@ -129,6 +129,6 @@ export class LogCache implements LogStorage {
   }
 }
 
-function totalSize(entries: readonly Entry[]): number {
+export function totalSize(entries: readonly Entry[]): number {
   return entries.reduce((sum, entry) => sum + entrySize(entry), 0);
 }

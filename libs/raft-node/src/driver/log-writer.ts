@@ -1,8 +1,8 @@
-import type { Entry, Ready, Snapshot, StorageReceipt } from '@config-guardian/raft';
-import { entrySize } from '@config-guardian/raft';
+import type { Ready, Snapshot, StorageReceipt } from '@config-guardian/raft';
 import type { DurableLog, LogWrite } from '../durable-log';
 import { encodeConfiguration, toLogEntry } from '../entry-codec';
 import type { HardState, LogEntry } from '../wal/record';
+import { totalSize } from './log-cache';
 import type { LogCache } from './log-cache';
 
 /** Replaces the state with a snapshot from the core. Resolves when that is durable. */
@@ -129,8 +129,4 @@ export class LogWriter {
     if (term === this.persistedState.term && vote === this.persistedState.vote) return null;
     return (this.persistedState = { term, vote });
   }
-}
-
-function totalSize(entries: readonly Entry[]): number {
-  return entries.reduce((sum, entry) => sum + entrySize(entry), 0);
 }

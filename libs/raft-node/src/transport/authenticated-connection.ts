@@ -99,11 +99,10 @@ export class AuthenticatedConnection {
 
   /** Returns false if no frame is queued. */
   private sendRecord(): boolean {
-    const next = this.queue.nextRecord();
-    if (next === null) return false;
-    this.signer.sign(next.record);
-    this.counters.framesSent += next.frames;
-    this.isSocketFull = !this.socket.write(next.record);
+    const record = this.queue.nextRecord();
+    if (record === null) return false;
+    this.signer.sign(record);
+    this.isSocketFull = !this.socket.write(record);
     return true;
   }
 

@@ -46,7 +46,6 @@ export class FrameSocket {
   /** Returns false if the caller should wait for `onDrain` before writing more. */
   write(bytes: Buffer): boolean {
     if (!this.isOpen) return false;
-    this.counters.bytesSent += bytes.length;
     return this.socket.write(bytes);
   }
 
@@ -95,7 +94,6 @@ export class FrameSocket {
   }
 
   private onData(chunk: Buffer): void {
-    this.counters.bytesReceived += chunk.length;
     if (!this.isOpen) return;
     this.events.onBytes();
     try {

@@ -25,7 +25,7 @@ export class SendQueue {
   }
 
   /** Returns the next record, with space reserved for its header and tag, or null if the queue is empty. */
-  nextRecord(): { readonly record: Buffer; readonly frames: number } | null {
+  nextRecord(): Buffer | null {
     const batch = this.nextFrames();
     if (batch.length === 0) return null;
     const maxRecordBytes = batch.reduce((sum, frame) => sum + FRAME_HEADER_BYTES + frame.maxBytes, RECORD_HEADER_BYTES);
@@ -38,7 +38,7 @@ export class SendQueue {
       frame.sent = true;
       offset = end;
     }
-    return { record: record.subarray(0, offset), frames: batch.length };
+    return record.subarray(0, offset);
   }
 
   private nextFrames(): OutgoingFrame[] {

@@ -6,10 +6,7 @@ export type TransportLog = (level: 'info' | 'warn', text: string) => void;
 /** Transport statistics since startup, and the related log messages. */
 export class TransportCounters {
   connections = 0;
-  framesSent = 0;
   framesReceived = 0;
-  bytesSent = 0;
-  bytesReceived = 0;
   dropped = 0;
   private readonly refused = new Map<string, number>();
 
@@ -27,8 +24,8 @@ export class TransportCounters {
   }
 
   stats(): TransportStats {
-    const { connections, framesSent, framesReceived, bytesSent, bytesReceived, dropped } = this;
+    const { connections, framesReceived, dropped } = this;
     const refused = Object.fromEntries(this.refused);
-    return { connections, framesSent, framesReceived, bytesSent, bytesReceived, dropped, refused };
+    return { connections, framesReceived, dropped, refused };
   }
 }

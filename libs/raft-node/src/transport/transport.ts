@@ -47,10 +47,7 @@ export type PeerErrorCode = 'unreachable' | 'timeout' | 'disconnected' | 'refuse
 /** Counters since the process started. */
 export interface TransportStats {
   readonly connections: number;
-  readonly framesSent: number;
   readonly framesReceived: number;
-  readonly bytesSent: number;
-  readonly bytesReceived: number;
   readonly dropped: number;
   /** Connections that this side closed, by reason: `secret`, `cluster`, `protocol`, `malformed`, `slow` and others. */
   readonly refused: Readonly<Record<string, number>>;

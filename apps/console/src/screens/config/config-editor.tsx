@@ -220,9 +220,8 @@ const ConfigActions = memo(function ConfigActions(props: Omit<ConfigEditorProps,
 const ConfigSummary = memo(function ConfigSummary({ current }: { current: ApiSchemas['ConfigDto'] }) {
   const { schemaId, schemaName, version, updatedAt, updatedBy, updatedByName } = current;
   const { approvals, safeguards } = useProtection(current.projectId);
-  const requirements = [approvals > 0 && formatCount(approvals, 'approval'), safeguards?.stages && 'a rollout'].filter(
-    Boolean,
-  );
+  const approvalCount = formatCount(approvals, 'approval');
+  const requirements = [approvals > 0 && approvalCount, safeguards?.stages && 'a rollout'].filter(Boolean);
   return (
     <>
       Version {version} by <Person id={updatedBy} name={updatedByName} />, <RelativeTime time={updatedAt} />

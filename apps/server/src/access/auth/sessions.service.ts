@@ -5,7 +5,7 @@ import type { Settings } from '../../common/settings/settings';
 import type { Page, PageQuery } from '../../common/http/pagination/page';
 import { decodeCursor, toPage } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
-import { reject, Rejected } from '../../common/problems/rejected';
+import { reject } from '../../common/problems/rejected';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { encodeKey } from '../../storage/consensus/state/table-definition';
 import { CredentialCheck } from '../users/credential-check';
@@ -40,8 +40,7 @@ export class SessionsService {
   async end({ currentPassword, sessionId }: EndSessionsDto, context: RequestContext): Promise<void> {
     const user = requireActor(this.consensus.state, context);
     // SSO users have no password to confirm.
-    if (currentPassword !== undefined)
-      await this.credentials.check(user.email, currentPassword, context).catch(rethrowAsFieldError);
+    if (currentPassword !== undefined) await this.credentials.checkCurrentPassword(user, currentPassword, context);
     else if (!hasSsoAccount(this.consensus.state, user.id))
       reject('validation-failed', { errors: [{ pointer: '/currentPassword', message: 'is required' }] });
     const sessionIds = Array.from(this.consensus.state.of(refreshFamilies).list('byUser', [user.id]), ({ id }) => id);
@@ -53,9 +52,4 @@ export class SessionsService {
       ),
     );
   }
-}
-
-function rethrowAsFieldError(error: unknown): never {
-  if (!(error instanceof Rejected) || error.code !== 'invalid-credentials') throw error;
-  throw new Rejected(error.code, { errors: [{ pointer: '/currentPassword', message: 'is incorrect' }] });
 }

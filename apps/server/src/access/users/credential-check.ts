@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { RequestContext } from '../../common/http/request-context';
-import { reject } from '../../common/problems/rejected';
+import { reject, Rejected } from '../../common/problems/rejected';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { FailureLimit } from '../limits/failure-limit';
 import { FailureLimits } from '../limits/failure-limit';
@@ -61,6 +61,14 @@ export class CredentialCheck {
     await this.#networkLimit.requireNotExhausted(network);
     await this.#accountLimit.requireNotExhausted(accountKey);
     return this.passwords.enqueueCheck(() => this.#attempt(account, password, network), deadline);
+  }
+
+  /** Like `check`, but points the error at `currentPassword`, because a request may contain two passwords. */
+  checkCurrentPassword({ email }: UserEntity, password: string, context: RequestContext): Promise<UserEntity> {
+    return this.check(email, password, context).catch((error: unknown) => {
+      if (!(error instanceof Rejected) || error.code !== 'invalid-credentials') throw error;
+      return reject(error.code, { errors: [{ pointer: '/currentPassword', message: 'is incorrect' }] });
+    });
   }
 
   /**

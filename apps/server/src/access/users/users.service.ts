@@ -9,7 +9,7 @@ import type { Page } from '../../common/http/pagination/page';
 import { etagOf } from '../../common/http/etag';
 import { ifMatchOf, withEtagInRejection } from '../../common/http/precondition';
 import type { RequestContext } from '../../common/http/request-context';
-import { reject, Rejected } from '../../common/problems/rejected';
+import { reject } from '../../common/problems/rejected';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import {
   toDeletionView,
@@ -172,7 +172,7 @@ export class UsersService {
         errors: [{ pointer: '/currentPassword', message: `is required to change your own ${changedCredential}` }],
       });
     }
-    const verifiedUser = this.credentials.check(user.email, currentPassword, context).catch(rethrowAsFieldError);
+    const verifiedUser = this.credentials.checkCurrentPassword(user, currentPassword, context);
     return (await verifiedUser).passwordHash;
   }
 
@@ -185,10 +185,4 @@ export class UsersService {
     if (email === undefined || this.settings.authRules === 'standard') return undefined;
     return normalizeEmail(email) === user.email ? undefined : 'email address';
   }
-}
-
-/** Points the error at `currentPassword`, because the request contains two passwords. */
-function rethrowAsFieldError(error: unknown): never {
-  if (!(error instanceof Rejected) || error.code !== 'invalid-credentials') throw error;
-  throw new Rejected(error.code, { errors: [{ pointer: '/currentPassword', message: 'is incorrect' }] });
 }

@@ -3,7 +3,7 @@ import type { EntityManager } from 'typeorm';
 import { In } from 'typeorm';
 import { projectsVisibleTo, requireVisibleFamily } from '../changesets/visible-projects';
 import type { VisibleProjects } from '../changesets/visible-projects';
-import { decodeCursor, rejectCursor, toPage } from '../../common/http/pagination/page';
+import { parseCursorIndex, toPage } from '../../common/http/pagination/page';
 import type { Page } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
@@ -258,9 +258,4 @@ async function readClosed(
     entries.push([await withVisibleProblem(transaction, changeRequest, visibleProjects), projectIds]);
   }
   return entries;
-}
-
-function parseCursorIndex(cursor: string): number {
-  const index = Number(decodeCursor(cursor, 1)[0]);
-  return Number.isSafeInteger(index) && index >= 0 ? index : rejectCursor();
 }

@@ -5,7 +5,7 @@ import { In } from 'typeorm';
 import { JsonText } from '@config-guardian/values';
 import type { Caller } from '../../common/caller';
 import type { Deadline } from '../../common/deadline';
-import { decodeCursor, rejectCursor, toPage } from '../../common/http/pagination/page';
+import { parseCursorIndex, toPage } from '../../common/http/pagination/page';
 import type { Page } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
 import { ResponseBudget } from '../../common/http/pagination/response-budget';
@@ -268,8 +268,3 @@ const withRevisions =
 /** Unlike `previousVersion`, this counts a deletion as a version. A no-op item does not create a version. */
 const versionBefore = ({ version, previousVersion }: AppliedItem): number =>
   previousVersion === version ? version : version - 1;
-
-function parseCursorIndex(cursor: string): number {
-  const index = Number(decodeCursor(cursor, 1)[0]);
-  return Number.isSafeInteger(index) && index >= 0 ? index : rejectCursor();
-}

@@ -46,7 +46,6 @@ export interface AppOptions {
   readonly settings: Settings;
   readonly onFatal: (error: Error) => void;
   readonly log?: ConsensusOptions['log'];
-  readonly windowLength?: ConsensusOptions['windowLength'];
 }
 
 /** Express matches routes in order, so the busiest ones come first. */
@@ -72,7 +71,7 @@ const remainingModules = [
 /** The composition root: all modules, plus the global filter, guard and interceptor. */
 @Module({})
 export class AppModule implements OnModuleDestroy {
-  static async with({ settings, onFatal, log, windowLength }: AppOptions): Promise<DynamicModule> {
+  static async with({ settings, onFatal, log }: AppOptions): Promise<DynamicModule> {
     const { consensus, nodeId, dataDir, heartbeatMs, electionMs } = settings;
     return {
       module: AppModule,
@@ -90,7 +89,6 @@ export class AppModule implements OnModuleDestroy {
           timing: { heartbeatMs, electionMs },
           onFatal,
           log,
-          windowLength,
         }),
         EncryptionModule,
         ...hotPathModules,

@@ -17,11 +17,6 @@ export interface ConsensusOptions {
   readonly onFatal: (error: Error) => void;
   /** The leader's heartbeat interval and the election timeout. */
   readonly timing?: RaftLogOptions['timing'];
-  /**
-   * How many log indexes a command's outcome is kept for, to deduplicate retries. Must be the same on every node. Tests
-   * shorten it.
-   */
-  readonly windowLength?: number;
   /** Lets tests replace the log's file system and queue limits, to simulate a hung disk or a full queue. */
   readonly log?: Pick<RaftLogOptions, 'fileSystem' | 'limits'>;
 }

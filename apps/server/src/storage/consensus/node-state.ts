@@ -11,6 +11,7 @@ import { NodeSnapshots } from './snapshots/node-snapshots';
 import type { AppliedEntry, StateMachine } from './state-machine';
 
 export interface NodeStateOptions extends Pick<PersisterOptions, 'onFatal' | 'log'> {
+  /** The simulation shortens the outcome window. Its length must be the same on every node. */
   readonly windowLength?: number;
   readonly hashCheckpoints: HashCheckpoints;
   readonly observation?: NodeObservation;
@@ -59,9 +60,7 @@ export class NodeState implements LogConsumer<AppliedEntry> {
     log: Log,
     options: NodeStateOptions,
   ): Promise<NodeState> {
-    const { windowLength } = options;
-    const window = windowLength === undefined ? {} : { windowLength };
-    const machine = await restoreState(dataSource, registry, log.identity, log.status(), window);
+    const machine = await restoreState(dataSource, registry, log.identity, log.status(), options);
     return new NodeState(dataSource, machine, log, options);
   }
 

@@ -8,7 +8,7 @@ import { applyChangeset } from '../../changes/changesets/commands/apply-changese
 import { projectsVisibleTo } from '../../changes/changesets/visible-projects';
 import type { VisibleProjects } from '../../changes/changesets/visible-projects';
 import { inBatches } from '../../common/batches';
-import { decodeCursor, rejectCursor, toPage } from '../../common/http/pagination/page';
+import { parseCursorIndex, toPage } from '../../common/http/pagination/page';
 import type { Page } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
@@ -235,11 +235,6 @@ function describeExpiry(
   if (!origin?.until) return {};
   const isLive = configsOwnedBy(state, origin.changeRequestId).some(({ projectId }) => projectIds.includes(projectId));
   return { temporary: { until: origin.until, isLive } };
-}
-
-function parseCursorIndex(cursor: string): number {
-  const index = Number(decodeCursor(cursor, 1)[0]);
-  return Number.isSafeInteger(index) && index >= 0 ? index : rejectCursor();
 }
 
 function needsRemovedContent(state: StateView, item: AppliedItem): boolean {

@@ -74,6 +74,12 @@ export function decodeCursor(cursor: string, length: number): readonly string[] 
   return rejectCursor();
 }
 
+/** Parses the cursor of a list that is ordered by log index. */
+export function parseCursorIndex(cursor: string): number {
+  const index = Number(decodeCursor(cursor, 1)[0]);
+  return Number.isSafeInteger(index) && index >= 0 ? index : rejectCursor();
+}
+
 export function rejectCursor(): never {
   return reject('validation-failed', {
     errors: [{ parameter: 'cursor', message: 'must be a nextCursor returned by this list' }],

@@ -27,7 +27,7 @@ export class RaftLogEngine implements LogEngine {
   ) {}
 
   async open(dataSource: DataSource, dependencies: EngineDependencies, signal: AbortSignal): Promise<OpenedNode> {
-    const { logDirectory, windowLength, onFatal } = this.options;
+    const { logDirectory, onFatal } = this.options;
     const swapRecovery = await recoverLogSwap(logDirectory, dataSource);
     if (swapRecovery !== 'none') this.logger.warn(`an interrupted restore or recovery has now been ${swapRecovery}`);
     const dataDir = dirname(logDirectory);
@@ -36,7 +36,6 @@ export class RaftLogEngine implements LogEngine {
     signal.throwIfAborted();
     const log = await this.#openLog(dependencies, signal);
     const state = await NodeState.restore(dataSource, this.registry, log, {
-      ...(windowLength !== undefined && { windowLength }),
       onFatal,
       log: this.logger,
       hashCheckpoints: dependencies.hashCheckpoints,

@@ -51,7 +51,7 @@ export class DatabaseLogEngine implements LogEngine {
   ) {}
 
   async open(dataSource: DataSource, dependencies: EngineDependencies): Promise<OpenedNode> {
-    const { onFatal, windowLength } = this.options;
+    const { onFatal } = this.options;
     const { exposedIndex, onBehind, hashCheckpoints, observation } = dependencies;
     this.#resetPool ??= createPoolReset(dataSource);
     const opened: { state?: SharedState } = {};
@@ -74,7 +74,6 @@ export class DatabaseLogEngine implements LogEngine {
     // Must happen before the state is restored, because this replica recognizes the others by comparing cluster IDs.
     this.network.serveShared(log);
     const state = await SharedState.restore(dataSource, this.registry, log.identity, {
-      ...(windowLength !== undefined && { windowLength }),
       onFatal,
       onBehind,
       log: this.logger,

@@ -23,7 +23,6 @@ export const sharedOwner = (clusterId: string): NodeIdentity => ({
 });
 
 export interface SharedStateOptions extends Omit<LeasedPersisterOptions, 'windowLength' | 'onBatch'> {
-  readonly windowLength?: number;
   readonly hashCheckpoints: HashCheckpoints;
   readonly observation: NodeObservation;
 }
@@ -54,12 +53,10 @@ export class SharedState implements LogConsumer<AppliedEntry> {
     options: SharedStateOptions,
   ): Promise<SharedState> {
     const isNew = (await readClusterId(dataSource)) === null;
-    const { windowLength } = options;
-    const window = windowLength === undefined ? {} : { windowLength };
     const log = { firstIndex: startIndexOf(clusterId) + 1, lastIndex: Number.MAX_SAFE_INTEGER };
     for (let attempt = 1; ; attempt += 1) {
       try {
-        const machine = await restoreState(dataSource, registry, sharedOwner(clusterId), log, window);
+        const machine = await restoreState(dataSource, registry, sharedOwner(clusterId), log);
         return new SharedState(dataSource, machine, options);
       } catch (error) {
         // Another replica wrote concurrently, or created the first rows.

@@ -61,7 +61,7 @@ export async function installSnapshot(
       const isReplaced = kind === 'current' || name === 'command_outcomes' || newOwner !== undefined;
       if (isReplaced) await session.query(`DELETE FROM ${quote(name)}`);
     }
-    const machine = new StateMachine(registry, windowLength === undefined ? {} : { windowLength });
+    const machine = new StateMachine(registry, { windowLength });
     const batches = new RowBatches(dataSource, registry, session, !newOwner && previousIndex !== 0);
     const header = await loadSnapshotFiles(batches, directory, machine);
     verifySnapshot(header, snapshot.index, machine);
