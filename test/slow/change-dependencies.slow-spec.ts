@@ -279,7 +279,7 @@ it('lets another editor reopen the approved schedule of a deleted user, for new 
   // One log entry withdraws the original and opens the copy, so a crash cannot leave both open.
   expect((await east.request(id)).events.at(-1)).toMatchObject({ type: 'withdrawn', index: copy.events[0].index });
   expect(copy).toMatchObject({ state: 'open', createdBy: editor.userId, approvals: [], publishAt });
-  expect(await east.request(id)).toMatchObject({ state: 'withdrawn', problem: expect.stringContaining(copy.id) });
+  expect(await east.request(id)).toMatchObject({ state: 'withdrawn', reopenedAs: copy.id });
   await requests.decide(copy.id, 'approve', world.admin);
   skipMinutes(1);
   await waitForDiscount(east, 50);

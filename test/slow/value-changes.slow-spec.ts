@@ -47,6 +47,7 @@ describe('scheduled patches', () => {
     const id = await menu.open(discount(50), { publishAt: inMinutes(1) });
     await menu.patch(discount(10), { emergency: 'Down' }).expect(201);
     expect(await menu.request(id)).toMatchObject({ isBehind: true });
+    expect(await menu.request(id)).not.toHaveProperty('hasConflict');
     expect((await requests.decide(id, 'update', world.admin)).body).toMatchObject({ isBehind: false });
     skipMinutes(1);
     await menu.waitForState(id, 'published');
@@ -313,7 +314,11 @@ describe('in a protected project', () => {
     await publish(discount(20));
     expect((await requests.decide(other, 'publish', ada)).status).toBe(200);
     expectProblem(await requests.decide(same, 'publish', ada), 409, 'version-conflict');
-    expect(await menu.request(same)).toMatchObject({ isBehind: true, problem: expect.stringContaining('/discount') });
+    expect(await menu.request(same)).toMatchObject({
+      isBehind: true,
+      hasConflict: true,
+      problem: expect.stringContaining('/discount'),
+    });
     expectProblem(await requests.decide(same, 'update', ada), 409, 'version-conflict');
   });
 

@@ -5,6 +5,7 @@ export { indentedChunks, indentJson } from './json/indent-json';
 export { isSameJsonValue, sortedJsonText } from './json/json-equality';
 export { appendToken, escapeToken, pointerOf, tokensOf, unescapeToken, valueAt } from './json/json-pointer';
 export { startPosition, malformedAt, MalformedJson, positionOf, assertValidSyntax } from './json/json-scanner';
+export type { Expected } from './json/syntax-hints';
 export type { JsonProblem, TextPosition } from './json/json-scanner';
 export { JsonText, jsonText, RawNumber } from './json/json-text';
 export { isJsonArray, isJsonObject, getOwnField, setOwnField } from './json/json-value';

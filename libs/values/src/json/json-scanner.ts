@@ -1,5 +1,5 @@
 /// <reference lib="es2024.string" />
-import { syntaxHintAt, explainInvalidString } from './syntax-hints';
+import { syntaxHintAt, explainInvalidString, type Expected } from './syntax-hints';
 import { pointerOf } from './json-pointer';
 import { shorten } from '../text/shorten';
 
@@ -44,7 +44,7 @@ export function positionOf(text: string, offset: number, start: TextPosition = s
 }
 
 /** Builds the syntax error for an offset, with a hint if one applies. */
-export function malformedAt(text: string, offset: number, expected: string, start?: TextPosition): MalformedJson {
+export function malformedAt(text: string, offset: number, expected: Expected, start?: TextPosition): MalformedJson {
   const char = text.codePointAt(offset);
   const token = char === undefined ? 'the end of the text' : JSON.stringify(String.fromCodePoint(char));
   const message = syntaxHintAt(text, offset, expected) ?? `Expected ${expected} but found ${token}`;
@@ -180,11 +180,11 @@ class JsonScanner {
     if (this.text[this.offset] === '}') this.fail('a value');
   }
 
-  private readString(expected: string): string {
+  private readString(expected: Expected): string {
     return JSON.parse(this.match(stringPattern, expected)) as string;
   }
 
-  private match(pattern: RegExp, expected: string): string {
+  private match(pattern: RegExp, expected: Expected): string {
     pattern.lastIndex = this.offset;
     const token = pattern.exec(this.text)?.[0];
     if (token === undefined || token === '') this.fail(expected);
@@ -220,7 +220,7 @@ class JsonScanner {
     return shorten(pointer);
   }
 
-  private fail(expected: string): never {
+  private fail(expected: Expected): never {
     if (this.text[this.offset] === '"' && (expected === 'a string' || expected === 'a member name in double quotes')) {
       const { at: offset, message } = explainInvalidString(this.text, this.offset);
       throw new MalformedJson(message, positionOf(this.text, offset, this.start));

@@ -1,11 +1,12 @@
-/** The token that the scanner expected at the error position. */
+/** The token that the scanner expected at the error position. Hints depend on these phrases, so the compiler checks them. */
 export type Expected =
   | 'a value'
   | 'a string'
   | 'a number'
   | 'a member name in double quotes'
   | 'the end of the text'
-  | (string & {});
+  | 'a config file in JSON (starting with {) or YAML,'
+  | `'${string}'`;
 
 interface SyntaxHint {
   /** Matched at the error position. */

@@ -5,8 +5,6 @@ import { projectsVisibleTo } from '../changesets/visible-projects';
 import { Reads } from '../../common/http/api-docs';
 import { Ctx } from '../../common/http/decorators';
 import type { RequestContext } from '../../common/http/request-context';
-import { StrictValidationPipe } from '../../common/http/validation/strict-validation.pipe';
-import { Rejected } from '../../common/problems/rejected';
 import { Requires } from '../../storage/consensus/access.decorators';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
@@ -19,21 +17,7 @@ import { authorsOf, projectApprovalsOf, requiredRolesOf } from '../../content/wr
 import { changeRequests } from '../../content/write-gate/tables/change-request.table';
 import { queryRequestProjects } from './request-projects';
 import { highestRoles, roleForOperation } from './write-change-request.rules';
-
-const pipe = new StrictValidationPipe();
-
-function parseChange(change: unknown, position: number): PlannedChangeDto {
-  try {
-    return pipe.transform(change, { type: 'body', metatype: PlannedChangeDto }) as PlannedChangeDto;
-  } catch (error) {
-    if (!(error instanceof Rejected) || !error.detail.errors) throw error;
-    const errors = error.detail.errors.map((each) => ({
-      ...each,
-      pointer: `/changes/${position}${each.pointer ?? ''}`,
-    }));
-    throw new Rejected(error.code, { errors });
-  }
-}
+import { parseField } from './body-fields';
 
 /** API tokens cannot list the members of a project, so they cannot use these routes either. */
 @ApiTags('Requests')
@@ -57,8 +41,9 @@ export class ApproversController {
   })
   @Reads(ApproversDto, { problems: [...bodyProblems, 'forbidden', 'project-not-found'] })
   preview(@Body() dto: PreviewApproversDto, @Ctx() context: RequestContext): Promise<ApproversDto> {
+    const changes = dto.changes.map((change, position) => parseField(change, PlannedChangeDto, `/changes/${position}`));
     const requiredRoles = highestRoles(
-      dto.changes.map(parseChange).map((change) => ({
+      changes.map((change) => ({
         projectId: change.projectId,
         role: roleForOperation(storedOperationOf(change), change.changesSchema === true),
       })),

@@ -61,13 +61,13 @@ export async function findApprovers(
   const slicer = new TimeSlicer();
   const projects: ProjectApproversDto[] = [];
   for (const { projectId, role } of requiredRoles) {
-    const given = approvals.find((entry) => entry.projectId === projectId);
-    const missing = given ? missingApprovalsOf(given) : approvalsNeeded(state, [{ projectId }]);
+    const received = approvals.find((entry) => entry.projectId === projectId);
+    const missing = received ? missingApprovalsOf(received) : approvalsNeeded(state, [{ projectId }]);
     if (missing === 0 || visible?.has(projectId) === false) continue;
     const memberIds = new Set(memberIdsOf(state, projectId));
     const eligibleIds: string[] = [];
     for (const actorId of new Set([...memberIds, ...administratorIds])) {
-      if (authors.has(actorId) || given?.approvers.includes(actorId)) continue;
+      if (authors.has(actorId) || received?.approvers.includes(actorId)) continue;
       const reviewable = reviewableByUser.get(actorId) ?? reviewableProjectsOf(state, { actorId }, requiredRoles);
       reviewableByUser.set(actorId, reviewable);
       if (reviewable.includes(projectId)) eligibleIds.push(actorId);

@@ -40,16 +40,21 @@ export class ChangeRequestContents {
     });
   }
 
-  /** Returns for each item why it is outdated, or undefined. With `findVoidingWrite`, the guards are left to the writer. */
+  /** Returns for each item why it is outdated, or undefined */
   findOutdated(
     changeRequest: ChangeRequestEntity,
     items: readonly RequestItemEntity[],
     deadline: Deadline,
-    check: 'findReason' | 'findVoidingWrite' = 'findReason',
+    { skipGuards = false } = {},
   ): Promise<readonly (OutdatedReason | undefined)[]> {
     return this.history.at(this.consensus.appliedIndex, deadline, async (transaction) => {
       const reasons: (OutdatedReason | undefined)[] = [];
-      for (const item of items) reasons.push(await this.outdated[check](transaction, changeRequest, item));
+      for (const item of items)
+        reasons.push(
+          skipGuards
+            ? await this.outdated.findInvalidatingWrite(transaction, changeRequest, item)
+            : await this.outdated.findReason(transaction, changeRequest, item),
+        );
       return reasons;
     });
   }
@@ -66,7 +71,10 @@ export class ChangeRequestContents {
 export const baseVersionField = ({ baseVersion }: Pick<RequestItemEntity, 'baseVersion'>): BaseVersionField =>
   baseVersion === null ? {} : { baseVersion: baseVersion || null };
 
-/** Gives edited items their previous base versions, so that an edited promotion is still a promotion. */
+/**
+ * Gives edited items their previous base versions, so that an edited promotion is still a promotion. A base version is
+ * the version in the base project that an environment's config derives from.
+ */
 export function carryOverBaseVersions(
   state: StateView,
   previousItems: readonly RequestItemEntity[],
@@ -84,7 +92,7 @@ export function carryOverBaseVersions(
   });
 }
 
-/** Returns the guards that a stored patch is applied with. */
+/** Returns the guards of a stored patch, which make it fail if someone else has changed the values at its paths. */
 export const guardsOf = (
   { guards }: Pick<RequestItemEntity, 'guards'>,
   { publishAt }: Pick<ChangeRequestEntity, 'publishAt'>,
@@ -104,7 +112,8 @@ export function toChangeInput(
       patch: new JsonText(patch),
       guards: guardsOf(item, changeRequest),
     };
-  const [content, schemaId] = [new JsonText(item.content ?? 'null'), item.schemaId ?? ''];
+  const content = new JsonText(item.content ?? 'null');
+  const schemaId = item.schemaId ?? '';
   const target = { projectId, key, ...baseVersionField(item), hasTemplates: item.hasTemplates === true };
   switch (operation) {
     case 'create':

@@ -15,7 +15,7 @@ import { History } from '../../storage/consensus/history';
 import { requireMember } from '../../access/roles/roles.permissions';
 import type { ListRequestsQuery } from './change-request-input.dto';
 import { toClosedView, toActiveView, needsActionFrom } from './change-request-view';
-import type { ViewContext, ChangeRequestView } from './change-request-view';
+import type { ChangeRequestView } from './change-request-view';
 import type { PublicChangeRequestState } from './change-request.dto';
 import { openChangeRequest } from './commands/open-change-request.command';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
@@ -40,8 +40,8 @@ const closedOverallSql = `SELECT opened_index FROM closed_requests
   WHERE opened_index < $1 AND ($3::text IS NULL OR state = $3) ORDER BY opened_index DESC LIMIT $2`;
 
 /**
- * Selects the items that may be outdated, without their contents: those whose config has changed since they were written,
- * ignoring secret rotations, or has had an emergency write, and the patches of change requests that are late.
+ * Selects the items that may be outdated, without their contents. $1 has the pending change requests and $2 the late
+ * ones. It finds late patches, and items whose config has since had an emergency write or a change other than a rotation.
  */
 const changedItemsSql = `SELECT i.index, i.project_id AS "projectId", i.key, i.schema_id AS "schemaId", i.patch, i.guards,
     i.expected_version AS "expectedVersion"
@@ -67,7 +67,7 @@ const maxBatchSize = 1_000;
 const newestFirst = (one: Pick<ListEntry, 'openedIndex'>, other: Pick<ListEntry, 'openedIndex'>): number =>
   other.openedIndex - one.openedIndex;
 
-const indexesOf = (list: readonly ChangeRequestEntity[]): readonly number[] =>
+const contentIndexesOf = (list: readonly ChangeRequestEntity[]): readonly number[] =>
   list.map(({ contentIndex }) => contentIndex);
 const closedStates: ReadonlySet<string> = new Set(['published', 'ended', 'withdrawn']);
 
@@ -92,13 +92,13 @@ export class ChangeRequestList {
       reject('validation-failed', { errors: [{ parameter: 'key', message: 'requires projectId' }] });
     if (query.key !== undefined && query.environments === 'true')
       reject('validation-failed', { errors: [{ parameter: 'key', message: 'cannot be combined with environments' }] });
-    const family =
+    const familyIds =
       projectId !== undefined && query.environments === 'true'
         ? requireVisibleFamily(state, context, projectId)
         : undefined;
-    if (projectId !== undefined && !family) requireMember(state, context, projectId);
+    if (projectId !== undefined && !familyIds) requireMember(state, context, projectId);
     const visibleProjects = projectsVisibleTo(state, context);
-    const projectFilter = projectId === undefined ? visibleProjects : new Set(family ?? [projectId]);
+    const projectFilter = projectId === undefined ? visibleProjects : new Set(familyIds ?? [projectId]);
     const before = Math.min(cursor === undefined ? Infinity : parseCursorIndex(cursor), appliedIndex + 1);
     const active = (await this.#findActive(projectFilter, before, requestedState)).filter(
       ({ createdBy }) => query.createdBy === undefined || createdBy === query.createdBy,
@@ -109,27 +109,27 @@ export class ChangeRequestList {
       query.createdBy === undefined &&
       query.key === undefined &&
       (requestedState === undefined || closedStates.has(requestedState));
-    // Clients ask this before a write, which must not wait for an unavailable database.
+    // Clients list the active change requests before a write, which must not wait for an unavailable database.
     if (active.length === 0 && !includesClosed) return { items: [], nextCursor: null };
-    const matches = await this.history.at(appliedIndex, context.deadline, async (transaction) => {
-      const open = await this.#toActiveEntries(transaction, active, { query, visible: visibleProjects }, context);
-      const closed = includesClosed
-        ? await readClosed(transaction, projectFilter, visibleProjects, { before, limit, requestedState })
-        : [];
-      const ids = [...open.map(({ view }) => view.id), ...closed.map(([{ id }]) => id)];
-      return { open, closed, summaries: await loadReviewSummaries(transaction, ids, visibleProjects) };
+    const { rows, summaries } = await this.history.at(appliedIndex, context.deadline, async (transaction) => {
+      const entries = await this.#toActiveEntries(transaction, active, query, visibleProjects, context);
+      const closed = includesClosed ? await readClosed(transaction, projectFilter, before, query) : [];
+      for (const { changeRequest, projectIds } of closed) {
+        const redacted = await withVisibleProblem(transaction, changeRequest, visibleProjects);
+        const visibleIds = projectIds.filter((id) => visibleProjects?.has(id) ?? true);
+        entries.push({ openedIndex: redacted.openedIndex, view: toClosedView(state, context, redacted, visibleIds) });
+      }
+      const ids = entries.map(({ view }) => view.id);
+      return {
+        rows: entries.sort(newestFirst),
+        summaries: await loadReviewSummaries(transaction, ids, visibleProjects),
+      };
     });
-    const rows: ListEntry[] = matches.closed.map(([changeRequest, projectIds]) => {
-      const visibleIds = projectIds.filter((id) => visibleProjects?.has(id) ?? true);
-      return { openedIndex: changeRequest.openedIndex, view: toClosedView(state, context, changeRequest, visibleIds) };
-    });
-    rows.push(...matches.open);
-    rows.sort(newestFirst);
     const limits = { limit, maxBytes: this.settings.maxResponseBytes };
     return toPage(
       rows,
       limits,
-      ({ view }) => withReviewSummary(state, context, view, matches.summaries),
+      ({ view }) => withReviewSummary(state, context, view, summaries),
       ({ openedIndex }) => [openedIndex],
     );
   }
@@ -143,6 +143,7 @@ export class ChangeRequestList {
     const { state } = this.consensus;
     const candidates = new Map<string, ChangeRequestEntity>();
     const add = (changeRequest: ChangeRequestEntity): void => {
+      // `approved` is stored as `open`. A published temporary change may be shown as `failed` or `ended`.
       const couldMatch =
         requestedState === undefined ||
         (changeRequest.state === 'published' && changeRequest.until !== null) ||
@@ -166,31 +167,30 @@ export class ChangeRequestList {
   async #toActiveEntries(
     transaction: EntityManager,
     active: readonly ChangeRequestEntity[],
-    {
-      query: { limit, state: requestedState, waitingFor, only, projectId, key },
-      visible,
-    }: Pick<ViewContext, 'visible'> & { query: ListRequestsQuery },
+    query: ListRequestsQuery,
+    visible: VisibleProjects,
     context: RequestContext,
-  ): Promise<readonly ListEntry[]> {
+  ): Promise<ListEntry[]> {
+    const { limit, projectId, key } = query;
     const now = new Date(this.consensus.now).toISOString();
     const entries: ListEntry[] = [];
     const slicer = new TimeSlicer();
-    for (let [from, size] = [0, limit + 1]; from < active.length && entries.length <= limit;) {
-      let batch = active.slice(from, from + size);
+    const remaining = [...active];
+    for (
+      let size = limit + 1;
+      remaining.length > 0 && entries.length <= limit;
+      size = Math.min(2 * size, maxBatchSize)
+    ) {
+      let batch = remaining.splice(0, size);
       if (key !== undefined) {
-        const rows = await transaction.query<{ index: string }[]>(itemsOfConfigSql, [indexesOf(batch), projectId, key]);
+        const rows = await transaction.query<{ index: string }[]>(itemsOfConfigSql, [
+          contentIndexesOf(batch),
+          projectId,
+          key,
+        ]);
         batch = batch.filter(({ contentIndex }) => rows.some(({ index }) => Number(index) === contentIndex));
       }
-      const pending = batch.filter(({ state }) => state !== 'published');
-      const late = pending.filter((changeRequest) => isLate(changeRequest, this.consensus.now));
-      const changedItems = new Map<number, RequestItemEntity[]>();
-      for (const row of await transaction.query<RequestItemEntity[]>(changedItemsSql, [
-        indexesOf(pending),
-        indexesOf(late),
-      ])) {
-        const index = Number(row.index);
-        if (!changedItems.get(index)?.push({ ...row, index })) changedItems.set(index, [{ ...row, index }]);
-      }
+      const changedItems = await readChangedItems(transaction, batch, this.consensus.now);
       for (const changeRequest of batch) {
         const items = changedItems.get(changeRequest.contentIndex) ?? [];
         const outdatedReason = await this.#findOutdatedReason(transaction, changeRequest, items, visible);
@@ -201,14 +201,9 @@ export class ChangeRequestList {
           isInvalid,
           visible,
         });
-        const matches =
-          (view.state !== 'ended' || (!only && key === undefined)) &&
-          (requestedState === undefined || view.state === requestedState) &&
-          (!waitingFor || needsActionFrom(context, view));
-        if (matches) entries.push({ openedIndex: changeRequest.openedIndex, view });
+        if (matchesQuery(view, query, context)) entries.push({ openedIndex: changeRequest.openedIndex, view });
         await slicer.next();
       }
-      [from, size] = [from + size, Math.min(2 * size, maxBatchSize)];
     }
     return entries;
   }
@@ -228,34 +223,44 @@ export class ChangeRequestList {
   }
 }
 
+function matchesQuery(view: ChangeRequestView, query: ListRequestsQuery, context: RequestContext): boolean {
+  const isActiveOnly = query.only === 'active' || query.key !== undefined;
+  if (isActiveOnly && view.state === 'ended') return false;
+  if (query.state !== undefined && view.state !== query.state) return false;
+  return !query.waitingFor || needsActionFrom(context, view);
+}
+
+/** Returns the items that may be outdated, by the `contentIndex` of their change request. */
+async function readChangedItems(
+  transaction: EntityManager,
+  batch: readonly ChangeRequestEntity[],
+  now: number,
+): Promise<ReadonlyMap<number, readonly RequestItemEntity[]>> {
+  const pending = batch.filter(({ state }) => state !== 'published');
+  const late = pending.filter((changeRequest) => isLate(changeRequest, now));
+  const rows = await transaction.query<RequestItemEntity[]>(changedItemsSql, [pending, late].map(contentIndexesOf));
+  const itemsByIndex = new Map<number, RequestItemEntity[]>(pending.map(({ contentIndex }) => [contentIndex, []]));
+  for (const row of rows) itemsByIndex.get(Number(row.index))?.push({ ...row, index: Number(row.index) });
+  return itemsByIndex;
+}
+
 async function readClosed(
   transaction: EntityManager,
   projectFilter: VisibleProjects,
-  visibleProjects: VisibleProjects,
-  {
-    before,
-    limit,
-    requestedState = null,
-  }: { before: number; limit: number; requestedState: string | null | undefined },
-): Promise<readonly (readonly [ClosedRequestEntity, readonly string[]])[]> {
+  before: number,
+  { limit, state }: ListRequestsQuery,
+): Promise<readonly { changeRequest: ClosedRequestEntity; projectIds: readonly string[] }[]> {
+  const parameters = [before, limit + 1, state ?? null];
   const rows = await (projectFilter === null
-    ? transaction.query<{ opened_index: string }[]>(closedOverallSql, [before, limit + 1, requestedState])
-    : transaction.query<{ opened_index: string }[]>(closedByProjectSql, [
-        [...projectFilter],
-        before,
-        limit + 1,
-        requestedState,
-      ]));
+    ? transaction.query<{ opened_index: string }[]>(closedOverallSql, parameters)
+    : transaction.query<{ opened_index: string }[]>(closedByProjectSql, [[...projectFilter], ...parameters]));
   const openedIndex = In(rows.map((row) => Number(row.opened_index)));
   const closed = await transaction.findBy(ClosedRequestEntity, { openedIndex });
   const events = await transaction.findBy(RequestEventEntity, { openedIndex });
-  const entries: (readonly [ClosedRequestEntity, readonly string[]])[] = [];
-  for (const changeRequest of closed) {
+  return closed.map((changeRequest) => {
     const sinceLastEdit = events.filter(
       ({ requestId, index }) => requestId === changeRequest.id && index >= changeRequest.contentIndex,
     );
-    const projectIds = [...new Set(sinceLastEdit.map(({ projectId }) => projectId))];
-    entries.push([await withVisibleProblem(transaction, changeRequest, visibleProjects), projectIds]);
-  }
-  return entries;
+    return { changeRequest, projectIds: [...new Set(sinceLastEdit.map(({ projectId }) => projectId))] };
+  });
 }

@@ -41,13 +41,13 @@ export class ChangeRequestPublisher {
     this.#startRollout = start;
   }
 
-  /** Rejects a change request that has stages. */
+  /** Publishes on behalf of the caller. The command rejects a change request with stages, which needs a rollout. */
   async publish(id: string, hash: string, context: RequestContext): Promise<ChangeRequestResponse> {
     this.consensus.requireSupported(openChangeRequest);
     if (!this.consensus.findRepeated(context)) {
       const changeRequest = requireChangeRequest(this.consensus.state, context, id);
       if (changeRequest.hash !== hash) reject('request-changed');
-      await this.writer.write(await this.toChangeset(changeRequest, false, context), context);
+      await this.writer.write(await this.toChangeset(changeRequest, context), context);
     }
     return this.reader.get(id, context);
   }
@@ -77,15 +77,16 @@ export class ChangeRequestPublisher {
     context: RequestContext,
     { isDue = false } = {},
   ): Promise<void> {
-    const changeset = await this.toChangeset(changeRequest, isDue, context);
+    const changeset = await this.toChangeset(changeRequest, context, { isDue });
     if (changeRequest.stages && this.#startRollout) await this.#startRollout(changeRequest, changeset, context);
     else await this.writer.write(changeset, context);
   }
 
+  /** `isDue` means that the server publishes it automatically, at its scheduled time or after its last approval. */
   async toChangeset(
     changeRequest: ChangeRequestEntity,
-    isDue: boolean,
     context: RequestContext,
+    { isDue = false } = {},
   ): Promise<ChangesetInput> {
     const { id, title, reverts, confirm } = changeRequest;
     const { note, items } = await this.contents.read(changeRequest, context.deadline);
@@ -93,7 +94,8 @@ export class ChangeRequestPublisher {
     const changes = reverts ? await this.undoPlans.verify(reverts, inputs, context) : { items: inputs };
     const verify = async (): Promise<void> => {
       if (!items.some(({ patch }) => patch)) return;
-      const reasons = await this.contents.findOutdated(changeRequest, items, context.deadline, 'findVoidingWrite');
+      // The writer checks the guards itself when it applies the patches.
+      const reasons = await this.contents.findOutdated(changeRequest, items, context.deadline, { skipGuards: true });
       tryEach(reasons, (reason) => reason && reject('version-conflict', reason.message));
     };
     return { title, note, confirm: confirm === true, ...changes, request: { id, isDue, verify } };

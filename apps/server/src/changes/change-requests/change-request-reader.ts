@@ -1,16 +1,12 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { JsonText } from '@config-guardian/values';
-import { In } from 'typeorm';
-import type { EntityManager } from 'typeorm';
 import { setImmediate } from 'node:timers/promises';
 import { diffContents } from '../../content/configs/diff/text-diff';
 import { contentJobs } from '../changesets/content-jobs';
-import { ChangesetItemEntity } from '../changesets/tables/changeset-item.entity';
 import { ChangesetWriter } from '../changesets/changeset-writer';
 import { isUnchangedSince, lastVersionOf } from '../changesets/changeset.rules';
 import { isTextGuard, replacementPatch } from '../changesets/patches/patch-content';
 import { projectsVisibleTo } from '../changesets/visible-projects';
-import type { VisibleProjects } from '../changesets/visible-projects';
 import type { RequestContext } from '../../common/http/request-context';
 import { ResponseBudget } from '../../common/http/pagination/response-budget';
 import { reject, Rejected } from '../../common/problems/rejected';
@@ -18,7 +14,6 @@ import type { InputError } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { ConfigHistory } from '../../content/configs/history/config-history';
-import { ConfigRevisionEntity } from '../../content/configs/tables/config-revision.entity';
 import type { ConfigEntity } from '../../content/configs/tables/config.entity';
 import { configs } from '../../content/configs/tables/configs.table';
 import { plainDataMarkOf } from '../../content/configs/plain-data-mark';
@@ -32,12 +27,11 @@ import { actorName } from '../../access/roles/actor-name.rules';
 import { activeRolloutOf } from '../../content/write-gate/rollout.rules';
 import { allowsStages, safeguardsOf } from '../../content/write-gate/safeguards.rules';
 import { namedSchema } from '../../content/schemas/named-schema';
-import type { NamedSchemaDto } from '../../content/schemas/named-schema';
 import { schemas } from '../../content/schemas/schemas.table';
 import { guardsOf, toChangeInput, ChangeRequestContents } from './change-request-contents';
 import { toClosedView, toActiveView } from './change-request-view';
 import type { ChangeRequestView } from './change-request-view';
-import type { OwnedValuesDto } from './change-request.dto';
+import type { OwnedValuesDto, RequestItemDto } from './change-request.dto';
 import { openChangeRequest } from './commands/open-change-request.command';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
 import { requireChangeRequest } from '../../content/write-gate/change-request.rules';
@@ -46,30 +40,21 @@ import {
   temporaryChanges,
   temporaryValues,
 } from '../../content/write-gate/tables/change-request.table';
-import { ClosedRequestEntity } from '../../content/write-gate/tables/closed-request.entity';
 import { RequestEventEntity } from '../../content/write-gate/tables/request-event.entity';
 import { RequestItemEntity } from '../../content/write-gate/tables/request-item.entity';
 import { temporaryValuesOf } from '../../content/write-gate/temporary-values.rules';
-import { rewordEventNote, filterEventNote, withVisibleProblem } from './event-notes';
+import { rewordEventNote } from './event-notes';
 import type { OutdatedReason } from './outdated-items';
 import { loadReviewSummaries, withReviewSummary } from './review-summaries';
 import { removalMarkOf } from '../../content/configs/removed-versions.rules';
 import type { Removable } from '../../content/configs/removed-versions.rules';
+import { loadHistory, withVisibleHistory, type StoredHistory } from './change-request-history';
 
-interface ItemView extends Removable {
-  readonly projectId: string;
-  readonly key: string;
-  readonly operation: RequestItemEntity['operation'];
-  readonly expectedVersion: number;
-  readonly currentVersion: number;
-  readonly previousSchema: NamedSchemaDto | null;
-  readonly schema: NamedSchemaDto | null;
+/** The large fields stay JSON text, so that they are not parsed. */
+interface ItemView extends Omit<RequestItemDto, 'content' | 'patch' | 'changes' | 'contentRemoved'>, Removable {
   readonly content: JsonText;
   readonly patch?: JsonText;
-  readonly isPlainData?: true;
   readonly changes: JsonText;
-  readonly errors: readonly InputError[];
-  readonly owned?: OwnedValuesDto;
 }
 
 export interface ChangeRequestResponse extends ChangeRequestView {
@@ -79,15 +64,6 @@ export interface ChangeRequestResponse extends ChangeRequestView {
   /** The IDs of further change requests, if the changes did not fit in one. */
   readonly others?: readonly string[];
   readonly skipped?: readonly SkippedConfigDto[];
-}
-
-/** The stored history of a change request. */
-interface StoredHistory {
-  readonly items: readonly RequestItemEntity[];
-  readonly events: readonly RequestEventEntity[];
-  readonly closed: ClosedRequestEntity | null;
-  /** The revisions that the items replace. */
-  readonly replacedRevisions: readonly ConfigRevisionEntity[];
 }
 
 /** Loads one change request with its items and events, filtered to the projects that the caller can see. */
@@ -109,7 +85,7 @@ export class ChangeRequestReader {
     if (active) requireChangeRequest(this.consensus.state, context, id);
     const visibleProjects = projectsVisibleTo(this.consensus.state, context);
     const { stored, summaries } = await this.history.at(appliedIndex, context.deadline, async (transaction) => ({
-      stored: await withVisibleNotes(transaction, await loadHistory(transaction, id, active), visibleProjects),
+      stored: await withVisibleHistory(transaction, await loadHistory(transaction, id, active), visibleProjects),
       summaries: await loadReviewSummaries(transaction, [id], visibleProjects),
     }));
     const { state } = this.consensus;
@@ -135,7 +111,7 @@ export class ChangeRequestReader {
           visible: visibleProjects,
         });
     const note = stored.events.find(({ index }) => index === contentIndex)?.note ?? null;
-    // Only the dry run of the items shows this. It runs as a direct write, so it does not know an undo's exemptions.
+    // A safeguard error blocks publishing. An undo is exempt, although its dry run as a direct write reports the error.
     const isBlocked = view.reverts === null && items.some(({ errors }) => errors.some(isSafeguardError));
     const actions = view.actions.filter((action) => action !== 'publish' || !isBlocked);
     return {
@@ -160,23 +136,22 @@ export class ChangeRequestReader {
     for (const [position, item] of items.entries()) {
       const { projectId, key, operation, schemaId, patch } = item;
       const { state } = this.consensus;
-      const input = pending && toChangeInput(item, pending);
-      const simulation = input && this.writer.simulate(input, context, { confirm: pending.confirm === true }, allItems);
-      const dryRun = input && (await this.writer.dryRunOne(input, `/items/${position}`, budget, context, simulation));
-      // A patch that still holds is shown against the current version.
+      const errors = pending ? await this.#findErrors(pending, item, position, { allItems, budget }, context) : [];
+      // A pending patch that is not outdated is shown against the current version, and any other item as it was stored.
       const current = state.of(configs).get(projectId, key);
-      const preview =
-        pending && patch && outdatedReasons[position] === undefined && current
-          ? await this.#preview(item, pending, current)
-          : undefined;
-      const { expectedVersion } = preview ?? item;
+      const isApplicablePatch = pending && patch && current && outdatedReasons[position] === undefined;
+      const preview = isApplicablePatch ? await this.#previewPatch(item, pending, current) : undefined;
       const replaced = replacedRevisions.find((row) => row.projectId === projectId && row.key === key);
-      const before = preview && current ? current : replaced;
-      const mark = removalMarkOf(item, preview ? undefined : replaced);
-      const content = mark.contentRemoved ? null : (preview ?? item).content;
-      // A client that sends the patch again must not revert the lines that others have edited in the meantime.
+      const before = preview ? current : replaced;
+      const after = preview ?? item;
+      const { expectedVersion } = after;
+      const wasDeleted = !preview && replaced?.operation === 'delete';
+      // Retention or an erasure may have removed either content.
+      const removal = removalMarkOf(item, preview ? undefined : replaced);
+      const content = removal.contentRemoved ? null : after.content;
+      // The patch of a text holds the whole text. Return the merged one, so that resending it reverts no later edit.
       const shownPatch = preview && isTextGuard(item.guards) ? replacementPatch(preview.content) : patch;
-      const changes = mark.contentRemoved
+      const changes = removal.contentRemoved
         ? new JsonText('[]')
         : await diffContents(before?.content ?? null, content, budget.remaining);
       budget.spend([changes, new JsonText(content ?? 'null'), new JsonText(shownPatch ?? 'null')]);
@@ -185,7 +160,7 @@ export class ChangeRequestReader {
       const currentVersion = isUnchangedSince(state, item, expectedVersion)
         ? expectedVersion
         : lastVersionOf(state, item);
-      const owned = await this.#findOwned(requestId, item);
+      const owned = await this.#findTemporaryValues(requestId, item);
       if (owned) budget.spend(owned);
       views.push({
         projectId,
@@ -193,22 +168,40 @@ export class ChangeRequestReader {
         operation,
         expectedVersion,
         currentVersion,
-        previousSchema: before && (preview ?? replaced?.operation !== 'delete') ? namedSchema(state, before) : null,
+        previousSchema: before && !wasDeleted ? namedSchema(state, before) : null,
         schema: schema ? { id: schema.id, name: schema.name, version: schema.version } : null,
         content: new JsonText(content ?? 'null'),
-        ...(shownPatch && !mark.contentRemoved && { patch: new JsonText(shownPatch) }),
-        ...(!mark.contentRemoved && plainDataMarkOf(preview ?? item, before)),
+        ...(shownPatch && !removal.contentRemoved && { patch: new JsonText(shownPatch) }),
+        ...(!removal.contentRemoved && plainDataMarkOf(after, before)),
         changes,
-        errors: dryRun?.item.errors.filter((error) => !isSatisfiedBy(state, pending, projectId, error)) ?? [],
+        errors,
         ...(owned && { owned }),
-        ...mark,
+        ...removal,
       });
       await setImmediate();
     }
     return views;
   }
 
-  async #findOwned(requestId: string, { projectId, key }: RequestItemEntity): Promise<OwnedValuesDto | undefined> {
+  /** Dry-runs the item as a direct write, and drops the errors that do not apply to this change request. */
+  async #findErrors(
+    changeRequest: ChangeRequestEntity,
+    item: RequestItemEntity,
+    position: number,
+    { allItems, budget }: { readonly allItems: readonly RequestItemEntity[]; readonly budget: ResponseBudget },
+    context: RequestContext,
+  ): Promise<readonly InputError[]> {
+    const input = toChangeInput(item, changeRequest);
+    const simulation = this.writer.simulate(input, context, { confirm: changeRequest.confirm === true }, allItems);
+    const dryRun = await this.writer.dryRunOne(input, `/items/${position}`, budget, context, simulation);
+    return dryRun.item.errors.filter((error) => !isExempt(this.consensus.state, changeRequest, item.projectId, error));
+  }
+
+  /** Returns the parts of the item's config that the change request will restore when it expires, if any. */
+  async #findTemporaryValues(
+    requestId: string,
+    { projectId, key }: RequestItemEntity,
+  ): Promise<OwnedValuesDto | undefined> {
     const { state } = this.consensus;
     if (state.of(temporaryChanges).get(projectId, key)?.requestId === requestId) return { paths: [''], schema: false };
     const row = state.of(temporaryValues).get(projectId, key, requestId);
@@ -220,7 +213,7 @@ export class ChangeRequestReader {
   }
 
   /** Returns undefined if the patch does not fit the current content. */
-  async #preview(item: RequestItemEntity, changeRequest: ChangeRequestEntity, { content, version }: ConfigEntity) {
+  async #previewPatch(item: RequestItemEntity, changeRequest: ChangeRequestEntity, { content, version }: ConfigEntity) {
     const result = await contentJobs.patchContent({
       content,
       patch: item.patch ?? '',
@@ -228,7 +221,7 @@ export class ChangeRequestReader {
       guards: guardsOf(item, changeRequest),
     });
     if ('error' in result) return undefined;
-    // Publishing a patch decides this again, so the flag that was stored with the item may be outdated.
+    // The stored `hasTemplates` may be outdated, because publishing computes it again from the patched content.
     const name = { projectId: item.projectId, key: item.key };
     const hasTemplates = await decideTemplates(this.consensus.state, this.configHistory, name, result.content).catch(
       (error: unknown) => {
@@ -242,6 +235,7 @@ export class ChangeRequestReader {
 
   #toEventViews(events: readonly RequestEventEntity[], projectIds: readonly string[], context: RequestContext) {
     const { state } = this.consensus;
+    // An event is stored once for each project.
     const byIndex = new Map(events.map((event) => [event.index, event]));
     return Array.from(byIndex.values(), (event) => {
       const { index, type, at, actorId } = event;
@@ -254,102 +248,17 @@ export class ChangeRequestReader {
 const isSafeguardError = ({ keyword }: InputError): boolean =>
   keyword === 'stages-required' || keyword === 'suspicious-change';
 
-/** An item is simulated as a direct write. Returns whether the change request is itself the remedy for this error. */
-function isSatisfiedBy(
+/** Returns whether the error stops a direct write, but not this change request. */
+function isExempt(
   state: StateView,
-  changeRequest: ChangeRequestEntity | undefined,
+  changeRequest: ChangeRequestEntity,
   projectId: string,
   { keyword }: InputError,
 ): boolean {
-  if (!changeRequest || keyword === 'approval-required') return true;
+  if (keyword === 'approval-required') return true;
   const { id, stages, publishAt, reverts } = changeRequest;
+  // A rollout does not block its own change request, a scheduled change or an undo.
   if (keyword === 'rollout-running') return Boolean(activeRolloutOf(state, id) ?? publishAt ?? reverts);
   const safeguards = safeguardsOf(state, projectId);
   return keyword === 'stages-required' && safeguards !== undefined && allowsStages(safeguards, stages);
-}
-
-async function loadHistory(
-  transaction: EntityManager,
-  id: string,
-  active: ChangeRequestEntity | undefined,
-): Promise<StoredHistory> {
-  const closed = active ? null : await transaction.findOneBy(ClosedRequestEntity, { id });
-  const events = await transaction.find(RequestEventEntity, { where: { requestId: id }, order: { index: 'ASC' } });
-  const changeRequest = closed ?? active;
-  if (!changeRequest) return { items: [], events: [], closed, replacedRevisions: [] };
-  const where = { index: changeRequest.contentIndex };
-  const publishedAt = events.find(({ type }) => type === 'published')?.index;
-  const items = await withPublishedContents(
-    transaction,
-    await transaction.find(RequestItemEntity, { where, order: { place: 'ASC' } }),
-    publishedAt,
-  );
-  if (changeRequest.emergency !== null)
-    return { events, closed, ...(await loadEmergencyItems(transaction, changeRequest.openedIndex, events)) };
-  const revisionKeys = items.map(({ projectId, key, expectedVersion: version }) => ({ projectId, key, version }));
-  const replacedRevisions =
-    revisionKeys.length === 0 ? [] : await transaction.findBy(ConfigRevisionEntity, revisionKeys);
-  return { items, events, closed, replacedRevisions };
-}
-
-/** Replaces the preview that was stored with each patch by what publishing it wrote. */
-async function withPublishedContents(
-  transaction: EntityManager,
-  items: readonly RequestItemEntity[],
-  index: number | undefined,
-): Promise<readonly RequestItemEntity[]> {
-  if (index === undefined || !items.some(({ patch }) => patch)) return items;
-  const applied = await transaction.find(ChangesetItemEntity, { where: { index }, order: { place: 'ASC' } });
-  const revisions = await transaction.findBy(
-    ConfigRevisionEntity,
-    applied.map(({ projectId, key, version }) => ({ projectId, key, version })),
-  );
-  return items.map((item, position) => {
-    const revision = revisions.find(({ projectId, key }) => projectId === item.projectId && key === item.key);
-    const expectedVersion = applied[position]?.previousVersion;
-    if (!item.patch || !revision || !expectedVersion) return item;
-    const { content, hasTemplates = null } = revision;
-    return { ...item, expectedVersion, content, hasTemplates, ...removalMarkOf(revision) };
-  });
-}
-
-async function withVisibleNotes(
-  transaction: EntityManager,
-  stored: StoredHistory,
-  visibleProjects: VisibleProjects,
-): Promise<StoredHistory> {
-  if (visibleProjects === null) return stored;
-  const events: RequestEventEntity[] = [];
-  for (const event of stored.events)
-    if (visibleProjects.has(event.projectId))
-      events.push({ ...event, note: await filterEventNote(transaction, event, visibleProjects) });
-  return {
-    ...stored,
-    events,
-    closed: stored.closed && (await withVisibleProblem(transaction, stored.closed, visibleProjects)),
-  };
-}
-
-/** An emergency change has no stored items, so they are reconstructed from the revisions that it created. */
-async function loadEmergencyItems(
-  transaction: EntityManager,
-  index: number,
-  events: readonly RequestEventEntity[],
-): Promise<Pick<StoredHistory, 'items' | 'replacedRevisions'>> {
-  const projectId = In([...new Set(events.map((event) => event.projectId))]);
-  const revisions = await transaction.findBy(ConfigRevisionEntity, { projectId, modIndex: index });
-  const items = revisions.map(({ version, ...row }, position) => {
-    const { key, operation, content, schemaId, targetVersion, baseVersion = null, hasTemplates = null } = row;
-    const fields = { index, place: position, projectId: row.projectId, key, operation, content, schemaId };
-    return { ...fields, expectedVersion: version - 1, targetVersion, baseVersion, hasTemplates, ...removalMarkOf(row) };
-  });
-  const revisionKeys = items.map((item) => ({
-    projectId: item.projectId,
-    key: item.key,
-    version: item.expectedVersion,
-  }));
-  return {
-    items,
-    replacedRevisions: revisionKeys.length === 0 ? [] : await transaction.findBy(ConfigRevisionEntity, revisionKeys),
-  };
 }

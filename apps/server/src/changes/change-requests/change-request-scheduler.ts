@@ -24,6 +24,9 @@ const expiryRetryMs = 10_000;
 const maxRolloutDelayMs = 5 * 60_000;
 const itemsTimeoutMs = 30_000;
 
+/** A due step either publishes a change request or, if that is already published, expires it. */
+const isExpiry = ({ state }: ChangeRequestEntity): boolean => state === 'published';
+
 /**
  * Publishes scheduled changes and reverts expired temporary changes. Timers are part of the replicated state, so a new
  * leader resumes where the previous one stopped, and `apply` ensures that each happens only once.
@@ -33,7 +36,7 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
   readonly name = 'publish and expire change requests';
   #pass: Promise<void> | undefined;
   #nextTokenCheckAt = 0;
-  /** When to retry each failed expiry. A change to the request's row makes it a new key, and so retries it at once. */
+  /** When to retry each failed expiry. Rows are immutable, so a changed row has no entry and is retried immediately. */
   readonly #retryTimes = new WeakMap<ChangeRequestEntity, number>();
   /** Since when each due step has been failing, and its last error. */
   readonly #failures = new WeakMap<ChangeRequestEntity, { readonly sinceMs: number; readonly message: string }>();
@@ -66,15 +69,17 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
 
   async #processDue(): Promise<void> {
     // A step that must be retried holds back the later steps of its configs, and only those.
-    // An expiry would halt a running rollout, so it does not wait for one that cannot start.
     const heldBack = { schedules: new Set<string>(), expiries: new Set<string>() };
     for (const changeRequest of this.#findDue()) {
       const { items } = await this.contents.read(changeRequest, Deadline.after(itemsTimeoutMs));
       const configNames = items.map(({ projectId, key }) => `${projectId} ${key}`);
-      const blocked = changeRequest.state === 'published' ? heldBack.expiries : heldBack.schedules;
-      if (!configNames.some((name) => blocked.has(name)) && (await this.#process(changeRequest))) continue;
+      const blocked = isExpiry(changeRequest) ? heldBack.expiries : heldBack.schedules;
+      const isBlocked = configNames.some((name) => blocked.has(name));
+      const isDone = !isBlocked && (await this.#process(changeRequest));
+      if (isDone) continue;
       for (const name of configNames) {
         heldBack.schedules.add(name);
+        // An expiry would halt a running rollout, so it does not wait for one that cannot start.
         if (!changeRequest.stages) heldBack.expiries.add(name);
       }
     }
@@ -88,15 +93,11 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
     for (const { at, requestId } of state.of(changeRequestTimers).all()) {
       if (Date.parse(at) > now) break;
       const changeRequest = state.of(changeRequests).get(requestId);
-      if (
-        !changeRequest ||
-        (this.#retryTimes.get(changeRequest) ?? 0) > now ||
-        this.expiry.isWaitingForRestore(changeRequest)
-      )
-        continue;
-      due.push({ atMs: Date.parse(at), changeRequest });
+      if (!changeRequest || this.expiry.isWaitingForRestore(changeRequest)) continue;
+      const retryAt = this.#retryTimes.get(changeRequest) ?? 0;
+      if (retryAt <= now) due.push({ atMs: Date.parse(at), changeRequest });
     }
-    const rank = ({ changeRequest }: (typeof due)[number]): number => (changeRequest.state === 'published' ? 0 : 1);
+    const rank = ({ changeRequest }: (typeof due)[number]): number => (isExpiry(changeRequest) ? 0 : 1);
     return due
       .sort((a, b) => a.atMs - b.atMs || rank(a) - rank(b) || a.changeRequest.openedIndex - b.changeRequest.openedIndex)
       .map(({ changeRequest }) => changeRequest);
@@ -107,7 +108,7 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
     // An earlier step may have taken a while. The next pass picks up whatever has changed.
     if (this.consensus.state.of(changeRequests).get(changeRequest.id) !== changeRequest) return false;
     try {
-      if (changeRequest.state !== 'published') await this.#publish(changeRequest);
+      if (!isExpiry(changeRequest)) await this.#publish(changeRequest);
       else if (!(await this.expiry.expire(changeRequest)))
         this.#retryTimes.set(changeRequest, this.consensus.now + expiryRetryMs);
       return true;
@@ -129,8 +130,9 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
       await this.publisher.publishDue(changeRequest);
     } catch (error) {
       // The node that received the last approval may have published it, or started its rollout, first.
-      if ((this.consensus.state.of(changeRequests).get(changeRequest.id)?.state ?? 'published') === 'published') return;
-      if (this.consensus.state.of(rollouts).get(changeRequest.id)) return;
+      const { state } = this.consensus;
+      const latest = state.of(changeRequests).get(changeRequest.id);
+      if (!latest || latest.state === 'published' || state.of(rollouts).get(latest.id)) return;
       const problem = describePermanentFailure(error) ?? this.#describeStalledRollout(changeRequest, error);
       if (problem === undefined) throw error;
       await this.#stop(changeRequest, 'failed', problem);
@@ -138,8 +140,9 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
   }
 
   #describeStalledRollout(changeRequest: ChangeRequestEntity, error: unknown): string | undefined {
-    const delayMs = this.consensus.now - (this.#failures.get(changeRequest)?.sinceMs ?? Infinity);
-    if (!changeRequest.stages || delayMs < maxRolloutDelayMs || !(error instanceof Rejected)) return undefined;
+    const failure = this.#failures.get(changeRequest);
+    const isStalled = failure && this.consensus.now - failure.sinceMs >= maxRolloutDelayMs;
+    if (!changeRequest.stages || !isStalled || !(error instanceof Rejected)) return undefined;
     return `The rollout could not start for ${maxRolloutDelayMs / 60_000} minutes. ${error.detail.detail ?? error.code}`;
   }
 

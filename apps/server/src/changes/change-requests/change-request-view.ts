@@ -72,7 +72,8 @@ function commonFields(
     approvals: approversOf(changeRequest).map(toPerson),
   };
   const creation = { createdAt, createdBy, createdByName: actorName(state, caller, createdBy, projectIds) };
-  const [stages, rollout] = [stagesOf(changeRequest), state.of(rollouts).get(id)];
+  const stages = stagesOf(changeRequest);
+  const rollout = state.of(rollouts).get(id);
   const options = {
     publishOnApproval: changeRequest.publishOnApproval ?? false,
     reverts: changeRequest.reverts ?? null,
@@ -123,9 +124,8 @@ export function toActiveView(
   { now, outdatedReason, isInvalid, visible: visibleProjects }: ViewContext,
 ): ChangeRequestView {
   const requiredRoles = requiredRolesOf(state, changeRequest);
-  const projectIds = requiredRoles.flatMap(({ projectId }) =>
-    (visibleProjects?.has(projectId) ?? true) ? projectId : [],
-  );
+  const projectIds = requiredRoles.map(({ projectId }) => projectId).filter((id) => visibleProjects?.has(id) ?? true);
+  const seesAllProjects = projectIds.length === requiredRoles.length;
   const byProject = projectApprovalsOf(state, changeRequest);
   // Approvers who have lost their role do not count.
   const approvers = approversOf(changeRequest).filter((id) => byProject.some((entry) => entry.approvers.includes(id)));
@@ -147,7 +147,7 @@ export function toActiveView(
         missing: missingApprovalsOf(entry),
         approvals: entry.approvers.map((id) => ({ id, name: actorName(state, caller, id, projectIds) })),
       })),
-    ...temporaryStatus(state, changeRequest, projectIds.length === requiredRoles.length),
+    ...temporaryChangeStatus(state, changeRequest, seesAllProjects),
   };
   const needsAuthor = changeRequest.state !== 'published' && findAuthorProblem(state, changeRequest) !== undefined;
   const actions = availableActions(state, caller, changeRequest, {
@@ -175,8 +175,11 @@ const describeOverdueRollout = (state: StateView, { id }: ChangeRequestEntity, n
     ? 'The rollout is overdue. It cannot start while a node is unreachable, so check the cluster.'
     : null;
 
-/** A published temporary change stays stored until its time, even without values: undoing a takeover gives them back. */
-function temporaryStatus(
+/**
+ * Overrides the status of a published temporary change. If later writes have replaced all of its values, it is shown as
+ * ended. It stays stored until it expires, because undoing such a write makes it live again.
+ */
+function temporaryChangeStatus(
   state: StateView,
   { id, state: storedState, until, problem }: ChangeRequestEntity,
   seesAllProjects: boolean,
@@ -245,8 +248,8 @@ function availableActions(
 }
 
 /** Returns whether the change request is waiting for an action by the caller. */
-export const needsActionFrom = (caller: Caller, { actions, state, createdBy }: ChangeRequestView): boolean =>
-  actions.some((action) => action === 'approve' || action === 'seen') ||
-  (createdBy === caller.actorId &&
-    (['rejected', 'failed'].includes(state) ||
-      actions.some((action) => ['publish', 'start', 'update'].includes(action))));
+export function needsActionFrom(caller: Caller, { actions, state, createdBy }: ChangeRequestView): boolean {
+  if (actions.includes('approve') || actions.includes('seen')) return true;
+  const canProceed = actions.some((action) => ['publish', 'start', 'update'].includes(action));
+  return createdBy === caller.actorId && (canProceed || state === 'rejected' || state === 'failed');
+}

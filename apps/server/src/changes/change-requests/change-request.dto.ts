@@ -26,7 +26,13 @@ export const hashProperty = {
 };
 
 export const changeRequestStates = [
-  ...(['open', 'approved', 'rejected', 'failed', 'published', 'ended', 'withdrawn'] as const),
+  'open',
+  'approved',
+  'rejected',
+  'failed',
+  'published',
+  'ended',
+  'withdrawn',
 ] as const;
 export type PublicChangeRequestState = (typeof changeRequestStates)[number];
 

@@ -72,19 +72,30 @@ class ClosedChangeRequestInterceptor implements NestInterceptor {
 }
 
 const changeRequestProblems: readonly ProblemCode[] = [
-  ...(['cluster-upgrading', 'request-not-found', 'request-changed', 'request-closed', 'request-not-ready'] as const),
+  'cluster-upgrading',
+  'request-not-found',
+  'request-changed',
+  'request-closed',
+  'request-not-ready',
 ];
 const writeProblems: readonly ProblemCode[] = [
-  ...([
-    'cluster-upgrading',
-    'request-not-ready',
-    ...writePolicyProblems,
-    'too-many-requests',
-    'project-not-found',
-  ] as const),
-  ...(['not-an-environment', 'config-not-found', 'schema-not-found', 'revision-not-found', 'version-gone'] as const),
-  ...(['version-required', 'version-conflict', 'key-taken', 'content-invalid', 'validation-cut-off'] as const),
-  ...(['secrets-key-missing', 'too-many-secrets'] as const),
+  'cluster-upgrading',
+  'request-not-ready',
+  ...writePolicyProblems,
+  'too-many-requests',
+  'project-not-found',
+  'not-an-environment',
+  'config-not-found',
+  'schema-not-found',
+  'revision-not-found',
+  'version-gone',
+  'version-required',
+  'version-conflict',
+  'key-taken',
+  'content-invalid',
+  'validation-cut-off',
+  'secrets-key-missing',
+  'too-many-secrets',
 ];
 
 @ApiTags('Requests')

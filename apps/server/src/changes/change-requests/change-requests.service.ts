@@ -79,7 +79,7 @@ export class ChangeRequestsService {
       const undo = await this.#verifyUndo(dto.reverts, items, context);
       return this.#toResponse(await this.openAll({ ...metadata, ...undo }, [items], context), context);
     }
-    const promotion = await parsePromotion(dto);
+    const promotion = parsePromotion(dto);
     const { skipped, ...changes } = await this.promotions.plannedChanges(promotion.projectId, promotion, context);
     const batches = this.series.toBatches({ title: dto.title, ...intentOf(dto), ...changes }, context);
     const ids = await this.openAll(metadata, batches, context);
@@ -91,7 +91,7 @@ export class ChangeRequestsService {
     return { ...(await this.#toResponse(ids, context)), ...(skipped.length > 0 && { skipped }) };
   }
 
-  /** The items are verified again when they are published, and only then get the planner's fields. */
+  /** Checks that the items undo the referenced change, and returns its log index. Publishing checks them again. */
   async #verifyUndo(
     reference: number | string | undefined,
     items: readonly ChangeInput[],
@@ -164,7 +164,7 @@ export class ChangeRequestsService {
     return this.reader.get(id, context);
   }
 
-  /** Replaces a change request that its author can no longer publish by a copy of the caller's, without approvals. */
+  /** Replaces a change request that its author can no longer publish with an unapproved copy that the caller owns. */
   async reopen(id: string, dto: DecideRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
     this.consensus.requireSupported(openChangeRequestV2);
     const repeated = this.consensus.findRepeated<ChangeRequestResult>(context);
@@ -198,23 +198,24 @@ export class ChangeRequestsService {
     return {
       metadata: { title, note, publishAt, until, timeZone, ...origin, ...options },
       items: reverts
-        ? await this.#replan(reverts, items, context)
+        ? await this.#replanUndo(reverts, items, context)
         : await this.rebaser.rebase(changeRequest, items, context),
     };
   }
 
   /** Plans an undo again, for the same configs. */
-  async #replan(
+  async #replanUndo(
     reverts: number,
     items: readonly ConfigName[],
     context: RequestContext,
   ): Promise<readonly ChangeInput[]> {
     const plan = await this.undoPlans.plan(await this.undoPlans.load(reverts, context), context, items);
-    const planned = plan.items.filter((item) =>
+    const changes = plan.items.filter((item) =>
       items.some(({ projectId, key }) => projectId === item.projectId && key === item.key),
     );
-    if (planned.length === 0) reject('request-not-ready', 'Nothing is left to undo. Withdraw the change request.');
-    return planned.map(({ planned: _planned, ...item }) => item);
+    if (changes.length === 0) reject('request-not-ready', 'Nothing is left to undo. Withdraw the change request.');
+    // The planner's internal fields are not stored. Publishing computes them again.
+    return changes.map(({ planned: _planned, ...item }) => item);
   }
 
   /** Approves a change request, and publishes it if it asks for that and has all of its approvals. */
@@ -279,8 +280,10 @@ export class ChangeRequestsService {
       const { state } = this.consensus;
       if (command === openChangeRequest) requireTokenMayReplace(state, context, metadata.source, items);
       else requireMayEdit(state, context, requireChangeRequest(state, context, metadata.requestId));
+      // `closure` holds the schema versions used for validation, which may change before the items are published.
       return { ...metadata, items: validated.map((item) => Object.assign({}, item, { closure: undefined })) };
     };
+    // Version 1 is preferred, because it also works while the cluster has older nodes.
     const needsV2 =
       Object.keys(optionsOf(metadata)).length > 0 ||
       metadata.reopens ||
@@ -302,14 +305,10 @@ export class ChangeRequestsService {
   async #publishIfReady(id: string, context: RequestContext): Promise<void> {
     const { state } = this.consensus;
     const changeRequest = state.of(changeRequests).get(id);
-    if (
-      !changeRequest ||
-      changeRequest.publishAt !== null ||
-      (changeRequest.stages && !changeRequest.publishOnApproval) ||
-      approvalsNeeded(state, requiredRolesOf(state, changeRequest)) > 0
-    )
-      return;
-    await this.publisher.publishOrStart(changeRequest, context);
+    if (!changeRequest || changeRequest.publishAt !== null) return;
+    const needsManualStart = changeRequest.stages && !changeRequest.publishOnApproval;
+    const needsApproval = approvalsNeeded(state, requiredRolesOf(state, changeRequest)) > 0;
+    if (!needsManualStart && !needsApproval) await this.publisher.publishOrStart(changeRequest, context);
   }
 
   /** Withdraws a change request that this HTTP request has just opened. */
@@ -322,13 +321,15 @@ export class ChangeRequestsService {
 /** Separate rollouts would try the parts of one change on different instances. */
 async function requireOneBatch<Batch>(batches: Iterable<Batch> | AsyncIterable<Batch>): Promise<readonly Batch[]> {
   const all: Batch[] = [];
-  for await (const batch of batches)
-    if (all.push(batch) > 1)
+  for await (const batch of batches) {
+    if (all.length > 0)
       reject('payload-too-large', 'These changes do not fit in one rollout. Select fewer configs with "keys".');
+    all.push(batch);
+  }
   return all;
 }
 
-/** Derives the context for an additional command of the same HTTP request. */
+/** Gives each further command of an HTTP request its own ID, which is the same when the request is retried. */
 function deriveContext(context: RequestContext, step: number | string): RequestContext {
   if (step === 0) return context;
   return { ...context, commandId: hash('sha256', JSON.stringify([context.commandId, step]), 'base64url') };

@@ -1,4 +1,5 @@
-// A change request references its first project with a cascade, so it is hidden and purged with that project.
+// A change request's row names its first project, and `changeRequestProjects` has the others. Deleting the first project
+// also hides the row, so another project must take that place if the change request is to stay visible.
 import type { ApplyContext } from '../../storage/consensus/command';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 import { projects } from '../../access/projects/projects.table';
@@ -32,7 +33,7 @@ export function keepInRemainingProjects(
   recordEvent(state, failed, requiredRolesOf(state, failed), { type: 'failed', note: failed.problem }, context);
 }
 
-/** Brings back the change requests of a restored project whose first project is still deleted. */
+/** Makes a restored project's change requests visible again, if their first project is still deleted. */
 export function keepInRestoredProject(state: WritableState, projectId: string, context: ApplyContext): void {
   for (const row of [...state.withDeleted(changeRequestProjects).list('byProject', [projectId])]) {
     const changeRequest = state.withDeleted(changeRequests).get(row.requestId);

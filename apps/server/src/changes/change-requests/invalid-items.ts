@@ -15,7 +15,7 @@ import type { ChangeRequestEntity } from '../../content/write-gate/tables/change
 import { requiredRolesOf } from '../../content/write-gate/change-request.rules';
 import { RequestItemEntity } from '../../content/write-gate/tables/request-item.entity';
 
-/** With `$2` false, selects only the items that a change of a secret can make invalid. */
+/** Selects the items to validate: all if a schema has changed (`$2`), otherwise those that may use a secret. */
 const itemsSql = `SELECT place FROM request_items
   WHERE index = $1 AND content IS NOT NULL AND ($2 OR has_templates OR strpos(content, '"$secret"') > 0) ORDER BY place`;
 
@@ -23,7 +23,7 @@ const itemsSql = `SELECT place FROM request_items
 @Injectable()
 export class InvalidItems {
   /** Lists are polled, so a valid change request is checked again only after a schema or secret has changed. */
-  readonly #validAt = new WeakMap<ChangeRequestEntity, string>();
+  readonly #validatedVersions = new WeakMap<ChangeRequestEntity, string>();
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -38,28 +38,25 @@ export class InvalidItems {
     const allSecrets = requiredRolesOf(state, changeRequest).flatMap(({ projectId }) => [
       ...state.of(secrets).list('byProject', [projectId]),
     ]);
-    const schemaIndex = lastIndexIn(state.of(schemas).all());
-    const stamp = [schemaIndex, lastIndexIn(allSecrets), allSecrets.length].join();
-    if (this.#validAt.get(changeRequest) === stamp) return false;
-    // One item at a time, because the contents can be large.
-    for (const { place } of await transaction.query<{ place: number }[]>(itemsSql, [index, schemaIndex > index]))
-      if (await this.#isInvalid(await transaction.findOneByOrFail(RequestItemEntity, { index, place }), changeRequest))
-        return true;
-    this.#validAt.set(changeRequest, stamp);
+    const schemaIndex = maxModIndex(state.of(schemas).all());
+    const versions = [schemaIndex, maxModIndex(allSecrets), allSecrets.length].join();
+    if (this.#validatedVersions.get(changeRequest) === versions) return false;
+    const hasSchemaChanged = schemaIndex > index;
+    // Load one item at a time, because the contents can be large.
+    for (const { place } of await transaction.query<{ place: number }[]>(itemsSql, [index, hasSchemaChanged])) {
+      const item = await transaction.findOneByOrFail(RequestItemEntity, { index, place });
+      if (await this.#isInvalid(item, changeRequest)) return true;
+    }
+    this.#validatedVersions.set(changeRequest, versions);
     return false;
   }
 
   async #isInvalid(item: RequestItemEntity, changeRequest: ChangeRequestEntity): Promise<boolean> {
     const { patch, schemaId } = item;
     const current = this.consensus.state.of(configs).get(item.projectId, item.key);
-    const input = patch &&
-      current && {
-        content: current.content,
-        patch,
-        maxDepth: this.settings.maxDepth,
-        guards: guardsOf(item, changeRequest),
-      };
-    const result = input ? await contentJobs.patchContent(input) : item;
+    const options = { maxDepth: this.settings.maxDepth, guards: guardsOf(item, changeRequest) };
+    const result =
+      patch && current ? await contentJobs.patchContent({ content: current.content, patch, ...options }) : item;
     // A patch that does not fit is reported as outdated.
     if ('error' in result || result.content === null || schemaId === null) return false;
     try {
@@ -72,7 +69,7 @@ export class InvalidItems {
   }
 }
 
-function lastIndexIn(rows: Iterable<{ readonly modIndex: number }>): number {
+function maxModIndex(rows: Iterable<{ readonly modIndex: number }>): number {
   let last = 0;
   for (const { modIndex } of rows) last = Math.max(last, modIndex);
   return last;

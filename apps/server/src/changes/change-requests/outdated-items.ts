@@ -14,7 +14,7 @@ import type { RequestItemEntity } from '../../content/write-gate/tables/request-
 const deletionSql = `SELECT 1 FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND mod_index > $3 AND operation = 'delete' LIMIT 1`;
 
-/** Selects the emergency writes to a config since a log index. The contents are null if one created no version. */
+/** Selects one of the emergency writes to a config since a log index. The contents are null if it created no version. */
 const emergencyWritesSql = `SELECT previous.content AS before, revision.content AS after, emergency.paths
   FROM emergency_writes AS emergency
   LEFT JOIN config_revisions AS revision ON revision.project_id = $1 AND revision.key = $2 AND revision.mod_index = emergency.index
@@ -36,7 +36,10 @@ export interface OutdatedReason {
 
 const updateHint = 'Update it before publishing.';
 
-/** Decides whether the approval of an item still holds for the current state of its config. */
+/**
+ * Decides whether the approval of an item still holds. An item with whole content is outdated by any change to its
+ * config. A patch has guards, which record what it found at its paths, and survives changes that leave those intact.
+ */
 @Injectable()
 export class OutdatedItems {
   constructor(
@@ -61,17 +64,16 @@ export class OutdatedItems {
         : { message: `A config has changed since this change request was written. ${updateHint}` };
     if (isLate(changeRequest, now))
       return { message: 'Its scheduled time passed more than 15 minutes ago. It needs a new time and a new approval.' };
-    // An emergency patch of the current value stops a schedule without creating a version.
+    // A scheduled patch can be outdated without a new version: an emergency write may have set the same value again.
     if (isUnchanged && changeRequest.publishAt === null) return undefined;
-    const reason = await this.findVoidingWrite(transaction, changeRequest, item);
+    const reason = await this.findInvalidatingWrite(transaction, changeRequest, item);
     const current = state.of(configs).get(projectId, key);
     if (reason !== undefined || !current || isUnchanged) return reason;
-    const guarding = { isScheduled: changeRequest.publishAt !== null, expected: guards };
     const result = await contentJobs.patchContent({
       content: current.content,
       patch,
       maxDepth: this.settings.maxDepth,
-      guards: guarding,
+      guards: { isScheduled: changeRequest.publishAt !== null, expected: guards },
     });
     if (!('error' in result)) return undefined;
     const message = `${key}: ${result.error.message}. Withdraw the change request and open a new one.`;
@@ -79,7 +81,7 @@ export class OutdatedItems {
   }
 
   /** Checks what the guards of a patch cannot see: a deletion, another schema, and an emergency write to a scheduled path. */
-  async findVoidingWrite(
+  async findInvalidatingWrite(
     transaction: EntityManager,
     { publishAt }: ChangeRequestEntity,
     { index, projectId, key, schemaId, patch, guards }: RequestItemEntity,
@@ -89,10 +91,11 @@ export class OutdatedItems {
     if (!current || (await transaction.query<unknown[]>(deletionSql, [projectId, key, index])).length > 0)
       return { message: `${key} was deleted after this change request was written. ${updateHint}` };
     if (current.schemaId !== schemaId) return { message: `${key} has another schema now. ${updateHint}` };
-    // One write at a time, because the contents can be large.
-    for (let offset = 0; publishAt !== null; offset++) {
+    if (publishAt === null) return undefined;
+    // Load one write at a time, because the contents can be large.
+    for (let offset = 0; ; offset++) {
       const [write] = await transaction.query<EmergencyWrite[]>(emergencyWritesSql, [projectId, key, index, offset]);
-      if (!write) break;
+      if (!write) return undefined;
       const [path] = await contentJobs.findOverlaps({
         before: write.before ?? 'null',
         after: write.after ?? 'null',
@@ -102,7 +105,6 @@ export class OutdatedItems {
       if (typeof path === 'string')
         return { message: `${key}: ${path || 'The content'} was set in an emergency. ${updateHint}` };
     }
-    return undefined;
   }
 }
 

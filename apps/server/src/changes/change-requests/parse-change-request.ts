@@ -1,6 +1,4 @@
 import { parseRfc3339 } from '../../storage/audit/rfc3339';
-import { StrictValidationPipe } from '../../common/http/validation/strict-validation.pipe';
-import { Rejected, reject } from '../../common/problems/rejected';
 import type { StateView } from '../../storage/consensus/state/state';
 import { PromoteDto } from '../environments/promotions.dto';
 import type { PromotionScope } from '../environments/promotions.service';
@@ -9,25 +7,23 @@ import { users } from '../../access/users/users.table';
 import type { CreateRequestDto } from './change-request-input.dto';
 import { confirmationOf } from '../../content/write-gate/change-intent';
 import type { ChangeRequestInput } from './write-change-request.rules';
+import { parseField, rejectField } from './body-fields';
 
 /** The fields of a change request other than its ID and items. */
 export type ChangeRequestMetadata = Omit<ChangeRequestInput, 'items' | 'requestId'>;
 
-const rejectField = (name: string, message: string): never =>
-  reject('validation-failed', { errors: [{ pointer: `/${name}`, message }] });
-
 export function parseMetadata(state: StateView, dto: CreateRequestDto): ChangeRequestMetadata {
   const { title, note, source = null, authors = [], timeZone = null } = dto;
   if ((dto.items === undefined) === (dto.promotion === undefined))
-    rejectField('items', 'exactly one of items and promotion is required');
+    rejectField('/items', 'exactly one of items and promotion is required');
   if (dto.reverts !== undefined && (dto.promotion !== undefined || dto.until))
-    rejectField('reverts', 'cannot be combined with promotion or until');
+    rejectField('/reverts', 'cannot be combined with promotion or until');
   if (timeZone !== null && !isTimeZone(timeZone))
-    rejectField('timeZone', 'must be an IANA time zone such as Europe/Berlin');
+    rejectField('/timeZone', 'must be an IANA time zone such as Europe/Berlin');
   const [publishAt, until] = [parseTimestamp(dto, 'publishAt'), parseTimestamp(dto, 'until')];
   const [stages, checks] = [serializeStages(dto.stages), serializeChecks(dto.checks)];
-  if (stages && until) rejectField('until', 'cannot be combined with stages');
-  if (checks && !stages) rejectField('checks', 'requires stages');
+  if (stages && until) rejectField('/until', 'cannot be combined with stages');
+  if (checks && !stages) rejectField('/checks', 'requires stages');
   // Ignore addresses without an account, which cannot approve anyway.
   const authorIds = authors.flatMap((email) => state.of(users).find('email', email.toLowerCase())?.id ?? []);
   return {
@@ -50,7 +46,7 @@ function parseTimestamp(dto: CreateRequestDto, name: 'publishAt' | 'until'): str
   const timestamp = parseRfc3339(text);
   return timestamp
     ? new Date(timestamp.epochMs).toISOString()
-    : rejectField(name, 'must be a timestamp with a UTC offset, such as 2026-01-31T09:00:00+01:00');
+    : rejectField(`/${name}`, 'must be a timestamp with a UTC offset, such as 2026-01-31T09:00:00+01:00');
 }
 
 function isTimeZone(timeZone: string): boolean {
@@ -61,29 +57,16 @@ function isTimeZone(timeZone: string): boolean {
   }
 }
 
-const pipe = new StrictValidationPipe();
-
 /** Validates `promotion` with the same rules as the body of a direct promotion. */
-export async function parsePromotion({
-  promotion,
-}: CreateRequestDto): Promise<PromotionScope & { readonly projectId: string }> {
+export function parsePromotion({ promotion }: CreateRequestDto): PromotionScope & { readonly projectId: string } {
   const { projectId, ...dto } = (promotion ?? {}) as { readonly projectId?: unknown };
-  if (typeof projectId !== 'string') return rejectField('promotion/projectId', 'must be the ID of an environment');
-  try {
-    const { from, keys, expected, include } = pipe.transform(dto, { type: 'body', metatype: PromoteDto }) as PromoteDto;
-    return {
-      projectId,
-      ...(from && { from }),
-      ...(keys && { keys }),
-      ...(expected && { expected }),
-      ...(include && { include }),
-    };
-  } catch (error) {
-    if (!(error instanceof Rejected)) throw error;
-    const errors = error.detail.errors?.map((fieldError) => ({
-      ...fieldError,
-      pointer: `/promotion${fieldError.pointer ?? ''}`,
-    }));
-    throw new Rejected(error.code, { ...error.detail, ...(errors && { errors }) });
-  }
+  if (typeof projectId !== 'string') return rejectField('/promotion/projectId', 'must be the ID of an environment');
+  const { from, keys, expected, include } = parseField(dto, PromoteDto, '/promotion');
+  return {
+    projectId,
+    ...(from && { from }),
+    ...(keys && { keys }),
+    ...(expected && { expected }),
+    ...(include && { include }),
+  };
 }

@@ -14,15 +14,18 @@ export interface ReviewSummary {
   readonly replacedBy: ReplacingChangeDto | null;
 }
 
-/** Selects the last takeover that was not undone, unless an expiry or undo has restored other values since. */
-const replacingChangeSql = `SELECT json_build_object('index', taken.index, 'at', record.at, 'title', changeset.title,
-    'requestId', (SELECT request_id FROM request_events WHERE index = taken.index AND type = 'published' LIMIT 1))
-  FROM takeovers AS taken JOIN audit_records AS record USING (index) LEFT JOIN changesets AS changeset USING (index)
-  WHERE taken.request_id = request.id AND ($2::text[] IS NULL OR taken.project_id = ANY ($2))
-    AND NOT EXISTS (SELECT FROM changesets WHERE undoes_index = taken.index AND completes_undo)
+/**
+ * Selects the last write that replaced values of a temporary change (a takeover). It is skipped if it was undone, or if
+ * the temporary change itself has since expired or been undone. `$2` has the visible projects, or null for all.
+ */
+const replacingChangeSql = `SELECT json_build_object('index', takeover.index, 'at', record.at, 'title', changeset.title,
+    'requestId', (SELECT request_id FROM request_events WHERE index = takeover.index AND type = 'published' LIMIT 1))
+  FROM takeovers AS takeover JOIN audit_records AS record USING (index) LEFT JOIN changesets AS changeset USING (index)
+  WHERE takeover.request_id = request.id AND ($2::text[] IS NULL OR takeover.project_id = ANY ($2))
+    AND NOT EXISTS (SELECT FROM changesets WHERE undoes_index = takeover.index AND completes_undo)
     AND NOT EXISTS (SELECT FROM changesets AS published JOIN changesets AS undo ON undo.undoes_index = published.index
-      WHERE published.id = request.id AND undo.index >= taken.index)
-  ORDER BY taken.index DESC LIMIT 1`;
+      WHERE published.id = request.id AND undo.index >= takeover.index)
+  ORDER BY takeover.index DESC LIMIT 1`;
 
 const summariesSql = `SELECT id, (
     SELECT count(*)::integer FROM request_comments WHERE request_id = request.id AND text IS NOT NULL
@@ -42,7 +45,7 @@ export async function loadReviewSummaries(
   return new Map(rows.map((row) => [row.id, row]));
 }
 
-/** Adds the fields that only the history knows. */
+/** Adds the fields that come from the history tables. */
 export function withReviewSummary(
   state: StateView,
   caller: Caller,

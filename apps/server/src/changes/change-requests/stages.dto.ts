@@ -13,11 +13,12 @@ import {
   Min,
 } from 'class-validator';
 import { IsName, nameSchema } from '../../common/http/validation/is-name';
-import { StrictValidationPipe } from '../../common/http/validation/strict-validation.pipe';
-import { reject, Rejected } from '../../common/problems/rejected';
 import type { Check, Stage } from '../../content/write-gate/stages.rules';
+import { parseField, rejectField } from './body-fields';
 
-const [maxStages, maxChecks, maxQueryLength] = [10, 10, 2_000];
+const maxStages = 10;
+const maxChecks = 10;
+const maxQueryLength = 2_000;
 const maxStageSeconds = 7 * 24 * 3_600;
 
 export class StageDto {
@@ -88,33 +89,19 @@ export const ChecksProperty = (description: string) =>
     ArrayMaxSize(maxChecks),
   );
 
-const pipe = new StrictValidationPipe();
-
-const rejectAt = (pointer: string, message: string): never =>
-  reject('validation-failed', { errors: [{ pointer, message }] });
-
-function parseEntry<Entry>(entry: unknown, metatype: new () => Entry, pointer: string): Entry {
-  try {
-    return pipe.transform(entry, { type: 'body', metatype }) as Entry;
-  } catch (error) {
-    if (!(error instanceof Rejected)) throw error;
-    const errors = error.detail.errors?.map((cause) => ({ ...cause, pointer: pointer + (cause.pointer ?? '') }));
-    throw new Rejected(error.code, { errors });
-  }
-}
-
 /** Validates the `stages` of a request body, and returns them as they are stored and hashed. */
 export function serializeStages(input: readonly unknown[] | null | undefined): string | null {
   if (!input) return null;
   const stages = input.map((entry, position): Stage => {
-    const { percent, seconds } = parseEntry(entry, StageDto, `/stages/${position}`);
+    const { percent, seconds } = parseField(entry, StageDto, `/stages/${position}`);
     return { percent, seconds };
   });
   for (const [position, { percent }] of stages.entries()) {
     const pointer = `/stages/${position}/percent`;
-    if (percent <= (stages[position - 1]?.percent ?? 0)) rejectAt(pointer, 'must be higher than in the stage before');
+    if (percent <= (stages[position - 1]?.percent ?? 0))
+      rejectField(pointer, 'must be higher than in the stage before');
     if (position === stages.length - 1 && percent !== 100)
-      rejectAt(pointer, 'must be 100 in the last stage, which is the bake time');
+      rejectField(pointer, 'must be 100 in the last stage, which is the bake time');
   }
   return JSON.stringify(stages);
 }
@@ -125,10 +112,10 @@ export function serializeChecks(input: readonly unknown[] | null | undefined): s
   const names = new Set<string>();
   const checks = input.map((entry, position): Check => {
     const pointer = `/checks/${position}`;
-    const { name, query, max = null, min = null } = parseEntry(entry, PrometheusCheckDto, pointer);
-    if (max === null && min === null) rejectAt(pointer, 'needs max or min');
-    if (max !== null && min !== null && min > max) rejectAt(`${pointer}/min`, 'must not be higher than max');
-    if (names.has(name)) rejectAt(`${pointer}/name`, 'is the name of another check');
+    const { name, query, max = null, min = null } = parseField(entry, PrometheusCheckDto, pointer);
+    if (max === null && min === null) rejectField(pointer, 'needs max or min');
+    if (max !== null && min !== null && min > max) rejectField(`${pointer}/min`, 'must not be higher than max');
+    if (names.has(name)) rejectField(`${pointer}/name`, 'is the name of another check');
     names.add(name);
     return { name, query, ...(max !== null && { max }), ...(min !== null && { min }) };
   });

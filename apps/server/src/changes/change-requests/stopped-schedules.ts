@@ -15,7 +15,7 @@ interface Write {
   readonly keys: readonly string[];
 }
 
-/** A write stops a schedule by outdating it. The change request records no event until it fails at its time. */
+/** Finds scheduled changes that a write has outdated. No event records that until they fail at their scheduled time. */
 @Injectable()
 export class StoppedSchedules {
   constructor(
@@ -24,7 +24,7 @@ export class StoppedSchedules {
     private readonly outdated: OutdatedItems,
   ) {}
 
-  /** Returns the upcoming change requests from before a write whose items for its configs are outdated now. */
+  /** Returns the scheduled changes that predate the write and now have an outdated item for one of its configs. */
   async findAfter({ index, projectId, keys }: Write, deadline: Deadline): Promise<readonly ChangeRequestEntity[]> {
     const { now, appliedIndex } = this.consensus;
     const schedules = [...changeRequestsOf(this.consensus.state, projectId)].filter(

@@ -34,7 +34,10 @@ const expiryNote = 'The previous change was temporary and has expired.';
 /** If a config cannot be restored as a whole, this many of its values are tried one by one. */
 const maxSingleValues = 50;
 
-/** Selects the writes that took values over from the change. An empty inverse means that the config did not exist. */
+/**
+ * Selects the takeovers: later writes that replaced values of the temporary change. `inverse` holds the original values,
+ * and is empty if the temporary change created the config.
+ */
 const takeoversSql = `SELECT DISTINCT project_id AS "projectId", key, (inverse = '{}') IS TRUE AS "isCreation",
     EXISTS (SELECT FROM changesets WHERE undoes_index = takeovers.index AND completes_undo) AS "isUndone"
   FROM takeovers WHERE request_id = $1`;
@@ -44,17 +47,23 @@ interface TakeoverRow extends ConfigName {
   readonly isUndone: boolean;
 }
 
-interface ExpiryPlan {
-  readonly undo: UndoneChange;
-  /** `owned` is missing if the change holds the config as a whole, as below cluster version 4. */
-  readonly steps: readonly { readonly change: ChangeInput; readonly owned?: TemporaryValuesEntity }[];
-  /** The configs held as a whole that need no write. */
-  readonly released: readonly ConfigName[];
-  /** The keys of the configs in which later writes replaced a value. */
-  readonly kept: readonly string[];
+/** The write that restores one config. */
+interface RestoreStep {
+  readonly change: ChangeInput;
+  /** Missing if the temporary change owns the whole config, as it does below cluster version 4. */
+  readonly ownedValues?: TemporaryValuesEntity;
 }
 
-/** Restores the values that a temporary change still owns. */
+interface ExpiryPlan {
+  readonly undo: UndoneChange;
+  readonly steps: readonly RestoreStep[];
+  /** The wholly owned configs that need no write, and only stop being temporary. */
+  readonly released: readonly ConfigName[];
+  /** The keys of the configs in which later writes replaced a value. */
+  readonly overwrittenKeys: readonly string[];
+}
+
+/** A temporary change owns the values that it wrote until a later write replaces them. This restores their originals. */
 @Injectable()
 export class TemporaryChangeExpiry {
   constructor(
@@ -69,21 +78,23 @@ export class TemporaryChangeExpiry {
   /** Expires a change that is due, as the system. Returns false if some values could not be restored. */
   async expire(changeRequest: ChangeRequestEntity): Promise<boolean> {
     const { id, title } = changeRequest;
-    const { undo, steps, released, kept } = await this.#plan(changeRequest, Deadline.after(timeoutMs));
+    const { undo, steps, released, overwrittenKeys } = await this.#plan(changeRequest, Deadline.after(timeoutMs));
     const items: ChangesetItem[] = [];
     const failures: { readonly key: string; readonly reason: string }[] = [];
-    for (const { change, owned } of steps) {
+    for (const { change, ownedValues } of steps) {
       const result = await this.#validate(change);
-      if (result instanceof Rejected) failures.push({ key: change.key, reason: describeRejection(result) });
-      const item = result instanceof Rejected ? owned && (await this.#restoreValidValues(owned)) : result;
-      if (item) items.push(item);
+      if (result instanceof Rejected) {
+        failures.push({ key: change.key, reason: describeRejection(result) });
+        const partialRestore = ownedValues && (await this.#restoreValidValues(ownedValues));
+        if (partialRestore) items.push(partialRestore);
+      } else items.push(result);
     }
     const [first, ...others] = failures;
     const more = others.length === 0 ? '' : ` ${others.length} more configs also keep their temporary values.`;
     const failure = first ? `Could not restore ${first.key}. ${first.reason}${more}` : null;
     // A retry that changes nothing must not add to the log, or notify again.
     if (failure !== null && failure === changeRequest.problem && items.length === 0) return false;
-    // A change that only wrote the original values of another one has nothing to restore, and so is not undone.
+    // The change counts as undone only if it had something to restore, and all of that was restored.
     const isComplete = undo.isComplete && failure === null && steps.length + released.length > 0;
     await this.consensus.executeAsSystem(expireChanges, {
       changesetId: randomUUID(),
@@ -93,7 +104,7 @@ export class TemporaryChangeExpiry {
       ...(items.length > 0 && { undo: { ...undo, isComplete } }),
       items,
       ends: id,
-      kept: [...new Set([...kept, ...failures.map(({ key }) => key)])],
+      kept: [...new Set([...overwrittenKeys, ...failures.map(({ key }) => key)])],
       failure,
       released,
     });
@@ -133,36 +144,41 @@ export class TemporaryChangeExpiry {
       ({ projectId, key }) => state.of(temporaryChanges).get(projectId, key)?.requestId === id,
     );
     const plan = await this.plans.plan({ index, changesetId: id, items: wholeConfigs }, { deadline });
-    const steps: ExpiryPlan['steps'][number][] = plan.items.map((change) => ({ change }));
+    const steps: RestoreStep[] = plan.items.map((change) => ({ change }));
     const released = wholeConfigs
       .map(({ projectId, key }) => ({ projectId, key }))
       .filter(({ projectId, key }) => !plan.items.some((item) => item.projectId === projectId && item.key === key));
     for (const { projectId, key } of items) {
       // Read each row just before planning, because a write in the meantime rebases it.
       const owned = state.of(temporaryValues).get(projectId, key, id);
-      if (owned) steps.push({ owned, change: (await this.plans.planExpiry(owned)).change });
+      if (owned) steps.push({ ownedValues: owned, change: (await this.plans.planExpiry(owned)).change });
     }
     const takeovers = await this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
       transaction.query<TakeoverRow[]>(takeoversSql, [id]),
     );
-    // Undoing a takeover does not give a created config back while other edits of it remain.
-    const isLeftBehind = ({ projectId, key }: ConfigName): boolean =>
+    // Undoing a takeover returns the values to the change, except in a config that it created and others have edited.
+    const existsUnowned = ({ projectId, key }: ConfigName): boolean =>
       state.of(configs).get(projectId, key) !== undefined && !state.of(temporaryValues).get(projectId, key, id);
-    const takenOver = takeovers.filter((row) => !row.isUndone || (row.isCreation && isLeftBehind(row)));
-    const keptKeys = new Set([...plan.leftAlone, ...takenOver].map(({ key }) => key));
-    const kept = items.flatMap(({ key }) => (keptKeys.has(key) ? key : []));
-    return { undo: { index, changesetId: id, isComplete: kept.length === 0 }, steps, released, kept };
+    const takenOver = takeovers.filter((row) => !row.isUndone || (row.isCreation && existsUnowned(row)));
+    const keys = new Set([...plan.leftAlone, ...takenOver].map(({ key }) => key));
+    const overwrittenKeys = items.map(({ key }) => key).filter((key) => keys.has(key));
+    return {
+      undo: { index, changesetId: id, isComplete: overwrittenKeys.length === 0 },
+      steps,
+      released,
+      overwrittenKeys,
+    };
   }
 
   /** Returns the item that restores as many of the values as are still valid, or undefined if none is. */
   async #restoreValidValues(owned: TemporaryValuesEntity): Promise<ChangesetItem | undefined> {
+    if (owned.inverse === null) return undefined;
     const restorable: number[] = [];
     let item: ChangesetItem | undefined;
-    for (
-      let [position, count] = [0, owned.inverse === null ? 0 : 1];
-      position < Math.min(count, maxSingleValues);
-      position++
-    ) {
+    // Only a plan reveals the number of values, so the first iteration corrects this count.
+    let count = 1;
+    for (let position = 0; position < Math.min(count, maxSingleValues); position++) {
+      // After a concurrent write, this code makes the scheduler start over.
       if (this.consensus.state.of(temporaryValues).get(owned.projectId, owned.key, owned.requestId) !== owned)
         reject('schema-changed');
       const { change, valueCount } = await this.plans.planExpiry(owned, [...restorable, position]);
@@ -176,7 +192,7 @@ export class TemporaryChangeExpiry {
     return item;
   }
 
-  /** Returns a rejection that a retry would not cure, and throws any other. */
+  /** Returns the validated item or a permanent rejection. Throws if a retry may succeed. */
   async #validate(change: ChangeInput): Promise<ChangesetItem | Rejected> {
     try {
       return await this.validator.validateAsSystem(change);

@@ -73,10 +73,10 @@ function requiredRolesFor(
   state: StateView,
   items: readonly RequestedItem[],
 ): readonly [RequiredRole, ...RequiredRole[]] {
-  const [first, ...others] = highestRoles(
+  const [first, ...otherProjects] = highestRoles(
     items.map((item) => ({ projectId: item.projectId, role: roleFor(state, item) })),
   );
-  return first ? [first, ...others] : reject('validation-failed', 'A request changes at least one config.');
+  return first ? [first, ...otherProjects] : reject('validation-failed', 'A request changes at least one config.');
 }
 
 /** Validates and stores a change request. Shared by opening and editing. */
@@ -95,11 +95,12 @@ export function writeChangeRequest(
   if (until !== null && until <= (publishAt ?? at))
     reject('validation-failed', `/until: must be after ${publishAt === null ? 'now' : 'publishAt'}.`);
   if (stages) requireStageable(items);
+  // `isUrgent` skips the check for a running rollout, which may be over when the change is published.
   requireSafeguards(state, { ...options, items, isUndo: Boolean(reverts), isUrgent: true }, context);
   removeRollout(state, id, 'The change request was edited.', context);
-  const [{ projectId, role }, ...others] = requiredRolesFor(state, items);
+  const [{ projectId, role }, ...otherProjects] = requiredRolesFor(state, items);
   const previousProjectIds = new Set(current && requiredRolesOf(state, current).map((entry) => entry.projectId));
-  for (const entry of [{ projectId }, ...others])
+  for (const entry of [{ projectId }, ...otherProjects])
     if (!previousProjectIds.has(entry.projectId)) enforceChangeRequestLimit(state, entry.projectId);
   const { openedIndex, createdAt, createdBy, tokenId } = current ?? {
     openedIndex: index,
@@ -116,13 +117,13 @@ export function writeChangeRequest(
   const changeRequest = state
     .of(changeRequests)
     .put({ ...identity, ...people, publishAt, until, timeZone, ...options, ...stamp });
-  // Otherwise restoring a deleted project would add it to the change request again.
+  // Replace the rows of the other projects. Include deleted projects, or restoring one would add it again.
   const projectRows =
     state.clusterVersion >= approvalsByProject.since
       ? state.withDeleted(changeRequestProjects)
       : state.of(changeRequestProjects);
   for (const row of [...projectRows.list('byRequest', [id])]) state.of(changeRequestProjects).delete(row.projectId, id);
-  for (const entry of others) state.of(changeRequestProjects).put({ ...entry, requestId: id, modIndex: index });
+  for (const entry of otherProjects) state.of(changeRequestProjects).put({ ...entry, requestId: id, modIndex: index });
   setTimer(state, id, publishAt, context);
   for (const [position, item] of items.entries())
     state.append(changeRequestItems, { index, place: position, ...toItemRow(item) });
@@ -135,6 +136,7 @@ function toItemRow({ projectId, key, operation, expectedVersion, baseVersion, ..
     key,
     operation,
     expectedVersion: expectedVersion ?? 0,
+    // In the row, null keeps the current base version and 0 clears it.
     baseVersion: baseVersion === undefined ? null : (baseVersion ?? 0),
     content: 'content' in item ? item.content : null,
     schemaId: 'schemaId' in item ? item.schemaId : null,

@@ -1,5 +1,5 @@
 import { endOfString, startPosition, malformedAt, positionOf, assertValidSyntax } from '@config-guardian/values';
-import type { TextPosition } from '@config-guardian/values';
+import type { Expected, TextPosition } from '@config-guardian/values';
 import { reject } from '../../common/problems/rejected';
 import type { FilePart } from './file-part';
 import { maxPartChars, sections } from './file-part';
@@ -82,13 +82,13 @@ class JsonStreamReader {
     }
   }
 
-  async fail(expected: string): Promise<never> {
+  async fail(expected: Expected): Promise<never> {
     // Read ahead, because the following text helps to diagnose the error.
     while (this.#text.length - this.#offset < errorContextChars && (await this.#readChunk()));
     throw malformedAt(this.#text, this.#offset, expected, this.#bufferStart);
   }
 
-  async #expect(char: string, expected: string): Promise<void> {
+  async #expect(char: string, expected: Expected): Promise<void> {
     if ((await this.peek()) !== char) await this.fail(expected);
     this.#advance();
   }

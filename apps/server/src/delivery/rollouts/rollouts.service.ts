@@ -49,12 +49,7 @@ export class RolloutsService implements OnModuleInit {
     if (!this.consensus.findRepeated(context)) {
       const changeRequest = requireChangeRequest(this.consensus.state, context, requestId);
       if (changeRequest.hash !== hash) reject('request-changed');
-      await this.#start(
-        changeRequest,
-        await this.publisher.toChangeset(changeRequest, false, context),
-        unstaged,
-        context,
-      );
+      await this.#start(changeRequest, await this.publisher.toChangeset(changeRequest, context), unstaged, context);
     }
     return this.#finishIfAsked(requestId, context);
   }

@@ -46,6 +46,7 @@ export const approveChangeRequest = defineCommand<ReviewChangeRequest, ChangeReq
     if (hasApproved(projectApprovalsOf(state, changeRequest), actorId, projectIds))
       return resultOf(state, changeRequest);
     const approvals = joinIds([...approversOf(changeRequest), actorId]);
+    // Newer cluster versions also record the projects that each approval counts for.
     const scopes = state.clusterVersion >= approvalsByProject.since && {
       approvalScopes: JSON.stringify({ ...approvalScopesOf(changeRequest), [actorId]: projectIds }),
     };

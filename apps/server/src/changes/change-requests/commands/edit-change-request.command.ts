@@ -18,17 +18,12 @@ export const editChangeRequest = defineCommand<ChangeRequestInput, ChangeRequest
     if (current.state === 'published') reject('request-closed', 'It is published.');
     requireAuthor(current, context);
     const changeRequest = writeChangeRequest(state, payload, current, context);
-    recordEvent(
-      state,
-      changeRequest,
-      requiredRolesOf(state, changeRequest),
-      { type: 'edited', note: payload.note },
-      context,
-    );
+    const requiredRoles = requiredRolesOf(state, changeRequest);
+    recordEvent(state, changeRequest, requiredRoles, { type: 'edited', note: payload.note }, context);
     return resultOf(state, changeRequest);
   },
   audit: ({ requestId }, result) => changeRequestAuditNote('edit', requestId, result),
 });
 
 /** Like version 1, but the payload may have patches, `reverts` and `publishOnApproval`. */
-export const editChangeRequestV2 = defineCommand({ ...editChangeRequest, version: 2, ...valueChanges });
+export const editChangeRequestV2 = defineCommand({ ...editChangeRequest, version: 2, since: valueChanges.since });

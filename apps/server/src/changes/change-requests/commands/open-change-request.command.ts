@@ -25,13 +25,8 @@ export const openChangeRequest = defineCommand<ChangeRequestInput, ChangeRequest
   apply(state, payload, context) {
     withdrawSuperseded(state, payload, context);
     const changeRequest = writeChangeRequest(state, payload, undefined, context);
-    recordEvent(
-      state,
-      changeRequest,
-      requiredRolesOf(state, changeRequest),
-      { type: 'opened', note: payload.note },
-      context,
-    );
+    const requiredRoles = requiredRolesOf(state, changeRequest);
+    recordEvent(state, changeRequest, requiredRoles, { type: 'opened', note: payload.note }, context);
     return resultOf(state, changeRequest);
   },
   audit: ({ requestId, title }, result) =>
@@ -47,7 +42,7 @@ export interface Reopening {
 export const openChangeRequestV2 = defineCommand<ChangeRequestInput & Reopening, ChangeRequestResult>({
   ...openChangeRequest,
   version: 2,
-  ...valueChanges,
+  since: valueChanges.since,
   apply(state, { reopens, ...payload }, context) {
     if (reopens) {
       const original = requireReopenable(state, context, reopens.requestId, reopens.hash);

@@ -34,13 +34,8 @@ export const stopChangeRequest = defineCommand<StopChangeRequest, ChangeRequestR
     if (nextState === 'failed' && activeRolloutOf(state, requestId))
       reject('request-not-ready', 'Its rollout has started.');
     const result = resultOf(state, changeRequest);
-    recordEvent(
-      state,
-      changeRequest,
-      requiredRolesOf(state, changeRequest),
-      { type: nextState, note: problem },
-      context,
-    );
+    const requiredRoles = requiredRolesOf(state, changeRequest);
+    recordEvent(state, changeRequest, requiredRoles, { type: nextState, note: problem }, context);
     setTimer(state, requestId, null, context);
     if (nextState === 'withdrawn') closeChangeRequest(state, { ...changeRequest, problem }, nextState, context);
     else state.of(changeRequests).put({ ...changeRequest, state: nextState, problem, modIndex: context.index });

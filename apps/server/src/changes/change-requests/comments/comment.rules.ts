@@ -14,7 +14,7 @@ export interface CommentScope {
 /** Viewers can comment, but a token that is restricted to reading must not speak for its user. */
 const hasReadOnlyToken = ({ token }: Caller): boolean => token?.role === 'viewer';
 
-/** Returns the user's ID. */
+/** Rejects unless the caller may comment, and returns the user's ID. */
 export function requireCommenter(state: StateView, caller: Caller, projectIds: readonly string[]): string {
   const { id, isAdmin } = requireActor(state, caller);
   if (!isAdmin && projectIds.every((projectId) => roleOf(state, caller, projectId) === null))
@@ -35,8 +35,8 @@ export const mayDeleteComment = (
     requireActor(state, caller).isAdmin ||
     projectIds.every((projectId) => roleOf(state, caller, projectId) === 'admin'));
 
-export const commentSubject = ({ requestId, projectIds: [first, second] }: CommentScope): AuditSubject => ({
+export const commentSubject = ({ requestId, projectIds }: CommentScope): AuditSubject => ({
   type: 'request',
   id: requestId,
-  projectId: second === undefined ? (first ?? null) : null,
+  projectId: projectIds.length === 1 ? projectIds[0] : null,
 });
