@@ -1,5 +1,5 @@
 import type { ChangesetItemEntity } from '../../apps/server/src/changes/changesets/tables/changeset-item.entity';
-import type { ConfigName } from '../../apps/server/src/content/configs/change-validator';
+import type { ConfigName } from '../../apps/server/src/common/config-name';
 import { configBases, configs, configTombstones } from '../../apps/server/src/content/configs/tables/configs.table';
 import type { ConfigRevisionEntity } from '../../apps/server/src/content/configs/tables/config-revision.entity';
 import { auditHash, firstAuditHead } from '../../apps/server/src/storage/consensus/hashes/audit-chain';

@@ -103,7 +103,7 @@ export const mutants: readonly Mutant[] = [
     name: 'allows an update without the required rollout',
     file: policyRules,
     find: 'return stagesRequiredError(safeguards);',
-    replace: 'return authorization ?? approvalRequiredError(rules);',
+    replace: 'return authorization ? undefined : rules && approvalRequiredError(rules);',
   },
 ];
 

@@ -102,7 +102,7 @@ export class ChangeRequestRebaser {
       expectedVersion === 0 ? undefined : await this.history.revision(projectId, key, expectedVersion, context);
     // An item that recreates a deleted config has no merge base.
     const base = revision?.content === null ? undefined : revision;
-    const { content: mergedContent, kept: conflicting } = await runMerge({
+    const { content: mergedContent, keptOverrides: conflicting } = await runMerge({
       base: base?.content ?? null,
       parent: current.content,
       current: content,

@@ -8,7 +8,7 @@ import { lastVersionOf } from '../changesets/changeset.rules';
 import { UndoPlans } from '../undo/undo-plans';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject, Rejected, withoutAdvice } from '../../common/problems/rejected';
-import type { ConfigName } from '../../content/configs/change-validator';
+import type { ConfigName } from '../../common/config-name';
 import type { CommandDefinition } from '../../storage/consensus/command';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { PromotionsService } from '../environments/promotions.service';

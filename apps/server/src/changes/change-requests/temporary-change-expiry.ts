@@ -15,7 +15,7 @@ import type { RequestContext } from '../../common/http/request-context';
 import { problems } from '../../common/problems/problems';
 import { describeErrors, reject, Rejected } from '../../common/problems/rejected';
 import { inCurrentWording } from '../../common/problems/released-messages';
-import type { ConfigName } from '../../content/configs/change-validator';
+import type { ConfigName } from '../../common/config-name';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';

@@ -38,7 +38,7 @@ export interface SeriesInput extends ChangeIntent, Pick<ChangesetInput, 'title' 
    * Replaces the default validation for an item that depends on something that `prepare` has not created yet. Returns
    * undefined for all other items.
    */
-  readonly attempt?: (item: ChangeInput) => Promise<SimulatedItem> | undefined;
+  readonly simulate?: (item: ChangeInput) => Promise<SimulatedItem> | undefined;
   /** Called after all items pass validation and before the first one is written. */
   readonly prepare?: () => Promise<void>;
 }
@@ -79,7 +79,8 @@ export class ChangesetSeries {
     await input.prepare?.();
     let [batchCount, offset] = [0, 0];
     for await (const items of inBatches(input.items, lengths)) {
-      const identity = commands.next(++batchCount === lengths.length);
+      batchCount += 1;
+      const identity = commands.next(batchCount === lengths.length);
       try {
         // Unflushed changes are held in memory, so wait for the database to catch up.
         if (batchCount > 1) await this.consensus.waitForFlush(this.#newDeadline());
@@ -116,7 +117,8 @@ export class ChangesetSeries {
     const createdAt = new Date(this.consensus.now).toISOString();
     let offset = 0;
     return mapInSlices(batchLengths(sizes), (length) => {
-      const items = results.slice(offset, (offset += length));
+      const items = results.slice(offset, offset + length);
+      offset += length;
       const valid = items.every(({ errors }) => errors.length === 0);
       const metadata = { title, note, revertedBy: null, createdBy: context.actorId, createdAt };
       return withAuthor(this.consensus.state, context, { valid, ...metadata, items });
@@ -165,7 +167,7 @@ export class ChangesetSeries {
 
   #simulate(input: SeriesInput, item: ChangeInput, context: RequestContext): Promise<SimulatedItem> {
     return (
-      input.attempt?.(item) ?? this.writer.simulate(item, this.#withFreshDeadline(context), input, input.linkedItems)
+      input.simulate?.(item) ?? this.writer.simulate(item, this.#withFreshDeadline(context), input, input.linkedItems)
     );
   }
 

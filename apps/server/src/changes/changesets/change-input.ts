@@ -3,7 +3,7 @@ import { StrictValidationPipe } from '../../common/http/validation/strict-valida
 import { Rejected, reject } from '../../common/problems/rejected';
 import type { InputError } from '../../common/problems/rejected';
 import { TimeSlicer } from '../../common/time-slicer';
-import type { ConfigName } from '../../content/configs/change-validator';
+import type { ConfigName } from '../../common/config-name';
 import type { BaseVersionField } from '../../content/configs/config-base.rules';
 import type { RevisionOperation } from '../../content/configs/tables/config-revision.entity';
 import type { WriteOptions } from '../../content/configs/config.rules';
@@ -61,7 +61,16 @@ export type ItemOperation = ChangeInput['operation'];
 export const storedOperationOf = ({ operation }: Pick<ChangeInput, 'operation'>): RevisionOperation =>
   operation === 'patch' ? 'update' : operation;
 
-type ItemField = 'content' | 'patch' | 'schemaId' | 'targetVersion' | 'expectedVersion' | 'baseVersion' | 'follows';
+const allFields = [
+  'content',
+  'patch',
+  'schemaId',
+  'targetVersion',
+  'expectedVersion',
+  'baseVersion',
+  'follows',
+] as const;
+type ItemField = (typeof allFields)[number];
 
 const fieldsByOperation: Readonly<
   Record<ItemOperation, { readonly required: readonly ItemField[]; readonly optional: readonly ItemField[] }>
@@ -72,16 +81,6 @@ const fieldsByOperation: Readonly<
   rollback: { required: ['targetVersion', 'expectedVersion'], optional: [] },
   delete: { required: [], optional: ['expectedVersion', 'baseVersion'] },
 };
-
-const allFields: readonly ItemField[] = [
-  'content',
-  'patch',
-  'schemaId',
-  'targetVersion',
-  'expectedVersion',
-  'baseVersion',
-  'follows',
-];
 
 const pipe = new StrictValidationPipe();
 
@@ -95,17 +94,13 @@ export async function parseChangeInputs(items: readonly unknown[]): Promise<read
     const pointer = `/items/${position}`;
     errors.push(...validateItem(item).map((error) => ({ ...error, pointer: `${pointer}${error.pointer ?? ''}` })));
     const { projectId, key } = (item ?? {}) as Partial<ConfigName>;
-    const name = JSON.stringify([projectId, key]);
-    const firstPosition = positionByConfig.get(name);
-    const hasConfigName = typeof projectId === 'string' && typeof key === 'string';
-    if (hasConfigName && firstPosition === undefined) positionByConfig.set(name, position);
-    else if (hasConfigName && firstPosition !== undefined)
-      errors.push(
-        ...[firstPosition, position].map((at) => ({
-          pointer: `/items/${at}`,
-          message: duplicateMessage(firstPosition, position),
-        })),
-      );
+    if (typeof projectId === 'string' && typeof key === 'string') {
+      const name = JSON.stringify([projectId, key]);
+      const firstPosition = positionByConfig.get(name);
+      const message = `items ${firstPosition} and ${position} refer to the same config`;
+      if (firstPosition === undefined) positionByConfig.set(name, position);
+      else errors.push({ pointer: `/items/${firstPosition}`, message }, { pointer, message });
+    }
     await slicer.next();
   }
   const isVersionMissing = errors.every(
@@ -116,15 +111,13 @@ export async function parseChangeInputs(items: readonly unknown[]): Promise<read
   return inputs.map((item) => resolveFollows(item, inputs));
 }
 
-/** Clients may send any subset of a proposal, so the base version is known only once the items are. */
+/** Bases an environment's item on the version that the changeset creates in the base project, if it creates one. */
 function resolveFollows(input: ChangeInput, items: readonly ChangeInput[]): ChangeInput {
   if (input.operation !== 'update' || input.follows === undefined) return input;
   const { follows, ...item } = input;
   const baseItem = items.find(({ projectId, key }) => projectId === follows && key === item.key);
   return baseItem?.operation === 'update' ? { ...item, baseVersion: baseItem.expectedVersion + 1 } : item;
 }
-
-const duplicateMessage = (one: number, other: number): string => `items ${one} and ${other} refer to the same config`;
 
 function validateItem(item: unknown): readonly InputError[] {
   try {

@@ -20,9 +20,6 @@ const indexesSql = `SELECT index FROM changesets WHERE index > $1 AND index < $2
 const projectsByIndexSql = `SELECT DISTINCT index, project_id AS "projectId" FROM changeset_items WHERE index = ANY ($1)
   UNION SELECT index, project_id FROM refused_changesets WHERE index = ANY ($1) ORDER BY index, "projectId"`;
 
-const toNumbers = (rows: readonly { readonly index: string }[]): readonly number[] =>
-  rows.map(({ index }) => Number(index));
-
 async function addHashes(
   transaction: EntityManager,
   indexes: readonly number[],
@@ -38,6 +35,7 @@ async function addHashes(
   }
 }
 
+/** Inconsistent rows yield a description instead of a hash, so that the verification fails. */
 function hashOf(
   changeset: ChangesetEntity | undefined,
   items: readonly ChangesetItemEntity[],
@@ -53,7 +51,8 @@ export const changesetAuditHashes: HashedHistory = {
     command.startsWith(`${applyChangeset.type}@`) ? (extractSummaryHash(summary) ?? 'none') : undefined,
 
   async readHashes(transaction, { after, below }: IndexBounds) {
-    const indexes = toNumbers(await transaction.query(indexesSql, [after, below]));
+    const rows = await transaction.query<{ index: string }[]>(indexesSql, [after, below]);
+    const indexes = rows.map(({ index }) => Number(index));
     const hashes = new Map<number, string>();
     for (let offset = 0; offset < indexes.length; offset += batchSize)
       await addHashes(transaction, indexes.slice(offset, offset + batchSize), hashes);
@@ -79,13 +78,12 @@ export const changesetAuditHashes: HashedHistory = {
       {
         table: 'refused_changesets AS rejected',
         column: 'index',
-        where: (bind) =>
-          `project_id = ${bind(projectId)}${
-            visibleProjects
-              ? ` AND NOT EXISTS (SELECT FROM refused_changesets other
-                    WHERE other.index = rejected.index AND other.project_id <> ALL (${bind([...visibleProjects])}))`
-              : ''
-          }`,
+        where: (bind) => {
+          const inProject = `project_id = ${bind(projectId)}`;
+          if (!visibleProjects) return inProject;
+          return `${inProject} AND NOT EXISTS (SELECT FROM refused_changesets other
+            WHERE other.index = rejected.index AND other.project_id <> ALL (${bind([...visibleProjects])}))`;
+        },
       },
     ];
   },

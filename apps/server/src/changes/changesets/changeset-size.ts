@@ -1,5 +1,5 @@
 import { reject } from '../../common/problems/rejected';
-import type { ConfigName } from '../../content/configs/change-validator';
+import type { ConfigName } from '../../common/config-name';
 import { configs } from '../../content/configs/tables/configs.table';
 import type { StateView } from '../../storage/consensus/state/state';
 

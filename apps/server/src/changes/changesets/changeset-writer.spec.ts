@@ -1,8 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
+import type { ConfigName } from '../../common/config-name';
 import { addConfig, addSchema, aConfigMachine } from '../../../../../test/support/config-machine';
 import { aConsensus, aContext } from '../../../../../test/support/consensus';
 import type { Settings } from '../../common/settings/settings';
-import type { ChangeValidator, ConfigName, SerializedContent } from '../../content/configs/change-validator';
+import type { ChangeValidator, SerializedContent } from '../../content/configs/change-validator';
 import type { ChangeInput } from './change-input';
 import { ChangesetWriter } from './changeset-writer';
 import type { ExpiryWarnings } from './warnings/expiry-warnings';

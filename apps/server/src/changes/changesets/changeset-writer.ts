@@ -77,11 +77,11 @@ export class ChangesetWriter {
   /** Applies all items atomically. For a retried request, the result has only `id` and `index`. */
   async write(input: ChangesetInput, context: RequestContext): Promise<Executed<AppliedChangeset>> {
     const prepare = await this.preparePayload(input, context);
-    const patched = input.items.filter(({ operation }) => operation === 'patch').map(qualifiedKeyOf);
-    if (patched.length === 0) return validateAndPropose(this.consensus, applyChangeset, prepare, context);
-    const prepareInTurn = () => this.patches.waitForEarlierClaims(context.commandId, patched).then(prepare);
+    const patchedConfigs = input.items.filter(({ operation }) => operation === 'patch').map(qualifiedKeyOf);
+    if (patchedConfigs.length === 0) return validateAndPropose(this.consensus, applyChangeset, prepare, context);
+    const prepareInTurn = () => this.patches.waitForEarlierClaims(context.commandId, patchedConfigs).then(prepare);
     // A patch that loses the race against a write through another node is retried until the request times out.
-    return this.patches.inTurn(patched, () =>
+    return this.patches.inTurn(patchedConfigs, () =>
       validateAndPropose(this.consensus, applyChangeset, prepareInTurn, context, { maxAttempts: Infinity }),
     );
   }
@@ -140,7 +140,8 @@ export class ChangesetWriter {
       const simulation = this.simulate(item, context, input, items);
       const result = await this.dryRunOne(item, `/items/${position}`, budget, context, simulation);
       budget.spend(result.item.changes);
-      enforceChangesetLimits(items.length, (bytes += result.bytes));
+      bytes += result.bytes;
+      enforceChangesetLimits(items.length, bytes);
       results.push(result.item);
       await setImmediate();
     }
@@ -191,6 +192,7 @@ export class ChangesetWriter {
       try {
         this.validator.requireExpectedVersion(item);
         const validated = await this.validator.validate(item, this.validator.serializeContent(item), context, items);
+        // This code triggers a retry, which a patch also needs if the config changed during validation.
         if (current !== state.of(configs).get(projectId, key) && item.operation === 'patch') reject('schema-changed');
         // The command runs the write policy, so the preview cannot disagree with the write.
         const policy = previewPolicy(intent, (attempted) => {
@@ -243,14 +245,12 @@ export class ChangesetWriter {
       const { content, version, currentContent, bytes, newSchema = schema, sizeRejection, rejection } = simulated;
       const changes = await diffContents(currentContent, content, budget.remaining);
       const errors = [sizeRejection, rejection].flatMap((each) => (each ? errorsAt(pointer, each) : []));
-      const warnings =
-        version === previousVersion
-          ? {}
-          : {
-              ...(await this.pending.affectedBy(item, currentContent, content, context)),
-              ...(await this.expiryWarnings.find(item, simulated, context)),
-              ...(await this.#findSpringWarnings(key, content, budget)),
-            };
+      const createsVersion = version !== previousVersion;
+      const warnings = createsVersion && {
+        ...(await this.pending.affectedBy(item, currentContent, content, context)),
+        ...(await this.expiryWarnings.find(item, simulated, context)),
+        ...(await this.#findSpringWarnings(key, content, budget)),
+      };
       const mark = plainDataMarkOf(simulated, current);
       return { bytes, item: { ...metadata, schema: newSchema, version, changes, errors, ...mark, ...warnings } };
     } catch (error) {

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
-import { changesOwnership, valueChanges } from '../../content/write-gate/temporary-values.rules';
+import { valueChanges } from '../../content/write-gate/temporary-values.rules';
 import { reject } from '../../common/problems/rejected';
-import type { ConfigName } from '../../content/configs/change-validator';
+import type { ConfigName } from '../../common/config-name';
 import { createConfig } from '../../content/configs/commands/create-config.command';
 import type { CreateConfig } from '../../content/configs/commands/create-config.command';
 import { deleteConfig } from '../../content/configs/commands/delete-config.command';
@@ -19,6 +19,7 @@ import { environmentOf } from '../../access/projects/environment.rules';
 import { hasTemplates } from '../../content/secret-values/secret.rules';
 import type { ChangesetItemEntity } from './tables/changeset-item.entity';
 import type { ChangesetEntity } from './tables/changeset.entity';
+import { changesOwnership } from '../../content/write-gate/value-ownership.rules';
 
 /**
  * A change to one config, carrying the payload of the matching single-config command. For `create`, `expectedVersion`
@@ -82,7 +83,10 @@ export function isUnchangedSince(state: StateView, item: ConfigName, version: nu
 /** The fields that tell which version an item creates. */
 export type PinnedItem = ConfigName & { readonly operation: string; readonly expectedVersion?: number | null };
 
-/** Finds the item that writes the base project's config, and so creates the version that `item` is based on. */
+/**
+ * A changeset can write a config in a base project, and base the same key in an environment on that new version. Given
+ * the environment's item, this returns the base project's item.
+ */
 export function findBaseItem<Item extends PinnedItem>(
   state: StateView,
   { projectId, key, baseVersion }: ConfigName & BaseVersionField,
@@ -134,7 +138,7 @@ export function requirePinnedBaseVersion(state: StateView, item: ChangesetItem, 
     );
 }
 
-/** A secret rotation in the base project does not outdate a changeset, but uses up the version number that it planned. */
+/** Corrects `baseVersion` if a secret rotation has since taken the version number planned for the base item. */
 export function renumberBaseVersion(
   state: StateView,
   item: ChangesetItem,

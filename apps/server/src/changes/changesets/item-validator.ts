@@ -31,13 +31,9 @@ export class ItemValidator {
     return 'content' in item && item.content !== undefined ? this.validator.serialize(item.content) : undefined;
   }
 
-  requireExpectedVersion({ projectId, key, operation, expectedVersion }: ChangeInput): void {
-    requireExpectedVersion(this.consensus.state, {
-      projectId,
-      key,
-      operation,
-      expectedVersion: expectedVersion ?? null,
-    });
+  requireExpectedVersion(item: ChangeInput): void {
+    const { projectId, key, operation, expectedVersion = null } = item;
+    requireExpectedVersion(this.consensus.state, { projectId, key, operation, expectedVersion });
   }
 
   /** `content` is the result of `serializeContent`. `items` are those of the same changeset. */
@@ -68,13 +64,10 @@ export class ItemValidator {
       }
       case 'patch':
         return this.#validatePatch(item, context);
-      case 'rollback':
-        return {
-          operation,
-          ...(await this.validator.prepareRollback(item, item.targetVersion, context)),
-          ...precondition,
-          ...planned,
-        };
+      case 'rollback': {
+        const rollback = await this.validator.prepareRollback(item, item.targetVersion, context);
+        return { operation, ...rollback, ...precondition, ...planned };
+      }
       case 'delete':
         return { operation, projectId: item.projectId, key: item.key, ...precondition, ...options };
     }
@@ -105,27 +98,23 @@ export class ItemValidator {
     const input = { content: current.content, patch, maxDepth: this.settings.maxDepth, guards: item.guards };
     const result = await contentJobs.patchContent(input);
     if ('error' in result) return reject(result.code, { errors: [result.error] });
-    const earlier = state.of(temporaryChanges).get(item.projectId, item.key);
-    if (earlier && result.content === current.content && !item.guards?.isScheduled)
+    const wholeConfigOwner = state.of(temporaryChanges).get(item.projectId, item.key);
+    if (wholeConfigOwner && result.content === current.content && !item.guards?.isScheduled)
       reject(
         'request-not-ready',
-        `${item.key} holds the temporary change ${earlier.requestId} from before the upgrade, whose values cannot be taken over. Expire it, then make this change.`,
+        `${item.key} holds the temporary change ${wholeConfigOwner.requestId} from before the upgrade, whose values cannot be taken over. Expire it, then make this change.`,
       );
-    const update = await this.validator.prepareUpdate(
-      item,
-      this.validator.serialize(new JsonText(result.content)),
-      undefined,
-      context,
-    );
+    const content = this.validator.serialize(new JsonText(result.content));
+    const update = await this.validator.prepareUpdate(item, content, undefined, context);
+    // The paths matter only for cancelling the expiry of temporary values, and for stopping scheduled patches.
+    const needsPaths = temporaryValuesOf(state, item).length > 0 || hasSchedules(state, item.projectId);
     return {
       operation: 'update',
       ...update,
       expectedVersion: current.version,
       ifMatch: null,
       isPatch: true,
-      ...((temporaryValuesOf(state, item).length > 0 || hasSchedules(state, item.projectId)) && {
-        writtenPaths: result.writtenPaths,
-      }),
+      ...(needsPaths && { writtenPaths: result.writtenPaths }),
       ...(item.guards && { patch, guards: result.guards }),
     };
   }

@@ -1,3 +1,4 @@
+// A temporary change "owns" the values that it will restore on expiry. A patch that names their paths takes them over.
 import {
   applyInverse,
   diffJson,
@@ -14,7 +15,7 @@ import type { JsonValue } from '@config-guardian/values';
 import { maxPatchOperations } from './patches/patch-content';
 
 export interface OwnedPathsInput {
-  /** The stored inverse of a temporary change. */
+  /** The edits that restore the original values, as JSON text. */
   readonly inverse: string | null;
   /** The config's current content, or null if the change deleted it. */
   readonly content: string | null;
@@ -30,14 +31,18 @@ export function findOwnedPaths(input: OwnedPathsInput): readonly string[] | null
   const [inverse, current] = [parseInverse(input.inverse), parseContent(input.content)];
   // A patch can name only a whole text, which would also take over the lines of the other changes.
   if (input.isShared && inverse && 'lines' in inverse) return null;
-  const documents = [applyInverse(inverse, current) ?? null, current ?? null];
+  const original = applyInverse(inverse, current);
   const paths: string[] = [];
   let characters = 0;
   for (const [pointer] of leavesOf(inverse)) {
-    const [original, value] = documents.map((document) => valueAt(document, tokensOf(pointer) ?? []));
-    for (const path of isJsonArray(original) && isJsonArray(value) ? findOwnedEntries(original, value) : ['']) {
-      characters += pointer.length + path.length;
-      if (paths.push(pointer + path) > maxPatchOperations || characters > maxCharacters) return null;
+    const tokens = tokensOf(pointer) ?? [];
+    const before = valueAt(original ?? null, tokens);
+    const after = valueAt(current ?? null, tokens);
+    const subpaths = isJsonArray(before) && isJsonArray(after) ? findOwnedEntries(before, after) : [''];
+    for (const subpath of subpaths) {
+      paths.push(pointer + subpath);
+      characters += pointer.length + subpath.length;
+      if (paths.length > maxPatchOperations || characters > maxCharacters) return null;
     }
   }
   return paths;
@@ -50,6 +55,7 @@ function findOwnedEntries(original: readonly JsonValue[], list: readonly JsonVal
     // A removed entry has no path, so it is represented by its list.
     return op === 'remove' && isJsonArray(valueAt(list, parent)) ? pointerOf(parent) : path;
   });
+  // Name the whole list if these paths are too many, or would leave a part of it temporary.
   const isWholeList =
     paths.includes('') ||
     paths.length > maxPatchOperations ||

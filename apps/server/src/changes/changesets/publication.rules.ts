@@ -1,3 +1,4 @@
+// The effects of a changeset on its change request: authorizing it, publishing it, and ending a temporary change.
 import { createHash } from 'node:crypto';
 import { optionsOf, optionsToHash, type RequestOptions } from '../../content/write-gate/change-intent.rules';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
@@ -15,7 +16,7 @@ import {
 import { changeRequests, temporaryChanges } from '../../content/write-gate/tables/change-request.table';
 import { recordEmergency } from '../../content/write-gate/enforce-protection.rules';
 import type { AuthorizedContext } from '../../content/write-gate/enforce-protection.rules';
-import { configsOwnedBy, release } from '../../content/write-gate/temporary-values.rules';
+import { configsOwnedBy } from '../../content/write-gate/temporary-values.rules';
 import { findEmergencyRejection, writeRulesOf } from '../../content/write-gate/write-policy.rules';
 import { reject } from '../../common/problems/rejected';
 import type { ApplyContext } from '../../storage/consensus/command';
@@ -26,6 +27,7 @@ import { isSuspended } from '../../access/users/suspension.rules';
 import type { AppliedItem, ApplyChangeset, UndoneChange } from './changeset-payload';
 import { projectsOf } from './changeset.rules';
 import type { ChangesetItem } from './changeset.rules';
+import { releaseOwnership } from '../../content/write-gate/value-ownership.rules';
 
 /**
  * If the scheduler is more than this late for a scheduled change, it does not publish the change, and the author must
@@ -34,7 +36,7 @@ import type { ChangesetItem } from './changeset.rules';
 export const maxPublishDelayMs = 15 * 60_000;
 
 /** An item without its schema versions, which may change while the change request is open. */
-type RequestedItem = ChangesetItem extends infer Item ? (Item extends unknown ? Omit<Item, 'closure'> : never) : never;
+type RequestedItem<Item = ChangesetItem> = Item extends unknown ? Omit<Item, 'closure'> : never;
 
 export interface RequestedChange extends Pick<ApplyChangeset, 'title' | 'note'>, RequestOptions {
   readonly publishAt: string | null;
@@ -66,7 +68,10 @@ interface Authorization {
   readonly afterWrite?: (applied: readonly AppliedItem[]) => void;
 }
 
-/** Determines whether a change request or an emergency authorizes the changeset in protected projects. */
+/**
+ * Determines whether a change request or an emergency authorizes the changeset in protected projects. With
+ * `ownsValues`, a temporary change restores only the values that it wrote. Older commands restore whole configs.
+ */
 export function authorizeChangeset(
   state: WritableState,
   changeset: ApplyChangeset,
@@ -212,7 +217,7 @@ export function closeIfUndone(
   if (!changeRequest?.until || changeRequest.state !== 'published') return;
   if (isComplete)
     for (const config of [...state.of(temporaryChanges).list('byRequest', [changeRequest.id])])
-      release(state, config, changeRequest.id);
+      releaseOwnership(state, config, changeRequest.id);
   if (configsOwnedBy(state, changeRequest.id, { withDeleted: true }).length === 0)
     closeExpired(state, changeRequest, [], context);
 }

@@ -1,3 +1,4 @@
+// Splits a change that is too large for one changeset, such as an import, into a series of changesets.
 import { TimeSlicer } from '../../common/time-slicer';
 import { changesetLimits } from './changeset-size';
 import type { ChangeInput } from './change-input';

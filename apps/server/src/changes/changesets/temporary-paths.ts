@@ -1,4 +1,5 @@
-// Finds the temporary values that a write affects. The functions are pure, and run on a worker thread if the input is large.
+// Finds the temporary values that a write would make permanent. An "inverse" holds the edits with which a temporary
+// change restores its original values. The functions are pure, and run on a worker thread if the input is large.
 import {
   inverseOf,
   leavesOf,
@@ -20,31 +21,27 @@ export interface TakeoverInput extends WriteContents {
   readonly writtenPaths?: readonly string[] | undefined;
 }
 
-/** Returns the first path that the write takes over from a temporary change without restoring it, or null. */
+/** Returns the first path at which the write cancels an expiry without restoring the original value, or null. */
 export function findTakenPath({ inverse, before, after, writtenPaths }: TakeoverInput): string | null {
-  const [path] = rebaseInverse(
-    parseInverse(inverse),
-    parseContent(before),
-    parseContent(after),
-    writtenPaths,
-  ).conflicts;
+  const { conflicts } = rebaseInverse(parseInverse(inverse), parseContent(before), parseContent(after), writtenPaths);
+  const [path] = conflicts;
   return path === undefined ? null : shorten(path, maxQuotedLength);
 }
 
 export interface RevivalInput extends WriteContents {
   /** The last content that held the temporary values. */
   readonly temporary: string | null;
-  /** Their inverse if they were taken over, or else the content that their expiry wrote. */
+  /** How the values ended: their inverse if a write replaced them, or else the content that their expiry wrote. */
   readonly end: { readonly inverse: string | null } | { readonly content: string | null };
 }
 
-/** Returns the first path at which the write brings back a value that was temporary, or null. */
+/** Returns the first path at which the write restores the value of a temporary change that has ended, or null. */
 export function findRevivedPath({ end, ...contents }: RevivalInput): string | null {
   const temporary = parseContent(contents.temporary);
   const inverse = 'inverse' in end ? parseInverse(end.inverse) : inverseOf(parseContent(end.content), temporary);
-  const pathsHeldIn = (content: string | null): readonly string[] =>
+  const temporaryPathsIn = (content: string | null): readonly string[] =>
     Array.from(leavesOf(rebaseInverse(inverse, temporary, parseContent(content)).remaining), ([path]) => path);
-  const heldBefore = new Set(pathsHeldIn(contents.before));
-  const path = pathsHeldIn(contents.after).find((held) => !heldBefore.has(held));
+  const pathsBefore = new Set(temporaryPathsIn(contents.before));
+  const path = temporaryPathsIn(contents.after).find((pathAfter) => !pathsBefore.has(pathAfter));
   return path === undefined ? null : shorten(path, maxQuotedLength);
 }

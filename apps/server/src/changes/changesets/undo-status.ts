@@ -1,3 +1,5 @@
+// Computes whether past changes are undone now. A change can be reversed by an undo, which refers to it, or by any next
+// write that restores the previous content, such as a rollback. Both can be undone in turn.
 import type { EntityManager } from 'typeorm';
 
 export const joinAdjacentRevisions = `LEFT JOIN config_revisions AS before
@@ -27,35 +29,42 @@ const undosSql = `SELECT index, undoes_index AS "undoesIndex", completes_undo AS
 /** The number of undos of undos that are followed. */
 const maxUndoDepth = 20;
 
-type UndoState = 'undone' | 'partly' | 'redone';
+type UndoEffect = 'undone' | 'partly' | 'redone';
 
-/** Returns the effect of each undo of these changes. An undo that has been undone itself has the effect `redone`. */
-async function loadUndoStates(
+interface UndoRow {
+  readonly index: string;
+  readonly undoesIndex: string;
+  readonly isComplete: boolean;
+}
+
+/** Returns what an undo does to its change now, given how far later undos have reversed the undo itself. */
+function effectOf({ isComplete }: UndoRow, laterEffects: ReadonlySet<UndoEffect> | undefined): UndoEffect {
+  if (laterEffects?.has('undone')) return 'redone';
+  return isComplete && !laterEffects?.has('partly') ? 'undone' : 'partly';
+}
+
+/** Maps the log index of each change to the effects of its undos. */
+async function loadUndoEffects(
   transaction: EntityManager,
   indexes: readonly number[],
   depth = 0,
-): Promise<ReadonlyMap<number, ReadonlySet<UndoState>>> {
-  const states = new Map<number, Set<UndoState>>();
-  if (indexes.length === 0 || depth === maxUndoDepth) return states;
-  const undos = await transaction.query<{ index: string; undoesIndex: string; isComplete: boolean }[]>(undosSql, [
-    indexes,
-  ]);
-  const statesOfUndos = await loadUndoStates(
-    transaction,
-    undos.map(({ index }) => Number(index)),
-    depth + 1,
-  );
-  for (const { index, undoesIndex, isComplete } of undos) {
-    const own = statesOfUndos.get(Number(index));
-    const state = own?.has('undone') ? 'redone' : isComplete && !own?.has('partly') ? 'undone' : 'partly';
-    states.set(Number(undoesIndex), (states.get(Number(undoesIndex)) ?? new Set<UndoState>()).add(state));
+): Promise<ReadonlyMap<number, ReadonlySet<UndoEffect>>> {
+  const effectsByChange = new Map<number, Set<UndoEffect>>();
+  if (indexes.length === 0 || depth === maxUndoDepth) return effectsByChange;
+  const undos = await transaction.query<UndoRow[]>(undosSql, [indexes]);
+  const undoIndexes = undos.map(({ index }) => Number(index));
+  const effectsOnUndos = await loadUndoEffects(transaction, undoIndexes, depth + 1);
+  for (const undo of undos) {
+    const effects = effectsByChange.get(Number(undo.undoesIndex)) ?? new Set<UndoEffect>();
+    effects.add(effectOf(undo, effectsOnUndos.get(Number(undo.index))));
+    effectsByChange.set(Number(undo.undoesIndex), effects);
   }
-  return states;
+  return effectsByChange;
 }
 
 interface PastChange {
   readonly index: number;
-  /** For a changeset. It stays set when the undo is undone, so the undo states take precedence. */
+  /** For a changeset. It stays set when the undo is undone, so the effects of undos take precedence. */
   readonly revertedBy?: string | null;
   /** For a single-config change, the index of the next change if that restored the previous content. */
   readonly restoredBy?: number | null;
@@ -68,14 +77,16 @@ export async function loadUndoStatus(transaction: EntityManager, changes: readon
   const restorations = new Map(changes.map(({ index, restoredBy = null }) => [index, [restoredBy]]));
   for (const { index, restoredBy } of rows) restorations.set(Number(index), restoredBy);
   const restoringIndexes = [...restorations.values()].flat().filter((index) => index !== null);
-  const states = await loadUndoStates(transaction, [...new Set([...indexes, ...restoringIndexes])]);
+  const effectsByChange = await loadUndoEffects(transaction, [...new Set([...indexes, ...restoringIndexes])]);
   // A rollback or a temporary undo does not name the change, and no longer counts once it is undone or has expired.
-  const stillRestores = (index: number | null): boolean => index !== null && !states.get(index)?.has('undone');
+  const stillRestores = (index: number | null): boolean => index !== null && !effectsByChange.get(index)?.has('undone');
   return ({ index, revertedBy = null }: PastChange) => {
-    const [state, restored] = [states.get(index), restorations.get(index)?.map(stillRestores) ?? [false]];
-    // After a redo, the next versions of its configs no longer say anything about the change.
-    const isRestored = !state?.has('redone') && !restored.includes(false);
-    const isGone = isRestored || (state ? state.has('undone') : revertedBy !== null);
-    return { isUndone: isGone, isPartlyUndone: !isGone && (state ? state.has('partly') : restored.includes(true)) };
+    const effects = effectsByChange.get(index);
+    const restoredBy = restorations.get(index) ?? [null];
+    // After a redo, the change is in effect again, whatever the next versions of its configs restored.
+    const isRestored = !effects?.has('redone') && restoredBy.every(stillRestores);
+    const isUndone = isRestored || (effects ? effects.has('undone') : revertedBy !== null);
+    const hasUndonePart = effects ? effects.has('partly') : restoredBy.some(stillRestores);
+    return { isUndone, isPartlyUndone: !isUndone && hasUndonePart };
   };
 }

@@ -7,13 +7,13 @@ const content = (value: number): string =>
 
 it('lists more than 10,000 overrides if they fit, and combines them otherwise', () => {
   const texts = { base: content(1), current: content(2) };
-  expect(mergeTexts({ ...texts, maxBytes: 1024 ** 2 }).kept).toHaveLength(10_001);
-  expect(mergeTexts({ ...texts, maxBytes: 1024 }).kept).toMatchObject([{ pointer: '', combines: 10_001 }]);
+  expect(mergeTexts({ ...texts, maxBytes: 1024 ** 2 }).keptOverrides).toHaveLength(10_001);
+  expect(mergeTexts({ ...texts, maxBytes: 1024 }).keptOverrides).toMatchObject([{ pointer: '', combines: 10_001 }]);
 });
 
 it('handles more overrides than the argument limit of a function call', async () => {
   const report = new OverrideReport(new ResponseBudget(Infinity));
   const overrides = Array.from({ length: 150_000 }, () => ({ pointer: '/a' }));
-  await report.add('app', overrides, []);
-  expect(report.kept.length).toBe(150_000);
+  await report.add('app', { keptOverrides: overrides, removedOverrides: [] });
+  expect(report.keptOverrides.length).toBe(150_000);
 });

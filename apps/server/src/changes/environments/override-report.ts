@@ -2,7 +2,7 @@ import type { ResponseBudget } from '../../common/http/pagination/response-budge
 import { bytesOf } from '../../common/http/pagination/response-budget';
 import { mapInSlices } from '../../common/time-slicer';
 import { batchOverrides } from './merge/merge-reply';
-import type { OverrideText, OverrideView } from './merge/merge-texts';
+import type { MergedTexts, OverrideText, OverrideView } from './merge/merge-texts';
 import { toOverrideView } from './merge/merge-texts';
 
 export type ConfigOverride = OverrideView & { readonly key: string; readonly isCut?: true };
@@ -10,16 +10,20 @@ export type ConfigOverride = OverrideView & { readonly key: string; readonly isC
 /** Collects the overrides that a promotion keeps or removes, in as much detail as the response size limit allows. */
 export class OverrideReport {
   /** The overrides that the environment keeps. */
-  readonly kept: ConfigOverride[] = [];
+  readonly keptOverrides: ConfigOverride[] = [];
   /** Former overrides whose value now equals that of the base project. */
-  readonly ended: ConfigOverride[] = [];
+  readonly removedOverrides: ConfigOverride[] = [];
+  readonly #reportedKeys = new Set<string>();
 
   constructor(private readonly budget: ResponseBudget) {}
 
-  async add(key: string, kept: readonly OverrideText[], ended: readonly OverrideText[]): Promise<void> {
+  /** Reports each config once, although a promotion computes its changes twice: to validate and to write them. */
+  async add(key: string, { keptOverrides, removedOverrides }: Omit<MergedTexts, 'content'>): Promise<void> {
+    if (keptOverrides.length + removedOverrides.length === 0 || this.#reportedKeys.has(key)) return;
+    this.#reportedKeys.add(key);
     // Avoid `push(...list)`: the list can exceed the argument limit of a function call.
-    for (const override of await this.#fit(key, kept)) this.kept.push(override);
-    for (const override of await this.#fit(key, ended)) this.ended.push(override);
+    for (const override of await this.#fit(key, keptOverrides)) this.keptOverrides.push(override);
+    for (const override of await this.#fit(key, removedOverrides)) this.removedOverrides.push(override);
   }
 
   /**

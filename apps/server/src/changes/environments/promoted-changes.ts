@@ -5,19 +5,14 @@ import { JsonText } from '@config-guardian/values';
 import { inBatches } from '../../common/batches';
 import type { ProjectVersionLookup } from '../../content/configs/history/config-versions';
 import { ConfigVersions } from '../../content/configs/history/config-versions';
+import type { MergedTexts } from './merge/merge-texts';
 import { runMerge } from './merge/merge-reply';
-import type { OverrideText } from './merge/merge-texts';
 import type { PlannedConfig } from './promotion-plan';
 
-/**
- * The effect of a promotion on one config: at most one change, the overrides that remain (`kept`), and those that no
- * longer differ from the base project (`ended`).
- */
-export interface PromotedConfig {
+/** The effect of a promotion on one config: at most one change, and the overrides that stay or disappear. */
+export interface PromotedConfig extends Omit<MergedTexts, 'content'> {
   readonly key: string;
   readonly change: ChangeInput | null;
-  readonly kept: readonly OverrideText[];
-  readonly ended: readonly OverrideText[];
 }
 
 /** Limits per history query, in configs and in characters of the environment's contents. */
@@ -56,7 +51,7 @@ export class PromotedChanges {
     const source = versions(key, sourceVersion);
     const base = versions(key, planned.baseVersion);
     const [sourceContent, baseContent] = [source?.content ?? null, base?.content ?? null];
-    const noChange = { key, change: null, kept: [], ended: [] };
+    const noChange = { key, change: null, keptOverrides: [], removedOverrides: [] };
     const target = { projectId, key, baseVersion: sourceVersion };
     if (!current) {
       const wasDeletedInEnvironment = baseContent !== null && !isExplicitlyRequested;
@@ -69,14 +64,14 @@ export class PromotedChanges {
     }
     if (sourceContent === baseContent && (sourceContent === null || source?.schemaId === base?.schemaId))
       return noChange;
-    const { content, kept, ended } = await runMerge({
+    const { content, ...overrides } = await runMerge({
       base: baseContent,
       parent: sourceContent,
       current: current.content,
       ...(planned.inverses.length > 0 && { stored: { content: current.content, inverses: planned.inverses } }),
       maxBytes,
     });
-    const report = { key, kept, ended };
+    const report = { key, ...overrides };
     const expectedVersion = current.version;
     if (content === null) return { ...report, change: { operation: 'delete', expectedVersion, ...target } };
     // The config was deleted in the base project, but the environment keeps it because it has overrides.

@@ -18,7 +18,7 @@ export interface PromotionInput {
   readonly fromId: string;
   /** The keys to promote, or null for all. */
   readonly keys: readonly string[] | null;
-  /** The overrides of the source to take along. */
+  /** The overrides of the source to promote too. */
   readonly include?: readonly IncludedOverrideDto[];
 }
 
@@ -31,7 +31,7 @@ export interface PlannedConfig {
   readonly baseVersion: number | null;
   /** The environment's current config. */
   readonly current: ConfigEntity | undefined;
-  /** The serialized inverses of the temporary changes of `current`, in order of expiry. */
+  /** The edits that restore the temporary values of `current`, as JSON text, in order of expiry. */
   readonly inverses: readonly string[];
   /** True if the request listed this key, in which case a config deleted in the environment is recreated. */
   readonly isExplicitlyRequested: boolean;
@@ -63,12 +63,9 @@ export async function planPromotion(state: StateView, promotion: PromotionInput)
     bases: selectRows(state, configBases, environmentId, promotion),
     current: selectRows(state, configs, environmentId, promotion),
   };
-  const inversesByKey = new Map(
-    Array.from(expiriesIn(state, environmentId).keys(), (key) => [
-      key,
-      inversesOf(state, { projectId: environmentId, key }),
-    ]),
-  );
+  const inversesByKey = new Map<string, readonly string[]>();
+  for (const key of expiriesIn(state, environmentId).keys())
+    inversesByKey.set(key, inversesOf(state, { projectId: environmentId, key }));
   const slicer = new TimeSlicer();
   const sources = new Map([
     ...(await toEntries(rows.existing, contentVersionOf, slicer)),
@@ -87,7 +84,9 @@ export async function planPromotion(state: StateView, promotion: PromotionInput)
   for (const key of new Set([...keys].sort())) {
     await slicer.next();
     const [sourceVersion, baseVersion, current] = [sources.get(key), bases.get(key) ?? null, currentByKey.get(key)];
-    if (sourceVersion === undefined || (sourceVersion === baseVersion && (current || !isExplicitlyRequested))) continue;
+    const isUpToDate = sourceVersion === baseVersion;
+    const mustRecreate = isExplicitlyRequested && !current;
+    if (sourceVersion === undefined || (isUpToDate && !mustRecreate)) continue;
     const inverses = inversesByKey.get(key) ?? [];
     planned.push({ key, sourceVersion, baseVersion, current, inverses, isExplicitlyRequested });
   }

@@ -198,7 +198,7 @@ class RealSystem {
     const changes = new PromotedChanges({ read } as ConfigVersions);
     const items: ChangeInput[] = [];
     const report: Record<keyof PromotionReport, ReportedOverride[]> = { kept: [], ended: [] };
-    for await (const { key, change, kept, ended } of changes.compute(plan, promotion)) {
+    for await (const { key, change, keptOverrides, removedOverrides } of changes.compute(plan, promotion)) {
       if (change) items.push(change);
       const toReported = ({ pointer, value, parentValue }: OverrideText): ReportedOverride => ({
         key,
@@ -206,8 +206,8 @@ class RealSystem {
         value: parseOptional(value),
         parentValue: parseOptional(parentValue),
       });
-      report.kept.push(...kept.map(toReported));
-      report.ended.push(...ended.map(toReported));
+      report.kept.push(...keptOverrides.map(toReported));
+      report.ended.push(...removedOverrides.map(toReported));
     }
     if (items.length > 0) this.change(items);
     return { items, ...report };

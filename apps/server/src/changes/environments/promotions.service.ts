@@ -39,9 +39,13 @@ import type { IncludedConfig } from './source-overrides';
 
 export interface PromotionResponse {
   readonly changesets: readonly (ChangesetResponse | DryRunResponse)[];
+  /** The target's overrides that stay. */
   readonly kept: readonly ConfigOverride[];
+  /** The target's overrides that disappear, because the promoted value equals them. */
   readonly ended: readonly ConfigOverride[];
+  /** The configs that are not promoted, because they hold a temporary value in the source. */
   readonly skipped: readonly SkippedConfigDto[];
+  /** The source environment's overrides that are not promoted. */
   readonly leftBehind: readonly ConfigOverride[];
   readonly isSourceEmpty: boolean;
 }
@@ -51,12 +55,16 @@ export type PromotionScope = Pick<PromoteDto, 'from' | 'keys' | 'expected' | 'in
 
 interface Plan {
   readonly promotion: PromotionInput;
-  readonly included: readonly IncludedConfig[];
-  readonly configs: readonly PlannedConfig[];
+  /** The configs whose overrides in the source are promoted too, because the caller listed them in `include`. */
+  readonly includedConfigs: readonly IncludedConfig[];
+  readonly otherConfigs: readonly PlannedConfig[];
   readonly skipped: readonly SkippedConfigDto[];
 }
 
-/** Promotes configs to an environment and lists its overrides. */
+/**
+ * A promotion copies configs into an environment (the target) from its base project (`parentId`) or a sibling
+ * environment (the source, `fromId`). The target keeps its overrides: the values in which it differs from the base.
+ */
 @Injectable()
 export class PromotionsService {
   constructor(
@@ -75,33 +83,57 @@ export class PromotionsService {
       return { changesets: earlierChangesets, kept: [], ended: [], skipped: [], leftBehind: [], isSourceEmpty: false };
     const plan = await this.#plan(projectId, dto, context);
     const { promotion, skipped } = plan;
-    // In a dry run, overrides and diffs share this budget. A real promotion iterates the plan twice, with a new budget
-    // each time.
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
-    // The overrides left behind get only a share, because the diffs matter more.
-    const leftBehind = await this.sourceOverrides.listLeftBehind(promotion, new ResponseBudget(budget.remaining / 4));
-    if (leftBehind.length > 0) budget.trySpend(leftBehind);
-    let report = new OverrideReport(budget);
-    const iterateChanges = (): AsyncGenerator<ChangeInput> => {
-      report = new OverrideReport(dto.dryRun ? budget : new ResponseBudget(this.settings.maxResponseBytes));
-      return this.#generateChanges(plan, report);
-    };
-    const series = {
+    // The source's overrides get only a share of the response, because the diffs matter more.
+    const notPromoted = await this.sourceOverrides.listNotPromoted(promotion, new ResponseBudget(budget.remaining / 4));
+    if (notPromoted.length > 0) budget.trySpend(notPromoted);
+    const report = new OverrideReport(dto.dryRun ? budget : new ResponseBudget(this.settings.maxResponseBytes));
+    const series: SeriesInput = {
       title: 'Promotion',
       ...intentOf(dto),
+      ...this.#changesOf(plan, report),
       reads: [...new Set([promotion.parentId, promotion.fromId])],
-      items: { [Symbol.asyncIterator]: iterateChanges },
-      linkedItems: plan.included.flatMap(({ items }) => items),
-      pointerOf: (item: ChangeInput) => {
-        const prefix = item.projectId === projectId ? '' : item.projectId === promotion.parentId ? '/base' : '/from';
-        return `${prefix}/configs/${escapeToken(item.key)}`;
-      },
+      pointerOf: (item) => errorPointerOf(promotion, item),
     };
-    const changesets = await (dto.dryRun
-      ? this.series.dryRun(series, context, budget)
-      : this.series.write(series, context));
+    const changesets = dto.dryRun
+      ? await this.series.dryRun(series, context, budget)
+      : await this.series.write(series, context);
+    const { keptOverrides, removedOverrides } = report;
     const isSourceEmpty = this.#isSourceEmpty(promotion);
-    return { changesets, kept: report.kept, ended: report.ended, skipped, leftBehind, isSourceEmpty };
+    return {
+      changesets,
+      kept: keptOverrides,
+      ended: removedOverrides,
+      skipped,
+      leftBehind: notPromoted,
+      isSourceEmpty,
+    };
+  }
+
+  /** Returns the changes of a promotion, for use in a change request. */
+  async plannedChanges(
+    projectId: string,
+    scope: PromotionScope,
+    context: RequestContext,
+  ): Promise<Pick<SeriesInput, 'items' | 'linkedItems'> & Pick<Plan, 'skipped'>> {
+    const plan = await this.#plan(projectId, scope, context);
+    return { ...this.#changesOf(plan), skipped: plan.skipped };
+  }
+
+  /** Lists the differences between the config and its base version. */
+  async overrides(projectId: string, key: string, context: RequestContext): Promise<readonly OverrideView[]> {
+    this.consensus.requireSupported(createEnvironment);
+    const { state } = this.consensus;
+    const { parentId } = this.#requireEnvironment(projectId);
+    this.#requireViewerOfBase(parentId, context);
+    const { content } = requireConfig(state, projectId, key);
+    const baseVersion = baseVersionOf(state, { projectId, key });
+    const versions = await this.versions.read(parentId, baseVersion === null ? [] : [[key, baseVersion]]);
+    const base = versions(key, baseVersion)?.content ?? null;
+    const budget = new ResponseBudget(this.settings.maxResponseBytes);
+    budget.spend([new JsonText(content), new JsonText(base ?? 'null')]);
+    const { keptOverrides } = await runMerge({ base, current: content, maxBytes: budget.remaining });
+    return mapInSlices(keptOverrides, toOverrideView);
   }
 
   #isSourceEmpty({ parentId, fromId }: PromotionInput): boolean {
@@ -114,67 +146,42 @@ export class PromotionsService {
   async #plan(projectId: string, scope: PromotionScope, context: RequestContext): Promise<Plan> {
     const expected = scope.expected && (await parseExpectedConfigs(scope.expected));
     const promotion = await this.#resolvePromotion(projectId, scope, context);
-    const included = await this.sourceOverrides.planIncluded(promotion, expected);
+    const includedConfigs = await this.sourceOverrides.planIncluded(promotion, expected);
     const { state } = this.consensus;
-    // Both read the state in the same tick, so no expiry can happen in between.
+    // The next two calls read the state in the same tick, so no expiry can happen in between.
     const expiries = expiriesIn(state, promotion.fromId);
-    const plan = await (expected ? planExpected(state, promotion, expected) : planPromotion(state, promotion));
-    const planned = new Set(expiries.size === 0 ? [] : plan.map(({ key }) => key));
-    const skipped = Array.from(expiries, ([key, expiry]) => ({ key, ...expiry })).filter(({ key }) => planned.has(key));
-    const includedKeys = new Set(included.map(({ promoted }) => promoted.key));
-    const others = plan.filter(({ key }) => !expiries.has(key) && !includedKeys.has(key));
-    return { promotion, included, configs: others, skipped };
-  }
-
-  /** Returns the changes of a promotion, for use in a change request. */
-  async plannedChanges(
-    projectId: string,
-    scope: PromotionScope,
-    context: RequestContext,
-  ): Promise<Pick<SeriesInput, 'items' | 'linkedItems'> & Pick<Plan, 'skipped'>> {
-    const plan = await this.#plan(projectId, scope, context);
-    return {
-      items: { [Symbol.asyncIterator]: () => this.#generateChanges(plan) },
-      linkedItems: plan.included.flatMap(({ items }) => items),
-      skipped: plan.skipped,
-    };
-  }
-
-  /** Lists the differences between the config and its base version. */
-  async overrides(projectId: string, key: string, context: RequestContext): Promise<readonly OverrideView[]> {
-    this.consensus.requireSupported(createEnvironment);
-    const { state } = this.consensus;
-    const { parentId } = this.#requireEnvironment(projectId);
-    this.#requireViewer(parentId, context);
-    const { content } = requireConfig(state, projectId, key);
-    const baseVersion = baseVersionOf(state, { projectId, key });
-    const versions = await this.versions.read(parentId, baseVersion === null ? [] : [[key, baseVersion]]);
-    const base = versions(key, baseVersion)?.content ?? null;
-    const budget = new ResponseBudget(this.settings.maxResponseBytes);
-    budget.spend([new JsonText(content), new JsonText(base ?? 'null')]);
-    const { kept } = await runMerge({ base, current: content, maxBytes: budget.remaining });
-    return mapInSlices(kept, toOverrideView);
+    const candidates = await (expected ? planExpected(state, promotion, expected) : planPromotion(state, promotion));
+    const temporaryKeys = new Set(candidates.map(({ key }) => key).filter((key) => expiries.has(key)));
+    const skipped = [...expiries]
+      .filter(([key]) => temporaryKeys.has(key))
+      .map(([key, expiry]) => ({ key, ...expiry }));
+    const includedKeys = new Set(includedConfigs.map(({ promoted }) => promoted.key));
+    const otherConfigs = candidates.filter(({ key }) => !temporaryKeys.has(key) && !includedKeys.has(key));
+    return { promotion, includedConfigs, otherConfigs, skipped };
   }
 
   #requireEnvironment(projectId: string): EnvironmentEntity {
     return environmentOf(this.consensus.state, projectId) ?? reject('not-an-environment');
   }
 
-  async *#generateChanges(
-    { promotion, included, configs: plan }: Plan,
-    report?: OverrideReport,
-  ): AsyncGenerator<ChangeInput, void> {
-    for (const { items, promoted } of included) {
-      await report?.add(promoted.key, promoted.kept, promoted.ended);
+  /** The items are computed on each iteration, because all contents together may not fit in memory. */
+  #changesOf(plan: Plan, report?: OverrideReport): Pick<SeriesInput, 'items' | 'linkedItems'> {
+    return {
+      items: { [Symbol.asyncIterator]: () => this.#generateChanges(plan, report) },
+      linkedItems: plan.includedConfigs.flatMap(({ items }) => items),
+    };
+  }
+
+  async *#generateChanges(plan: Plan, report?: OverrideReport): AsyncGenerator<ChangeInput, void> {
+    const { promotion, includedConfigs, otherConfigs } = plan;
+    for (const { items, promoted } of includedConfigs) {
+      await report?.add(promoted.key, promoted);
       yield* items;
     }
-    for await (const { key, change, kept, ended } of this.promotedChanges.compute(
-      plan,
-      promotion,
-      this.settings.maxResponseBytes,
-    )) {
-      await report?.add(key, kept, ended);
-      if (change) yield change;
+    const { maxResponseBytes } = this.settings;
+    for await (const promoted of this.promotedChanges.compute(otherConfigs, promotion, maxResponseBytes)) {
+      await report?.add(promoted.key, promoted);
+      if (promoted.change) yield promoted.change;
     }
   }
 
@@ -185,17 +192,11 @@ export class PromotionsService {
   ): Promise<PromotionInput> {
     const environment = this.#requireEnvironment(environmentId);
     const { parentId } = environment;
-    this.#requireViewer(parentId, context);
+    this.#requireViewerOfBase(parentId, context);
     const fromId =
       from === undefined || from === parentId ? parentId : this.#resolveSibling(environment, from, context);
     const include = includeInput && (await parseIncludedOverrides(includeInput));
-    const promotion = {
-      environmentId,
-      parentId,
-      fromId,
-      keys: keys ? [...new Set(keys)] : null,
-      ...(include && { include }),
-    };
+    const promotion = { environmentId, parentId, fromId, keys: keys ? [...new Set(keys)] : null, include };
     const errors = new ErrorList();
     const slicer = new TimeSlicer();
     for (const [position, key] of (keys ?? []).entries()) {
@@ -227,7 +228,7 @@ export class PromotionsService {
     }
   }
 
-  #requireViewer(parentId: string, context: RequestContext): void {
+  #requireViewerOfBase(parentId: string, context: RequestContext): void {
     try {
       this.consensus.checkPermission(projectRole('viewer'), context, { projectId: parentId });
     } catch (error) {
@@ -235,4 +236,11 @@ export class PromotionsService {
       reject('project-not-found', "This operation reads the environment's base project, where you have no role.");
     }
   }
+}
+
+/** Promoting a source's override also writes the base project and the source, so an error must name its project. */
+function errorPointerOf({ environmentId, parentId }: PromotionInput, { projectId, key }: ChangeInput): string {
+  const pointer = `/configs/${escapeToken(key)}`;
+  if (projectId === environmentId) return pointer;
+  return projectId === parentId ? `/base${pointer}` : `/from${pointer}`;
 }

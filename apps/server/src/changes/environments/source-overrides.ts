@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { JsonText, maxQuotedLength, shorten } from '@config-guardian/values';
+import type { ConfigName } from '../../common/config-name';
 import { expiriesIn, inversesOf, valueChanges } from '../../content/write-gate/temporary-values.rules';
 import type { ChangeInput } from '../changesets/change-input';
 import { enforceChangesetLimits, itemSizeBytes } from '../changesets/changeset-size';
@@ -26,7 +27,7 @@ import type { ConfigOverride } from './override-report';
 import { PromotedChanges } from './promoted-changes';
 import type { PromotedConfig } from './promoted-changes';
 import type { PromotionInput } from './promotion-plan';
-import type { ExpectedConfigDto, IncludedOverrideDto } from './promotions.dto';
+import type { ExpectedConfigDto } from './promotions.dto';
 
 /** The effect of including overrides of one config. `promoted` is the part for the target environment. */
 export interface IncludedConfig {
@@ -37,7 +38,7 @@ export interface IncludedConfig {
 /** Limits per history query, in configs and in characters of the source's contents. */
 const batchLimits = { items: 100, size: 4 * 1024 ** 2 } as const;
 
-/** Lists the overrides of a promotion's source environment, and takes selected ones along. */
+/** A promotion between environments does not copy the source's overrides, unless the caller lists them in `include`. */
 @Injectable()
 export class SourceOverrides {
   constructor(
@@ -48,17 +49,15 @@ export class SourceOverrides {
   ) {}
 
   /** Lists the overrides that the promotion does not copy, including configs that the source added or deleted. */
-  async listLeftBehind(
+  async listNotPromoted(
     { parentId, fromId, keys, include = [] }: PromotionInput,
     budget: ResponseBudget,
   ): Promise<readonly ConfigOverride[]> {
     if (fromId === parentId) return [];
     const { state } = this.consensus;
+    const keysOf = (rows: Iterable<ConfigName>): string[] => Array.from(rows, ({ key }) => key);
     const allKeys =
-      keys ??
-      [...state.of(configs).list('byProject', [fromId]), ...state.of(configBases).list('byProject', [fromId])].map(
-        ({ key }) => key,
-      );
+      keys ?? [state.of(configs), state.of(configBases)].flatMap((table) => keysOf(table.list('byProject', [fromId])));
     const sources = await mapInSlices([...new Set(allKeys)].sort(), (key) => ({
       key,
       baseVersion: baseVersionOf(state, { projectId: fromId, key }),
@@ -75,13 +74,15 @@ export class SourceOverrides {
         await slicer.next();
         const base = versions(key, baseVersion)?.content ?? null;
         if (base === current) continue;
-        const { kept } = await runMerge({ base, current, maxBytes: this.settings.maxResponseBytes });
+        const { keptOverrides } = await runMerge({ base, current, maxBytes: this.settings.maxResponseBytes });
         const included = include.filter((override) => override.key === key);
-        const left = kept.filter(({ pointer }) => !included.some((other) => isAtOrBelow(pointer, other.pointer)));
-        await report.add(key, left, []);
+        const notPromoted = keptOverrides.filter(
+          ({ pointer }) => !included.some((other) => isAtOrBelow(pointer, other.pointer)),
+        );
+        await report.add(key, { keptOverrides: notPromoted, removedOverrides: [] });
       }
     }
-    return report.kept;
+    return report.keptOverrides;
   }
 
   /**
@@ -117,42 +118,40 @@ export class SourceOverrides {
   ): Promise<IncludedConfig> {
     const { state } = this.consensus;
     const overrides = include.filter((override) => override.key === key);
-    const fail = (
-      code: ProblemCode,
-      message: string,
-      override: IncludedOverrideDto | undefined = overrides[0],
-    ): never =>
+    const fail = (code: ProblemCode, message: string, override = overrides[0]): never =>
       reject(code, { errors: [{ pointer: `/include/${include.findIndex((each) => each === override)}`, message }] });
     const [base, source, current] = [parentId, fromId, environmentId].map((id) => state.of(configs).get(id, key));
     const inverses = inversesOf(state, { projectId: environmentId, key });
     const lastVersion = lastVersionOf(state, { projectId: parentId, key });
     const sourceBase = baseVersionOf(state, { projectId: fromId, key });
     const baseVersion = baseVersionOf(state, { projectId: environmentId, key });
-    const sourceVersion = lastVersion + 1;
+    const newBaseVersion = lastVersion + 1;
     if (!source) return fail('config-not-found', `the source environment has no config ${key}`);
     if (expiriesIn(state, fromId).has(key) || expiriesIn(state, parentId).has(key))
       fail('version-conflict', `${key} holds a temporary value; wait until it expires, or make it permanent`);
-    if (base && !(sourceBase !== null && hasSameContentAs(base, sourceBase)))
+    if (base && (sourceBase === null || !hasSameContentAs(base, sourceBase)))
       fail('version-conflict', `${key} is behind base in the source environment; promote it there and test it first`);
-    if (
-      overrides.some(({ expectedVersion }) => expectedVersion && !hasSameContentAs(source, expectedVersion)) ||
-      (previewed && (previewed.baseVersion !== sourceVersion || !isTargetUnchanged(current, previewed.previousVersion)))
-    )
+    const hasSourceChanged = overrides.some(
+      ({ expectedVersion }) => expectedVersion && !hasSameContentAs(source, expectedVersion),
+    );
+    const hasBaseChanged = previewed && previewed.baseVersion !== newBaseVersion;
+    const hasTargetChanged = previewed && !isTargetUnchanged(current, previewed.previousVersion);
+    if (hasSourceChanged || hasBaseChanged || hasTargetChanged)
       fail('version-conflict', `${key} has changed since the preview`);
 
     const maxBytes = this.settings.maxResponseBytes;
     const take = overrides.map(({ pointer }) => pointer);
     const merged = await runMerge({ base: base?.content ?? null, current: source.content, take, maxBytes });
     for (const override of overrides)
-      if (!merged.kept.some(({ pointer, combines }) => combines || isAtOrBelow(pointer, override.pointer))) {
+      if (!merged.keptOverrides.some(({ pointer, combines }) => combines || isAtOrBelow(pointer, override.pointer))) {
         const path = shorten(`${key}#${override.pointer}`, maxQuotedLength);
         fail('validation-failed', `${path} is not an override in the source environment`, override);
       }
     const newBase = { content: merged.content ?? 'null', schemaId: (base ?? source).schemaId };
     const stored = await this.versions.read(parentId, baseVersion === null ? [] : [[key, baseVersion]]);
     const versions: ProjectVersionLookup = (_key, version) =>
-      version === sourceVersion ? newBase : stored(key, version);
-    const planned = { key, sourceVersion, baseVersion, current, inverses, isExplicitlyRequested: true };
+      version === newBaseVersion ? newBase : stored(key, version);
+    const planned = { key, sourceVersion: newBaseVersion, baseVersion, current, inverses, isExplicitlyRequested: true };
     const promoted = await this.promotedChanges.promote(planned, environmentId, versions, maxBytes);
 
     const inBase = { projectId: parentId, key, content: new JsonText(newBase.content) };
@@ -170,7 +169,7 @@ export class SourceOverrides {
       operation: 'update',
       content: new JsonText(source.content),
       expectedVersion: source.version,
-      baseVersion: sourceVersion,
+      baseVersion: newBaseVersion,
     };
     return { items: [baseItem, sourceItem, ...(promoted.change ? [promoted.change] : [])], promoted };
   }

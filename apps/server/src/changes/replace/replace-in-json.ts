@@ -35,12 +35,12 @@ function splitAtMatches(text: string, { find, replace, whole }: Replacement) {
   let excerpt: string | undefined;
   let copiedUpTo = 0;
   // Text that already equals the replacement is kept, so that repeating `db` → `new-db` does not make `new-new-db`.
-  let keptStart = replace.includes(find) ? text.indexOf(replace) : -1;
+  let existingStart = replace.includes(find) ? text.indexOf(replace) : -1;
   for (let start = text.indexOf(find); start >= 0; start = text.indexOf(find, Math.max(copiedUpTo, start + 1))) {
     const end = start + find.length;
-    while (keptStart >= 0 && keptStart + replace.length <= start)
-      keptStart = text.indexOf(replace, keptStart + replace.length);
-    if (keptStart >= 0 && keptStart < end) continue;
+    while (existingStart >= 0 && existingStart + replace.length <= start)
+      existingStart = text.indexOf(replace, existingStart + replace.length);
+    if (existingStart >= 0 && existingStart < end) continue;
     if (excerpt === undefined && ((checksStart && splitsWord(text, start)) || (checksEnd && splitsWord(text, end)))) {
       if (whole) continue;
       excerpt = sliceWellFormed(text, Math.max(0, start - excerptMargin), end + excerptMargin);
@@ -53,14 +53,13 @@ function splitAtMatches(text: string, { find, replace, whole }: Replacement) {
 }
 
 /** Escapes each `{{secret` that a replacement has formed, so that it never creates a placeholder. */
-const escapeConstructs = (literal: string): string => literal.replaceAll(/\{\{secret(?![\w-])/g, '{{"{{secret"}}');
+const escapePlaceholders = (literal: string): string => literal.replaceAll(/\{\{secret(?![\w-])/g, '{{"{{secret"}}');
 
 /**
  * Replaces a substring in all string values of a canonical JSON text. A number is replaced only if it matches exactly
- * and the replacement is also a number. Field names, secret references and placeholders are not
- * changed. Returns undefined if nothing
- * changes, and null if the result would be longer than `maxLength`. Calls `onPartialMatch` for each string in which
- * it replaces part of a longer word or number.
+ * and the replacement is also a number. Field names, secret references and placeholders are not changed. Returns
+ * undefined if nothing changes, and null if the result would be longer than `maxLength`. Calls `onPartialMatch` for
+ * each string in which it replaces part of a longer word or number.
  */
 export async function replaceInJson(
   content: string,
@@ -77,9 +76,11 @@ export async function replaceInJson(
     if (slicer.isOver) await slicer.next();
     const end = start + token.length;
     const isString = token.startsWith('"');
-    if (isString ? !token.includes(escapedFind) : !canReplaceNumbers || token !== find) continue;
+    const isMatch = isString ? token.includes(escapedFind) : canReplaceNumbers && token === find;
+    const isFieldName = content[end] === ':';
+    if (!isMatch || isFieldName) continue;
     const isReference = isString && content[end] === '}' && content.endsWith(secretRefPrefix, start);
-    if (content[end] === ':' || isReference) continue;
+    if (isReference) continue;
     const text = isString ? (JSON.parse(token) as string) : token;
     const isTemplate = isString && content[end] === '}' && content.endsWith(templatePrefix, start);
     let replaced = '';
@@ -89,7 +90,7 @@ export async function replaceInJson(
       // Check the length before building the result, which can be a thousand times longer than the input.
       resultLength += (parts.length - 1) * (replace.length - find.length);
       if (resultLength > maxLength) return null;
-      replaced += isTemplate && parts.length > 1 ? escapeConstructs(parts.join(replace)) : parts.join(replace);
+      replaced += isTemplate && parts.length > 1 ? escapePlaceholders(parts.join(replace)) : parts.join(replace);
     }
     result += content.slice(copiedUpTo, start) + (isString ? JSON.stringify(replaced) : replace);
     copiedUpTo = end;

@@ -33,7 +33,7 @@ export interface ProposedReplacement extends Proposal {
 }
 
 /**
- * The place of a config in the order of the changes. A base project's config and those of its environments are
+ * The sort key of a change, which is also the cursor. A base project's config and those of its environments are
  * adjacent, so that they end up in the same changeset.
  */
 type Position = readonly [baseProjectId: string, key: string, projectId: string];
@@ -63,8 +63,8 @@ export class ReplacementsService {
     );
     // Leave a key for the next page if only some of its environments fit, unless it is the only one.
     const [nextBaseId, nextKey] = changes[items.length]?.position ?? [];
-    const groupStart = changes.findIndex(({ position: [baseId, key] }) => baseId === nextBaseId && key === nextKey);
-    const length = groupStart > 0 ? groupStart : items.length;
+    const nextKeyStart = changes.findIndex(({ position: [baseId, key] }) => baseId === nextBaseId && key === nextKey);
+    const length = nextKeyStart > 0 ? nextKeyStart : items.length;
     const last = changes[length - 1];
     const returningMatches =
       dto.cursor === undefined ? await this.returning.find(this.#resolveProjectIds(dto, context), dto, context) : [];
@@ -130,15 +130,15 @@ export class ReplacementsService {
   async *#searchAll(dto: ReplaceDto, context: RequestContext): AsyncGenerator<ConfigEntity, void> {
     const [afterBaseId = '', afterKey, afterProjectId = ''] =
       dto.cursor === undefined ? [] : decodeCursor(dto.cursor, 3);
-    const families = new Map<string, string[]>();
+    const projectIdsByBase = new Map<string, string[]>();
     for (const projectId of this.#resolveProjectIds(dto, context).toSorted()) {
       const baseId = this.#baseIdOf(projectId);
-      if (baseId >= afterBaseId) families.set(baseId, [...(families.get(baseId) ?? []), projectId]);
+      if (baseId >= afterBaseId) projectIdsByBase.set(baseId, [...(projectIdsByBase.get(baseId) ?? []), projectId]);
     }
     const slicer = new TimeSlicer();
-    for (const baseId of [...families.keys()].sort()) {
+    for (const baseId of [...projectIdsByBase.keys()].sort()) {
       const resumeKey = baseId === afterBaseId ? afterKey : undefined;
-      const searches = (families.get(baseId) ?? []).map((projectId) =>
+      const searches = (projectIdsByBase.get(baseId) ?? []).map((projectId) =>
         this.#search(dto.find, { projectId, after: resumeKey, includesAfter: projectId > afterProjectId }, context),
       );
       for await (const config of mergeByKey(searches)) {

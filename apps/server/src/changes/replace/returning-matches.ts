@@ -66,12 +66,14 @@ export class ReturningMatches {
     const { state } = this.consensus;
     const rows = [...state.of(temporaryValues).list('byProject', [projectId])];
     for (const { key, requestId, inverse } of rows) {
-      if (!inverse?.includes(asInJson(replacement))) continue;
+      if (!inverse?.includes(escapedSearchText(replacement))) continue;
       const before = state.of(configs).get(projectId, key)?.content;
       const after = (await this.#replace(before, replacement)) ?? before;
       const { remaining } = rebaseInverse(parseInverse(inverse), parseContent(before), parseContent(after));
       const { title = '', until: at = null } = state.of(changeRequests).get(requestId) ?? {};
-      if (await this.#matches(serializeOrNull(applyInverse(remaining, undefined)), replacement))
+      // The expiry restores only the temporary values that the replacement does not overwrite.
+      const restoredValues = serializeOrNull(applyInverse(remaining, undefined));
+      if (await this.#matches(restoredValues, replacement))
         yield { projectId, key, requestId, title, kind: 'expiry', at };
     }
   }
@@ -84,13 +86,13 @@ export class ReturningMatches {
     const open = [...changeRequestsOf(this.consensus.state, projectId)].filter(({ state }) => state === 'open');
     for (const { id: requestId, title, publishAt: at, contentIndex } of open)
       for (let place = -1; ;) {
-        const parameters = [contentIndex, projectId, asInJson(replacement), place];
+        const parameters = [contentIndex, projectId, escapedSearchText(replacement), place];
         const [item] = await this.history.at(contentIndex, deadline, (transaction) =>
           transaction.query<ItemRow[]>(nextItemSql, parameters),
         );
         if (!item) break;
         place = item.place;
-        // Replacing the text outdates an item that is pinned to a version, which `affectedRequests` reports.
+        // If the replacement changes the config, only patches can still be published. `affectedRequests` lists the rest.
         const current = this.consensus.state.of(configs).get(projectId, item.key)?.content ?? null;
         if (item.patch === null && (await this.#matches(current, replacement))) continue;
         if (await this.#matches(await this.#writtenBy(item, current, replacement, at !== null), replacement))
@@ -125,7 +127,7 @@ export class ReturningMatches {
   }
 }
 
-const asInJson = ({ find }: Replacement): string => JSON.stringify(find).slice(1, -1);
+const escapedSearchText = ({ find }: Replacement): string => JSON.stringify(find).slice(1, -1);
 
 const valuesWrittenBy = (patch: string): string =>
   jsonText(

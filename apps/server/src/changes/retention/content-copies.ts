@@ -1,5 +1,7 @@
+// Finds the other versions, change request items and comments that hold a value from the versions being erased. Unless
+// noted, the SQL parameters are: $1 project, $2 key, $3 erased versions, $4 projects to search, $5 values.
 import type { EntityManager } from 'typeorm';
-import type { ConfigName } from './retention.rules';
+import type { ConfigName } from '../../common/config-name';
 
 /** Shorter strings would match unrelated values. */
 const minValueLength = 8;
@@ -25,9 +27,9 @@ export interface ContentCopies {
 const erasedContents = 'SELECT content FROM config_revisions WHERE project_id = $1 AND key = $2 AND version = ANY ($3)';
 
 /**
- * Selects the strings, the lines of texts, and their parts between separators, that the versions have and the current
- * version lacks. A leaked value is among them once it has been replaced, also as the password in a URL. Parts made only
- * of letters are mostly ordinary words. PostgreSQL does the work, so that large contents do not block the event loop.
+ * Guesses the leaked values: the strings that the erased versions have and the current version lacks. Strings are split
+ * into lines and at separators, to find a password in a URL. Parts made only of letters are skipped as ordinary words.
+ * PostgreSQL does the work, so that large contents do not block the event loop.
  */
 const valuesSql = String.raw`WITH lines AS (
     SELECT is_current, btrim(line) AS line FROM (
@@ -44,7 +46,7 @@ const valuesSql = String.raw`WITH lines AS (
   WHERE length(line) >= ${minValueLength} GROUP BY line HAVING NOT bool_or(is_current)
   LIMIT ${maxValues + 1}`;
 
-/** Selects a row if one of the versions contains the text, or may have contained it before it was removed. */
+/** Selects a row if one of the versions contains the text $4, or may have contained it before it was removed. */
 const sourceOfTextSql = `SELECT FROM (${erasedContents}) AS erased WHERE content IS NULL OR strpos(content, $4) > 0 LIMIT 1`;
 
 const matchOf = (text: string): string => `CASE WHEN content IN (${erasedContents}) THEN 'content'
@@ -70,7 +72,7 @@ const itemsSql = `SELECT project_id AS "projectId", index, ${requestIdOfItem} AS
     WHERE project_id = ANY ($4) AND key = $2 AND content_removed IS NULL ${nearest('index')}
   ) AS item`;
 
-/** A comment belongs to no key, so all comments in the projects are searched. */
+/** A comment belongs to no key, so all comments in the projects $1 are searched for the values $2. */
 const commentsSql = `SELECT index, request_id AS "requestId",
     (SELECT id FROM unnest(string_to_array(project_ids, ',')) AS id WHERE id = ANY ($1::text[]) LIMIT 1) AS "projectId"
   FROM request_comments, to_json(text) AS quoted WHERE string_to_array(project_ids, ',') && $1::text[]
@@ -93,12 +95,8 @@ export async function findDerivedItems(
   versions: readonly number[],
   environmentIds: readonly string[],
 ): Promise<readonly number[]> {
-  const rows = await transaction.query<{ index: string }[]>(derivedItemsSql, [
-    projectId,
-    key,
-    versions,
-    environmentIds,
-  ]);
+  const parameters = [projectId, key, versions, environmentIds];
+  const rows = await transaction.query<{ index: string }[]>(derivedItemsSql, parameters);
   return rows.map(({ index }) => Number(index));
 }
 
@@ -124,7 +122,7 @@ export async function findCopies(
   ]);
   // Without a value to search for, the leaked one is short, is not a string, or is still in the current version. A text
   // that the versions lack is probably mistyped, so finding no copy of it proves nothing.
-  const hasValues =
+  const isConclusive =
     text === undefined
       ? lines.length > 0 && lines.length <= maxValues
       : (await transaction.query<unknown[]>(sourceOfTextSql, [projectId, key, versions, text])).length > 0;
@@ -133,6 +131,6 @@ export async function findCopies(
     items: items.filter((row) => row.match !== null).map((row) => ({ ...row, index: Number(row.index) })),
     comments: comments.map(({ index, ...row }) => ({ ...row, commentId: Number(index) })),
     values,
-    isComplete: hasValues && Math.max(revisions.length, items.length, comments.length) < maxRowsPerTable,
+    isComplete: isConclusive && Math.max(revisions.length, items.length, comments.length) < maxRowsPerTable,
   };
 }

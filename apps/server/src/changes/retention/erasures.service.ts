@@ -14,12 +14,13 @@ import { findCopies, findDerivedItems } from './content-copies';
 import type { ContentCopies, Copy } from './content-copies';
 import type { EraseDto, ErasureDto, RemainingCopyDto } from './retention.dto';
 import { activeRequestsOf, environmentIdsOf } from './retention.rules';
-import type { ConfigName } from './retention.rules';
+import type { ConfigName } from '../../common/config-name';
 import { searchDependencies } from './version-dependencies';
 
 const deletionsSql = `SELECT version FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND version = ANY ($3) AND operation = 'delete'`;
 
+/** Erases the contents of config versions, for example after a leak, and reports where copies of them remain. */
 @Injectable()
 export class ErasuresService {
   constructor(
@@ -54,6 +55,7 @@ export class ErasuresService {
     }
   }
 
+  /** Finds what blocks the erasure, the change request items to clear with it, and the copies that it leaves. */
   async #plan(config: ConfigName, versions: readonly number[], { deadline }: RequestContext, find?: string) {
     const { projectId, key } = config;
     const { state, now, appliedIndex: checkedIndex } = this.consensus;
@@ -67,7 +69,7 @@ export class ErasuresService {
     const unpublished = requests.filter((request) => request.state !== 'published');
     const itemsInUse = new Set(unpublished.map(({ contentIndex }) => contentIndex));
     const removed = removedRangesOf(state, config);
-    const { deletion, dependencies, derivedItems, copies, found } = await this.history.at(
+    const { deletion, dependencies, derivedItems, copies, textCopies } = await this.history.at(
       checkedIndex,
       deadline,
       async (transaction) => ({
@@ -76,7 +78,7 @@ export class ErasuresService {
         derivedItems: await findDerivedItems(transaction, config, versions, environmentIds),
         copies: await findCopies(transaction, config, versions, projectIds),
         // A separate search, because the erasure does not clear the items that only `find` matches.
-        found: find === undefined ? undefined : await findCopies(transaction, config, versions, projectIds, find),
+        textCopies: find === undefined ? undefined : await findCopies(transaction, config, versions, projectIds, find),
       }),
     );
     if (deletion) reject('revision-not-found', `Version ${deletion.version} is a deletion and has no content.`);
@@ -84,7 +86,7 @@ export class ErasuresService {
     const itemIndexes = [...new Set([...derivedItems, ...matchingItems])].filter(
       (index) => index <= checkedIndex && !itemsInUse.has(index),
     );
-    const reported = found ?? copies;
+    const reported = textCopies ?? copies;
     const clearedProjectIds = [projectId, ...environmentIds];
     const items = reported.items.filter(
       (item) => !clearedProjectIds.includes(item.projectId) || !itemIndexes.includes(item.index),
@@ -96,7 +98,8 @@ export class ErasuresService {
         versions: [...new Set(versions)].sort((a, b) => a - b),
         remainingCopies: this.#describeCopies(key, projectIds, { ...reported, items }),
         isSearchComplete:
-          found?.isComplete ?? (copies.isComplete && !versions.some((version) => includesVersion(removed, version))),
+          textCopies?.isComplete ??
+          (copies.isComplete && !versions.some((version) => includesVersion(removed, version))),
       },
     };
   }
@@ -105,7 +108,8 @@ export class ErasuresService {
     const { state } = this.consensus;
     const describe = ({ projectId, match }: Copy) => {
       const { projectName = null, environment = null } = findProjectLabel(state, projectId) ?? {};
-      return { projectId, projectName, environment, match };
+      const defaults = { version: null, isCurrent: false, requestId: null, returnsOnExpiry: false };
+      return { projectId, projectName, environment, match, ...defaults };
     };
     const expiries = projectIds
       .flatMap((projectId) => [...state.withDeleted(temporaryValues).list('byConfig', [projectId, key])])
@@ -121,13 +125,9 @@ export class ErasuresService {
           ...describe(copy),
           version: copy.version,
           isCurrent: state.withDeleted(configs).get(copy.projectId, key)?.version === copy.version,
-          requestId: null,
-          returnsOnExpiry: false,
         })),
       ...Array.from(requests.values(), (copy) => ({
         ...describe(copy),
-        version: null,
-        isCurrent: false,
         requestId: copy.requestId,
         returnsOnExpiry: expiries.some(
           ({ projectId, requestId }) => projectId === copy.projectId && requestId === copy.requestId,
@@ -135,11 +135,8 @@ export class ErasuresService {
       })),
       ...copies.comments.map((copy) => ({
         ...describe({ projectId: copy.projectId, match: 'value' }),
-        version: null,
-        isCurrent: false,
         requestId: copy.requestId,
         commentId: copy.commentId,
-        returnsOnExpiry: false,
       })),
     ];
   }

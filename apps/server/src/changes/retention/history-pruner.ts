@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { setImmediate } from 'node:timers/promises';
+import type { ConfigName } from '../../common/config-name';
 import { Deadline } from '../../common/deadline';
 import { configs, configTombstones } from '../../content/configs/tables/configs.table';
 import { removedRangesOf } from '../../content/configs/removed-versions.rules';
@@ -12,7 +13,7 @@ import type { LeaderTask } from '../../storage/consensus/leader-tasks';
 import { lastPrunableVersion, pruneVersions } from './commands/prune-versions.command';
 import type { PruneVersions } from './commands/prune-versions.command';
 import { activeRequestsOf, dependenciesInState } from './retention.rules';
-import type { ConfigName, Dependency } from './retention.rules';
+import type { Dependency } from './retention.rules';
 import { retentionPolicies } from './retention.table';
 import { searchDependencies } from './version-dependencies';
 import { firstGap, toRanges } from './version-ranges';
@@ -34,15 +35,15 @@ const dueKeysSql = `SELECT candidate.key FROM unnest($2::text[], $3::integer[]) 
   WHERE (SELECT created_at FROM config_revisions
     WHERE project_id = $1 AND key = candidate.key AND version = candidate.version + 1) <= $4`;
 
-/** Selects the last version of the next piece. A version's age counts from when the next one replaced it. */
-const pieceEndSql = `SELECT max(version) AS last FROM (
+/** Selects the last version of the next batch. A version's age counts from when the next one replaced it. */
+const batchEndSql = `SELECT max(version) AS last FROM (
     SELECT version, lead(created_at) OVER ordered AS replaced_at,
       sum(octet_length(content)) OVER (ordered ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
     FROM config_revisions WHERE project_id = $1 AND key = $2 AND version BETWEEN $3 AND $4::integer + 1
     WINDOW ordered AS (ORDER BY version)
   ) AS revision WHERE replaced_at <= $5 AND coalesce(bytes_before, 0) < ${maxBytes}`;
 
-/** The prefixes and the order match the index `request_items_unpruned`, without which each piece would scan the table. */
+/** The prefixes and the order match the index `request_items_unpruned`, without which each batch would scan the table. */
 const itemsSql = `SELECT index FROM request_items
   WHERE left(project_id, 100) = left($1, 100) AND left(key, 200) = left($2, 200)
     AND project_id = $1 AND key = $2 AND expected_version <= $3 AND content_removed IS NULL
@@ -91,21 +92,23 @@ export class HistoryPruner implements LeaderTask, OnModuleInit {
     for (const pass = this.#steps(); !(await pass.next()).done;);
   }
 
+  /** Runs one pass over all projects. Each `yield` is a point at which `perform` may pause it. */
   async *#steps(): AsyncGenerator<void, void> {
     for (const { projectId } of [...this.consensus.state.of(retentionPolicies).all()])
-      for (const table of ['current', 'deleted'] as const)
-        for (
-          let keys = this.#nextKeys(table, projectId);
-          keys.length > 0;
-          keys = this.#nextKeys(table, projectId, keys.at(-1))
-        ) {
-          for (const key of await this.#findDueKeys(projectId, keys)) {
-            while (await this.#prunePiece({ projectId, key })) yield;
-            yield;
-          }
-          await setImmediate();
-          yield;
-        }
+      for (const table of ['current', 'deleted'] as const) yield* this.#pruneTable(table, projectId);
+  }
+
+  async *#pruneTable(table: 'current' | 'deleted', projectId: string): AsyncGenerator<void, void> {
+    let keys = this.#nextKeys(table, projectId);
+    while (keys.length > 0) {
+      for (const key of await this.#findDueKeys(projectId, keys)) {
+        while (await this.#pruneBatch({ projectId, key })) yield;
+        yield;
+      }
+      await setImmediate();
+      yield;
+      keys = this.#nextKeys(table, projectId, keys.at(-1));
+    }
   }
 
   #nextKeys(table: 'current' | 'deleted', projectId: string, after?: string): readonly string[] {
@@ -116,7 +119,7 @@ export class HistoryPruner implements LeaderTask, OnModuleInit {
     return keys;
   }
 
-  /** Most configs have nothing to prune, which the state shows, or else one query for all of them. */
+  /** Returns the keys that have a version to prune. The state rules out most keys, and one query checks the rest. */
   async #findDueKeys(projectId: string, keys: readonly string[]): Promise<readonly string[]> {
     const { state, now, appliedIndex } = this.consensus;
     const policy = state.of(retentionPolicies).get(projectId);
@@ -138,13 +141,13 @@ export class HistoryPruner implements LeaderTask, OnModuleInit {
     return rows.map(({ key }) => key);
   }
 
-  /** Returns whether it pruned anything. It waits until the previous piece is in the database, which paces the pass. */
-  async #prunePiece(config: ConfigName): Promise<boolean> {
-    const piece = await this.#findPiece(config);
-    return piece !== undefined && (await this.consensus.executeAsSystem(pruneVersions, piece)).result.isPruned;
+  /** Returns whether it pruned anything. It waits until the previous batch is in the database, which paces the pass. */
+  async #pruneBatch(config: ConfigName): Promise<boolean> {
+    const batch = await this.#findBatch(config);
+    return batch !== undefined && (await this.consensus.executeAsSystem(pruneVersions, batch)).result.isPruned;
   }
 
-  async #findPiece(config: ConfigName): Promise<PruneVersions | undefined> {
+  async #findBatch(config: ConfigName): Promise<PruneVersions | undefined> {
     const { projectId, key } = config;
     const { state, now, appliedIndex: checkedIndex } = this.consensus;
     const policy = state.of(retentionPolicies).get(projectId);
@@ -158,22 +161,14 @@ export class HistoryPruner implements LeaderTask, OnModuleInit {
         transaction.query<Row[]>(sql, [projectId, key, ...values]);
       const range = firstPrunableRange(removed, await findDependencies(transaction), limit);
       if (!range) return undefined;
-      const [first, cutoff] = [range[0], new Date(now - policy.days * dayMs)];
-      const [end] = await query<{ last: number | null }>(
-        pieceEndSql,
-        first,
-        Math.min(range[1], first + maxVersions - 1),
-        cutoff,
-      );
+      const [first] = range;
+      const maxLast = Math.min(range[1], first + maxVersions - 1);
+      const cutoff = new Date(now - policy.days * dayMs);
+      const [end] = await query<{ last: number | null }>(batchEndSql, first, maxLast, cutoff);
       if (!end?.last) return undefined;
       const items = await query<{ index: string }>(itemsSql, end.last, checkedIndex, itemsInUse);
-      return {
-        projectId,
-        key,
-        range: [first, end.last],
-        itemIndexes: items.map(({ index }) => Number(index)),
-        checkedIndex,
-      };
+      const itemIndexes = items.map(({ index }) => Number(index));
+      return { projectId, key, range: [first, end.last], itemIndexes, checkedIndex };
     });
   }
 }

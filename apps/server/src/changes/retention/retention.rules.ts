@@ -1,3 +1,6 @@
+// The content of an old version is "pruned" by a retention policy or "erased" by an admin, unless something depends on
+// it.
+import type { ConfigName } from '../../common/config-name';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
 import {
   changeRequestProjects,
@@ -19,11 +22,6 @@ import { contentRemovals } from './retention.table';
 import { mergeRanges } from './version-ranges';
 
 export const historyRetention = { since: 4 } as const satisfies VersionChain;
-
-export interface ConfigName {
-  readonly projectId: string;
-  readonly key: string;
-}
 
 /** A reason to keep the content of a version. */
 export interface Dependency {
@@ -83,7 +81,7 @@ export function undoWindowOf(
   return { version, until: undoable.until };
 }
 
-/** Lists the dependencies that the state shows. `VersionDependencies` adds those that only the history shows. */
+/** Lists the dependencies that the state shows. `searchDependencies` adds those that only the history shows. */
 export function dependenciesInState(state: StateView, config: ConfigName, at: string): readonly Dependency[] {
   const { projectId, key } = config;
   const found: Dependency[] = [];
@@ -131,6 +129,7 @@ export function removeContents(
   const merged = mergeRanges([...removedRangesOf(state, { projectId, key }), ...ranges]);
   state.of(removedVersions).put({ projectId, key, ranges: JSON.stringify(merged), modIndex: index });
   for (const [position, [firstVersion, lastVersion]] of ranges.entries()) {
+    // The change request items need clearing only once, so only the first row lists them.
     const items = position === 0 ? itemIndexes : [];
     // An environment prunes its change requests by its own policy.
     const environmentIds = reason === 'erased' && items.length > 0 ? environmentIdsOf(state, projectId) : [];

@@ -33,8 +33,10 @@ const indexOfVersion = (version: string): string =>
  *
  * - The hash of a closed change request is unsalted, so it could confirm a guess.
  * - The reason for an automatic halt quotes an instance's error, which can quote the config.
- * - A takeover is used only to undo its write. Temporary changes pass original values on to each other, so an erased
- *   value can be in any later takeover.
+ * - A takeover records the temporary values that a write replaced. Temporary changes pass original values on to each
+ *   other, so an erased value can be in any later takeover.
+ *
+ * $1 project, $2 key, $3 and $4 first and last version, $5 reason, $6 item indexes, $7 log index, $8 environments.
  */
 const redactionSql = `WITH revisions AS (
     UPDATE config_revisions SET content = NULL, content_removed = $5::text

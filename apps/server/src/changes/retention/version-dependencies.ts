@@ -1,4 +1,5 @@
 import type { EntityManager } from 'typeorm';
+import type { ConfigName } from '../../common/config-name';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
 import { temporaryChanges } from '../../content/write-gate/tables/change-request.table';
 import type { StateView } from '../../storage/consensus/state/state';
@@ -11,11 +12,11 @@ import {
   undoDependency,
   undoWindowOf,
 } from './retention.rules';
-import type { ConfigName, Dependency } from './retention.rules';
+import type { Dependency } from './retention.rules';
 
 /**
- * Selects the versions of a config that change requests need. $3 lists the project and its environments, whose items
- * and revisions refer to the project's versions as their base.
+ * Selects the versions of a config ($1, $2) that change requests ($4 to $8) need. $3 lists the project and its
+ * environments, which refer to the project's versions as their base. A change request needs:
  *
  * - Until it is published: the versions that an item replaces, restores or promotes. A schedule is also checked against
  *   the emergency writes since, and an undo is planned again from the versions around the change that it reverses.
@@ -103,9 +104,9 @@ export function searchDependencies(
     for (const { id, isBase, version } of rows) {
       const request = requestsById.get(id);
       if (!request || version === null) continue;
-      // An expiry needs these versions only while it still owns values, which the state shows.
-      const isDecidedByState = request.state === 'published' && request.emergency === null && id !== wholeConfigOwner;
-      if (isBase || !isDecidedByState) found.push(requestDependency(state, request, version));
+      // `dependenciesInState` covers a temporary change more precisely: only while it has values to restore.
+      const isCoveredByState = request.state === 'published' && request.emergency === null && id !== wholeConfigOwner;
+      if (isBase || !isCoveredByState) found.push(requestDependency(state, request, version));
     }
     return found;
   };

@@ -16,6 +16,9 @@ export function mergeRanges(ranges: readonly VersionRange[]): readonly VersionRa
 
 /** Returns the first run of versions from 1 to `limit` that is in none of the ranges. */
 export function firstGap(ranges: readonly VersionRange[], limit: number): VersionRange | undefined {
-  const [[, end] = [0, 0], next] = mergeRanges([[0, 0], ...ranges]);
-  return end < limit ? [end + 1, Math.min(limit, (next?.[0] ?? Infinity) - 1)] : undefined;
+  // The added version 0 joins any range that starts at 1, so the gap always follows the first range.
+  const [leading, next] = mergeRanges([[0, 0], ...ranges]);
+  const first = (leading?.[1] ?? 0) + 1;
+  const last = next ? Math.min(limit, next[0] - 1) : limit;
+  return first <= limit ? [first, last] : undefined;
 }

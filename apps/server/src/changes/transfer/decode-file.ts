@@ -46,6 +46,7 @@ function rejectEncoding(encoding: string, bytes: Buffer, line: number): never {
       'malformed-file',
       `The file starts as ${encoding.toUpperCase()} but has invalid bytes after line ${line}. Save it as UTF-8.`,
     );
+  // Skip the continuation bytes of a character that began in an earlier chunk.
   const start = bytes.findIndex((byte) => (byte & 0xc0) !== 0x80);
   return reject('malformed-file', describeNotUtf8(bytes.subarray(Math.max(0, start)), line));
 }

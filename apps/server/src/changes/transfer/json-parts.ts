@@ -135,22 +135,22 @@ interface ValueScan {
   depth: number;
 }
 
-const whiteSpace = new Set([0x20, 0x0a, 0x0d, 0x09]);
+const whiteSpace = new Set([' ', '\n', '\r', '\t']);
 
 /** Advances to just after the value. Returns false if the buffered text ends first. */
 function scanToEnd(text: string, scan: ValueScan): boolean {
   for (; scan.at < text.length; scan.at++) {
-    const char = text.charCodeAt(scan.at);
-    const isClosing = char === 0x7d || char === 0x5d;
-    if (char === 0x22) {
+    const char = text.charAt(scan.at);
+    const isClosing = char === '}' || char === ']';
+    if (char === '"') {
       const end = endOfString(text, scan.at);
       // The string will be scanned again when more text has arrived.
       if (end >= text.length) return false;
       scan.at = end;
-    } else if (char === 0x7b || char === 0x5b) scan.depth += 1;
-    else if (scan.depth === 0 && (isClosing || char === 0x2c || whiteSpace.has(char))) return true;
+    } else if (char === '{' || char === '[') scan.depth += 1;
+    else if (scan.depth === 0 && (isClosing || char === ',' || whiteSpace.has(char))) return true;
     else if (isClosing) scan.depth -= 1;
-    if (scan.depth === 0 && (isClosing || char === 0x22)) {
+    if (scan.depth === 0 && (isClosing || char === '"')) {
       scan.at += 1;
       return true;
     }

@@ -142,7 +142,7 @@ export class ProjectImport {
       ...intent,
       items: plan,
       pointerOf: ({ key }) => pointerOf(['configs', key]),
-      attempt: (item) => this.#simulateWithNewSchema(item, byName, intent, context),
+      simulate: (item) => this.#simulateWithNewSchema(item, byName, intent, context),
       prepare: () => this.missingSchemas.create(missing, projectId, intent.note, context),
     };
     const names = [...byName.keys()];

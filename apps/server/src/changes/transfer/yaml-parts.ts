@@ -113,7 +113,8 @@ async function* mappingsOf(lines: AsyncIterable<string>, file: { lines: number }
   let section: string | null = null;
   let isDocumentEnded = false;
   /** The indentation of the top-level fields and of the current section's entries. */
-  let [topLevelIndent, entryIndent] = [undefined as number | undefined, undefined as number | undefined];
+  let topLevelIndent: number | undefined;
+  let entryIndent: number | undefined;
   for await (const text of lines) {
     const line = ++file.lines;
     const indent = text.search(/[^ ]/);
@@ -127,18 +128,16 @@ async function* mappingsOf(lines: AsyncIterable<string>, file: { lines: number }
       continue;
     }
     if (!isBlank && isDocumentEnded) rejectYaml(multipleDocumentsMessage, line);
-    if (!isBlank && (topLevelIndent === undefined || (indent <= topLevelIndent && !continuationLine.test(trimmed)))) {
+    const startsEntryAt = (level: number | undefined): boolean =>
+      !isBlank && (level === undefined || (indent <= level && !continuationLine.test(trimmed)));
+    if (startsEntryAt(topLevelIndent)) {
       if (/^ *\t/.test(text)) rejectYaml('YAML must be indented with spaces, but found a tab', line);
       if (mapping) yield mapping;
       topLevelIndent ??= indent;
       entryIndent = undefined;
       section = sectionHeader.exec(trimmed)?.[2] ?? null;
       mapping = section === null ? { section, line, text: '' } : undefined;
-    } else if (
-      !isBlank &&
-      section !== null &&
-      (entryIndent === undefined || (indent <= entryIndent && !continuationLine.test(trimmed)))
-    ) {
+    } else if (section !== null && startsEntryAt(entryIndent)) {
       if (mapping) yield mapping;
       entryIndent ??= indent;
       mapping = { section, line, text: '' };

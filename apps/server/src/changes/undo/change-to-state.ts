@@ -1,6 +1,6 @@
 import type { ConfigState } from '@config-guardian/values';
 import { JsonText } from '@config-guardian/values';
-import type { ConfigName } from '../../content/configs/change-validator';
+import type { ConfigName } from '../../common/config-name';
 import { baseVersionOf } from '../../content/configs/config-base.rules';
 import { configs } from '../../content/configs/tables/configs.table';
 import type { StateView } from '../../storage/consensus/state/state';

@@ -12,6 +12,7 @@ import type { PartlyUndoneDto } from '../changesets/changesets.dto';
 import type { DryRunItem } from '../changesets/dry-run-item';
 import { UndoPlans } from './undo-plans';
 import { Rejected } from '../../common/problems/rejected';
+import { isSameConfig } from '../../common/config-name';
 
 /** Selects the approved changeset that created a config version. */
 const approvedChangesetSql = `SELECT c.id FROM config_revisions r JOIN changesets c ON c.index = r.mod_index
@@ -64,9 +65,8 @@ export class PartialUndos {
   ): Promise<PartlyUndoneDto | undefined> {
     const { index, title, items } = await this.changesets.findUnfiltered(changesetId, context.deadline);
     const others = items.filter(
-      ({ projectId, key }) =>
-        this.consensus.state.of(projects).get(projectId) &&
-        !written.some((item) => item.projectId === projectId && item.key === key),
+      (item) =>
+        this.consensus.state.of(projects).get(item.projectId) && !written.some((other) => isSameConfig(other, item)),
     );
     const remainingConfigs = await this.plans.plan({ index, changesetId, items: others }, context).then(
       (plan) => plan.items.length,

@@ -66,15 +66,15 @@ export class RestorationsService {
       );
     const range = { projectId, after: pointInTime.index };
     const changedSecretsIn = await findChangedSecrets(this.consensus, this.history, range, context.deadline);
-    const names = new Set<string>();
+    const changedSecrets = new Set<string>();
     const onPastContent = (content: string | null): void => {
-      for (const name of changedSecretsIn(content)) names.add(name);
+      for (const name of changedSecretsIn(content)) changedSecrets.add(name);
     };
     const changes = this.#generateChanges(project, listKeys(), new Set(skippedKeys), onPastContent, context);
     const proposal = await this.proposals.propose(changes, context);
     return {
       ...proposal,
-      ...(names.size > 0 && { changedSecrets: [...names].sort() }),
+      ...(changedSecrets.size > 0 && { changedSecrets: [...changedSecrets].sort() }),
       ...(skippedKeys.length > 0 && { skippedKeys }),
     };
   }
@@ -95,10 +95,8 @@ export class RestorationsService {
     );
     if (errors.length > 0) reject('config-not-found', { errors });
     return keys.map((key) => {
-      const [config, tombstone] = [
-        state.of(configs).get(projectId, key),
-        state.of(configTombstones).get(projectId, key),
-      ];
+      const config = state.of(configs).get(projectId, key);
+      const tombstone = state.of(configTombstones).get(projectId, key);
       return { key, past: classifyKeyAt(pointInTime, config, tombstone) };
     });
   }
@@ -115,13 +113,14 @@ export class RestorationsService {
       const current = listKeysAt(state, { projectId: project.projectId }, range);
       const keys = take(joinByKey(listKeysAt(state, project, range), current), keysPerBatch);
       const changed = keys.map(([past, present]) => ({ key: (past ?? present)?.key ?? '', past }));
+      // A past key that refers to the current `config` row has not changed since.
       yield changed.filter(({ past }) => !past || !('config' in past));
       if (keys.length < keysPerBatch) return;
       after = changed.at(-1)?.key;
     }
   }
 
-  /** Checks all keys, not only those of the first changeset, so that a large rollback does not stop halfway. */
+  /** Finds all keys whose past content was pruned or erased, so that a large rollback does not stop halfway. */
   async #findRemoved(
     project: ProjectAtTime,
     changedKeyBatches: Iterable<readonly ChangedKey[]>,
@@ -149,11 +148,9 @@ export class RestorationsService {
     const { projectId } = project;
     for (const changedKeys of changedKeyBatches) {
       const keys = changedKeys.filter(({ key }) => !skippedKeys.has(key));
-      const pastConfigsByKey = await this.historicalConfigs.find(
-        project,
-        keys.flatMap(({ past }) => past ?? []),
-        context,
-      );
+      const pastKeys = keys.flatMap(({ past }) => past ?? []);
+      const pastConfigsByKey = await this.historicalConfigs.find(project, pastKeys, context);
+      // A config that did not exist then is deleted, and also returns to the base version that its key had.
       const promotedSince = keys
         .map(({ key }) => key)
         .filter(

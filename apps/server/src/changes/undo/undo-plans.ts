@@ -13,7 +13,7 @@ import { valueChanges } from '../../content/write-gate/temporary-values.rules';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { TimeSlicer } from '../../common/time-slicer';
-import type { ConfigName } from '../../content/configs/change-validator';
+import type { ConfigName } from '../../common/config-name';
 import { ConfigRevisionEntity } from '../../content/configs/tables/config-revision.entity';
 import { ConfigVersions } from '../../content/configs/history/config-versions';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -31,6 +31,7 @@ import { isUnchangedSince } from '../changesets/changeset.rules';
 import { tryEach } from '../changesets/item-errors';
 import { projectsVisibleTo } from '../changesets/visible-projects';
 import { requireNotRemoved } from '../../content/configs/removed-versions.rules';
+import { isSameConfig } from '../../common/config-name';
 
 /** A past change with its revisions. */
 export interface PastChange extends Omit<UndoneChange, 'isComplete'> {
@@ -42,6 +43,7 @@ export interface PastChange extends Omit<UndoneChange, 'isComplete'> {
 export interface UndoPlan {
   readonly undo: UndoneChange;
   readonly items: readonly ChangeInput[];
+  /** The values that are not undone, because they were changed again later. */
   readonly leftAlone: readonly (ConfigName & LeftAlone)[];
   /** The configs that were promoted again after the undone promotion, so that the restored values become overrides. */
   readonly newOverrides: readonly ConfigName[];
@@ -67,9 +69,20 @@ interface ChangeRow {
   readonly version: number | null;
 }
 
+interface ItemPlan {
+  readonly change: ChangeInput;
+  readonly hasEffect: boolean;
+  readonly leftAlone: readonly LeftAlone[];
+  readonly createsOverrides: boolean;
+}
+
 type TimedContext = Pick<RequestContext, 'deadline'>;
 
-/** Loads what the undo planner needs, and turns its results into items. */
+/**
+ * Plans the changeset items that reverse a change. An undo keeps values that were written later, a revert fails if
+ * there are any, and an expiry restores the values of a temporary change. This class loads the history, and the pure
+ * functions `planUndo` and `planExpiry` compute the contents.
+ */
 @Injectable()
 export class UndoPlans {
   constructor(
@@ -95,13 +108,13 @@ export class UndoPlans {
   }
 
   /**
-   * Plans the undo of a change. Values that were written later stay as they are. With `required`, other configs may have
-   * lost their old contents, and the change is then assumed to remain in them.
+   * Plans the undo of a change. Rejects if the old content of a config was pruned or erased, unless `requiredConfigs`
+   * is given and does not list that config. The undo then skips it, and is incomplete.
    */
   async plan(
     { items: changed, hasDeletedProject, ...change }: PastChange,
     context: TimedContext,
-    required?: readonly ConfigName[],
+    requiredConfigs?: readonly ConfigName[],
   ): Promise<UndoPlan> {
     const takeovers = await this.#loadTakeovers(change.index, context);
     const items: ChangeInput[] = [];
@@ -111,17 +124,17 @@ export class UndoPlans {
     const slicer = new TimeSlicer();
     for (const item of changed) {
       if (item.version === item.previousVersion) continue;
+      const config = { projectId: item.projectId, key: item.key };
       try {
-        const planned = await this.#planItem(change, item, currentStateOf(this.consensus.state, item), takeovers);
-        if (planned.isNeeded) items.push(planned.change);
-        if (planned.createsOverrides) newOverrides.push({ projectId: item.projectId, key: item.key });
-        for (const part of planned.leftAlone) leftAlone.push({ projectId: item.projectId, key: item.key, ...part });
+        const itemPlan = await this.#planItem(change, item, currentStateOf(this.consensus.state, item), takeovers);
+        if (itemPlan.hasEffect) items.push(itemPlan.change);
+        if (itemPlan.createsOverrides) newOverrides.push(config);
+        for (const value of itemPlan.leftAlone) leftAlone.push({ ...config, ...value });
       } catch (error) {
-        const isRequired =
-          required?.some(({ projectId, key }) => projectId === item.projectId && key === item.key) ?? true;
         if (!(error instanceof Rejected) || error.code !== 'version-gone') throw error;
-        if (isRequired)
-          throw changed.every(({ projectId }) => projectId === item.projectId) ? error : this.#nameProject(error, item);
+        const isRequired = !requiredConfigs || requiredConfigs.some((other) => isSameConfig(other, item));
+        const spansProjects = changed.some(({ projectId }) => projectId !== item.projectId);
+        if (isRequired) throw spansProjects ? this.#addProjectName(error, item) : error;
         isPartial = true;
       }
       await slicer.next();
@@ -130,7 +143,7 @@ export class UndoPlans {
   }
 
   /** Environments share their keys, so a key and a version do not tell which of them blocks the undo. */
-  #nameProject({ detail: { detail } }: Rejected, { projectId }: ConfigName): Rejected {
+  #addProjectName({ detail: { detail } }: Rejected, { projectId }: ConfigName): Rejected {
     const { state } = this.consensus;
     const name = environmentOf(state, projectId)?.name ?? state.of(projects).get(projectId)?.name;
     return new Rejected('version-gone', {
@@ -145,26 +158,11 @@ export class UndoPlans {
     const skipped: ChangeInput[] = [];
     const slicer = new TimeSlicer();
     for (const item of changed) {
-      const { projectId, key, operation, version, previousVersion, before } = item;
-      const { change: inverse } = await this.#planItem(change, item, { ...stateAfter(item), version }, takeovers);
-      const staysDeleted =
-        operation === 'delete' &&
-        inverse.operation === 'delete' &&
-        isUnchangedSince(this.consensus.state, item, version);
-      const isRollback =
-        operation === 'rollback' && 'content' in inverse && jsonText(inverse.content) === before?.content;
-      (staysDeleted ? skipped : items).push(
-        isRollback && previousVersion !== null
-          ? {
-              projectId,
-              key,
-              operation,
-              targetVersion: previousVersion,
-              expectedVersion: version,
-              planned: inverse.planned,
-            }
-          : inverse,
-      );
+      const { version } = item;
+      const { change: revert } = await this.#planItem(change, item, { ...stateAfter(item), version }, takeovers);
+      const staysDeleted = item.operation === 'delete' && revert.operation === 'delete';
+      if (staysDeleted && isUnchangedSince(this.consensus.state, item, version)) skipped.push(revert);
+      else items.push(asRollback(item, revert) ?? revert);
       await slicer.next();
     }
     return { undo: { ...change, isComplete: true }, items, skipped };
@@ -183,22 +181,17 @@ export class UndoPlans {
     const plan = await this.plan(await this.load(reference, context), context, items);
     const verified: ChangeInput[] = [];
     tryEach(items, (item) => {
-      const planned = plan.items.find(({ projectId, key }) => projectId === item.projectId && key === item.key);
-      if (!planned || !this.#isSameChange(item, planned))
+      const expected = plan.items.find((other) => isSameConfig(other, item));
+      if (!expected || !this.#isSameChange(item, expected))
         return reject(
           'version-conflict',
           `${item.key} is not what undoing this change requires now. Preview the undo again, and send its items unchanged.`,
         );
-      verified.push({
-        ...item,
-        expectedVersion: item.expectedVersion ?? planned.expectedVersion ?? 0,
-        planned: planned.planned,
-      });
+      const expectedVersion = item.expectedVersion ?? expected.expectedVersion ?? 0;
+      verified.push({ ...item, expectedVersion, planned: expected.planned });
     });
-    return {
-      undo: { ...plan.undo, isComplete: plan.undo.isComplete && items.length === plan.items.length },
-      items: verified,
-    };
+    const isComplete = plan.undo.isComplete && items.length === plan.items.length;
+    return { undo: { ...plan.undo, isComplete }, items: verified };
   }
 
   /**
@@ -211,10 +204,8 @@ export class UndoPlans {
   ): Promise<{ readonly change: ChangeInput; readonly valueCount: number }> {
     const { state } = this.consensus;
     const current = currentStateOf(state, owned);
-    const base =
-      current.baseVersion === owned.promotedVersion
-        ? undefined
-        : await this.#loadBase(owned, owned.baseVersion, current);
+    const undoesPromotion = current.baseVersion === owned.promotedVersion;
+    const base = undoesPromotion ? undefined : await this.#loadPromotedBase(owned, owned.baseVersion, current);
     const { target, valueCount } = await contentJobs.planExpiry({ owned, current, base, only });
     const planned = {
       releases: owned.requestId,
@@ -228,62 +219,72 @@ export class UndoPlans {
     item: ItemWithRevisions,
     current: VersionedConfigState,
     allTakeovers: readonly TakeoverEntity[],
-  ) {
-    const { state, now } = this.consensus;
+  ): Promise<ItemPlan> {
+    const { state } = this.consensus;
     const { projectId, key } = item;
     requireNotRemoved(item.before);
     requireNotRemoved(item.after);
     const { content = null, schemaId = null } = item.before ?? {};
-    const [before, after] = [{ content, schemaId, baseVersion: item.baseBefore }, stateAfter(item)];
-    const takeovers = allTakeovers.filter((row) => row.projectId === projectId && row.key === key);
-    if (takeovers.some(({ contentRemoved }) => contentRemoved))
-      reject('version-gone', `This change replaced a temporary value of ${key}, whose original was pruned or erased.`);
-    const isRunning = ({ requestId }: TakeoverEntity): boolean =>
-      Date.parse(state.of(changeRequests).get(requestId)?.until ?? '') > now;
-    const running = takeovers
-      .filter(isRunning)
-      .map(({ requestId, inverse, schemaId, baseVersion, promotedVersion }) => ({
-        taken: { requestId, inverse, schemaId, baseVersion, promotedVersion },
-        owned: state.of(temporaryValues).get(projectId, key, requestId),
-      }));
-    const overdue = takeovers.filter((row) => !isRunning(row));
+    const before = { content, schemaId, baseVersion: item.baseBefore };
+    const after = stateAfter(item);
+    const takeovers = this.#groupTakeovers(allTakeovers.filter((row) => isSameConfig(row, item)));
+    // If the change is itself temporary, it owns some values or, before cluster version 4, the whole config.
     const ownsValues = changesetId !== null && state.of(temporaryValues).get(projectId, key, changesetId) !== undefined;
-    const holdsConfig =
+    const ownsConfig =
       changesetId !== null && state.of(temporaryChanges).get(projectId, key)?.requestId === changesetId;
     const isExactUndo = isUnchangedSince(state, item, item.version);
-    // Undoing a promotion brings back the old base's values on purpose.
-    const base =
-      before.baseVersion === after.baseVersion ? await this.#loadBase(item, before.baseVersion, current) : undefined;
-    const { target, leftAlone, restores } = await contentJobs.planUndo({
-      before,
-      after,
-      current,
-      base,
-      overdue,
-      running,
-    });
+    const undoesPromotion = before.baseVersion !== after.baseVersion;
+    const base = undoesPromotion ? undefined : await this.#loadPromotedBase(item, before.baseVersion, current);
+    const input = { before, after, current, base, ...takeovers };
+    const { target, leftAlone, restores } = await contentJobs.planUndo(input);
+
     const releasesValues = ownsValues && leftAlone.length === 0;
     const planned = {
       undoneVersion: item.version,
       ...(isExactUndo && { isExactUndo }),
-      ...((releasesValues || holdsConfig) && { releases: changesetId }),
+      ...((releasesValues || ownsConfig) && { releases: changesetId }),
       ...(restores.length > 0 && { restores }),
     };
-    const isNeeded =
-      !isSameState(current, target) ||
-      (target.content !== null && releasesValues) ||
-      (target.content !== null && restores.length > 0);
-    const createsOverrides =
-      before.baseVersion !== after.baseVersion &&
-      target.baseVersion !== before.baseVersion &&
-      target.baseVersion !== null &&
-      target.content !== null &&
-      target.content !== current.content;
-    return { change: { ...changeToState(item, current, target), planned }, isNeeded, leftAlone, createsOverrides };
+    const changesExpiries = target.content !== null && (releasesValues || restores.length > 0);
+    const changesContent = target.content !== null && target.content !== current.content;
+    const keepsNewerBase = target.baseVersion !== null && target.baseVersion !== before.baseVersion;
+    return {
+      change: { ...changeToState(item, current, target), planned },
+      hasEffect: !isSameState(current, target) || changesExpiries,
+      leftAlone,
+      createsOverrides: undoesPromotion && keepsNewerBase && changesContent,
+    };
   }
 
-  /** Returns undefined unless the config's base version has changed from `oldVersion`. */
-  async #loadBase(
+  /**
+   * A takeover records that the change overwrote a temporary value. If that temporary change is still `running`, the
+   * undo restores the value with its expiry. If it is `overdue`, the undo restores the original value instead.
+   */
+  #groupTakeovers(takeovers: readonly TakeoverEntity[]) {
+    const { state, now } = this.consensus;
+    const running = [];
+    const overdue: TakeoverEntity[] = [];
+    for (const takeover of takeovers) {
+      const { projectId, key, requestId, inverse, schemaId, baseVersion, promotedVersion } = takeover;
+      if (takeover.contentRemoved)
+        reject(
+          'version-gone',
+          `This change replaced a temporary value of ${key}, whose original was pruned or erased.`,
+        );
+      const until = state.of(changeRequests).get(requestId)?.until;
+      const taken = { requestId, inverse, schemaId, baseVersion, promotedVersion };
+      const owned = state.of(temporaryValues).get(projectId, key, requestId);
+      if (until && Date.parse(until) > now) running.push({ taken, owned });
+      else overdue.push(takeover);
+    }
+    return { running, overdue };
+  }
+
+  /**
+   * If the config was promoted since `oldVersion`, loads the base project's old and current content, so that restored
+   * values follow that promotion instead of becoming overrides.
+   */
+  async #loadPromotedBase(
     { projectId, key }: ConfigName,
     oldVersion: number | null,
     { baseVersion }: ConfigState,
@@ -319,10 +320,8 @@ export class UndoPlans {
     const { index, items, isPartial } = await this.changesets.find(id, context);
     const exists = ({ projectId }: ConfigName): boolean => state.of(projects).get(projectId) !== undefined;
     const existing = items.filter(exists);
-    if (
-      isPartial &&
-      (await this.changesets.findUnfiltered(id, context.deadline)).items.filter(exists).length > existing.length
-    )
+    const allItems = isPartial ? (await this.changesets.findUnfiltered(id, context.deadline)).items : items;
+    if (allItems.filter(exists).length > existing.length)
       reject('forbidden', 'This change also affects projects that you do not have access to.');
     return { index, changesetId: id, items: existing, hasDeletedProject: isPartial || existing.length < items.length };
   }
@@ -344,6 +343,14 @@ export class UndoPlans {
     const { operation } = after;
     return { projectId, key, operation, version, previousVersion: before?.version ?? null, before, after, baseBefore };
   }
+}
+
+/** The revert of a rollback is a rollback too, if it restores exactly the previous content. */
+function asRollback(item: ItemWithRevisions, revert: ChangeInput): ChangeInput | undefined {
+  const { projectId, key, operation, version: expectedVersion, previousVersion: targetVersion } = item;
+  if (operation !== 'rollback' || targetVersion === null) return undefined;
+  if (!('content' in revert) || jsonText(revert.content) !== item.before?.content) return undefined;
+  return { projectId, key, operation, targetVersion, expectedVersion, planned: revert.planned };
 }
 
 function stateAfter({ after }: ItemWithRevisions): ConfigState {

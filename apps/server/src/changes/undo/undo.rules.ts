@@ -28,6 +28,7 @@ export function describeUndo(
     const [version, before] = [lastVersionOf(state, { projectId, key }) + 1, state.of(configs).get(projectId, key)];
     const write = { projectId, key, version, before, isExactUndo: true };
     const decision = decideWrite(state, write, { ...caller, atMs: Date.parse(now), isUndo: true });
+    // The undo window covers only the last change, so it does not apply if any config has changed since.
     return decision instanceof Rejected || (decision === 'undo' && !isExact);
   });
   return { isExact, needsApproval };

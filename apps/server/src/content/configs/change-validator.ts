@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import type { ConfigName } from '../../common/config-name';
 import type { RequestContext } from '../../common/http/request-context';
 import { JsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
@@ -21,11 +22,6 @@ import { decideTemplates } from './template-activation';
 import type { TemplatesField } from './template-activation';
 import type { ValidatedContent } from './config.rules';
 import { requireConfig } from './config.rules';
-
-export interface ConfigName {
-  readonly projectId: string;
-  readonly key: string;
-}
 
 /**
  * A config's content (parsed or `JsonText`) with its canonical JSON, which is computed once and reused if validation

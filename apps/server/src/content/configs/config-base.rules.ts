@@ -1,11 +1,7 @@
+import type { ConfigName } from '../../common/config-name';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 import { configBases } from './tables/configs.table';
-
-interface ConfigKey {
-  readonly projectId: string;
-  readonly key: string;
-}
 
 /**
  * The version of the base project's config that the content is based on. Null clears the base version, and undefined
@@ -15,7 +11,7 @@ export interface BaseVersionField {
   readonly baseVersion?: number | null;
 }
 
-export const baseVersionOf = (state: StateView, { projectId, key }: ConfigKey): number | null =>
+export const baseVersionOf = (state: StateView, { projectId, key }: ConfigName): number | null =>
   state.of(configBases).get(projectId, key)?.baseVersion ?? null;
 
 /**
@@ -23,7 +19,7 @@ export const baseVersionOf = (state: StateView, { projectId, key }: ConfigKey): 
  */
 export function storeBaseVersion(
   state: WritableState,
-  { projectId, key }: ConfigKey,
+  { projectId, key }: ConfigName,
   { baseVersion: requested }: BaseVersionField,
   index: number,
 ): { readonly baseVersion?: number } {

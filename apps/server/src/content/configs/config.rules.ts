@@ -1,8 +1,8 @@
-import { policyFieldsOf } from '../write-gate/change-intent.rules';
+import type { ConfigName } from '../../common/config-name';
 import type { IntentFields } from '../write-gate/change-intent.rules';
 import { enforceProtection } from '../write-gate/enforce-protection.rules';
 import type { AuthorizedContext } from '../write-gate/enforce-protection.rules';
-import type { OwnershipFields } from '../write-gate/temporary-values.rules';
+import type { OwnershipFields } from '../write-gate/value-ownership.rules';
 import type { UndoFields } from '../write-gate/write-policy.rules';
 import { checkPrecondition } from '../../common/http/precondition';
 import type { Precondition } from '../../common/http/precondition';
@@ -20,7 +20,7 @@ import type { BaseVersionField } from './config-base.rules';
 import type { ConfigRevisionEntity } from './tables/config-revision.entity';
 import type { ConfigEntity } from './tables/config.entity';
 import { configRevisions, configs, configTombstones } from './tables/configs.table';
-import { requireKeptSources } from './removed-versions.rules';
+import { requireVersionsNotRemoved } from './removed-versions.rules';
 
 /** A config without its content. Command results use this type, because they must not include the content. */
 export type ConfigSummary = Omit<ConfigEntity, 'content' | 'secrets' | 'sameSince'> & { readonly hasTemplates?: true };
@@ -28,7 +28,7 @@ export type ConfigSummary = Omit<ConfigEntity, 'content' | 'secrets' | 'sameSinc
 /** The optional fields of every command that writes a config. */
 export interface WriteOptions extends IntentFields, BaseVersionField, OwnershipFields, UndoFields {}
 
-/** Content that was validated before proposing, with the schema versions used. */
+/** Validation runs before a command is proposed. This records its inputs, so that `apply` can check them again. */
 export interface ValidatedContent extends WriteOptions {
   readonly content: string;
   readonly schemaId: string;
@@ -55,9 +55,7 @@ export function firstVersionOf(state: StateView, projectId: string, key: string)
   return (state.of(configTombstones).get(projectId, key)?.lastVersion ?? 0) + 1;
 }
 
-/**
- * Rejects if a schema or secret has changed since validation. Otherwise returns the config's schema and secret columns.
- */
+/** Rejects if a schema or secret has changed since validation. Otherwise returns their versions for the row. */
 export function requireStillValid(
   state: StateView,
   projectId: string,
@@ -70,20 +68,13 @@ export function requireStillValid(
   return { schemaVersion, secrets: secrets === undefined || secrets === '{}' ? null : secrets };
 }
 
-/**
- * Returns whether the config still has the content of `knownVersion`, meaning that any later versions are only secret
- * rotations.
- */
-export const hasSameContentAs = (
-  { version, sameSince }: Pick<ConfigEntity, 'version' | 'sameSince'>,
-  knownVersion: number,
-): boolean =>
-  knownVersion === version || (typeof sameSince === 'number' && knownVersion >= sameSince && knownVersion < version);
+/** Returns whether the only versions after `knownVersion` are secret rotations, which keep the content. */
+export function hasSameContentAs(config: Pick<ConfigEntity, 'version' | 'sameSince'>, knownVersion: number): boolean {
+  const contentWrittenAt = config.sameSince ?? config.version;
+  return contentWrittenAt <= knownVersion && knownVersion <= config.version;
+}
 
-/**
- * Checks the caller's expected version or ETag. Versions that were created only by a secret rotation do not cause a
- * conflict.
- */
+/** Checks the caller's expected version or ETag. A secret rotation does not cause a conflict. */
 export const requireConfigPrecondition = (config: ConfigEntity, precondition: Precondition): void =>
   checkPrecondition(config, precondition, (knownVersion) => hasSameContentAs(config, knownVersion));
 
@@ -101,43 +92,32 @@ export function putNextVersion(
   return state.of(configs).put({ ...row, ...stampChange(context) });
 }
 
-/**
- * Appends the revision for a config change, including a deletion. Every change passes through here, so this is also
- * where project protection is enforced. `before` is the config being replaced.
- */
+interface ConfigChange extends WriteOptions, Pick<ConfigRevisionEntity, 'operation' | 'content'> {
+  /** The config that is replaced or deleted. */
+  readonly before: ConfigEntity | undefined;
+  /** The version that a rollback returns to. */
+  readonly targetVersion?: number;
+}
+
+/** Passes a change through the write gate, which may reject it, and adds it to the history. Every change comes here. */
 export function appendRevision(
   state: WritableState,
   config: Pick<ConfigEntity, 'projectId' | 'key' | 'version' | 'schemaId' | 'schemaVersion' | 'secrets'>,
-  change: Pick<ConfigRevisionEntity, 'operation' | 'content'> &
-    WriteOptions & { readonly before: ConfigEntity | undefined; readonly targetVersion?: number },
+  change: ConfigChange,
   context: AuthorizedContext,
 ): void {
   const { index, at, actorId } = context;
   const { projectId, key, version, schemaId, schemaVersion } = config;
-  const { operation, content, before, writtenPaths, releases, restores, isExactUndo, targetVersion = null } = change;
+  // In an environment, a config is based on a version in the base project. Most changes keep that base version.
+  const currentBase = baseVersionOf(state, config);
+  const { operation, content, targetVersion = null, baseVersion = currentBase } = change;
+  const newBase = baseVersion === currentBase ? null : baseVersion;
+  requireVersionsNotRemoved(state, config, { targetVersion, baseVersion: newBase });
+
   const after = content === null ? undefined : { schemaId, content };
-  const baseBefore = baseVersionOf(state, config);
-  const baseVersions = {
-    before: baseBefore,
-    after: change.baseVersion === undefined ? baseBefore : change.baseVersion,
-  };
-  const newBaseVersion = baseVersions.after === baseBefore ? null : baseVersions.after;
-  requireKeptSources(state, config, { targetVersion, baseVersion: newBaseVersion });
-  const write = {
-    projectId,
-    key,
-    version,
-    before,
-    after,
-    baseVersions,
-    writtenPaths,
-    releases,
-    restores,
-    isExactUndo,
-    isUndoPreview: change.isUndoPreview,
-    ...policyFieldsOf(change),
-  };
-  enforceProtection(state, write, context);
+  const baseVersions = { before: currentBase, after: baseVersion };
+  enforceProtection(state, Object.assign({}, change, { projectId, key, version, after, baseVersions }), context);
+
   const stamp = { modIndex: index, createdAt: at, createdBy: actorId };
   state.append(configRevisions, {
     projectId,
@@ -156,12 +136,9 @@ export function appendRevision(
 }
 
 /** Removes the internal columns. */
-export function toPublicConfig({
-  secrets,
-  sameSince: _since,
-  ...config
-}: ConfigEntity): ConfigSummary & { readonly content: string } {
-  return { ...config, ...templatesField({ secrets: secrets ?? null }) };
+export function toPublicConfig(row: ConfigEntity): ConfigSummary & { readonly content: string } {
+  const { secrets = null, sameSince: _sameSince, ...config } = row;
+  return { ...config, ...templatesField({ secrets }) };
 }
 
 export function configSummary(row: ConfigEntity): ConfigSummary {
@@ -169,8 +146,5 @@ export function configSummary(row: ConfigEntity): ConfigSummary {
   return config;
 }
 
-export const configSubject = ({ projectId, key }: { readonly projectId: string; readonly key: string }) => ({
-  type: 'config',
-  id: key,
-  projectId,
-});
+/** Identifies a config in the audit log. */
+export const configSubject = ({ projectId, key }: ConfigName) => ({ type: 'config', id: key, projectId });

@@ -8,7 +8,7 @@ import {
   serializeOrNull,
 } from '@config-guardian/values';
 import { inExpiryOrder } from '../write-gate/temporary-values.rules';
-import type { OwnershipFields } from '../write-gate/temporary-values.rules';
+import type { OwnershipFields } from '../write-gate/value-ownership.rules';
 import type { StateView } from '../../storage/consensus/state/state';
 import { baseVersionOf } from './config-base.rules';
 import type { BaseVersionField } from './config-base.rules';

@@ -1,3 +1,4 @@
+import type { ConfigName } from '../../common/config-name';
 import { reject } from '../../common/problems/rejected';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { RemovalReason } from '../../storage/database/columns';
@@ -5,11 +6,6 @@ import { environmentOf } from '../../access/projects/environment.rules';
 import { removedVersions } from './tables/configs.table';
 
 export type VersionRange = readonly [first: number, last: number];
-
-interface ConfigName {
-  readonly projectId: string;
-  readonly key: string;
-}
 
 export interface Removable {
   readonly contentRemoved?: RemovalReason | null | undefined;
@@ -42,7 +38,7 @@ export function requireNotRemoved(
  * Rejects a write that would restore a removed version, or base an environment on one. No later promotion could tell
  * the overrides from the values of such a base.
  */
-export function requireKeptSources(
+export function requireVersionsNotRemoved(
   state: StateView,
   { projectId, key }: ConfigName,
   { targetVersion, baseVersion }: { readonly targetVersion: number | null; readonly baseVersion: number | null },

@@ -1,5 +1,6 @@
 // Decides whether the `$template` values of a write are templates or plain data. Earlier releases stored them as data,
 // and such data must never start to publish a secret because of an edit, an undo or a promotion.
+import type { ConfigName } from '../../common/config-name';
 import { reject } from '../../common/problems/rejected';
 import type { StateView } from '../../storage/consensus/state/state';
 import { environmentOf, environmentsOf } from '../../access/projects/environment.rules';
@@ -17,11 +18,6 @@ export interface TemplatesField {
 }
 
 type TemplateHistory = Pick<ConfigHistory, 'findPlainTemplates' | 'hasHadTemplates'>;
-
-interface ConfigName {
-  readonly projectId: string;
-  readonly key: string;
-}
 
 /** Promotions copy values between these projects. */
 function relatedProjectsOf(state: StateView, projectId: string): readonly string[] {

@@ -23,8 +23,6 @@ export interface PolicyFields extends Omit<ChangeIntent, 'note' | 'emergency'> {
 /** The intent in the payload of a single-config command. */
 export interface IntentFields extends OptionalNote, PolicyFields {}
 
-export const policyFieldsOf = ({ emergency, confirm }: IntentFields): PolicyFields => ({ emergency, confirm });
-
 /** Returns the fields that a changeset passes to each item. An emergency authorizes the changeset as a whole instead. */
 export const itemFieldsOf = ({ note, confirm }: ChangeIntent): IntentFields => ({ note, confirm });
 
@@ -53,7 +51,10 @@ export const optionsOf = ({ reverts, publishOnApproval, confirm, stages, checks 
 
 /** Options count only if they are set, so that change requests from earlier releases keep their hashes. */
 export function optionsToHash(options: RequestOptions): string {
-  const { reverts = null, publishOnApproval = false, confirm, ...others } = optionsOf(options);
-  const parts = [(reverts || publishOnApproval) && { reverts, publishOnApproval }, confirm && { confirm }, others];
-  return parts.map((part) => (part && Object.keys(part).length > 0 ? JSON.stringify(part) : '')).join('');
+  const { reverts = null, publishOnApproval = false, confirm, stages, checks } = optionsOf(options);
+  let text = '';
+  if (reverts || publishOnApproval) text += JSON.stringify({ reverts, publishOnApproval });
+  if (confirm) text += JSON.stringify({ confirm });
+  if (stages) text += JSON.stringify({ stages, checks });
+  return text;
 }

@@ -1,3 +1,4 @@
+// Carries a caller's intent (the note, the emergency reason and the size confirmation) from a request into a command.
 import { randomUUID } from 'node:crypto';
 import type { RequestContext } from '../../common/http/request-context';
 import type { Rejected } from '../../common/problems/rejected';
@@ -32,13 +33,13 @@ export const confirmationOf = (state: StateView, { confirm }: IntentInput): { re
 /** Returns the intent's fields for a changeset's payload. Fields that would have no effect are omitted. */
 export function toChangesetFields(state: StateView, intent: IntentInput, targets: readonly Target[]): IntentInput {
   const { emergency } = intent;
-  const isAffected = ({ projectId }: Target): boolean =>
+  const emergencyHasEffect = ({ projectId }: Target): boolean =>
     writeRulesOf(state, projectId) !== undefined ||
     activeRolloutsIn(state, projectId).length > 0 ||
     hasSchedules(state, projectId);
   return {
     ...noteOf(intent),
-    ...(emergency && targets.some(isAffected) && { emergency }),
+    ...(emergency && targets.some(emergencyHasEffect) && { emergency }),
     ...confirmationOf(state, intent),
   };
 }
@@ -51,7 +52,7 @@ export function toCommandFields(state: StateView, intent: IntentInput, target: T
 
 export const bypassesApproval = ({ emergency }: IntentInput): boolean => Boolean(emergency);
 
-/** Rejects if the caller has used up their bypasses in one of the projects. A retry of an applied write is exempt. */
+/** Rejects if the caller has too many unacknowledged emergencies in a project. A retry of an applied write is exempt. */
 export function enforceIntentLimits(
   consensus: ConsensusService,
   intent: IntentInput,
@@ -70,17 +71,20 @@ export interface PolicyPreview {
   readonly rejection?: Rejected | undefined;
 }
 
-/** Throws any rejection without a remedy. The size guard rejects first, so the later rules are checked as if confirmed. */
+/**
+ * Previews the write policy. Returns the rejections that a confirmation or a change request would solve, and throws any
+ * other. The size guard would hide later checks, so the policy runs again as if the size were confirmed.
+ */
 export function previewPolicy(
   intent: IntentInput,
   findRejection: (intent: IntentInput) => Rejected | undefined,
 ): PolicyPreview {
-  const first = findRejection(intent);
-  const sizeRejection = first?.code === 'suspicious-change' ? first : undefined;
-  const rejection = sizeRejection ? findRejection({ ...intent, confirm: true }) : first;
-  if (rejection && !needsOnlyApproval(rejection, intent)) throw rejection;
+  const firstRejection = findRejection(intent);
+  const sizeRejection = firstRejection?.code === 'suspicious-change' ? firstRejection : undefined;
+  const rejection = sizeRejection ? findRejection({ ...intent, confirm: true }) : firstRejection;
+  if (rejection && !isSolvedByChangeRequest(rejection, intent)) throw rejection;
   return { sizeRejection, rejection };
 }
 
-const needsOnlyApproval = ({ code }: Rejected, intent: IntentInput): boolean =>
+const isSolvedByChangeRequest = ({ code }: Rejected, intent: IntentInput): boolean =>
   ['approval-required', 'stages-required', 'rollout-running'].includes(code) && !bypassesApproval(intent);

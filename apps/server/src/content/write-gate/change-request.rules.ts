@@ -133,17 +133,19 @@ export const approvalsNeeded = (state: StateView, requiredRoles: readonly Pick<R
 export const approvalsByProject = { since: 4 } as const satisfies VersionChain;
 
 /**
- * Returns the projects for which the caller may approve or reject. A caller who lacks a role in some project needs it in
- * a protected one, because no other project asks for a review.
+ * Returns the projects for which the caller may approve or reject. The caller needs the required role either in all
+ * projects of the change request, or in at least one that requires approvals.
  */
 export function reviewableProjectsOf(
   state: StateView,
   caller: Caller,
   requiredRoles: readonly RequiredRole[],
 ): readonly string[] {
-  const held = requiredRoles.filter((requiredRole) => hasRequiredRoles(state, caller, [requiredRole]));
-  const mayReviewPart = state.clusterVersion >= approvalsByProject.since && approvalsNeeded(state, held) > 0;
-  return mayReviewPart || held.length === requiredRoles.length ? held.map(({ projectId }) => projectId) : [];
+  const callerRoles = requiredRoles.filter((requiredRole) => hasRequiredRoles(state, caller, [requiredRole]));
+  const mayReviewPart = state.clusterVersion >= approvalsByProject.since && approvalsNeeded(state, callerRoles) > 0;
+  return mayReviewPart || callerRoles.length === requiredRoles.length
+    ? callerRoles.map(({ projectId }) => projectId)
+    : [];
 }
 
 /** Returns the projects for which the caller may approve or reject, and rejects if there are none. */
@@ -161,6 +163,7 @@ export function requireReviewer(
   return reject('forbidden', `Reviewing needs ${role} in one of its protected projects.`);
 }
 
+/** Maps each approver's ID to the approval's scope: the projects that the user could review at the time. */
 export const approvalScopesOf = ({ approvalScopes }: ChangeRequestEntity): Record<string, readonly string[]> =>
   JSON.parse(approvalScopes ?? '{}') as Record<string, readonly string[]>;
 
@@ -172,13 +175,13 @@ export interface ProjectApprovals {
 }
 
 /**
- * An approval counts for the projects that its giver could change when giving it, and still can. One without a recorded
- * scope counts for all projects or none. An author's never counts.
+ * Lists the valid approvals per project. An approval counts for the projects in its scope where the approver still has
+ * the role. Approvals from before cluster version 4 have no scope, and need the roles in all projects.
  */
 export function projectApprovalsOf(state: StateView, changeRequest: ChangeRequestEntity): readonly ProjectApprovals[] {
   const requiredRoles = requiredRolesOf(state, changeRequest);
   const [authors, scopes] = [authorsOf(changeRequest), new Map(Object.entries(approvalScopesOf(changeRequest)))];
-  const counts = (actorId: string, requiredRole: RequiredRole): boolean => {
+  const countsFor = (actorId: string, requiredRole: RequiredRole): boolean => {
     const scope = scopes.get(actorId);
     if (authors.has(actorId) || (scope && !scope.includes(requiredRole.projectId))) return false;
     return hasRequiredRoles(state, { actorId }, scope ? [requiredRole] : requiredRoles);
@@ -186,7 +189,7 @@ export function projectApprovalsOf(state: StateView, changeRequest: ChangeReques
   return requiredRoles.map((requiredRole) => ({
     projectId: requiredRole.projectId,
     needed: approvalsNeeded(state, [requiredRole]),
-    approvers: approversOf(changeRequest).filter((actorId) => counts(actorId, requiredRole)),
+    approvers: approversOf(changeRequest).filter((actorId) => countsFor(actorId, requiredRole)),
   }));
 }
 
@@ -227,14 +230,7 @@ export function recordEvent(
   { index, at, actorId }: ApplyContext,
 ): void {
   const { id: requestId, openedIndex, title } = changeRequest;
-  const event = {
-    requestId,
-    openedIndex,
-    type,
-    note,
-    title,
-    state: stateAfter(state, changeRequest, type),
-  };
+  const event = { requestId, openedIndex, type, note, title, state: stateAfter(state, changeRequest, type) };
   for (const { projectId } of requiredRoles)
     state.append(changeRequestEvents, { index, projectId, ...event, at, actorId });
 }
@@ -262,17 +258,18 @@ export function rolloutStartDelayMs(state: StateView, requestId: string, nowMs: 
 /** Moves the change request from the in-memory state to the history table. */
 export function closeChangeRequest(
   state: WritableState,
-  {
-    projectId: _projectId,
-    role: _role,
-    tokenId: _tokenId,
-    source: _source,
-    approvalScopes: _scopes,
-    ...changeRequest
-  }: ChangeRequestEntity,
+  row: ChangeRequestEntity,
   finalState: ClosedState,
   context: ApplyContext,
 ): void {
+  const {
+    projectId: _id,
+    role: _role,
+    tokenId: _token,
+    source: _source,
+    approvalScopes: _scopes,
+    ...changeRequest
+  } = row;
   removeRollout(state, changeRequest.id, 'The change request was withdrawn.', context);
   state.append(closedChangeRequests, { ...changeRequest, state: finalState, modIndex: context.index });
   state.of(changeRequests).delete(changeRequest.id);

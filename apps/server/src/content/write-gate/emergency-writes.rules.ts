@@ -1,13 +1,15 @@
-// An emergency write stops the scheduled patches of its paths, whether or not the project is protected.
+// A scheduled patch must not overwrite an emergency fix, even in an unprotected project. Emergency writes are therefore
+// recorded, and a schedule that changes the same paths is not published.
+import type { ConfigName } from '../../common/config-name';
 import type { ApplyContext } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 import { changeRequestsOf } from './change-request.rules';
 import { emergencyWrites } from './tables/change-request.table';
 import { valueChanges } from './temporary-values.rules';
-import type { OwnershipFields } from './temporary-values.rules';
+import type { OwnershipFields } from './value-ownership.rules';
 
-/** Returns whether an emergency write in this project may have a scheduled patch to stop. */
+/** Returns whether the project has a pending scheduled change, and the cluster supports patches. */
 export function hasSchedules(state: StateView, projectId: string): boolean {
   if (state.clusterVersion < valueChanges.since) return false;
   for (const changeRequest of changeRequestsOf(state, projectId))
@@ -15,10 +17,10 @@ export function hasSchedules(state: StateView, projectId: string): boolean {
   return false;
 }
 
-/** Patches are not in the replicated state, so `OutdatedItems` compares them with this record when they are read. */
+/** `apply` cannot read the scheduled patches, so `OutdatedItems` compares them with this record later. */
 export function recordEmergencyWrite(
   state: WritableState,
-  { projectId, key, writtenPaths = [] }: { readonly projectId: string; readonly key: string } & OwnershipFields,
+  { projectId, key, writtenPaths = [] }: ConfigName & OwnershipFields,
   { index }: ApplyContext,
 ): void {
   if (hasSchedules(state, projectId))

@@ -8,10 +8,11 @@ import type { Emergency } from './change-intent.rules';
 import { recordEvent } from './change-request.rules';
 import { changeRequests, changeRequestProjects, undoableChanges } from './tables/change-request.table';
 import { recordEmergencyWrite } from './emergency-writes.rules';
-import { temporaryValuesOf, transferOwnership } from './temporary-values.rules';
-import type { OwnershipContext, OwnershipFields } from './temporary-values.rules';
+import { temporaryValuesOf } from './temporary-values.rules';
+import { transferOwnership } from './value-ownership.rules';
+import type { ConfigWrite, OwnershipContext } from './value-ownership.rules';
 import { decideWrite, hashValue, hourMs, writeRulesOf } from './write-policy.rules';
-import type { ChangeAuthorization, ChangesetCircumstances, ConfigWrite, WriteRules } from './write-policy.rules';
+import type { ChangeAuthorization, ChangesetCircumstances, WriteRules } from './write-policy.rules';
 
 export interface AuthorizedContext extends OwnershipContext, ChangesetCircumstances {
   readonly authorization?: ChangeAuthorization;
@@ -21,34 +22,35 @@ export interface AuthorizedContext extends OwnershipContext, ChangesetCircumstan
  * Every config write goes through this gate. It updates the owners of temporary values, applies the write policy, and
  * keeps the records that the policy needs.
  */
-export function enforceProtection(
-  state: WritableState,
-  change: ConfigWrite & OwnershipFields,
-  context: AuthorizedContext,
-): void {
+export function enforceProtection(state: WritableState, change: ConfigWrite, context: AuthorizedContext): void {
   const { authorization } = context;
-  const { projectId, key, releases } = change;
-  const endsTemporaryChange = temporaryValuesOf(state, change).some(({ requestId }) => requestId === releases);
-  const takeover = authorization === 'secret' ? undefined : transferOwnership(state, change, context);
-  if (change.emergency) recordEmergencyWrite(state, change, context);
+  const { projectId, key, releases, emergency } = change;
   if (authorization === 'secret') return advanceUndoVersion(state, change, context);
-  const [protection, rollout] = [writeRulesOf(state, projectId), rolloutOfConfig(state, projectId, key)];
-  if (!protection && !rollout && !safeguardsOf(state, projectId)) return;
-  const decision = decideWrite(state, change, { ...context, isEmergency: change.emergency !== undefined, takeover });
+  const endsTemporaryChange =
+    authorization === 'expiry' || temporaryValuesOf(state, change).some(({ requestId }) => requestId === releases);
+  const takeovers = transferOwnership(state, change, context);
+  if (emergency) recordEmergencyWrite(state, change, context);
+
+  const rules = writeRulesOf(state, projectId);
+  const rollout = rolloutOfConfig(state, projectId, key);
+  if (!rules && !rollout && !safeguardsOf(state, projectId)) return;
+  const isEmergency = emergency !== undefined;
+  const keepsTemporaryValue = takeovers.some((takeover) => takeover.keepsTemporaryValue);
+  const decision = decideWrite(state, change, { ...context, isEmergency, keepsTemporaryValue });
   if (decision instanceof Rejected) throw decision;
+
   if (rollout)
     haltRollout(state, rollout.requestId, `${key} was changed by ${describeCause(change, context)}.`, context);
-  if (!protection) return;
+  if (!rules) return;
   if (decision === 'undo') return consumeUndo(state, change);
-  if (decision === 'emergency' && change.emergency && !authorization)
-    recordEmergency(state, { ...change.emergency, title: change.key, projectIds: [change.projectId] }, context);
-  // Undoing the end of a temporary change would bring its values back without an expiry.
-  if (decision !== 'end' && !endsTemporaryChange)
-    recordUndoable(state, protection, change, takeover !== undefined, context);
+  if (emergency && !authorization)
+    recordEmergency(state, { ...emergency, title: key, projectIds: [projectId] }, context);
+  // Undoing the end of a temporary change would restore its values without an expiry.
+  if (!endsTemporaryChange) recordUndoable(state, rules, change, takeovers.length > 0, context);
 }
 
 function describeCause({ emergency }: ConfigWrite, { authorization, isUrgent }: AuthorizedContext): string {
-  if (authorization === 'end') return 'the expiry of a temporary change';
+  if (authorization === 'expiry') return 'the expiry of a temporary change';
   if (isUrgent && authorization === 'request') return 'a scheduled change';
   return isUrgent || emergency ? 'an emergency change' : 'an undo';
 }
@@ -111,6 +113,7 @@ function advanceUndoVersion(
   state.of(undoableChanges).put({ ...undoable, ...changeTime, version, modIndex });
 }
 
+/** Opens the undo window: for `undoHours`, the write can be reversed without approval. */
 function recordUndoable(
   state: WritableState,
   { undoHours }: WriteRules,

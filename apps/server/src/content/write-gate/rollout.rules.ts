@@ -1,3 +1,4 @@
+// A rollout tries the new contents of a change request, its "candidates", on more and more instances before publishing.
 import { type Rejected, rejectionWithAdvice } from '../../common/problems/rejected';
 import type { ApplyContext } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';

@@ -4,6 +4,7 @@ import type { SafeguardsEntity } from './tables/rollout.entity';
 import { safeguards } from './tables/rollouts.table';
 import { checksOf, formatStages, satisfiesStages, stagesOf } from './stages.rules';
 
+/** A project's required rollout stages and checks, and whether it rejects suspicious changes in size. */
 export type Safeguards = Pick<SafeguardsEntity, 'stages' | 'checks' | 'sizeGuard'>;
 
 /** Returns undefined if the project has no safeguards. */

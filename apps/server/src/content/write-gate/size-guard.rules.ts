@@ -24,10 +24,8 @@ function findSizeChange(oldValue: unknown, newValue: unknown): SizeChange | unde
   // After an insertion or removal, the same position of a list holds another entry.
   if (Array.isArray(oldValue) && after !== before && after !== 0) return undefined;
   for (const [name, entry] of Object.entries(oldValue)) {
-    const change = findSizeChange(
-      entry,
-      isContainer(newValue) && Object.hasOwn(newValue, name) ? newValue[name] : null,
-    );
+    const newEntry = isContainer(newValue) && Object.hasOwn(newValue, name) ? newValue[name] : null;
+    const change = findSizeChange(entry, newEntry);
     if (change) return { ...change, path: [name, ...change.path] };
   }
   return undefined;

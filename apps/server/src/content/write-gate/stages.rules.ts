@@ -37,7 +37,9 @@ export function satisfiesStages(stages: readonly Stage[], required: readonly Sta
   let matched = 0;
   for (const [position, { percent, seconds }] of stages.entries()) {
     const next = required[matched];
-    if (!next || (matched === required.length - 1) !== (position === stages.length - 1)) continue;
+    const isLastRequired = matched === required.length - 1;
+    const isLastStage = position === stages.length - 1;
+    if (!next || isLastRequired !== isLastStage) continue;
     if (percent > next.percent) return false;
     if (seconds >= next.seconds) matched += 1;
   }

@@ -1,30 +1,23 @@
 import type { Feature } from '../../storage/consensus/command.registry';
-import { rolloutTables } from './tables/rollouts.table';
+import { projects } from '../../access/projects/projects.table';
+import { candidates, rolloutEvents, rollouts, safeguards } from './tables/rollouts.table';
 import {
   changeRequests,
   closedChangeRequests,
   temporaryChanges,
-  temporaryChangeProjectRef,
-  temporaryChangeRequestRef,
-  additionalProjectRef,
-  additionalProjectChangeRequestRef,
   changeRequestEvents,
-  changeRequestProjectRef,
   changeRequestProjects,
   changeRequestTimers,
-  timerChangeRequestRef,
   undoableChanges,
-  undoableChangeProjectRef,
   takeovers,
   emergencyWrites,
   temporaryValues,
-  temporaryValuesProjectRef,
-  temporaryValuesRequestRef,
 } from './tables/change-request.table';
 
-/**
- * The change request and rollout tables that config and changeset rules depend on. Commands and routes are registered separately.
- */
+const deletedWithProject = { index: 'byProject', to: projects, onDelete: 'cascade' } as const;
+const deletedWithRequest = { index: 'byRequest', to: changeRequests, onDelete: 'cascade' } as const;
+
+/** The change request and rollout tables that every config write depends on. Other features add their commands. */
 export const writeGateFeature: Feature = {
   tables: [
     changeRequests,
@@ -37,18 +30,23 @@ export const writeGateFeature: Feature = {
     undoableChanges,
     closedChangeRequests,
     changeRequestEvents,
-    ...rolloutTables.tables,
+    rollouts,
+    rolloutEvents,
+    candidates,
+    safeguards,
   ],
   references: [
-    changeRequestProjectRef,
-    additionalProjectRef,
-    additionalProjectChangeRequestRef,
-    timerChangeRequestRef,
-    temporaryChangeRequestRef,
-    temporaryChangeProjectRef,
-    temporaryValuesRequestRef,
-    temporaryValuesProjectRef,
-    undoableChangeProjectRef,
-    ...rolloutTables.references,
+    { from: changeRequests, ...deletedWithProject },
+    { from: changeRequestProjects, ...deletedWithProject },
+    { from: changeRequestProjects, ...deletedWithRequest },
+    { from: changeRequestTimers, ...deletedWithRequest },
+    { from: temporaryChanges, ...deletedWithRequest },
+    { from: temporaryChanges, ...deletedWithProject },
+    { from: temporaryValues, ...deletedWithRequest },
+    { from: temporaryValues, ...deletedWithProject },
+    { from: undoableChanges, ...deletedWithProject },
+    { from: rollouts, ...deletedWithProject },
+    { from: candidates, ...deletedWithProject },
+    { from: safeguards, ...deletedWithProject },
   ],
 };

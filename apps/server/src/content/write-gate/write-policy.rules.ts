@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import type { ConfigName } from '../../common/config-name';
 import type { Caller } from '../../common/caller';
 import { Rejected, reject } from '../../common/problems/rejected';
 import type { StateView } from '../../storage/consensus/state/state';
@@ -13,10 +14,10 @@ import { undoableChanges } from './tables/change-request.table';
 
 /**
  * Why a change to a protected project is allowed: an approved change request (`request`), an emergency (`emergency`),
- * the expiry of a temporary change (`end`), the rotation of a referenced secret (`secret`), or a rollout that was
+ * the expiry of a temporary change (`expiry`), the rotation of a referenced secret (`secret`), or a rollout that was
  * authorized when it started (`rollout`).
  */
-export type ChangeAuthorization = 'request' | 'emergency' | 'end' | 'secret' | 'rollout';
+export type ChangeAuthorization = 'request' | 'emergency' | 'expiry' | 'secret' | 'rollout';
 
 /** A config's schema and content, or undefined if the config does not exist. */
 type ConfigValue = { readonly schemaId: string; readonly content: string } | undefined;
@@ -28,22 +29,16 @@ export interface UndoFields {
   readonly isUndoPreview?: boolean;
 }
 
-export interface ProposedWrite extends UndoFields, PolicyFields {
-  readonly projectId: string;
-  readonly key: string;
+export interface ProposedWrite extends ConfigName, UndoFields, PolicyFields {
   /** The version that the write creates. */
   readonly version: number;
   readonly before: (NonNullable<ConfigValue> & { readonly updatedAt: string }) | undefined;
   readonly after?: ConfigValue;
 }
 
-export interface ConfigWrite extends ProposedWrite {
-  readonly baseVersions: { readonly before: number | null; readonly after: number | null };
-}
-
 /** Properties of the changeset that a write belongs to. */
 export interface ChangesetCircumstances {
-  /** Whether the items are a plan of the undo planner. */
+  /** Whether the changeset undoes an earlier change, as verified by `UndoPlans`. */
   readonly isUndo?: boolean;
   /** Whether the changeset is an emergency or a scheduled change that is due, which cannot wait for a rollout. */
   readonly isUrgent?: boolean;
@@ -57,7 +52,8 @@ export interface WriteCircumstances extends Caller, ChangesetCircumstances {
   readonly authorization?: ChangeAuthorization;
   /** Whether the caller gave a reason to bypass approval. */
   readonly isEmergency?: boolean;
-  readonly takeover?: { readonly keepsTemporaryValue: boolean };
+  /** Whether the write cancels the expiry of a temporary value without restoring its original. */
+  readonly keepsTemporaryValue?: boolean;
 }
 
 /** The problems with which `decideWrite` rejects a write. */
@@ -81,34 +77,76 @@ export function writeRulesOf(state: StateView, projectId: string): WriteRules | 
     : undefined;
 }
 
+type PolicyCheck = 'sizeGuard' | 'noRollout' | 'stages' | 'approval' | 'emergencyRole';
+
+/** The write policy: the checks that each kind of write must pass. The first one that fails is reported. */
+const checksByKind = {
+  ordinary: ['sizeGuard', 'noRollout', 'stages', 'approval'],
+  urgent: ['sizeGuard', 'stages', 'approval'],
+  emergency: ['sizeGuard', 'emergencyRole'],
+  undo: ['stages', 'approval'],
+  emergencyUndo: ['emergencyRole'],
+  undoInWindow: [],
+  automatic: [],
+} as const satisfies Record<string, readonly PolicyCheck[]>;
+
+type WriteKind = keyof typeof checksByKind;
+
 /**
- * The write policy. Returns why a write may happen now, or its rejection. The write gate and all previews call it. A
- * write that it allows halts the config's rollout, unless it is a secret rotation.
+ * Decides whether a write may happen now, for the write gate and all previews. `undo` means that it is allowed as the
+ * one undo that needs no approval.
  */
 export function decideWrite(
   state: StateView,
   write: ProposedWrite,
   circumstances: WriteCircumstances,
-): ChangeAuthorization | 'unprotected' | 'undo' | Rejected {
-  const { projectId, key, before, after, confirm } = write;
-  const { authorization, isEmergency, isUrgent, takeover } = circumstances;
-  if (authorization === 'end' || authorization === 'secret' || authorization === 'rollout') return authorization;
-  const [rules, safeguards] = [writeRulesOf(state, projectId), safeguardsOf(state, projectId)];
-  const isFreeUndo = rules && !takeover?.keepsTemporaryValue && isUndoInWindow(state, rules, write, circumstances.atMs);
-  const isUndo = isFreeUndo || circumstances.isUndo || write.isUndoPreview;
-  const isUpdate = before !== undefined && after !== undefined && before.content !== after.content;
-  if (safeguards?.sizeGuard && isUpdate && !isUndo && !confirm) {
-    const rejection = findSuspiciousChange(key, before.content, after.content);
+): 'allowed' | 'undo' | Rejected {
+  const kind = classifyWrite(state, write, circumstances);
+  for (const check of checksByKind[kind]) {
+    const rejection = runCheck(check, state, write, circumstances);
     if (rejection) return rejection;
   }
-  const rollout = rolloutOfConfig(state, projectId, key);
-  if (rollout && !isUndo && !isEmergency && !isUrgent) return rolloutRunningError(rollout, key);
-  if (!rules) return 'unprotected';
-  if (authorization === 'emergency') return authorization;
-  if (isFreeUndo) return authorization ?? 'undo';
-  if (isEmergency) return findEmergencyRejection(state, rules, circumstances) ?? 'emergency';
-  if (safeguards && isUpdate && !allowsStages(safeguards, circumstances.stages)) return stagesRequiredError(safeguards);
-  return authorization ?? (rules.approvals > 0 ? approvalRequiredError(rules) : 'unprotected');
+  return kind === 'undoInWindow' && !circumstances.authorization ? 'undo' : 'allowed';
+}
+
+function classifyWrite(state: StateView, write: ProposedWrite, circumstances: WriteCircumstances): WriteKind {
+  const { authorization, keepsTemporaryValue } = circumstances;
+  if (authorization === 'expiry' || authorization === 'secret' || authorization === 'rollout') return 'automatic';
+  const rules = writeRulesOf(state, write.projectId);
+  if (rules && !keepsTemporaryValue && isUndoInWindow(state, rules, write, circumstances.atMs)) return 'undoInWindow';
+  const isEmergency = circumstances.isEmergency || authorization === 'emergency';
+  if (circumstances.isUndo || write.isUndoPreview) return isEmergency ? 'emergencyUndo' : 'undo';
+  if (isEmergency) return 'emergency';
+  return circumstances.isUrgent ? 'urgent' : 'ordinary';
+}
+
+function runCheck(
+  check: PolicyCheck,
+  state: StateView,
+  { projectId, key, before, after, confirm }: ProposedWrite,
+  circumstances: WriteCircumstances,
+): Rejected | undefined {
+  const { authorization, stages } = circumstances;
+  const rules = writeRulesOf(state, projectId);
+  const safeguards = safeguardsOf(state, projectId);
+  const isUpdate = before !== undefined && after !== undefined && before.content !== after.content;
+  switch (check) {
+    case 'sizeGuard':
+      return safeguards?.sizeGuard && isUpdate && !confirm
+        ? findSuspiciousChange(key, before.content, after.content)
+        : undefined;
+    case 'noRollout': {
+      const rollout = rolloutOfConfig(state, projectId, key);
+      return rollout && rolloutRunningError(rollout, key);
+    }
+    case 'stages':
+      if (!safeguards || !isUpdate || allowsStages(safeguards, stages)) return undefined;
+      return stagesRequiredError(safeguards);
+    case 'approval':
+      return rules && rules.approvals > 0 && !authorization ? approvalRequiredError(rules) : undefined;
+    case 'emergencyRole':
+      return rules && authorization !== 'emergency' ? findEmergencyRejection(state, rules, circumstances) : undefined;
+  }
 }
 
 /** Builds a rejection that explains how to open a change request. */

@@ -122,11 +122,11 @@ export class ComparedSides {
     const base = contents.baseOf(config);
     if (base?.contentRemoved) return {};
     const mergeInput = { base: base?.content ?? null, current: contents.versionOf(config)?.content ?? null };
-    const { kept } = await runMerge({ ...mergeInput, maxBytes: budget.remaining });
+    const { keptOverrides } = await runMerge({ ...mergeInput, maxBytes: budget.remaining });
     // `ownValues` is the API's name for overrides.
-    const ownValues = kept.map(({ pointer }) => pointer);
+    const ownValues = keptOverrides.map(({ pointer }) => pointer);
     budget.spend(ownValues);
-    const ownValuesCombined = kept[0]?.combines;
+    const ownValuesCombined = keptOverrides[0]?.combines;
     return { ownValues, ...(ownValuesCombined !== undefined && { ownValuesCombined }) };
   }
 }

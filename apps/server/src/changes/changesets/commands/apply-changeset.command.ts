@@ -1,8 +1,10 @@
+// All versions of `changeset.apply`. Versions 1, 2 and 4 apply a changeset, and 3 and 5 expire a temporary change. Old
+// versions stay, because logs contain them and a cluster uses them (`before`) until all nodes are upgraded.
 import { itemFieldsOf } from '../../../content/write-gate/change-intent.rules';
 import type { IntentFields } from '../../../content/write-gate/change-intent.rules';
 import { recordEmergencyWrite } from '../../../content/write-gate/emergency-writes.rules';
 import type { AuthorizedContext } from '../../../content/write-gate/enforce-protection.rules';
-import { release, valueChanges } from '../../../content/write-gate/temporary-values.rules';
+import { valueChanges } from '../../../content/write-gate/temporary-values.rules';
 import { configsChanged } from '../../../content/configs/config.events';
 import type { ConfigEvent } from '../../../content/configs/config.events';
 import { defineCommand, theSystem } from '../../../storage/consensus/command';
@@ -34,6 +36,7 @@ import {
   closeIfUndone,
   recordExpiry,
 } from '../publication.rules';
+import { releaseOwnership } from '../../../content/write-gate/value-ownership.rules';
 
 /**
  * Applies all items atomically, each under the rules of its single-config command: role, precondition and schema
@@ -125,7 +128,7 @@ export const expireChangesV3 = defineCommand<ExpireChanges, AppliedChangeset>({
   requires: theSystem,
   apply(state, payload, context) {
     const changeRequest = requireExpired(state, payload.ends, context);
-    const applied = applyAll(state, payload, { ...context, authorization: 'end' }, applyUnlessNoOp);
+    const applied = applyAll(state, payload, { ...context, authorization: 'expiry' }, applyUnlessNoOp);
     closeExpired(state, changeRequest, payload.kept, context);
     return applied;
   },
@@ -147,8 +150,8 @@ export const expireChanges = defineCommand<ExpireValues, AppliedChangeset>({
   requires: theSystem,
   apply(state, payload, context) {
     const changeRequest = requireExpired(state, payload.ends, context);
-    const applied = applyAll(state, payload, { ...context, authorization: 'end' }, applyUnlessNoOp);
-    for (const config of payload.released) release(state, config, changeRequest.id);
+    const applied = applyAll(state, payload, { ...context, authorization: 'expiry' }, applyUnlessNoOp);
+    for (const config of payload.released) releaseOwnership(state, config, changeRequest.id);
     recordExpiry(state, changeRequest, payload, context);
     return applied;
   },
@@ -171,7 +174,7 @@ export function applyAll(
   const { index, at, actorId } = context;
   const intent = itemFieldsOf(changeset);
   for (const projectId of reads) checkProjectRole(state, context, { projectId }, 'viewer');
-  if (context.authorization !== 'end' && context.authorization !== 'rollout')
+  if (context.authorization !== 'expiry' && context.authorization !== 'rollout')
     tryEach(items, (item) =>
       checkProjectRole(state, context, { ...item }, commandByOperation[item.operation].requires.argument),
     );
@@ -181,8 +184,9 @@ export function applyAll(
   tryEach(items, (item, position) => {
     const events = eventsByProject.get(item.projectId) ?? [];
     eventsByProject.set(item.projectId, events);
-    applied.push(apply(collectEvents(state, events), item, intent, context));
-    state.append(changesetItems, { index, place: position, ...(applied.at(-1) as AppliedItem) });
+    const appliedItem = apply(collectEvents(state, events), item, intent, context);
+    applied.push(appliedItem);
+    state.append(changesetItems, { index, place: position, ...appliedItem });
   });
   const undone = undo && { undoesIndex: undo.index, completesUndo: undo.isComplete };
   state.append(changesets, {

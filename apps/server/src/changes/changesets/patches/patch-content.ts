@@ -1,4 +1,6 @@
-// Applies JSON Patches to stored contents. The functions are pure, and run on a worker thread if the input is large.
+// Applies JSON Patches to stored contents. When a change request is opened, each operation gets a "guard": a
+// fingerprint of the value that it replaces. Publishing fails if a guard no longer matches, because the reviewers saw
+// another value. The functions are pure, and run on a worker thread if the input is large.
 import { hash } from 'node:crypto';
 import {
   applyPatch,
@@ -35,22 +37,23 @@ export type PatchResult =
   | { readonly content: string; readonly writtenPaths: readonly string[]; readonly guards: string }
   | { readonly code: 'validation-failed' | 'version-conflict' | 'value-not-representable'; readonly error: InputError };
 
-export function patchContent({ content, patch, maxDepth, guards: guarding }: PatchInput): PatchResult {
+export function patchContent({ content, patch, maxDepth, guards: request }: PatchInput): PatchResult {
   const parsed = parseStored(patch);
   const error = findPatchError(parsed);
   if (error) return { code: 'validation-failed', error };
   const steps = parsed as unknown as readonly PatchStep[];
-  if (isTextGuard(guarding?.expected)) return mergeTextEdit(content, steps, guarding.expected, guarding.isScheduled);
-  const expected = guarding?.expected === undefined ? undefined : (JSON.parse(guarding.expected) as readonly string[]);
+  if (isTextGuard(request?.expected)) return applyTextEdit(content, steps, request.expected, request.isScheduled);
+  const expected = request?.expected === undefined ? undefined : (JSON.parse(request.expected) as readonly string[]);
   const guards: string[] = [];
   const checkGuard = (document: JsonValue, step: PatchStep): void => {
-    const position = guards.push(guardOf(document, step, guarding?.isScheduled ?? false)) - 1;
+    const position = guards.length;
+    guards.push(guardOf(document, step, request?.isScheduled ?? false));
     if (expected && expected[position] !== guards[position])
       throw new PatchMismatch(position, 'has changed since the change request was opened');
   };
   try {
-    const { document, writtenPaths } = applyPatch(parseStored(content), steps, guarding && checkGuard);
-    // An edit of a text writes only the lines that it changes. Setting the same text again names all of them.
+    const { document, writtenPaths } = applyPatch(parseStored(content), steps, request && checkGuard);
+    // A text edit affects only the lines that it changes, so it does not report the whole text as written.
     if (steps.length === 1 && isTextEdit(content, document))
       return { content: jsonText(document), writtenPaths: [], guards: `${textGuardStart}${content}}` };
     if (!isDeeperThan(document, maxDepth))
@@ -91,7 +94,7 @@ function mergeEdit(content: string, steps: readonly PatchStep[], guards: string,
 }
 
 /** A scheduled edit replaces whatever its lines hold by then, as it does with a scalar. */
-function mergeTextEdit(
+function applyTextEdit(
   content: string,
   steps: readonly PatchStep[],
   guards: string,
@@ -173,20 +176,20 @@ const isWithin = (path: string, parent: string): boolean => path === parent || p
 
 /** Returns for each patch the first path whose guarded value the write changes or names, or null. */
 export function findOverlaps({ before, after, namedPaths = [], patches }: OverlapInput): readonly (string | null)[] {
-  const documents = [parseStored(before), parseStored(after)] as const;
+  const [oldDocument, newDocument] = [parseStored(before), parseStored(after)];
   return patches.map(({ patch, guards }) => {
     const steps = parseStored(patch) as unknown as readonly PatchStep[];
     if (isTextGuard(guards)) {
-      const [one, other] = [before, after].map((content) =>
+      const [conflictsBefore, conflictsAfter] = [before, after].map((content) =>
         mergeEdit(content, steps, guards)?.conflicts.map(({ theirs }) => theirs),
       );
-      return namedPaths.length > 0 || JSON.stringify(one) !== JSON.stringify(other) ? '' : null;
+      return namedPaths.length > 0 || JSON.stringify(conflictsBefore) !== JSON.stringify(conflictsAfter) ? '' : null;
     }
     const step = steps.find(({ op, path }) => {
       const isNamed = namedPaths.some((named) => isWithin(path, named) || isWithin(named, path));
       if (isNamed && op !== 'test' && !path.endsWith('/-')) return true;
-      const [one, other] = documents.map((document) => guardOf(document, { op: 'remove', path }, false));
-      return one !== other;
+      const guardIn = (document: JsonValue): string => guardOf(document, { op: 'remove', path }, false);
+      return guardIn(oldDocument) !== guardIn(newDocument);
     });
     return step ? shorten(step.path, maxQuotedLength) : null;
   });

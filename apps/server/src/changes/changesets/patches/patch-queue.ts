@@ -1,10 +1,10 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { ConsensusNode } from '../../../storage/consensus/consensus-node';
 
-/** How long other patches wait for one that lost a race. Its node may have failed, or it may no longer fit. */
+/** How long other patches wait for one that lost a race. Its node may have failed, or its retry may be invalid. */
 export const maxClaimMs = 500;
 
-/** The right of a patch that lost a race to go before later ones. */
+/** Gives a patch priority for its retry, after it lost a race: another write changed the config first. */
 interface Claim {
   readonly configNames: readonly string[];
   readonly ended: Promise<void>;

@@ -23,7 +23,6 @@ export class ChangesetItemEntity {
   @Column({ type: 'integer' })
   readonly version: number;
 
-  /** The version that this change replaced, or null if the config did not exist. */
   @Column({
     name: 'previous_version',
     type: 'integer',

@@ -3,7 +3,7 @@ import type { EntityManager } from 'typeorm';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
 import { temporaryValuesOf } from '../../../content/write-gate/temporary-values.rules';
 import type { RequestContext } from '../../../common/http/request-context';
-import type { ConfigName } from '../../../content/configs/change-validator';
+import type { ConfigName } from '../../../common/config-name';
 import { baseVersionOf } from '../../../content/configs/config-base.rules';
 import { lastChangeIndexOf } from '../../../content/configs/config.rules';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
@@ -13,13 +13,13 @@ import { contentJobs } from '../content-jobs';
 import type { SimulatedItem } from '../dry-run-item';
 import type { ExpiryWarningDto } from './expiry-warning.dto';
 
-/** A value is created, ends and returns in three different versions. */
+/** A revival needs two earlier versions: one that wrote the temporary value, and one that ended it. */
 const firstRevivingVersion = 3;
 /** Bounds the history that one dry run reads. */
 const maxVersionsBack = 1_000;
 
 /** Selects the writes that ended temporary values of a config: takeovers, expiries and undos whose contents are kept. */
-const endsSql = `SELECT revision.version, revision.mod_index AS index, ended.id AS "requestId", ended.title,
+const endingWritesSql = `SELECT revision.version, revision.mod_index AS index, ended.id AS "requestId", ended.title,
     ended.index AS "publishedIndex", ended.is_takeover AS "isTakeover"
   FROM config_revisions AS revision, LATERAL (
     SELECT published.id, published.title, published.index, true AS is_takeover
@@ -41,7 +41,7 @@ const sameContentSql = `SELECT version, mod_index AS index FROM config_revisions
 const revisionSql = `SELECT version, mod_index AS index FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND version = $3`;
 const contentSql = 'SELECT content FROM config_revisions WHERE project_id = $1 AND key = $2 AND version = $3';
-const takenSql = `SELECT inverse FROM takeovers
+const takeoverSql = `SELECT inverse FROM takeovers
   WHERE project_id = $1 AND key = $2 AND request_id = $3 AND index = $4 AND content_removed IS NULL`;
 
 interface Revision {
@@ -49,7 +49,7 @@ interface Revision {
   readonly index: string;
 }
 
-interface End extends Revision {
+interface EndingWrite extends Revision {
   readonly requestId: string;
   readonly title: string;
   readonly publishedIndex: string;
@@ -59,7 +59,18 @@ interface End extends Revision {
 const describeValue = ({ key }: ConfigName, path: string): string => (path === '' ? key : `${key}#${path}`);
 const describeChange = (id: string, title: string): string => `the temporary change ${id.slice(0, 8)} (${title})`;
 
-/** Warns when a write leaves a temporary value without its expiry. */
+function describeTakeover(config: ConfigName, change: string, path: string | null, isDeletion: boolean): string {
+  if (isDeletion)
+    return `Deleting ${config.key} ends ${change}. Restoring the config makes the temporary value permanent; undoing the deletion keeps its expiry.`;
+  if (path === null)
+    return `This also promotes the values that ${change} promoted to ${config.key}, so they will no longer expire.`;
+  return `This ends the expiry of ${describeValue(config, path)}: ${change} will not restore it.`;
+}
+
+/**
+ * Warns when a write makes a temporary value permanent. A "takeover" overwrites a value of a running temporary change,
+ * and so cancels its expiry. A "revival" restores a temporary value that has ended, for example by a rollback.
+ */
 @Injectable()
 export class ExpiryWarnings {
   constructor(
@@ -93,18 +104,13 @@ export class ExpiryWarnings {
       const replacesPromotion = isPromotion && promotedVersion !== null && promotedVersion === baseVersion;
       if (path === null && !replacesPromotion) continue;
       const change = describeChange(requestId, state.of(changeRequests).get(requestId)?.title ?? '');
-      const message =
-        after === null
-          ? `Deleting ${item.key} ends ${change}. Restoring the config makes the temporary value permanent; undoing the deletion keeps its expiry.`
-          : path === null
-            ? `This also promotes the values that ${change} promoted to ${item.key}, so they will no longer expire.`
-            : `This ends the expiry of ${describeValue(item, path)}: ${change} will not restore it.`;
+      const message = describeTakeover(item, change, path, after === null);
       warnings.push({ requestId, kind: 'takes-over', message });
     }
     return warnings;
   }
 
-  /** Checks the temporary changes that were running before the undone change, or else when the config last had the new content. */
+  /** Finds the version that the write returns to (`target`), and checks the temporary changes that were running then. */
   async #findRevivals(
     transaction: EntityManager,
     item: ChangeInput,
@@ -114,7 +120,7 @@ export class ExpiryWarnings {
       transaction.query<Row[]>(sql, [item.projectId, item.key, ...parameters]);
     const contentAt = async (at: number): Promise<string | null> =>
       (await query<{ content: string | null }>(contentSql, at))[0]?.content ?? null;
-    const ends = await query<End>(endsSql, version - maxVersionsBack);
+    const ends = await query<EndingWrite>(endingWritesSql, version - maxVersionsBack);
     if (ends.length === 0) return [];
     // An undo keeps later changes, so its content need not equal any earlier version.
     const undoneVersion = item.planned?.undoneVersion;
@@ -127,7 +133,7 @@ export class ExpiryWarnings {
       const wasRunning = Number(ended.publishedIndex) <= Number(target.index) && ended.version > target.version;
       const regainsExpiry = item.planned?.restores?.some((restored) => restored.requestId === requestId);
       if (!wasRunning || regainsExpiry || warnings.has(requestId)) continue;
-      const [taken] = isTakeover ? await query<{ inverse: string | null }>(takenSql, requestId, index) : [];
+      const [taken] = isTakeover ? await query<{ inverse: string | null }>(takeoverSql, requestId, index) : [];
       const end = taken ?? { content: await contentAt(ended.version) };
       const temporary = await contentAt(ended.version - 1);
       const path = await contentJobs.findRevivedPath({ end, temporary, before, after });

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { changeRequestsOf } from '../../../content/write-gate/change-request.rules';
 import type { RequestContext } from '../../../common/http/request-context';
-import type { ConfigName } from '../../../content/configs/change-validator';
+import type { ConfigName } from '../../../common/config-name';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
@@ -11,6 +11,12 @@ import { contentJobs } from '../content-jobs';
 const itemsSql =
   'SELECT index, patch, guards FROM request_items WHERE index = ANY ($1) AND project_id = $2 AND key = $3 ORDER BY index';
 const maxAffectedRequests = 20;
+
+interface ItemRow {
+  readonly index: string;
+  readonly patch: string | null;
+  readonly guards: string | null;
+}
 
 /** Finds the open and scheduled change requests that a write would interfere with. */
 @Injectable()
@@ -31,23 +37,19 @@ export class PendingChanges {
     if (open.length === 0) return {};
     const byIndex = new Map(open.map((changeRequest) => [changeRequest.contentIndex, changeRequest]));
     const items = await this.history.at(Math.max(...byIndex.keys()), deadline, (transaction) =>
-      transaction.query<{ index: string; patch: string | null; guards: string | null }[]>(itemsSql, [
-        [...byIndex.keys()],
-        projectId,
-        key,
-      ]),
+      transaction.query<ItemRow[]>(itemsSql, [[...byIndex.keys()], projectId, key]),
     );
-    const patchItems = before === null || after === null ? [] : items.filter(({ patch }) => patch !== null);
-    const patches = patchItems.map(({ patch, guards }) => ({ patch: patch ?? '', guards }));
-    const overlaps =
-      patches.length === 0 ? [] : await contentJobs.findOverlaps({ before: before ?? '', after: after ?? '', patches });
+    const patches = items.flatMap(({ index, patch, guards }) => (patch === null ? [] : { index, patch, guards }));
+    const canCompare = before !== null && after !== null && patches.length > 0;
+    const overlaps = canCompare ? await contentJobs.findOverlaps({ before, after, patches }) : [];
+    const overlapByIndex = new Map(overlaps.map((pointer, position) => [patches[position]?.index, pointer]));
     const affected = items.flatMap((item) => {
       const changeRequest = byIndex.get(Number(item.index));
       if (!changeRequest) return [];
       const { id, title, publishAt } = changeRequest;
-      // A rollout is affected by any write, and so is an item that is pinned to a version.
+      // A patch is affected only where it overlaps the write. Rollouts and other items are affected as a whole.
       if (activeRolloutOf(this.consensus.state, id)) return { id, title, publishAt, pointer: '', isRollingOut: true };
-      const pointer = patchItems.includes(item) ? overlaps[patchItems.indexOf(item)] : '';
+      const pointer = overlapByIndex.has(item.index) ? overlapByIndex.get(item.index) : '';
       return typeof pointer === 'string' ? { id, title, publishAt, pointer } : [];
     });
     return affected.length === 0 ? {} : { affectedRequests: affected.slice(0, maxAffectedRequests) };

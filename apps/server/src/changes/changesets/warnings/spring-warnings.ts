@@ -1,13 +1,8 @@
 import { describeDuplicateProperties } from '@config-guardian/protocols';
 import { parseStored } from '@config-guardian/values';
 
-/** Fields share a Spring property only through a name with a dot or a bracket, so most contents need no parsing. */
+/** Spring reads `{"a.b":1}` and `{"a":{"b":2}}` as one property. Only names with `.` or `[` can collide like this. */
 export const hasFlatNames = (content: string): boolean => /[.[][^".[]*":/.test(content);
 
-export const findSpringWarnings = ({
-  key,
-  content,
-}: {
-  readonly key: string;
-  readonly content: string;
-}): readonly string[] => describeDuplicateProperties(key, parseStored(content));
+export const findSpringWarnings = (config: { readonly key: string; readonly content: string }): readonly string[] =>
+  describeDuplicateProperties(config.key, parseStored(config.content));

@@ -10,8 +10,8 @@ import type { MergedTexts, MergeRequest, OverrideText } from './merge-texts';
  */
 export interface MergeReply {
   readonly content: string | null;
-  readonly kept: readonly string[];
-  readonly ended: readonly string[];
+  readonly keptOverrides: readonly string[];
+  readonly removedOverrides: readonly string[];
 }
 
 export const batchOverrides = (overrides: readonly OverrideText[]): readonly (readonly OverrideText[])[] => [
@@ -24,18 +24,18 @@ const encode = (overrides: readonly OverrideText[]): readonly string[] =>
 const decode = async (batches: readonly string[]): Promise<readonly OverrideText[]> =>
   (await mapInSlices(batches, (batch) => JSON.parse(batch) as readonly OverrideText[])).flat();
 
-export const encodeReply = ({ content, kept, ended }: MergedTexts): MergeReply => ({
+export const encodeReply = ({ content, keptOverrides, removedOverrides }: MergedTexts): MergeReply => ({
   content,
-  kept: encode(kept),
-  ended: encode(ended),
+  keptOverrides: encode(keptOverrides),
+  removedOverrides: encode(removedOverrides),
 });
 
 const mergeToReply = (request: MergeRequest): MergeReply => encodeReply(mergeTexts(request));
 
-export const decodeReply = async ({ content, kept, ended }: MergeReply): Promise<MergedTexts> => ({
+export const decodeReply = async ({ content, keptOverrides, removedOverrides }: MergeReply): Promise<MergedTexts> => ({
   content,
-  kept: await decode(kept),
-  ended: await decode(ended),
+  keptOverrides: await decode(keptOverrides),
+  removedOverrides: await decode(removedOverrides),
 });
 
 const jobs = defineJobs(__filename, { mergeToReply });

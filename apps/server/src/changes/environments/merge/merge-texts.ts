@@ -5,14 +5,15 @@ import {
   mergeDocuments,
   mergeTextContents,
   overridesIn,
-  parseStored,
+  parseContent,
 } from '@config-guardian/values';
-import type { MaybeJson, Override, PatchStep } from '@config-guardian/values';
+import type { Override, PatchStep } from '@config-guardian/values';
 import { permanentContentOf } from '../../../content/configs/permanent-content';
 import type { TemporaryContent } from '../../../content/configs/permanent-content';
 
 /** Inputs of a three-way merge as canonical JSON. Null means that the config does not exist on that side. */
 export interface MergeRequest {
+  /** The common ancestor. An override is a value in which `current` differs from it. */
   readonly base: string | null;
   /**
    * The base project's new content. If undefined, nothing is merged and only the overrides of `current` relative to
@@ -20,11 +21,11 @@ export interface MergeRequest {
    */
   readonly parent?: string | null;
   readonly current: string | null;
-  /** The side that is stored in the config to be written, if that has temporary values. */
+  /** The config to be written, if it has temporary values. Its permanent values decide what is an override. */
   readonly stored?: TemporaryContent;
   /** Merges the edits of a text by lines. A promotion does not, because it keeps an overridden text whole. */
   readonly byLines?: boolean;
-  /** If set, the result is `base` with the overrides of `current` at or below these pointers, listed in `kept`. */
+  /** If set, the result is `base` with the overrides of `current` at or below these pointers. */
   readonly take?: readonly string[];
   /**
    * The size limit of each override list, excluding values. Defaults to 64 KiB, for callers that do not return the
@@ -48,23 +49,17 @@ export interface OverrideText {
 export interface MergedTexts {
   readonly content: string | null;
   /** The overrides that the result keeps. */
-  readonly kept: readonly OverrideText[];
+  readonly keptOverrides: readonly OverrideText[];
   /** Former overrides whose value now equals that of the base project. */
-  readonly ended: readonly OverrideText[];
+  readonly removedOverrides: readonly OverrideText[];
 }
 
 /** The size of the field names and punctuation of one override. */
 const overheadBytes = 50;
 
-export function mergeTexts({
-  base,
-  parent,
-  current,
-  stored,
-  take,
-  byLines,
-  maxBytes = 64 * 1024,
-}: MergeRequest): MergedTexts {
+/** Copies selected overrides into `base` (with `take`), merges (with `parent`), or else only lists the overrides. */
+export function mergeTexts(request: MergeRequest): MergedTexts {
+  const { base, parent, current, stored, take, byLines, maxBytes = 64 * 1024 } = request;
   const limitOverrides = (overrides: readonly Override[], parentValue: string | null): readonly OverrideText[] =>
     serializeIfFits(overrides, maxBytes) ?? [
       {
@@ -75,27 +70,31 @@ export function mergeTexts({
       },
     ];
   if (take) {
-    const baseValue = parse(base);
-    const taken = overridesIn(baseValue, parse(current)).filter(({ pointer }) =>
+    const baseValue = parseContent(base);
+    const taken = overridesIn(baseValue, parseContent(current)).filter(({ pointer }) =>
       take.some((path) => isAtOrBelow(pointer, path)),
     );
-    const kept = limitOverrides(taken, base);
+    const keptOverrides = limitOverrides(taken, base);
     const patch = taken.map(({ pointer: path, value }): PatchStep =>
       value === undefined ? { op: 'remove', path } : { op: 'add', path, value },
     );
-    return { content: jsonText(applyPatch(baseValue ?? null, patch).document), kept, ended: [] };
+    return { content: jsonText(applyPatch(baseValue ?? null, patch).document), keptOverrides, removedOverrides: [] };
   }
   if (parent === undefined)
-    return { content: current, kept: limitOverrides(overridesIn(parse(base), parse(current)), base), ended: [] };
-  const [baseValue, parentValue, value] = [base, parent, current].map(parse);
+    return {
+      content: current,
+      keptOverrides: limitOverrides(overridesIn(parseContent(base), parseContent(current)), base),
+      removedOverrides: [],
+    };
+  const [baseValue, parentValue, value] = [base, parent, current].map(parseContent);
   const text = byLines ? mergeTextContents(baseValue, value, parentValue) : undefined;
-  if (text?.conflicts.length === 0) return { content: jsonText(text.content), kept: [], ended: [] };
-  const permanent = stored ? parse(permanentContentOf(stored)) : value;
+  if (text?.conflicts.length === 0) return { content: jsonText(text.content), keptOverrides: [], removedOverrides: [] };
+  const permanent = stored ? parseContent(permanentContentOf(stored)) : value;
   const { content, kept, ended } = mergeDocuments(baseValue, parentValue, value, permanent);
   return {
     content: content === undefined ? null : jsonText(content),
-    kept: limitOverrides(kept, parent),
-    ended: limitOverrides(ended, parent),
+    keptOverrides: limitOverrides(kept, parent),
+    removedOverrides: limitOverrides(ended, parent),
   };
 }
 
@@ -115,8 +114,6 @@ function serializeIfFits(overrides: readonly Override[], maxBytes: number): read
 
 export const isAtOrBelow = (pointer: string, path: string): boolean =>
   pointer === path || pointer.startsWith(`${path}/`);
-
-const parse = (text: string | null): MaybeJson => (text === null ? undefined : parseStored(text));
 
 const toText = ({ pointer, value, parentValue }: Override): OverrideText => ({
   pointer,

@@ -1,3 +1,4 @@
+import type { ConfigName } from '../../../common/config-name';
 import { changeRequests, undoableChanges } from '../../../content/write-gate/tables/change-request.table';
 import { lastVersionOf } from '../../changesets/changeset.rules';
 import { versionsErased } from '../../../content/configs/config.events';
@@ -15,7 +16,7 @@ import {
   removeContents,
   undoWindowOf,
 } from '../retention.rules';
-import type { CheckedRemoval, ConfigName, Dependency } from '../retention.rules';
+import type { CheckedRemoval, Dependency } from '../retention.rules';
 import { redactedHash } from '../retention.table';
 import { toRanges } from '../version-ranges';
 
@@ -54,9 +55,10 @@ export const eraseVersions = defineCommand<EraseVersions, null>({
     const { projectId, key, versions } = payload;
     requireVersions(state, payload, versions);
     requireUnused(versions, [...payload.dependencies, ...dependenciesInState(state, payload, at)]);
+    // This code makes the proposer repeat its checks and try again.
     if (isCheckOutdated(state, payload)) reject('schema-changed');
     removeContents(state, payload, toRanges(versions), 'erased', index);
-    // A temporary change keeps its row until it expires. The redaction covers only closed change requests.
+    // A hash could confirm a guess of the erased value. `removeContents` clears only those of closed change requests.
     for (const request of activeRequestsOf(state, projectId))
       if (payload.itemIndexes.includes(request.contentIndex) && state.of(changeRequests).get(request.id))
         state.of(changeRequests).put({ ...request, hash: redactedHash, modIndex: index });

@@ -1,3 +1,4 @@
+import type { ConfigName } from '../../../common/config-name';
 import { lastVersionOf } from '../../changesets/changeset.rules';
 import { configSubject } from '../../../content/configs/config.rules';
 import { configs } from '../../../content/configs/tables/configs.table';
@@ -6,7 +7,7 @@ import type { VersionRange } from '../../../content/configs/removed-versions.rul
 import { defineCommand, theSystem } from '../../../storage/consensus/command';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { dependenciesInState, historyRetention, isCheckOutdated, removeContents } from '../retention.rules';
-import type { CheckedRemoval, ConfigName } from '../retention.rules';
+import type { CheckedRemoval } from '../retention.rules';
 import { retentionPolicies } from '../retention.table';
 
 export interface PruneVersions extends CheckedRemoval {

@@ -36,7 +36,7 @@ export const updateConfig = defineCommand<UpdateConfig, ConfigSummary>({
     if (schemaId !== before.schemaId) {
       if (!namesSchema) reject('schema-changed');
       // Expiry runs as the system, so skip the role check: the author may have left.
-      if (context.authorization !== 'end') requireProjectRole(state, context, projectId, 'admin');
+      if (context.authorization !== 'expiry') requireProjectRole(state, context, projectId, 'admin');
     }
     const config = putNextVersion(state, before, payload, context);
     appendRevision(state, config, { ...payload, operation: 'update', before }, context);

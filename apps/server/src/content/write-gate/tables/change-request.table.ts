@@ -1,7 +1,4 @@
 import { defineHistory, defineTable } from '../../../storage/consensus/state/table-definition';
-import type { ReferenceDefinition } from '../../../storage/consensus/state/table-definition';
-import type { ProjectEntity } from '../../../access/projects/project.entity';
-import { projects } from '../../../access/projects/projects.table';
 import { ChangeRequestEntity } from './change-request.entity';
 import { ClosedRequestEntity } from './closed-request.entity';
 import { EmergencyWriteEntity } from './emergency-write.entity';
@@ -92,66 +89,3 @@ export const changeRequestEvents = defineHistory<RequestEventEntity>({
   entity: RequestEventEntity,
   key: ['index', 'projectId', 'requestId'],
 });
-
-export const changeRequestProjectRef: ReferenceDefinition<ChangeRequestEntity, ProjectEntity> = {
-  from: changeRequests,
-  index: 'byProject',
-  to: projects,
-  onDelete: 'cascade',
-};
-
-export const additionalProjectRef: ReferenceDefinition<RequestProjectEntity, ProjectEntity> = {
-  from: changeRequestProjects,
-  index: 'byProject',
-  to: projects,
-  onDelete: 'cascade',
-};
-
-export const additionalProjectChangeRequestRef: ReferenceDefinition<RequestProjectEntity, ChangeRequestEntity> = {
-  from: changeRequestProjects,
-  index: 'byRequest',
-  to: changeRequests,
-  onDelete: 'cascade',
-};
-
-export const timerChangeRequestRef: ReferenceDefinition<RequestTimerEntity, ChangeRequestEntity> = {
-  from: changeRequestTimers,
-  index: 'byRequest',
-  to: changeRequests,
-  onDelete: 'cascade',
-};
-
-export const temporaryChangeRequestRef: ReferenceDefinition<TemporaryChangeEntity, ChangeRequestEntity> = {
-  from: temporaryChanges,
-  index: 'byRequest',
-  to: changeRequests,
-  onDelete: 'cascade',
-};
-
-export const temporaryChangeProjectRef: ReferenceDefinition<TemporaryChangeEntity, ProjectEntity> = {
-  from: temporaryChanges,
-  index: 'byProject',
-  to: projects,
-  onDelete: 'cascade',
-};
-
-export const undoableChangeProjectRef: ReferenceDefinition<UndoableChangeEntity, ProjectEntity> = {
-  from: undoableChanges,
-  index: 'byProject',
-  to: projects,
-  onDelete: 'cascade',
-};
-
-export const temporaryValuesRequestRef: ReferenceDefinition<TemporaryValuesEntity, ChangeRequestEntity> = {
-  from: temporaryValues,
-  index: 'byRequest',
-  to: changeRequests,
-  onDelete: 'cascade',
-};
-
-export const temporaryValuesProjectRef: ReferenceDefinition<TemporaryValuesEntity, ProjectEntity> = {
-  from: temporaryValues,
-  index: 'byProject',
-  to: projects,
-  onDelete: 'cascade',
-};

@@ -1,6 +1,4 @@
-import type { Feature } from '../../../storage/consensus/command.registry';
 import { defineHistory, defineTable } from '../../../storage/consensus/state/table-definition';
-import { projects } from '../../../access/projects/projects.table';
 import { CandidateEntity, RolloutEntity, RolloutEventEntity, SafeguardsEntity } from './rollout.entity';
 
 export const rollouts = defineTable<RolloutEntity>()({
@@ -36,14 +34,3 @@ export const safeguards = defineTable<SafeguardsEntity>()({
   key: ['projectId'],
   indexes: { byProject: ['projectId'] },
 });
-
-/** The write policy reads these tables, so they are registered together with those of change requests. */
-export const rolloutTables = {
-  tables: [rollouts, rolloutEvents, candidates, safeguards],
-  references: [rollouts, candidates, safeguards].map((from) => ({
-    from,
-    index: 'byProject',
-    to: projects,
-    onDelete: 'cascade',
-  })),
-} satisfies Feature;

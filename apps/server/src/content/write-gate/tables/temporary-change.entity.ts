@@ -3,10 +3,7 @@ import { safeInteger } from '../../../storage/database/columns';
 import { ProjectEntity } from '../../../access/projects/project.entity';
 import { ChangeRequestEntity } from './change-request.entity';
 
-/**
- * Marks a config whose current value is a temporary change, and links it to the change request that holds the expiry
- * time.
- */
+/** Links a config to a temporary change from before cluster version 4, which restores the config as a whole. */
 @Entity({
   name: 'ending_changes',
   comment: 'Configs with an active temporary change, and the change request that made it.',

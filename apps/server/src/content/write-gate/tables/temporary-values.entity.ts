@@ -6,7 +6,7 @@ import { ChangeRequestEntity } from './change-request.entity';
 
 /** The values and schema that a config had before a temporary change. */
 export abstract class OriginalValues {
-  /** A serialized `Inverse`. */
+  /** The edits that restore the original values: an `Inverse` as JSON text. */
   @Column({
     type: 'text',
     nullable: true,
@@ -41,7 +41,7 @@ export abstract class OriginalValues {
 
 const cascade = { onDelete: 'CASCADE', deferrable: 'INITIALLY DEFERRED' } as const;
 
-/** Every write rebases the row, so its inverse always applies to the config's current content. */
+/** Every write to the config updates the row, so `inverse` always applies to the config's current content. */
 @Entity({ name: 'temporary_values', comment: 'The values of a config that a temporary change owns and will restore.' })
 @Index('temporary_values_by_request', ['requestId'])
 export class TemporaryValuesEntity extends OriginalValues {
@@ -63,7 +63,10 @@ export class TemporaryValuesEntity extends OriginalValues {
   readonly modIndex: number;
 }
 
-/** Undoing the write gives the values back to the temporary change. The inverse applies to the content before the write. */
+/**
+ * A takeover is a write that replaces a temporary value, and so cancels its expiry. The row lets an undo of that write
+ * reinstate the expiry. `inverse` applies to the content before the write.
+ */
 @Entity({ name: 'takeovers', comment: 'The values that a write took over from a temporary change; append-only.' })
 @Index('takeovers_by_index', ['index'])
 @Index('takeovers_by_request', ['requestId'])

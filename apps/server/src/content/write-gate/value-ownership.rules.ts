@@ -1,0 +1,196 @@
+// Tracks which temporary change "owns" each value of a config, and so restores it on expiry. The original values are
+// stored as an "inverse": the edits that turn the current content back. A later write to an owned value "takes it over",
+// which cancels the expiry of that value only.
+import {
+  parseContent,
+  parseInverse,
+  serializeOrNull,
+  applyInverses,
+  inverseOf,
+  rebaseInverse,
+  textWriteOf,
+} from '@config-guardian/values';
+import type { MaybeJson } from '@config-guardian/values';
+import type { ConfigName } from '../../common/config-name';
+import { reject } from '../../common/problems/rejected';
+import type { ApplyContext } from '../../storage/consensus/command';
+import type { StateView } from '../../storage/consensus/state/state';
+import type { WritableState } from '../../storage/consensus/state/transaction';
+import { environmentOf } from '../../access/projects/environment.rules';
+import { changeRequests, takeovers, temporaryChanges, temporaryValues } from './tables/change-request.table';
+import type { OriginalValues, TemporaryValuesEntity } from './tables/temporary-values.entity';
+import type { ProposedWrite } from './write-policy.rules';
+import { temporaryValuesOf } from './temporary-values.rules';
+
+type OwnedValues = OriginalValues & { readonly requestId: string };
+
+/** How a write affects ownership beyond the values that it changes. Only the server sets these fields. */
+export interface OwnershipFields {
+  /** The paths or line ranges that a patch names. The write takes them over even if their values stay the same. */
+  readonly writtenPaths?: readonly string[];
+  /** The ID of the temporary change that this write expires or undoes, and that owns nothing here afterwards. */
+  readonly releases?: string;
+  /** The values that this write returns to temporary changes, because it undoes a takeover. */
+  readonly restores?: readonly OwnedValues[];
+}
+
+export interface ConfigWrite extends ProposedWrite, OwnershipFields {
+  /** In an environment, the version of the base project's config that this one is based on. A promotion changes it. */
+  readonly baseVersions: { readonly before: number | null; readonly after: number | null };
+}
+
+/** Returns whether a write that leaves the content as it is would still change who owns its values. */
+export function changesOwnership(
+  state: StateView,
+  { writtenPaths, releases, restores, content, ...config }: ConfigName & OwnershipFields & { readonly content: string },
+): boolean {
+  if (restores) return true;
+  if (!writtenPaths && !releases) return false;
+  const value = parseContent(content);
+  return temporaryValuesOf(state, config).some(
+    ({ requestId, inverse }) =>
+      requestId === releases || rebaseInverse(parseInverse(inverse), value, value, writtenPaths).overwritten,
+  );
+}
+
+/** Every write rebases all temporary changes of its config inside `apply`, so their number is limited. */
+const maxTemporaryChangesPerConfig = 20;
+
+export interface OwnershipContext extends ApplyContext {
+  /** The temporary change that this write publishes. */
+  readonly temporaryRequestId?: string;
+}
+
+interface Takeover {
+  readonly originals: OriginalValues;
+  /** Whether a value that was taken over is still different from its original, and so no longer expires. */
+  readonly keepsTemporaryValue: boolean;
+}
+
+interface ParsedContents {
+  readonly before: MaybeJson;
+  readonly after: MaybeJson;
+  /** The line diff, if both contents are texts. */
+  readonly textWrite: ReturnType<typeof textWriteOf>;
+}
+
+/** Updates the owners of a config's values for a write. Returns one takeover per temporary change that lost values. */
+export function transferOwnership(
+  state: WritableState,
+  write: ConfigWrite,
+  context: OwnershipContext,
+): readonly Takeover[] {
+  const { releases, restores } = write;
+  const { index, temporaryRequestId } = context;
+  const released = temporaryValuesOf(state, write).find(({ requestId }) => requestId === releases);
+  if (releases !== undefined) releaseOwnership(state, write, releases);
+  const owners = temporaryValuesOf(state, write);
+  if (owners.length === 0 && temporaryRequestId === undefined && !restores) return [];
+
+  const before = parseContent(write.before?.content);
+  const after = parseContent(write.after?.content);
+  const inverses = owners.map(({ inverse }) => parseInverse(inverse));
+  const textWrite = textWriteOf(before, after, inverses, parseInverse(released?.inverse ?? null));
+  // Equal list entries need a single owner. Otherwise one expiry would look like the removal of both.
+  const options = { textWrite, takesEqualEntries: temporaryRequestId !== undefined };
+  const taken: Takeover[] = [];
+  for (const [position, owner] of owners.entries()) {
+    if (ownsValues(owner)) {
+      const rebased = rebaseInverse(inverses[position], before, after, write.writtenPaths, options);
+      const takeover = takeOverFrom(state, owner, write, rebased, index);
+      if (takeover) taken.push(takeover);
+    } else if (!write.after || changesBase(write)) releaseOwnership(state, owner, owner.requestId);
+  }
+  for (const values of restores ?? []) returnToOwner(state, write, values, context);
+  if (temporaryRequestId !== undefined) {
+    const originals = findOriginals(write, { before, after, textWrite }, taken);
+    addOwner(state, write, { requestId: temporaryRequestId, ...originals }, index);
+  }
+  return taken;
+}
+
+const changesBase = ({ baseVersions }: ConfigWrite): boolean => baseVersions.before !== baseVersions.after;
+
+/** Leaves the owner with the values that the write did not touch, and records the others for an undo. */
+function takeOverFrom(
+  state: WritableState,
+  owner: TemporaryValuesEntity,
+  { before, after }: ConfigWrite,
+  { remaining, overwritten, conflicts }: ReturnType<typeof rebaseInverse>,
+  index: number,
+): Takeover | undefined {
+  const { projectId, key, requestId, baseVersion, promotedVersion } = owner;
+  const takesSchema = owner.schemaId !== null && before?.schemaId !== after?.schemaId;
+  const remainingSchemaId = takesSchema ? null : owner.schemaId;
+  saveOwner(state, { ...owner, inverse: serializeOrNull(remaining), schemaId: remainingSchemaId, modIndex: index });
+  if (!overwritten && !takesSchema) return undefined;
+
+  const schemaId = takesSchema ? owner.schemaId : null;
+  const originals = { inverse: serializeOrNull(overwritten), schemaId, baseVersion, promotedVersion };
+  state.append(takeovers, { index, projectId, key, requestId, ...originals });
+  const differsFromOriginal = conflicts.length > 0 || (takesSchema && schemaId !== after?.schemaId);
+  return { originals, keepsTemporaryValue: after !== undefined && differsFromOriginal };
+}
+
+/** Returns what a new temporary change restores. Values taken over from another one still return to their original. */
+function findOriginals(write: ConfigWrite, contents: ParsedContents, taken: readonly Takeover[]): OriginalValues {
+  const { before, after, textWrite } = contents;
+  const inherited = taken.map(({ originals }) => originals);
+  const inverses = inherited.map(({ inverse }) => parseInverse(inverse));
+  const original = applyInverses(inverses, before);
+  const schemaId = inherited.find((values) => values.schemaId !== null)?.schemaId ?? write.before?.schemaId ?? null;
+  const [extended] = inherited;
+  // Extending a temporary promotion must still undo that promotion.
+  const isPromotion = changesBase(write) || extended?.promotedVersion === write.baseVersions.after;
+  return {
+    inverse: serializeOrNull(textWrite && original === before ? textWrite.inverse : inverseOf(original, after)),
+    schemaId: original === undefined || schemaId === write.after?.schemaId ? null : schemaId,
+    baseVersion: extended ? extended.baseVersion : write.baseVersions.before,
+    promotedVersion: isPromotion ? write.baseVersions.after : null,
+  };
+}
+
+function addOwner(state: WritableState, write: ConfigWrite, values: OwnedValues, modIndex: number): void {
+  const { projectId, key, version } = write;
+  const table = state.of(temporaryValues);
+  // An environment must not stay based on a temporary version, even if its own content did not change.
+  const parentId = environmentOf(state, projectId)?.parentId;
+  const hasTemporaryBase = changesBase(write) && parentId !== undefined && table.get(parentId, key, values.requestId);
+  if (ownsValues(values) || hasTemporaryBase) table.put({ projectId, key, ...values, version, modIndex });
+  if (temporaryValuesOf(state, write).length > maxTemporaryChangesPerConfig)
+    reject(
+      'request-not-ready',
+      `${key} already has ${maxTemporaryChangesPerConfig} temporary changes. Expire one of them first.`,
+    );
+}
+
+/** Ends a temporary change's ownership of one config. */
+export function releaseOwnership(state: WritableState, { projectId, key }: ConfigName, requestId: string): void {
+  if (state.of(temporaryValues).get(projectId, key, requestId))
+    state.of(temporaryValues).delete(projectId, key, requestId);
+  if (state.of(temporaryChanges).get(projectId, key)?.requestId === requestId)
+    state.of(temporaryChanges).delete(projectId, key);
+}
+
+function returnToOwner(
+  state: WritableState,
+  { projectId, key }: ConfigName,
+  values: OwnedValues,
+  { index: modIndex, at }: ApplyContext,
+): void {
+  const until = state.of(changeRequests).get(values.requestId)?.until;
+  if (!until || until <= at)
+    reject('version-conflict', `A temporary change of ${key} expired while the undo was prepared. Undo it again.`);
+  const current = state.of(temporaryValues).get(projectId, key, values.requestId);
+  // Version 0 means that the temporary change is not the config's last change.
+  saveOwner(state, { version: 0, ...current, projectId, key, ...values, modIndex });
+}
+
+/** A row without values only restores the base version. */
+const ownsValues = ({ inverse, schemaId }: OriginalValues): boolean => inverse !== null || schemaId !== null;
+
+function saveOwner(state: WritableState, row: TemporaryValuesEntity): void {
+  const current = state.of(temporaryValues).get(row.projectId, row.key, row.requestId);
+  if (!ownsValues(row)) releaseOwnership(state, row, row.requestId);
+  else if (current?.inverse !== row.inverse || current.schemaId !== row.schemaId) state.of(temporaryValues).put(row);
+}
