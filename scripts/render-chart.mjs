@@ -1,7 +1,7 @@
-// Renders the chart with Helm, once for each values file in helm/config-guardian/ci, into INTO (default: helm/rendered).
+// Renders the chart with its production values into INTO (default: helm/rendered).
 // Usage: node scripts/render-chart.mjs [INTO]
 import { execFileSync } from 'node:child_process';
-import { readdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
 const root = join(import.meta.dirname, '..');
@@ -10,9 +10,8 @@ const [, , target = join(root, 'helm', 'rendered')] = process.argv;
 // Prefer the Helm that `.ci/install deploy` installs.
 const env = { ...process.env, PATH: ['/opt/config-guardian-tests/deploy/bin', process.env.PATH].join(delimiter) };
 
-for (const file of readdirSync(join(chart, 'ci'))) {
-  const args = ['template', 'config-guardian', chart, '--namespace', 'config', '--values', join(chart, 'ci', file)];
-  // Versions of Helm differ in the blank lines between documents.
-  const manifests = execFileSync('helm', args, { env, encoding: 'utf8' }).replaceAll(/\n+(?=\n---\n|\n$)/g, '');
-  writeFileSync(join(target, file), manifests);
-}
+const file = 'production.yaml';
+const args = ['template', 'config-guardian', chart, '--namespace', 'config', '--values', join(chart, 'ci', file)];
+// Versions of Helm differ in the blank lines between documents.
+const manifests = execFileSync('helm', args, { env, encoding: 'utf8' }).replaceAll(/\n+(?=\n---\n|\n$)/g, '');
+writeFileSync(join(target, file), manifests);

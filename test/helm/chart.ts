@@ -1,11 +1,16 @@
+import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse, parseAllDocuments } from 'yaml';
+import { withoutCondaTools } from '../support/conda-tools';
 
 export const root = join(__dirname, '..', '..');
 export const chart = join(root, 'helm', 'config-guardian');
 export const renderedDirectory = join(root, 'helm', 'rendered');
 export const valueSets: readonly string[] = readdirSync(join(chart, 'ci')).map((name) => name.replace('.yaml', ''));
+export const withoutHelm = withoutCondaTools('deploy', 'helm');
+/** Only the rendering of the production values is committed. The others need Helm. */
+export const availableSets: readonly string[] = withoutHelm ? ['production'] : valueSets;
 
 export interface KubernetesObject {
   readonly apiVersion: string;
@@ -61,11 +66,18 @@ export const agentExamples = ['agent-sidecar', 'agent-init'].flatMap((name) =>
   objectsIn(join(root, 'helm', 'examples', `${name}.yaml`)),
 );
 
+function manifestsOf(set: string): string {
+  if (set === 'production') return readFileSync(join(renderedDirectory, 'production.yaml'), 'utf8');
+  const values = join(chart, 'ci', `${set}.yaml`);
+  const args = ['template', 'config-guardian', chart, '--namespace', 'config', '--values', values];
+  return execFileSync('helm', args, { env: process.env, encoding: 'utf8' });
+}
+
 const renderedObjects = new Map<string, readonly KubernetesObject[]>();
 
-/** Parses each file only once, because the rendered files have thousands of lines. */
+/** Renders and parses each set only once, because the manifests have thousands of lines. */
 export function objectsOf(set: string): readonly KubernetesObject[] {
-  const objects = renderedObjects.get(set) ?? objectsIn(join(renderedDirectory, `${set}.yaml`));
+  const objects = renderedObjects.get(set) ?? parseObjects(manifestsOf(set));
   renderedObjects.set(set, objects);
   return objects;
 }

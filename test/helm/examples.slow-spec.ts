@@ -2,7 +2,8 @@ import { ExternalSecret } from '@kubernetes-models/external-secrets/external-sec
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { objectsOf, podsOf, root, valuesOf } from './chart';
+import { itUnless } from '../support/skip-reasons';
+import { objectsOf, podsOf, root, valuesOf, withoutHelm } from './chart';
 
 const example = (name: string): unknown => parse(readFileSync(join(root, 'helm', 'examples', `${name}.yaml`), 'utf8'));
 
@@ -70,7 +71,7 @@ describe('the SecretProviderClass', () => {
     expect(data.map(({ objectName }) => objectName)).toEqual(fetched);
   });
 
-  it('is mounted only if the values name it', () => {
+  itUnless(withoutHelm, 'is mounted only if the values name it', () => {
     for (const set of ['secrets-store', 'production']) {
       const pod = podsOf(objectsOf(set), 'member')!.spec.template.spec;
       const isEnabled = set === 'secrets-store';

@@ -1,6 +1,7 @@
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
+import { itUnless } from '../support/skip-reasons';
 import type { KubernetesObject } from './chart';
-import { isShared, objectsOf, podsOf, valueSets, onlyOfKind, valuesOf } from './chart';
+import { availableSets, isShared, objectsOf, podsOf, valueSets, onlyOfKind, valuesOf, withoutHelm } from './chart';
 import { configOf, podEnvironment, podIp } from './settings';
 
 const isHttps = (set: string) => Boolean((valuesOf(set) as { tls?: { existingSecret?: string } }).tls?.existingSecret);
@@ -9,7 +10,7 @@ it('at least one value set enables HTTPS', () => {
   expect(valueSets.filter(isHttps)).toContain('tls');
 });
 
-describe.each(valueSets)('the API with the %s values', (set) => {
+describe.each(availableSets)('the API with the %s values', (set) => {
   const objects = objectsOf(set);
   const scheme = isHttps(set) ? 'https' : 'http';
   const containers = (['member', 'replica'] as const).flatMap(
@@ -54,7 +55,7 @@ describe.each(valueSets)('the API with the %s values', (set) => {
   });
 });
 
-it('trusts the Ingress and requires HTTPS, with or without TLS in the node', () => {
+itUnless(withoutHelm, 'trusts the Ingress and requires HTTPS, with or without TLS in the node', () => {
   for (const set of ['production', 'tls']) {
     const objects = objectsOf(set);
     const [container] = podsOf(objects, 'member')!.spec.template.spec.containers;

@@ -4,8 +4,19 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
+import { itUnless } from '../support/skip-reasons';
 import type { KubernetesObject, PodSetSpec } from './chart';
-import { chart, isShared, objectsOf, podSetsOf, podsOf, valueSets, onlyOfKind, valuesOf } from './chart';
+import {
+  chart,
+  isShared,
+  objectsOf,
+  podSetsOf,
+  podsOf,
+  availableSets,
+  onlyOfKind,
+  valuesOf,
+  withoutHelm,
+} from './chart';
 import { validateObject } from './object-validation';
 import { clusterDomain, configOf, podEnvironment } from './settings';
 
@@ -13,7 +24,7 @@ const validateValues = new Ajv({ strict: true, allowUnionTypes: true }).compile(
   JSON.parse(readFileSync(join(chart, 'values.schema.json'), 'utf8')) as object,
 );
 
-describe.each(valueSets)('the %s values', (set) => {
+describe.each(availableSets)('the %s values', (set) => {
   const objects = objectsOf(set);
   const { spec } = podsOf(objects, 'member')!;
   const [container] = spec.template.spec.containers;
@@ -153,7 +164,7 @@ it('has valid defaults, with no default secrets', () => {
   expect(new Set(Object.values(defaults.secret))).toEqual(new Set(['']));
 });
 
-it('ships the tested rules and dashboard unchanged', () => {
+itUnless(withoutHelm, 'ships the tested rules and dashboard unchanged', () => {
   const objects = objectsOf('staging');
   for (const name of ['records', 'alerts']) {
     const rule = objects.find(({ kind, metadata }) => kind === 'PrometheusRule' && metadata.name.endsWith(name));

@@ -3,7 +3,6 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
-import { withoutCondaTools } from '../support/conda-tools';
 import { describeUnless } from '../support/skip-reasons';
 import type { Container } from './chart';
 import {
@@ -14,12 +13,12 @@ import {
   podsOf,
   renderedDirectory,
   root,
-  valueSets,
   valuesOf,
+  withoutHelm,
 } from './chart';
 import { configOf, podEnvironment } from './settings';
 
-describeUnless(withoutCondaTools('deploy', 'helm'), 'the chart, rendered by Helm', () => {
+describeUnless(withoutHelm, 'the chart, rendered by Helm', () => {
   const folder = mkdtempSync(join(tmpdir(), 'config-guardian-rendered-'));
   const env = { PATH: process.env['PATH'], HOME: folder };
 
@@ -28,8 +27,8 @@ describeUnless(withoutCondaTools('deploy', 'helm'), 'the chart, rendered by Helm
   });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  it.each(valueSets)('renders %s as committed in helm/rendered (regenerate with npm run generate -- helm)', (set) => {
-    const text = (from: string) => readFileSync(join(from, `${set}.yaml`), 'utf8');
+  it('renders the production values as committed in helm/rendered (regenerate with npm run generate -- helm)', () => {
+    const text = (from: string) => readFileSync(join(from, 'production.yaml'), 'utf8');
     expect(text(renderedDirectory)).toBe(text(folder));
   });
 

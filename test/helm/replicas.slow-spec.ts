@@ -1,16 +1,22 @@
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
-import { objectsOf, podsOf, valueSets, onlyOfKind, valuesOf } from './chart';
+import { itUnless } from '../support/skip-reasons';
+import { objectsOf, podsOf, availableSets, onlyOfKind, valuesOf, withoutHelm } from './chart';
 import { clusterDomain, configOf, podEnvironment } from './settings';
 
-const withReplicas = valueSets.filter((set) => podsOf(objectsOf(set), 'replica'));
+const withReplicas = availableSets.filter((set) => podsOf(objectsOf(set), 'replica'));
 
-it('read replicas are rendered only if enabled, and several value sets enable them', () => {
-  const enabled = valueSets.filter((set) => (valuesOf(set) as { replicas?: { enabled?: boolean } }).replicas?.enabled);
+itUnless(withoutHelm, 'read replicas are rendered only if enabled, and several value sets enable them', () => {
+  const enabled = availableSets.filter(
+    (set) => (valuesOf(set) as { replicas?: { enabled?: boolean } }).replicas?.enabled,
+  );
   expect(withReplicas).toEqual(enabled);
   expect(enabled.length).toBeGreaterThan(1);
 });
 
-describe.each(withReplicas)('the read replicas with the %s values', (set) => {
+// Without Helm, the list is empty, which `describe.each` rejects.
+for (const set of withReplicas) describe(`the read replicas with the ${set} values`, () => defineTests(set));
+
+function defineTests(set: string): void {
   const objects = objectsOf(set);
   const members = podsOf(objects, 'member')!;
   const replicas = podsOf(objects, 'replica')!;
@@ -92,4 +98,4 @@ describe.each(withReplicas)('the read replicas with the %s values', (set) => {
     ]);
     expect(replicas.spec.template.metadata.labels['app.kubernetes.io/component']).toBe('replica');
   });
-});
+}

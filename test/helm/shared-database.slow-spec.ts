@@ -1,25 +1,28 @@
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
-import type { KubernetesObject } from './chart';
-import { isShared, objectsOf, podSetsOf, podsOf, valueSets, valuesOf } from './chart';
+import { describeUnless } from '../support/skip-reasons';
+import type { Container, KubernetesObject, PodSetSpec } from './chart';
+import { objectsOf, podSetsOf, podsOf, valuesOf, withoutHelm } from './chart';
 import { configOf, podEnvironment } from './settings';
 
-const shared = valueSets.filter(isShared);
+describeUnless(withoutHelm, 'nodes that share a database', () => {
+  const set = 'shared-database';
+  let objects: readonly KubernetesObject[];
+  let kind: string;
+  let spec: PodSetSpec;
+  let container: Container | undefined;
 
-it('at least one value set uses a shared database', () => {
-  expect(shared).toContain('shared-database');
-});
-
-describe.each(shared)('nodes that share a database (%s)', (set) => {
-  const objects = objectsOf(set);
-  const { kind, spec } = podsOf(objects, 'member')!;
-  const [container, ...others] = spec.template.spec.containers;
+  beforeAll(() => {
+    objects = objectsOf(set);
+    ({ kind, spec } = podsOf(objects, 'member')!);
+    [container] = spec.template.spec.containers;
+  });
 
   it('run as a Deployment without volume claims or sidecars', () => {
     expect(podSetsOf(objects)).toHaveLength(1);
     expect(kind).toBe('Deployment');
     expect(JSON.stringify(objects)).not.toContain('PersistentVolumeClaim');
     expect(spec.volumeClaimTemplates).toBeUndefined();
-    expect([...others, ...(spec.template.spec.initContainers ?? [])]).toEqual([]);
+    expect([...spec.template.spec.containers.slice(1), ...(spec.template.spec.initContainers ?? [])]).toEqual([]);
   });
 
   it('have valid settings and no peers', () => {

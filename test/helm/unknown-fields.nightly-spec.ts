@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import ts from 'typescript';
 import type { KubernetesObject } from './chart';
-import { agentExamples, objectsIn, objectsOf, onlyOfKind, root, valueSets } from './chart';
+import { agentExamples, objectsIn, objectsOf, onlyOfKind, root, availableSets } from './chart';
 import { packageOf } from './object-validation';
 
 /**
@@ -39,7 +39,7 @@ it('finds no unknown field in the chart and the examples, other than one that th
   const backup = objectsIn(join(root, 'helm', 'examples', 'backup.yaml'));
   const set = onlyOfKind(objectsOf('production'), 'StatefulSet');
   const misspelled = { ...set, spec: { ...(set.spec as object), replica: 3 } };
-  expect(unknownFields([...valueSets.flatMap(objectsOf), ...agentExamples, ...backup, misspelled])).toEqual([
+  expect(unknownFields([...availableSets.flatMap(objectsOf), ...agentExamples, ...backup, misspelled])).toEqual([
     expect.stringMatching(/'"replica"' does not exist/),
   ]);
 });
