@@ -129,11 +129,11 @@ it('identifies repository, branch and directory consistently across clones, with
   write('configs/web.json', '{"port": 1}');
   git('checkout', '--quiet', '-B', 'main');
   commit();
-  expect(await (await openFolder()).source()).toMatch(/^\/.* main configs$/);
+  expect(await (await openFolder()).sourceId()).toMatch(/^\/.* main configs$/);
   git('remote', 'add', 'origin', 'x');
   for (const address of ['https://ci:secret@example.com/shop/configs.git', 'git@example.com:shop/configs.git']) {
     git('remote', 'set-url', 'origin', address);
-    expect(await (await openFolder()).source()).toBe('example.com/shop/configs main configs');
+    expect(await (await openFolder()).sourceId()).toBe('example.com/shop/configs main configs');
   }
 });
 

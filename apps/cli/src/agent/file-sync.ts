@@ -115,9 +115,14 @@ export class FileSync {
   }
 
   async #writeAndRecord(values: AgentValues, validate?: Validation): Promise<WriteResult> {
-    const { recorded, accept } = this.#validated.record(values);
-    const result = await this.#write(recorded, validate);
-    if (result.validationError === undefined) accept();
+    const writtenConfigs = new Map<string, AgentConfig>();
+    const get = (key: string): AgentConfig | undefined => {
+      const config = values.get(key);
+      if (config) writtenConfigs.set(key, config);
+      return config;
+    };
+    const result = await this.#write({ get, keys: () => values.keys(), status: values.status }, validate);
+    if (result.validationError === undefined) this.#validated.remember(writtenConfigs, values);
     return result;
   }
 

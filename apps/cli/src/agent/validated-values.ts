@@ -1,56 +1,51 @@
 import { type AgentConfig, type AgentValues, findFinishedAfter } from './agent-values';
 
+interface ValidatedConfig {
+  /** The config in the files, which may be the candidate of a rollout. */
+  readonly written: AgentConfig;
+  /** The last published config that passed validation. It replaces a candidate whose rollout is halted. */
+  readonly fallback: AgentConfig | undefined;
+}
+
 /**
- * Remembers the configs in the files when they last passed validation. While a published value is invalid, no write of
- * the current values can succeed, and the candidate of a halted rollout must still be removed from the files.
+ * Remembers the configs that last passed `--validate`. While one published config is invalid, every write of the current
+ * values fails. If a rollout is halted during that time, the agent removes its candidate by writing these configs instead.
  */
 export class ValidatedValues {
-  #written: ReadonlyMap<string, AgentConfig> = new Map();
-  /** For each candidate in `#written`, the config that was in the files before it. */
-  #replaced: ReadonlyMap<string, AgentConfig | undefined> = new Map();
+  #configs: ReadonlyMap<string, ValidatedConfig> = new Map();
 
-  /** Returns values that record what is read from them, and a function to call if those configs pass. */
-  record(values: AgentValues): { readonly recorded: AgentValues; readonly accept: () => void } {
-    const read = new Map<string, AgentConfig>();
-    const get = (key: string): AgentConfig | undefined => {
-      const config = values.get(key);
-      if (config) read.set(key, config);
-      return config;
+  /** Replaces the remembered configs with those of a successful write. */
+  remember(writtenConfigs: ReadonlyMap<string, AgentConfig>, current: AgentValues): void {
+    const configs = new Map<string, ValidatedConfig>();
+    for (const [key, written] of writtenConfigs)
+      configs.set(key, { written, fallback: written.isCandidate ? this.#findFallback(key, current) : written });
+    this.#configs = configs;
+  }
+
+  /** Returns the remembered configs with every ended candidate replaced, or undefined if no candidate has ended. */
+  withoutEndedCandidates(current: AgentValues): AgentValues | undefined {
+    const replacements = new Map<string, AgentConfig | undefined>();
+    for (const [key, { written }] of this.#configs) {
+      if (!written.isCandidate) continue;
+      const latest = current.get(key);
+      if (latest?.text !== written.text) replacements.set(key, this.#findFallback(key, current) ?? latest);
+      // The candidate was published, so the same text stays in the files.
+      else if (!latest.isCandidate) replacements.set(key, latest);
+    }
+    if (replacements.size === 0) return undefined;
+    const configs = this.#configs;
+    return {
+      get: (key) => (replacements.has(key) ? replacements.get(key) : configs.get(key)?.written),
+      keys: () => [...configs.keys()],
+      status: current.status,
     };
-    const accept = (): void => {
-      this.#replaced = new Map(
-        [...read].flatMap(([key, { isCandidate }]) => (isCandidate ? [[key, this.#lastPublished(key, values)]] : [])),
-      );
-      this.#written = read;
-    };
-    return { recorded: { get, keys: () => values.keys(), status: values.status }, accept };
   }
 
-  /** Returns the last valid configs without the candidates that have ended, or undefined if none has. */
-  withoutEndedCandidates(values: AgentValues): AgentValues | undefined {
-    const configs = new Map<string, AgentConfig | undefined>(this.#written);
-    const ended = [...this.#replaced.keys()].filter(
-      (key) => !values.get(key)?.isCandidate || !this.#isWritten(key, values),
-    );
-    // A candidate that was published stays.
-    for (const key of ended)
-      configs.set(
-        key,
-        (this.#isWritten(key, values) ? undefined : this.#lastPublished(key, values)) ?? values.get(key),
-      );
-    if (ended.length === 0) return undefined;
-    return { get: (key) => configs.get(key), keys: () => [...configs.keys()], status: values.status };
-  }
-
-  /** Returns the last published config that passed validation, possibly while it was still a candidate. */
-  #lastPublished(key: string, values: AgentValues): AgentConfig | undefined {
-    const [written, replaced] = [this.#written.get(key), this.#replaced.get(key)];
-    if (!written?.isCandidate) return written;
-    const finished = findFinishedAfter(values, key, replaced);
-    return finished?.text === written.text ? finished : replaced;
-  }
-
-  #isWritten(key: string, values: AgentValues): boolean {
-    return values.get(key)?.text === this.#written.get(key)?.text;
+  #findFallback(key: string, current: AgentValues): AgentConfig | undefined {
+    const { written, fallback } = this.#configs.get(key) ?? {};
+    if (!written?.isCandidate) return fallback;
+    // If the validated candidate has been published since, it is the newest valid config.
+    const published = findFinishedAfter(current, key, fallback);
+    return published?.text === written.text ? published : fallback;
   }
 }

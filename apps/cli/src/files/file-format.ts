@@ -31,6 +31,11 @@ export class FormatError extends Error {
   ) {
     super(toLines(lines).join('\n'), options);
   }
+
+  /** Returns `PATH:LINE: MESSAGE`, without the line if the error concerns the whole file. */
+  describeAt(path: string): string {
+    return this.line ? `${path}:${this.line}: ${this.message}` : `${path}: ${this.message}`;
+  }
 }
 
 /** Runs a reader or writer that is shared with the console, and converts its errors. */

@@ -43,9 +43,6 @@ const headersOf = ({ headers, etag }: Reply): string[] => [
 const headersWithLength = (reply: Reply, bytes: number): string[] =>
   headersOf(reply).concat('Content-Type', reply.type ?? 'application/json', 'Content-Length', String(bytes));
 
-/** Node.js stores the response head in `_header` between `writeHead` and sending it. */
-type ResponseInternals = ServerResponse & { _header?: string | null };
-
 /** Up to this size, the head and the body are sent as one string. */
 const maxInlineBodyBytes = 4_096;
 
@@ -56,8 +53,6 @@ export class PreparedReply {
   readonly #headers: string[];
   /** A string holds one byte in each character. */
   readonly #body: Buffer | string;
-  #head: string | undefined;
-  #headSecond = 0;
 
   constructor(reply: Reply & { readonly body: string }) {
     const body = Buffer.from(reply.body);
@@ -67,19 +62,8 @@ export class PreparedReply {
     this.#body = body.length > maxInlineBodyBytes ? body : body.toString('latin1');
   }
 
-  /**
-   * `writeHead` validates and formats every header each time. On persistent connections, its result differs only in the
-   * Date header, so it is reused within a second.
-   */
-  send(response: ResponseInternals): void {
-    const isPersistent = response.shouldKeepAlive && response.req.httpVersion === '1.1' && response._header === null;
-    const second = Math.floor(Date.now() / 1_000);
-    if (isPersistent && this.#head && second === this.#headSecond) response._header = this.#head;
-    else {
-      response.writeHead(this.#status, this.#headers);
-      if (isPersistent) [this.#head, this.#headSecond] = [response._header ?? undefined, second];
-    }
-    response.end(this.#body, 'latin1');
+  send(response: ServerResponse): void {
+    response.writeHead(this.#status, this.#headers).end(this.#body, 'latin1');
   }
 }
 

@@ -1,26 +1,13 @@
 import type { Api } from '../../api/api';
-import { abortCommand } from '../../terminal/command-error';
 import { listRevisions } from '../shared/revisions';
 import type { Project } from '../../api/find-project';
-import type { GitFolder } from './git-folder';
+import { parseCommitNote } from './commit-notes';
+import { type GitFolder, shortHash } from './git-folder';
 
-export interface AppliedCommit {
+interface AppliedCommit {
   readonly commit: string;
   readonly version: number;
 }
-
-/** The server's limit on the length of a change note. */
-export const maxNoteLength = 500;
-
-/** Builds a change note that records the commit. `parseCommitNote` reads the commit back. */
-export function formatCommitNote(commit: string, note: string | undefined): string {
-  if (note === undefined || note === '') return `Commit ${commit}`;
-  const combined = `${note} (commit ${commit})`;
-  return parseCommitNote(note) === commit || combined.length > maxNoteLength ? note : combined;
-}
-
-export const parseCommitNote = (note: string | null): string | undefined =>
-  /(?:^C|\(c)ommit ([0-9a-f]{40}(?:[0-9a-f]{24})?)\)?$/.exec(note ?? '')?.[1];
 
 /**
  * Uses the history on the server to find the commit that a config was last applied from. This keeps a CI job from
@@ -32,8 +19,7 @@ export class AppliedCommits {
     private readonly project: Project,
     private readonly folder: GitFolder,
     /** Called when the server has a config from a newer commit than the one that is checked out. */
-    private readonly onStaleCheckout: (reason: string) => void = (reason) =>
-      abortCommand('differs', `Nothing was changed. ${reason}`),
+    private readonly onStaleCheckout: (reason: string) => void,
   ) {}
 
   /** Returns the latest ancestor of HEAD that this config was applied from, and the version that it created. */
@@ -45,16 +31,15 @@ export class AppliedCommits {
       if (commit === undefined) continue;
       const isAncestor = await this.folder.isAncestor(commit, head);
       if (isAncestor) return { commit, version };
-      const [appliedHash, headHash] = [commit.slice(0, 10), head.slice(0, 10)];
       if (isAncestor === false && (await this.folder.isAncestor(head, commit)))
         this.onStaleCheckout(
-          `${key} was already applied from commit ${appliedHash}, which is newer than the checked-out commit ${headHash}. ` +
+          `${key} was already applied from commit ${shortHash(commit)}, which is newer than the checked-out commit ${shortHash(head)}. ` +
             'Apply the newest commit instead.',
         );
       // The commit is not available locally, so fall back to comparing timestamps.
       else if (isAncestor === undefined && Date.parse(createdAt) > headTime)
         this.onStaleCheckout(
-          `${key} was applied from commit ${appliedHash} after the checked-out commit ${headHash} was created. Cannot tell ` +
+          `${key} was applied from commit ${shortHash(commit)} after the checked-out commit ${shortHash(head)} was created. Cannot tell ` +
             'which is newer, because this checkout does not contain both. Fetch the full history (fetch-depth: 0).',
         );
     }

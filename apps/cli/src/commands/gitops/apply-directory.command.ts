@@ -1,55 +1,40 @@
-import { formatCount, isSameJsonValue, tokensOf, valueAt } from '@config-guardian/values';
+import { formatCount } from '@config-guardian/values';
 import type { Command } from 'commander';
 import type { ApiSchemas } from '../../api/api-schemas';
-import type { Context } from '../shared/command';
-import { defineCommand, withContext } from '../shared/command';
+import { type Context, defineCommand, withContext } from '../shared/command';
 import type { Output } from '../shared/output';
 import { configUrlPath } from '../shared/stored-config';
 import { describeInstances, countBaseInstances, previewDeletion } from '../deletions/deletion-preview';
 import { remindToPromote } from '../shared/sibling-environments';
-import type { ChangeOptions } from '../change-requests/change-options';
-import { opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
-import type { ChangesetItem, RequestDraft } from '../change-requests/open-request';
+import { type ChangeOptions, opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
+import {
+  type ChangesetItem,
+  type RequestDraft,
+  approvalHint,
+  applyOrOpenRequest,
+} from '../change-requests/open-request';
 import { previewItems, reportStoppedSchedules, warnAboutAffectedRequests } from '../change-requests/affected-requests';
-import type { ChangeRequest } from '../change-requests/change-request';
 import { warnAboutExpiries } from '../change-requests/expiry-warnings';
 import { warnAboutFailedCheck } from '../change-requests/failed-checks';
 import { listPendingIfPossible, reportRunningChanges } from '../change-requests/remaining-requests';
-import { patchForEdit } from '../configs/config-patch';
-import { approvalHint, applyOrOpenRequest } from '../change-requests/open-request';
 import type { CreatedSchema } from '../configs/inferred-schema';
 import { warnAboutExposedValues, warnAboutPlainReplacements } from '../secrets/reference-changes';
-import { formatCommitNote } from './applied-commits';
-import type { Part } from './changeset-parts';
-import { requireOnePart, sendParts, splitIntoParts, validateParts } from './changeset-parts';
-import type { Comparison, Difference } from './compare-directory';
-import {
-  compareDirectory,
-  listDifferences,
-  describeDifferences,
-  convertUntypedValues,
-  findTemporaryDeletions,
-  warnAboutFiles,
-  warnAboutTemporaryMatches,
-} from './compare-directory';
+import { type Part, requireOnePart, sendParts, splitIntoParts, validateParts } from './changeset-parts';
+import { formatCommitNote, formatRangeNote } from './commit-notes';
+import { applyTitlePrefix, findRequestOrigin, reuseEarlierRequest, withdrawEarlierRequest } from './commit-requests';
+import { type Comparison, compareDirectory, convertUntypedValues, warnAboutFiles } from './compare-directory';
 import { requireNoConflict } from './conflicts';
+import { type Difference, describeDifferences, listDifferences } from './differences';
 import { earlierAppliesIn, reportEarlierApplies } from './earlier-applies';
-import { findInsertions, replaceObjects } from './field-order';
 import { parseDirectory, readDirectory } from './local-configs';
-import {
-  isAlreadyRequested,
-  formatMergeNote,
-  describeOrigin,
-  applyTitlePrefix,
-  withdrawEarlierRequest,
-} from './merged-commits';
-import { SchemasFile } from './schemas-file';
-import type { Step } from './plan';
+import { toOrderedPatch } from './ordered-patch';
+import { type Step, deletedKeys } from './plan';
 import { createProposedSchemas, deleteUnusedSchemas } from './proposed-schemas';
-import { recordApplied, recordRequested, recordSent } from './record-apply';
 import { describeLostMapping, requireSafePrune } from './prune-guard';
-import type { Changeset } from './send-changeset';
-import { toChangesetItems, sendChangeset, withFileLocations } from './send-changeset';
+import { recordApplied, recordRequested, recordSent } from './record-apply';
+import { SchemasFile } from './schemas-file';
+import { type Changeset, sendChangeset, toChangesetItems, withFileLocations } from './send-changeset';
+import { findTemporaryDeletions, warnAboutTemporaryMatches } from './temporary-changes';
 import { reportUnmappedFiles } from './unmapped-files';
 
 interface Options extends ChangeOptions {
@@ -61,7 +46,6 @@ interface Options extends ChangeOptions {
 
 /** The changes that one run of `cg apply` sends. */
 interface ApplyPlan {
-  readonly directory: string;
   /** The keys from the command line. Empty means all keys. */
   readonly keys: readonly string[];
   readonly comparison: Comparison;
@@ -115,10 +99,15 @@ async function applyPlan(context: Context, plan: ApplyPlan, options: Options): P
   if (parts.length > 1) return applyInParts(context, plan, parts, options);
   requireOnePart(plan.items);
   if (options.dryRun) return previewApply(context, plan, options);
-  if (opensChangeRequest(options) && (await isAlreadyRequested(context, plan.comparison.merge, options))) return;
+  if (opensChangeRequest(options) && (await reuseEarlierRequest(context, plan.comparison.commitRange, options))) return;
+
   const pending = await listPendingIfPossible(context, plan.comparison.project.id);
   const previews = pending.length === 0 ? [] : await previewItems(context, plan.items);
-  warnAboutPending(context, previews, options, pending);
+  // A new change request may replace an earlier one of cg apply, so those are reported afterwards.
+  const replaceableIds = opensChangeRequest(options) ? earlierAppliesIn(pending).map(({ id }) => id) : [];
+  warnAboutAffectedRequests(context, previews, replaceableIds);
+  warnAboutExpiries(context, previews, options);
+
   const changeset = await submitApply(context, plan, options);
   if (changeset) {
     context.out.differences(changeset, describeDifferences(plan.differences));
@@ -126,7 +115,7 @@ async function applyPlan(context: Context, plan: ApplyPlan, options: Options): P
     await reportApplied(context, plan);
     await reportStoppedSchedules(context, previews);
   }
-  await reportEarlierApplies(context, earlierAppliesIn(pending));
+  await reportEarlierApplies(context, pending);
 }
 
 /** Validates all parts, and then applies one after another. A later run skips the configs that are already applied. */
@@ -138,9 +127,9 @@ async function applyInParts(
 ): Promise<void> {
   const { api, out, targetFlags } = context;
   const { comparison, differences } = plan;
-  const send = ({ steps, items }: Part, changes: Partial<ApiSchemas['CreateChangesetDto']>): Promise<Changeset> =>
+  const send = ({ steps, items }: Part, overrides: Partial<ApiSchemas['CreateChangesetDto']>): Promise<Changeset> =>
     withFileLocations(steps, targetFlags, () =>
-      sendChangeset(api, { ...toChangesetBody({ ...plan, items }, options), ...changes }),
+      sendChangeset(api, { ...toChangesetBody({ ...plan, items }, options), ...overrides }),
     );
   const previews = await validateParts(comparison.project, parts, options, (part) => send(part, { dryRun: true }));
   warnAboutAffectedRequests(context, previews);
@@ -159,19 +148,7 @@ async function applyInParts(
   out.differences({ items: changesets.flatMap(({ items }) => items), changesets }, describeDifferences(differences));
   await reportApplied(context, plan);
   await reportStoppedSchedules(context, previews);
-  await reportEarlierApplies(context, earlierAppliesIn(pending));
-}
-
-function warnAboutPending(
-  context: Context,
-  previews: readonly ApiSchemas['DryRunItemDto'][],
-  options: Options,
-  pending: readonly ChangeRequest[],
-): void {
-  // A new change request may replace an earlier one of cg apply, so those are reported afterwards.
-  const replaceableIds = opensChangeRequest(options) ? earlierAppliesIn(pending).map(({ id }) => id) : [];
-  warnAboutAffectedRequests(context, previews, replaceableIds);
-  warnAboutExpiries(context, previews, options);
+  await reportEarlierApplies(context, pending);
 }
 
 /** Compares the files with the server and decides what to send. Fails on a conflict or an unsafe `--prune`. */
@@ -183,29 +160,25 @@ async function planApply(
   onSchemaCreated: (schema: CreatedSchema) => void,
 ): Promise<ApplyPlan> {
   const { api, out } = context;
-  const { base, dryRun, prune = false } = options;
+  const { base, dryRun: isDryRun = false, prune = false } = options;
   const isRequest = opensChangeRequest(options);
   const hasExplicitKeys = keys.length > 0;
-  if (!hasExplicitKeys) await reportUnmappedFiles(out, directory, base === undefined && !dryRun);
+  if (!hasExplicitKeys) await reportUnmappedFiles(out, directory, { mayPrompt: base === undefined && !isDryRun });
   const files = readDirectory(directory, keys);
-  const comparison = await compareDirectory(context, directory, files, {
-    keys,
-    base,
-    isDryRun: dryRun === true,
-    isRequest,
-  });
+  const comparison = await compareDirectory(context, directory, files, { keys, base, isDryRun, isRequest });
   const schemas = new SchemasFile(directory);
   if (prune) await requireSafePrune(comparison, hasExplicitKeys);
   const temporaryDeletions = await findTemporaryDeletions(api, comparison).catch(
     warnAboutFailedCheck(context, 'temporary deletions'),
   );
-  requireNoConflict(comparison, directory, prune, temporaryDeletions);
+  requireNoConflict(comparison, prune, temporaryDeletions);
   warnAboutTemporaryMatches(out, comparison, temporaryDeletions);
+
   const selectedSteps = selectSteps(comparison, prune, out);
   warnAboutFiles(out, selectedSteps);
   await warnAboutDeletionsInUse(context, comparison, selectedSteps);
   const { project } = comparison;
-  const target = { project, directory, schemas, isDryRun: dryRun === true, onCreated: onSchemaCreated };
+  const target = { project, directory, schemas, isDryRun, onCreated: onSchemaCreated };
   await createProposedSchemas(context, target, selectedSteps);
   const steps = await convertUntypedValues(api, selectedSteps, schemas);
   const items = await toChangesetItems(api, comparison.project.id, steps, schemas);
@@ -214,7 +187,7 @@ async function planApply(
     plan: { ...comparison.plan, steps, outdatedKeys: [], conflicts: [] },
   });
   await warnAboutPlainReplacements(context, project, differences);
-  return { directory, keys, comparison, steps, items, differences };
+  return { keys, comparison, steps, items, differences };
 }
 
 async function reportNoChanges(context: Context, { comparison, items }: ApplyPlan, { dryRun }: Options): Promise<void> {
@@ -222,9 +195,9 @@ async function reportNoChanges(context: Context, { comparison, items }: ApplyPla
   if (!dryRun) recordApplied(comparison, [], { items: [] }, out);
   out.object({ items }, '');
   out.message(`Nothing to change in ${comparison.project.name}.`);
-  if (!dryRun) await withdrawEarlierRequest(context, comparison.merge);
+  if (!dryRun) await withdrawEarlierRequest(context, comparison.commitRange);
   const pending = await listPendingIfPossible(context, comparison.project.id);
-  await reportEarlierApplies(context, earlierAppliesIn(pending));
+  await reportEarlierApplies(context, pending);
   reportRunningChanges(context, pending);
 }
 
@@ -242,20 +215,20 @@ async function previewApply({ api, out, targetFlags }: Context, plan: ApplyPlan,
 
 /** Sends the changes. Returns the applied changeset, or undefined if the changes are in a change request instead. */
 async function submitApply(context: Context, plan: ApplyPlan, options: Options): Promise<Changeset | undefined> {
-  const { directory, keys, comparison, steps, items } = plan;
-  const { merge } = comparison;
+  const { keys, comparison, steps, items } = plan;
+  const { directory, commitRange, pulledVersions, folder } = comparison;
   const { note, emergency } = options;
   const body = toChangesetBody(plan, options);
   const buildDraft = async (): Promise<RequestDraft> => {
-    const patches = steps.map((step) => toPatch(comparison.project.id, step));
+    const patches = steps.map((step) => toOrderedPatch(comparison.project.id, step));
     return {
       title: body.title,
       items,
       patches: patches.map(({ item }) => item),
-      note: merge ? formatMergeNote(merge, note) : note,
+      note: commitRange ? formatRangeNote(commitRange.base, commitRange.folder.head, note) : note,
       onOpened: ({ id, state }) => {
         recordRequested(comparison, steps, id, context.out);
-        if (options.until !== undefined && comparison.pulledVersions && typeof comparison.folder !== 'string')
+        if (options.until !== undefined && pulledVersions && folder)
           context.out.message(
             'Warning: Do not commit this temporary change. A cg apply in another checkout or branch can make it permanent.',
           );
@@ -266,7 +239,7 @@ async function submitApply(context: Context, plan: ApplyPlan, options: Options):
               'Any other change there, including an expiry, outdates it.',
           );
       },
-      ...(await describeOrigin(comparison, directory, keys)),
+      ...(await findRequestOrigin(comparison, directory, keys)),
     };
   };
   return withFileLocations(steps, context.targetFlags, () =>
@@ -275,31 +248,6 @@ async function submitApply(context: Context, plan: ApplyPlan, options: Options):
       return sendChangeset(context.api, { ...body, emergency });
     }),
   );
-}
-
-/** Returns the step's patch, if it has one, and the objects that it replaces only to keep their field order. */
-function toPatch(
-  projectId: string,
-  step: Step,
-): { readonly item?: ChangesetItem | undefined; readonly replacedPaths?: readonly string[] } {
-  if (step.kind !== 'update') return {};
-  const { key, content, permanentContent = content, version: expectedVersion } = step.stored;
-  const { value } = step.local;
-  const item = patchForEdit(content, { projectId, key, content: value, expectedVersion });
-  const paths = findInsertions(item?.patch ?? [], value);
-  if (!item?.patch || paths.length === 0) return { item };
-  // A patch would take over the temporary values in the objects that it replaces. A whole update leaves them alone.
-  const hasTemporaryValue = (path: string): boolean => {
-    const [live = null, permanent = null] = [content, permanentContent].map((side) =>
-      valueAt(side, tokensOf(path) ?? []),
-    );
-    return !isSameJsonValue(live, permanent);
-  };
-  if (paths.includes('') || paths.some(hasTemporaryValue)) return { replacedPaths: [key] };
-  return {
-    item: { ...item, patch: replaceObjects(item.patch, paths, value) },
-    replacedPaths: paths.map((path) => `${key}#${path}`),
-  };
 }
 
 async function reportApplied(
@@ -316,11 +264,11 @@ async function reportApplied(
 }
 
 function toChangesetBody(
-  { comparison: { merge }, items }: ApplyPlan,
+  { comparison: { commitRange }, items }: ApplyPlan,
   { note, dryRun, confirm }: Options,
 ): ApiSchemas['CreateChangesetDto'] {
   const title = `${applyTitlePrefix}${items.map(({ key }) => key).join(', ')}`.slice(0, 200);
-  return { title, note: merge ? formatCommitNote(merge.folder.head, note) : note, dryRun, confirm, items };
+  return { title, note: commitRange ? formatCommitNote(commitRange.folder.head, note) : note, dryRun, confirm, items };
 }
 
 async function warnAboutDeletionsInUse(
@@ -335,9 +283,6 @@ async function warnAboutDeletionsInUse(
       out.message(`${key} will be deleted from ${project.name}, but is in use by ${describeInstances(instanceCount)}.`);
   }
 }
-
-const deletedKeys = (steps: readonly Step[]): readonly string[] =>
-  steps.flatMap((step) => (step.kind === 'delete' ? [step.stored.key] : []));
 
 /** Returns the steps to send, and reports those that are skipped. */
 function selectSteps(comparison: Comparison, prune: boolean, out: Output): readonly Step[] {

@@ -11,6 +11,7 @@ export function backUpFile(directory: string, path: string): string {
   const folder = backupDirectory(directory);
   makeFolder(folder);
   for (let copyNumber = 1; ; copyNumber += 1) {
+    // A long name is shortened, so that it stays within the file system's limit with its number.
     const copy = join(folder, copyNumber === 1 ? basename(path) : `${basename(path).slice(0, 240)}.${copyNumber}`);
     if (existsSync(copy)) continue;
     replaceFile(copy, readFileSync(path));

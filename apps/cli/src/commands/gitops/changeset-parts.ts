@@ -1,17 +1,13 @@
-import { formatCount, jsonText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { type JsonValue, formatCount, jsonText } from '@config-guardian/values';
 import { errorMessage, isDirectWriteError } from '../../api/policy-errors';
-import type { ChangeOptions } from '../change-requests/change-options';
-import { opensChangeRequest } from '../change-requests/change-options';
-import type { ChangesetItem } from '../change-requests/open-request';
-import { isApprovalError } from '../change-requests/open-request';
+import { type ChangeOptions, opensChangeRequest } from '../change-requests/change-options';
+import { type ChangesetItem, isApprovalError } from '../change-requests/open-request';
 import { abortCommand, CommandError } from '../../terminal/command-error';
 import type { Output } from '../shared/output';
 import { toLines } from '../../terminal/terminal-text';
 import type { Project } from '../../api/find-project';
 import type { Step } from './plan';
-import type { Changeset } from './send-changeset';
-import { nothingChanged } from './send-changeset';
+import { type Changeset, nothingChanged } from './send-changeset';
 
 /** Steps that are sent as one changeset. */
 export interface Part {
@@ -42,14 +38,16 @@ export function requireOnePart(items: readonly ChangesetItem[]): void {
  * never missing under both keys.
  */
 export function splitIntoParts({ steps, items }: Part): readonly Part[] {
-  const changes = steps.flatMap((step, index) => items.slice(index, index + 1).map((item) => ({ step, item })));
+  const changes = steps.flatMap((step, index) => (items[index] ? [{ step, item: items[index] }] : []));
   changes.sort((a, b) => Number(a.step.kind === 'delete') - Number(b.step.kind === 'delete'));
   const parts: { steps: Step[]; items: ChangesetItem[]; bytes: number }[] = [];
   for (const { step, item } of changes) {
     const bytes = maxSizeOf(step);
     let part = parts.at(-1);
-    if (!part || part.items.length === limits.items || part.bytes + bytes > limits.bytes)
-      parts.push((part = { steps: [], items: [], bytes: 0 }));
+    if (!part || part.items.length === limits.items || part.bytes + bytes > limits.bytes) {
+      part = { steps: [], items: [], bytes: 0 };
+      parts.push(part);
+    }
     part.steps.push(step);
     part.items.push(item);
     part.bytes += bytes;
@@ -87,10 +85,10 @@ export async function validateParts(
       failures.push(error);
     }
   }
-  if (failures[0]) abortCommand(failures[0].reason, [...failures.flatMap(reasonsOf), nothingChanged]);
-  const obstacle = previews.flatMap(({ errors = [] }) => errors).find(isDirectWriteError);
-  if (!obstacle || options.emergency !== undefined) return previews;
-  if (!isApprovalError(obstacle)) return abortCommand('failed', `${nothingChanged} ${errorMessage(obstacle)}`);
+  if (failures[0]) abortCommand(failures[0].reason, [...failures.flatMap(errorLinesOf), nothingChanged]);
+  const policyError = previews.flatMap(({ errors = [] }) => errors).find(isDirectWriteError);
+  if (!policyError || options.emergency !== undefined) return previews;
+  if (!isApprovalError(policyError)) return abortCommand('failed', `${nothingChanged} ${errorMessage(policyError)}`);
   return abortCommand('failed', [
     `${nothingChanged} Changes in ${project.name} require approval, and --in-parts does not open change requests.`,
     requestAdvice,
@@ -115,13 +113,13 @@ export async function sendParts(
         `Incomplete: ${label} failed, after ${formatCount(appliedCount, 'config')} had been changed. ` +
           'Fix the cause below, and run the same command again to apply the rest.',
       );
-      throw error instanceof CommandError ? new CommandError(error.reason, reasonsOf(error)) : error;
+      throw error instanceof CommandError ? new CommandError(error.reason, errorLinesOf(error)) : error;
     }
     out.message(`Applied ${label} (${formatCount(part.items.length, 'config')}).`);
   }
   return changesets;
 }
 
-/** The errors of one part, without the conclusion that holds only for that part. */
-const reasonsOf = ({ lines }: CommandError): readonly string[] =>
+/** Omits "Nothing was changed", which may not be true of the other parts. */
+const errorLinesOf = ({ lines }: CommandError): readonly string[] =>
   toLines(lines).filter((line) => line !== nothingChanged);

@@ -1,13 +1,11 @@
-import type { JsonValue } from '@config-guardian/values';
-import { isJsonObject, isSameJsonValue } from '@config-guardian/values';
+import { type JsonValue, isJsonObject, isSameJsonValue } from '@config-guardian/values';
 import { withTypesOf } from '@config-guardian/values/formats';
 import { abortCommand } from '../../terminal/command-error';
 import type { StoredConfig } from '../shared/stored-config';
 import type { AppliedCommits } from './applied-commits';
 import { mappedNameOf } from './file-mappings';
-import type { CommittedConfig, GitFolder } from './git-folder';
-import type { LocalConfig } from './local-configs';
-import { valueLike } from './local-configs';
+import { type CommittedConfig, type GitFolder, shortHash } from './git-folder';
+import { type LocalConfig, unwrapPlainTemplate } from './local-configs';
 import type { MergeBase } from './plan';
 
 /** GitHub reports an all-zero hash as the previous commit of a new branch. */
@@ -26,13 +24,9 @@ export class CommitMergeBase implements MergeBase {
   ) {}
 
   static async read(folder: GitFolder, revision: string, appliedCommits: AppliedCommits): Promise<CommitMergeBase> {
-    const commit = isNullCommit(revision) ? revision : await resolveBaseCommit(folder, revision);
-    return new CommitMergeBase(
-      folder,
-      commit,
-      isNullCommit(revision) ? new Map() : await folder.configsAt(commit),
-      appliedCommits,
-    );
+    if (isNullCommit(revision)) return new CommitMergeBase(folder, revision, new Map(), appliedCommits);
+    const commit = await resolveBaseCommit(folder, revision);
+    return new CommitMergeBase(folder, commit, await folder.configsAt(commit), appliedCommits);
   }
 
   get keys(): Iterable<string> {
@@ -49,18 +43,17 @@ export class CommitMergeBase implements MergeBase {
     stored: StoredConfig | undefined,
   ): Promise<JsonValue | undefined> {
     const baseValue = committedValue(this.configs.get(key), local, stored);
-    // The file is unchanged since the base, so there is nothing to send.
-    if (local ? baseValue !== undefined && isSameJsonValue(baseValue, local.value) : baseValue === undefined)
-      return baseValue;
+    // If the file is still absent or unchanged, there is nothing to send.
+    if (!local && baseValue === undefined) return undefined;
+    if (local && baseValue !== undefined && isSameJsonValue(baseValue, local.value)) return baseValue;
     // If an earlier run applied a commit after the base, use that commit as the base. Otherwise this run would reapply
     // its change, which may since have been undone on the server.
     const lastApplied = await this.appliedCommits.findLatest(key);
-    if (
-      lastApplied === undefined ||
-      (!isNullCommit(this.commit) && (await this.folder.isAncestor(lastApplied.commit, this.commit)))
-    )
-      return baseValue;
-    return committedValue((await this.folder.configsAt(lastApplied.commit)).get(key), local, stored);
+    if (!lastApplied) return baseValue;
+    const isAfterBase = isNullCommit(this.commit) || !(await this.folder.isAncestor(lastApplied.commit, this.commit));
+    if (!isAfterBase) return baseValue;
+    const appliedConfigs = await this.folder.configsAt(lastApplied.commit);
+    return committedValue(appliedConfigs.get(key), local, stored);
   }
 
   /** Always false, because a commit records no versions. */
@@ -83,9 +76,10 @@ export function committedValue(
   local: LocalConfig | undefined,
   stored: StoredConfig | undefined,
 ): JsonValue | undefined {
-  if (!committed?.isUntyped || !isJsonObject(committed.value))
-    return committed && valueLike(committed, stored?.content);
-  return withTypesOf(withTypesOf(committed.value, stored?.content ?? null), local?.value ?? null);
+  if (!committed) return undefined;
+  if (!committed.isUntyped || !isJsonObject(committed.value)) return unwrapPlainTemplate(committed, stored?.content);
+  const withServerTypes = withTypesOf(committed.value, stored?.content ?? null);
+  return withTypesOf(withServerTypes, local?.value ?? null);
 }
 
 /** Resolves a revision to its hash. Fails unless it is an ancestor of HEAD. */
@@ -99,16 +93,16 @@ async function resolveBaseCommit(folder: GitFolder, revision: string): Promise<s
       `Commit "${revision}" was not found. If this is a shallow clone, fetch the full history (fetch-depth: 0).`,
     );
   if (await folder.isAncestor(commit, folder.head)) return commit;
-  const [base, headHash] = [`${revision} (${commit.slice(0, 10)})`, folder.head.slice(0, 10)];
+  const base = `${revision} (${shortHash(commit)})`;
   if (await folder.isAncestor(folder.head, commit))
     abortCommand(
       'failed',
-      `Nothing was changed. The checked-out commit ${headHash} is older than the base ${base}, so applying it would ` +
+      `Nothing was changed. The checked-out commit ${shortHash(folder.head)} is older than the base ${base}, so applying it would ` +
         'revert later changes. Check out the newest commit, or rerun its job.',
     );
   return abortCommand(
     'failed',
-    `Nothing was changed. The base ${base} is not an ancestor of the checked-out commit ${headHash}. ` +
+    `Nothing was changed. The base ${base} is not an ancestor of the checked-out commit ${shortHash(folder.head)}. ` +
       ((await folder.isShallow())
         ? 'This is a shallow clone. Fetch the full history (fetch-depth: 0).'
         : `Use their merge base: --base "$(git merge-base ${revision} HEAD)"`),

@@ -1,31 +1,30 @@
-import { jsonText, textOf } from '@config-guardian/values';
+import { type Override, jsonText, textOf } from '@config-guardian/values';
 import { formatShortValue, formatShortValuePair } from '../shared/output';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { abortCommand } from '../../terminal/command-error';
+import { backupDirectory } from './backups';
 import type { Comparison } from './compare-directory';
 import { formatSetCommand } from './local-configs';
 import type { Conflict } from './plan';
-import { backupDirectory } from './backups';
 
 /** Fails if there are conflicts, describing each one and how to resolve it. */
 export function requireNoConflict(
-  { plan, pulledVersions, project, targetFlags }: Comparison,
-  directory: string,
+  { directory, plan, pulledVersions, project, targetFlags }: Comparison,
   prune: boolean,
   temporaryDeletions: ReadonlySet<string> | undefined,
 ): void {
   // Without --prune, configs without a file are left alone, so they cannot conflict.
   const conflicts = plan.conflicts.filter(({ local }) => prune || local);
   if (conflicts.length === 0) return;
-  const keys = conflicts.map(({ key }) => key).join(' ');
+  const keys = conflicts.map(({ key }) => key);
   const reason = pulledVersions
     ? `changed in ${project.name} since the last pull, or never pulled.`
     : `the content in ${project.name} matches neither the base nor the files.`;
-  const locationHint = pulledVersions ? '' : 'in a local clone ';
+  const locationHint = pulledVersions ? '' : ' in a local clone';
   abortCommand('differs', [
-    `Nothing was changed. Conflict in ${keys.replaceAll(' ', ', ')}: ${reason} Run \`cg diff ${directory}${targetFlags}\` ` +
+    `Nothing was changed. Conflict in ${keys.join(', ')}: ${reason} Run \`cg diff ${directory}${targetFlags}\` ` +
       `for details. To take the server's version and keep a copy of yours in ${backupDirectory(directory)}, run${locationHint}: cg pull ` +
-      `${directory} ${keys} --force${targetFlags}`,
+      `${directory} ${keys.join(' ')} --force${targetFlags}`,
     ...conflicts.flatMap((conflict) =>
       temporaryDeletions?.has(conflict.key)
         ? `${conflict.key} is only temporarily deleted on the server. Apply its file after the deletion expires.`
@@ -37,15 +36,15 @@ export function requireNoConflict(
 
 /** Describes both sides of a conflict, and how to keep the local one. */
 export const describeConflict = (conflict: Conflict, targetFlags: string): readonly string[] => [
-  ...describeRemovedBase(conflict),
+  ...describeMissingBase(conflict),
   ...describeSides(conflict, targetFlags),
 ];
 
-export const describeRemovedBase = ({ baseRemoval }: Conflict): readonly string[] =>
-  baseRemoval === undefined
+export const describeMissingBase = ({ missingBaseReason }: Conflict): readonly string[] =>
+  missingBaseReason === undefined
     ? []
     : [
-        `${baseRemoval} The last pull was of that version, so cg cannot merge. Pull with --force, then repeat your edit.`,
+        `${missingBaseReason} The last pull was of that version, so cg cannot merge. Pull with --force, then repeat your edit.`,
       ];
 
 function describeSides(
@@ -78,19 +77,21 @@ function describeSides(
       : `one side changed whether ${key} is plain text, a template or another value`;
     return [`${local.path} cannot be merged by lines, because ${reason}.`, overwriteHint];
   }
-  return conflictingPaths.map(({ pointer, value, parentValue }) => {
-    const [localText, serverText] =
-      value === undefined || parentValue === undefined
-        ? [value, parentValue].map((side) => (side === undefined ? 'nothing' : formatShortValue(side)))
-        : formatShortValuePair(value, parentValue);
-    const path = pointer === '' ? key : `${key}#${pointer}`;
-    const text = value === undefined ? undefined : jsonText(value);
-    const keepHint =
-      text === undefined
-        ? ''
-        : ` To keep yours: cg set ${quoteForShell(path)} ${text.length > maxInlineValueLength ? 'VALUE' : quoteForShell(text)}${targetFlags}`;
-    return `${path} is ${localText} in the file, but ${serverText} on the server.${keepHint}`;
-  });
+  return conflictingPaths.map((conflict) => describePathConflict(key, conflict, targetFlags));
+}
+
+function describePathConflict(key: string, conflict: Override, targetFlags: string): string {
+  const { pointer, value: localValue, parentValue: serverValue } = conflict;
+  const path = pointer === '' ? key : `${key}#${pointer}`;
+  const [localText, serverText] =
+    localValue === undefined || serverValue === undefined
+      ? [localValue, serverValue].map((value) => (value === undefined ? 'nothing' : formatShortValue(value)))
+      : formatShortValuePair(localValue, serverValue);
+  const description = `${path} is ${localText} in the file, but ${serverText} on the server.`;
+  if (localValue === undefined) return description;
+  const json = jsonText(localValue);
+  const argument = json.length > maxInlineValueLength ? 'VALUE' : quoteForShell(json);
+  return `${description} To keep yours: cg set ${quoteForShell(path)} ${argument}${targetFlags}`;
 }
 
 /** Longer values are not included in a suggested command. */

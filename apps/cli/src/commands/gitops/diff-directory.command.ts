@@ -1,21 +1,15 @@
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { warnAboutFailedCheck } from '../change-requests/failed-checks';
-import { defineCommand, withContext } from '../shared/command';
+import { type Context, defineCommand, withContext } from '../shared/command';
 import { exitCodes, abortCommand } from '../../terminal/command-error';
 import { warnAboutPlainReplacements } from '../secrets/reference-changes';
-import {
-  compareDirectory,
-  findTemporaryDeletions,
-  listDifferences,
-  describeDifferences,
-  convertUntypedValues,
-  warnAboutFiles,
-  warnAboutTemporaryMatches,
-} from './compare-directory';
-import { describeRemovedBase } from './conflicts';
+import { compareDirectory, convertUntypedValues, warnAboutFiles } from './compare-directory';
+import { describeMissingBase } from './conflicts';
+import { describeDifferences, listDifferences } from './differences';
 import { parseDirectory, readDirectory } from './local-configs';
 import { SchemasFile } from './schemas-file';
+import { findTemporaryDeletions, warnAboutTemporaryMatches } from './temporary-changes';
 import { reportUnmappedFiles } from './unmapped-files';
 
 export const diffCommand = (): Command =>
@@ -27,32 +21,35 @@ export const diffCommand = (): Command =>
     .argument('<dir>', 'Directory with one file per config, as written by cg pull', parseDirectory)
     .argument('[keys...]', 'Config keys to compare; defaults to all')
     .option('--base <commit>', 'Compare against this commit instead of the last pull')
-    .action(
-      withContext(async (context, directory: string, keys: readonly string[], { base }: { readonly base?: string }) => {
-        if (!existsSync(directory) && keys.length > 0 && keys.every((key) => /^\d+$/.test(key)))
-          abortCommand(
-            'failed',
-            `cg diff compares files. To compare versions, run: cg history ${directory} ${keys.join(' ')}`,
-          );
-        if (keys.length === 0) await reportUnmappedFiles(context.out, directory, base === undefined);
-        const comparison = await compareDirectory(context, directory, readDirectory(directory, keys), {
-          keys,
-          base,
-          isDryRun: true,
-        });
-        warnAboutFiles(context.out, comparison.plan.steps);
-        for (const line of comparison.plan.conflicts.flatMap(describeRemovedBase)) context.out.message(line);
-        const steps = await convertUntypedValues(context.api, comparison.plan.steps, new SchemasFile(directory));
-        const temporaryDeletions = await findTemporaryDeletions(context.api, comparison).catch(
-          warnAboutFailedCheck(context, 'temporary deletions'),
-        );
-        warnAboutTemporaryMatches(context.out, comparison, temporaryDeletions);
-        const differences = listDifferences({ ...comparison, plan: { ...comparison.plan, steps } }, temporaryDeletions);
-        const updates = differences.filter(({ state }) => state === 'changed');
-        await warnAboutPlainReplacements(context, comparison.project, updates);
-        if (differences.length > 0) process.exitCode = exitCodes.differs;
-        else context.out.message(`No differences from ${comparison.project.name}.`);
-        if (differences.length > 0 || context.out.format === 'json')
-          context.out.differences(differences, describeDifferences(differences));
-      }),
+    .action(withContext(diffDirectory));
+
+async function diffDirectory(
+  context: Context,
+  directory: string,
+  keys: readonly string[],
+  { base }: { readonly base?: string },
+): Promise<void> {
+  const { api, out } = context;
+  const looksLikeVersions = keys.length > 0 && keys.every((key) => /^\d+$/.test(key));
+  if (looksLikeVersions && !existsSync(directory))
+    abortCommand(
+      'failed',
+      `cg diff compares files. To compare versions, run: cg history ${directory} ${keys.join(' ')}`,
     );
+  if (keys.length === 0) await reportUnmappedFiles(out, directory, { mayPrompt: base === undefined });
+  const files = readDirectory(directory, keys);
+  const comparison = await compareDirectory(context, directory, files, { keys, base, isDryRun: true });
+  warnAboutFiles(out, comparison.plan.steps);
+  for (const line of comparison.plan.conflicts.flatMap(describeMissingBase)) out.message(line);
+  const steps = await convertUntypedValues(api, comparison.plan.steps, new SchemasFile(directory));
+  const temporaryDeletions = await findTemporaryDeletions(api, comparison).catch(
+    warnAboutFailedCheck(context, 'temporary deletions'),
+  );
+  warnAboutTemporaryMatches(out, comparison, temporaryDeletions);
+  const differences = listDifferences({ ...comparison, plan: { ...comparison.plan, steps } }, temporaryDeletions);
+  const updates = differences.filter(({ state }) => state === 'changed');
+  await warnAboutPlainReplacements(context, comparison.project, updates);
+  if (differences.length > 0) process.exitCode = exitCodes.differs;
+  else out.message(`No differences from ${comparison.project.name}.`);
+  if (differences.length > 0 || out.format === 'json') out.differences(differences, describeDifferences(differences));
+}

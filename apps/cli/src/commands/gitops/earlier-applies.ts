@@ -1,8 +1,7 @@
-import { shortId } from '../change-requests/change-request';
-import type { ChangeRequest, ChangeRequestDetails } from '../change-requests/change-request';
+import { type ChangeRequest, type ChangeRequestDetails, shortId } from '../change-requests/change-request';
 import { describeTiming, nameRequest } from '../change-requests/remaining-requests';
 import type { Context } from '../shared/command';
-import { applyTitlePrefix } from './merged-commits';
+import { applyTitlePrefix } from './commit-requests';
 
 /** Selects the unpublished change requests that earlier runs of `cg apply` have opened. */
 export const earlierAppliesIn = (requests: readonly ChangeRequest[]): readonly ChangeRequest[] =>
@@ -10,14 +9,15 @@ export const earlierAppliesIn = (requests: readonly ChangeRequest[]): readonly C
     ({ title, state }) => title.startsWith(applyTitlePrefix) && (state === 'open' || state === 'approved'),
   );
 
-/** Says for each of them whether this run has withdrawn it, or it will still be published. */
+/** Reports which change requests of earlier applies this run has withdrawn, and which are still pending. */
 export async function reportEarlierApplies(
   { api, out, targetFlags }: Context,
-  earlier: readonly ChangeRequest[],
+  pendingBeforeRun: readonly ChangeRequest[],
 ): Promise<void> {
-  for (const request of earlier) {
+  for (const request of earlierAppliesIn(pendingBeforeRun)) {
     const { state } = await api.get<ChangeRequestDetails>(`/v1/requests/${request.id}`);
-    const [name, timing] = [nameRequest(request), describeTiming(request)];
+    const name = nameRequest(request);
+    const timing = describeTiming(request);
     if (state === 'withdrawn')
       out.message(`Withdrew change request ${name}, which was ${timing}. The new one takes its place.`);
     else if (state === 'open' || state === 'approved')

@@ -1,14 +1,14 @@
-// Patches and merges append a new field to its object. Its position matters to services that bind an object to an
+// A merge appends a new field to its object. Its position matters to services that bind an object to an
 // ordered map, such as routes where the first match wins.
-import { getOwnField, isJsonObject, pointerOf, tokensOf, valueAt } from '@config-guardian/values';
-import type { JsonValue, MaybeJson } from '@config-guardian/values';
-import type { ChangesetItem } from '../change-requests/open-request';
+import { type JsonValue, type MaybeJson, getOwnField, isJsonObject } from '@config-guardian/values';
 
-type Patch = NonNullable<ChangesetItem['patch']>;
-
-/** Moves each field that only the file has in front of the field that follows it there. The others keep their order. */
+/**
+ * Moves the fields that the file added back to their positions in the file, recursively. For example, if the file has
+ * `a, new, b` and the merge gave `a, b, new`, the result is `a, new, b`. All other fields keep the server's order.
+ */
 export function placeNewFields(merged: JsonValue, local: MaybeJson, stored: MaybeJson): JsonValue {
   if (!isJsonObject(merged) || !isJsonObject(local) || !isJsonObject(stored)) return merged;
+  // For each field on the server, collect the new fields that directly precede it in the file.
   const newNamesBefore = new Map<string, readonly string[]>();
   let newNames: string[] = [];
   for (const name of Object.keys(local).filter((localName) => Object.hasOwn(merged, localName))) {
@@ -17,6 +17,7 @@ export function placeNewFields(merged: JsonValue, local: MaybeJson, stored: Mayb
       newNames = [];
     } else newNames.push(name);
   }
+  // A set keeps only the first occurrence of a name, which drops the appended one.
   const names = new Set(Object.keys(merged).flatMap((name) => [...(newNamesBefore.get(name) ?? []), name]));
   return Object.fromEntries(
     Array.from(names, (name) => [
@@ -25,35 +26,3 @@ export function placeNewFields(merged: JsonValue, local: MaybeJson, stored: Mayb
     ]),
   );
 }
-
-/** Returns the paths of the outermost objects in which the patch to `content` would put a new field in the wrong place. */
-export function findInsertions(patch: Patch, content: JsonValue): readonly string[] {
-  const addedNames = new Map<string, Set<string>>();
-  for (const { op, path } of patch) {
-    const tokens = tokensOf(path) ?? [];
-    const parent = pointerOf(tokens.slice(0, -1));
-    if (op === 'add') addedNames.set(parent, (addedNames.get(parent) ?? new Set<string>()).add(tokens.at(-1) ?? ''));
-  }
-  const paths = [...addedNames].flatMap(([path, added]) => {
-    const object = valueAt(content, tokensOf(path) ?? []);
-    if (!isJsonObject(object)) return [];
-    const names = Object.keys(object);
-    const appended = [...names.filter((name) => !added.has(name)), ...added];
-    // An object sorts integer names first, here as on the server.
-    const patched = Object.keys(Object.fromEntries(appended.map((name) => [name, null])));
-    return patched.every((name, index) => name === names[index]) ? [] : [path];
-  });
-  return paths.filter((path) => !paths.some((other) => isBelow(path, other)));
-}
-
-/** Replaces the operations below each path with one that sets the whole object. */
-export function replaceObjects(patch: Patch, paths: readonly string[], content: JsonValue): Patch {
-  const remaining = new Set(paths);
-  return patch.flatMap((operation): Patch => {
-    const path = paths.find((parent) => isBelow(operation.path, parent));
-    if (path === undefined) return [operation];
-    return remaining.delete(path) ? [{ op: 'replace', path, value: valueAt(content, tokensOf(path) ?? []) }] : [];
-  });
-}
-
-const isBelow = (path: string, parent: string): boolean => path.startsWith(`${parent}/`);

@@ -1,8 +1,15 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { basename } from 'node:path/posix';
-import { formatNames, formatOfFileName, isFormatName, isJsonObject } from '@config-guardian/values';
-import type { FormatName, JsonObject, JsonValue } from '@config-guardian/values';
+import {
+  type FormatName,
+  type JsonObject,
+  type JsonValue,
+  formatNames,
+  formatOfFileName,
+  isFormatName,
+  isJsonObject,
+} from '@config-guardian/values';
 import { abortCommand } from '../../terminal/command-error';
 import { FormatError } from '../../files/file-format';
 import { isExtension } from '../../files/file-formats';
@@ -23,10 +30,11 @@ export interface FileMapping {
   readonly format: FormatName;
   /** Whether the text is sent as a `$template`. */
   readonly isTemplate: boolean;
+  /** Whether the file has an entry in `.files.yaml`. */
   readonly isMapped: boolean;
 }
 
-/** The name of a file that only `.files.yaml` ties to its key. */
+/** Returns the file's name if it has an entry in `.files.yaml`. */
 export const mappedNameOf = (file: FileMapping | undefined): string | undefined =>
   file?.isMapped ? file.name : undefined;
 
@@ -39,16 +47,21 @@ export function parseConfigFileName(name: string): FileMapping | undefined {
   return isExtension(format) ? { name, key, format, isTemplate: false, isMapped: false } : undefined;
 }
 
-/** `app.toml` holds the config `app`, as `app.json` does. Text keeps its ending, which tells editors its syntax. */
-export const defaultKeyOf = (name: string): string =>
-  basename(name).replace(/\.(\w+)$/, (ending, suffix: string) =>
-    isFormatName(suffix.toLowerCase()) && suffix.toLowerCase() !== 'text' ? '' : ending,
-  );
+/** `app.toml` holds the config `app`, as `app.json` does. A text file keeps its extension, which tells editors its syntax. */
+export function defaultKeyOf(name: string): string {
+  const [, stem = '', extension = ''] = /^(.*)\.(\w+)$/s.exec(basename(name)) ?? [];
+  const format = extension.toLowerCase();
+  return isFormatName(format) && format !== 'text' ? stem : basename(name);
+}
+
+const forbiddenSegments: readonly string[] = ['', '.', '..', '.git', '.cg', mappingsFileName, '.schemas.yaml'];
 
 /** Whether a relative path stays inside the directory on every platform, and avoids the files of git and `cg`. */
-export const isAllowedPath = (name: string): boolean =>
-  !/[\\\p{Cc}]|^[A-Za-z]:/u.test(name) &&
-  name.split('/').every((part) => !/^(?:\.{0,2}|\.git|\.cg|\.(?:files|schemas)\.yaml)$/i.test(part));
+export function isAllowedPath(name: string): boolean {
+  // Reject backslashes, control characters and drive letters.
+  if (/[\\\p{Cc}]|^[A-Za-z]:/u.test(name)) return false;
+  return !name.split('/').some((segment) => forbiddenSegments.includes(segment.toLowerCase()));
+}
 
 /** The parsed content of a `.files.yaml`, from the working tree or from a commit. */
 export class FileMappings {
@@ -76,7 +89,9 @@ export class FileMappings {
   /** Parses the bytes of the file. Undefined stands for a directory without one. */
   static parse(bytes: Buffer | undefined): FileMappings {
     const empty = new FileMappings('');
-    return (bytes && empty.#collectError(() => new FileMappings(decodeFile(bytes).text))) ?? empty;
+    if (!bytes) return empty;
+    // If the bytes cannot be decoded, the result has that error and no entries.
+    return empty.#collectError(() => new FileMappings(decodeFile(bytes).text)) ?? empty;
   }
 
   /** Whether the file has an entry. An entry takes precedence over what the file's name implies. */
@@ -90,7 +105,8 @@ export class FileMappings {
 
   /** Returns the config files among the names at the top of the directory, followed by all mapped files. */
   configFiles(names: readonly string[]): readonly FileMapping[] {
-    return [...names.flatMap((name) => (this.has(name) ? [] : (parseConfigFileName(name) ?? []))), ...this.files];
+    const unmappedNames = names.filter((name) => !this.has(name));
+    return [...unmappedNames.flatMap((name) => parseConfigFileName(name) ?? []), ...this.files];
   }
 
   #parseEntry(name: string, entry: JsonValue): FileMapping {
@@ -123,11 +139,14 @@ export class FileMappings {
       return work();
     } catch (error) {
       if (!(error instanceof FormatError)) throw error;
-      return void this.errors.push(error);
+      this.errors.push(error);
+      return undefined;
     }
   }
 }
 
+const commentLinesOf = (text: string): string => text.match(/^#.*\n?/gm)?.join('') ?? '';
+const withFinalNewline = (text: string): string => text.replace(/[^\n]$/, '$&\n');
 const hasOnlyComments = (text: string): boolean =>
   text.split('\n').every((line) => /^\s*(?:#|(?:---\s*)?$)/.test(line));
 
@@ -153,7 +172,7 @@ export function readMappings(directory: string): FileMappings {
   if (mappings.errors.length === 0) return mappings;
   return abortCommand(
     'differs',
-    mappings.errors.map(({ line, message }) => `${path}${line ? `:${line}` : ''}: ${message}`),
+    mappings.errors.map((error) => error.describeAt(path)),
   );
 }
 
@@ -190,8 +209,8 @@ function editMappings(directory: string, change: (entries: JsonObject) => JsonOb
   const file = decodeFile(bytes);
   const entries = change(readEntries(file.text));
   let text: string;
-  if (Object.keys(entries).length === 0) text = file.text.match(/^#.*\n?/gm)?.join('') ?? '';
-  else if (hasOnlyComments(file.text)) text = file.text.replace(/[^\n]$/, '$&\n') + yamlFile.write(entries);
+  if (Object.keys(entries).length === 0) text = commentLinesOf(file.text);
+  else if (hasOnlyComments(file.text)) text = withFinalNewline(file.text) + yamlFile.write(entries);
   else text = yamlFile.edit(file.text, entries);
   if (text === heading) rmSync(path);
   else replaceFile(path, encodeEdit(text, file, bytes));

@@ -2,13 +2,13 @@ import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path/posix';
 import { FormatError } from '../../files/file-format';
-import type { FileMapping } from './file-mappings';
-import { FileMappings, mappingsFileName } from './file-mappings';
-import type { FileContent } from './local-configs';
-import { parseConfigFile } from './local-configs';
+import { type FileMapping, FileMappings, mappingsFileName } from './file-mappings';
+import { type FileContent, parseConfigFile } from './local-configs';
 
 /** A config as stored in a commit. */
 export interface CommittedConfig extends FileMapping, FileContent {}
+
+export const shortHash = (commit: string): string => commit.slice(0, 10);
 
 interface GitResult {
   readonly code: number;
@@ -32,13 +32,10 @@ const runGit = (directory: string, args: readonly string[], input = ''): Promise
     // `execFile` throws synchronously for some invalid working directories.
     if (!existsSync(directory))
       return resolve({ code: 128, stdout: Buffer.alloc(0), stderr: `${directory} does not exist` });
-    const child = execFile('git', args, options, (error, stdout, stderr) =>
-      resolve({
-        code: error ? (typeof error.code === 'number' ? error.code : 127) : 0,
-        stdout,
-        stderr: stderr.toString(),
-      }),
-    );
+    const child = execFile('git', args, options, (error, stdout, stderr) => {
+      const failureCode = typeof error?.code === 'number' ? error.code : 127;
+      resolve({ code: error ? failureCode : 0, stdout, stderr: stderr.toString() });
+    });
     // git may exit before it has read all input.
     child.stdin?.on('error', () => undefined);
     child.stdin?.end(input);
@@ -74,28 +71,33 @@ export class GitFolder {
     return new GitFolder(directory, path, hash, Number(seconds) * 1_000);
   }
 
+  #git(...args: readonly string[]): Promise<GitResult> {
+    return runGit(this.directory, args);
+  }
+
   /** Resolves a revision to a commit hash, or to undefined if it is not in this clone. */
   async resolveCommit(commit: string): Promise<string | undefined> {
-    const { code, stdout } = await runGit(this.directory, ['rev-parse', '--verify', '--quiet', `${commit}^{commit}`]);
+    const { code, stdout } = await this.#git('rev-parse', '--verify', '--quiet', `${commit}^{commit}`);
     return code === 0 ? stdout.toString().trim() : undefined;
   }
 
-  /** Whether `commit` is an ancestor of `later`, or the same commit. Undefined if either is not in this clone. */
+  /** Whether `commit` is an ancestor of `descendant`, or the same commit. Undefined if either is not in this clone. */
   async isAncestor(commit: string, descendant: string): Promise<boolean | undefined> {
-    const { code } = await runGit(this.directory, ['merge-base', '--is-ancestor', commit, descendant]);
-    return code === 0 ? true : code === 1 ? false : undefined;
+    const { code } = await this.#git('merge-base', '--is-ancestor', commit, descendant);
+    // git exits with 0 for yes, 1 for no, and a higher code for an error.
+    return code > 1 ? undefined : code === 0;
   }
 
   async isShallow(): Promise<boolean> {
-    return (await runGit(this.directory, ['rev-parse', '--is-shallow-repository'])).stdout.toString().trim() === 'true';
+    return (await this.#git('rev-parse', '--is-shallow-repository')).stdout.toString().trim() === 'true';
   }
 
   /** Identifies the repository, branch and directory in a way that is the same for every clone. */
-  async source(): Promise<string> {
+  async sourceId(): Promise<string> {
     const [remote, root, head] = await Promise.all([
-      runGit(this.directory, ['remote', 'get-url', 'origin']),
-      runGit(this.directory, ['rev-parse', '--show-toplevel']),
-      runGit(this.directory, ['symbolic-ref', '--quiet', '--short', 'HEAD']),
+      this.#git('remote', 'get-url', 'origin'),
+      this.#git('rev-parse', '--show-toplevel'),
+      this.#git('symbolic-ref', '--quiet', '--short', 'HEAD'),
     ]);
     const remoteUrl = (remote.stdout.toString() || root.stdout.toString()).trim();
     // Normalize, so that `https://name:token@example.com/shop/configs.git` equals `git@example.com:shop/configs`.
@@ -113,10 +115,10 @@ export class GitFolder {
   async authorsSince(commit: string | undefined): Promise<readonly string[]> {
     const range = commit === undefined ? this.head : `${commit}..${this.head}`;
     const format = '--format=<%aE>%n%(trailers:key=Co-authored-by,valueonly)';
-    const { stdout } = await runGit(this.directory, ['log', format, range, '--', '.']);
-    return [
-      ...new Set(Array.from(stdout.toString().matchAll(/<([^<>\s]+)>/g), ([, address = '']) => address.toLowerCase())),
-    ];
+    const { stdout } = await this.#git('log', format, range, '--', '.');
+    const matches = stdout.toString().matchAll(/<([^<>\s]+)>/g);
+    const addresses = Array.from(matches, ([, address = '']) => address.toLowerCase());
+    return [...new Set(addresses)];
   }
 
   /** Returns the directory's configs at a commit, by key. Skips unreadable files, which cannot have been applied. */
@@ -165,13 +167,7 @@ export class GitFolder {
 
   /** Returns undefined if the directory does not exist in the commit. */
   async #namesAt(commit: string, path: string): Promise<readonly string[] | undefined> {
-    const { code, stdout } = await runGit(this.directory, [
-      'ls-tree',
-      '--full-tree',
-      '-z',
-      '--name-only',
-      `${commit}:${path}`,
-    ]);
+    const { code, stdout } = await this.#git('ls-tree', '--full-tree', '-z', '--name-only', `${commit}:${path}`);
     return code === 0 ? splitOnNul(stdout) : undefined;
   }
 
@@ -180,21 +176,16 @@ export class GitFolder {
    * moved from.
    */
   async #formerPath(commit: string): Promise<string> {
-    const { stdout } = await runGit(this.directory, [
-      'diff',
-      '--name-status',
-      '-z',
-      '-M',
-      '--diff-filter=R',
-      commit,
-      'HEAD',
-    ]);
-    const [counts, fields] = [new Map<string, number>(), stdout.toString().split('\0')];
+    const { stdout } = await this.#git('diff', '--name-status', '-z', '-M', '--diff-filter=R', commit, 'HEAD');
+    const fileCounts = new Map<string, number>();
+    const fields = splitOnNul(stdout);
+    // Each rename has three fields: the status, the old path and the new path.
     for (let index = 0; index + 2 < fields.length; index += 3) {
-      const [before = '', after = ''] = fields.slice(index + 1);
-      if (folderOf(after) === this.path) counts.set(folderOf(before), (counts.get(folderOf(before)) ?? 0) + 1);
+      const [oldFolder = '', newFolder] = fields.slice(index + 1, index + 3).map(folderOf);
+      if (newFolder === this.path) fileCounts.set(oldFolder, (fileCounts.get(oldFolder) ?? 0) + 1);
     }
-    return [...counts].sort(([, a], [, b]) => b - a)[0]?.[0] ?? this.path;
+    const [mostCommon] = [...fileCounts].sort(([, a], [, b]) => b - a);
+    return mostCommon?.[0] ?? this.path;
   }
 
   /**
@@ -203,16 +194,12 @@ export class GitFolder {
    */
   async findExcludedFiles(names: readonly string[]): Promise<ReadonlySet<string>> {
     const options = ['--no-renames', '--diff-filter=D', '--name-only', '--relative', '-z', '--format='];
-    const removed = await runGit(this.directory, [
-      'log',
-      ...options,
-      '--',
-      ...names.map((name) => `:(literal)${name}`),
-    ]);
+    const removed = await this.#git('log', ...options, '--', ...names.map((name) => `:(literal)${name}`));
     const [ignored, tracked] = await Promise.all([
       runGit(this.directory, ['check-ignore', '-z', '--stdin'], removed.stdout.toString()),
-      runGit(this.directory, ['ls-files', '-t', '-z', '.']),
+      this.#git('ls-files', '-t', '-z', '.'),
     ]);
+    // The tag S marks files that a sparse checkout skips.
     const sparse = splitOnNul(tracked.stdout).flatMap((line) => (line.startsWith('S ') ? [line.slice(2)] : []));
     return new Set([...splitOnNul(ignored.stdout), ...sparse]);
   }
@@ -221,15 +208,17 @@ export class GitFolder {
   async findConvertedFiles(names: readonly string[]): Promise<readonly string[]> {
     const paths = names.map((name) => `:(literal)${name}`);
     const [listing, setting] = await Promise.all([
-      runGit(this.directory, ['ls-files', '--eol', '-z', '--cached', '--others', '--exclude-standard', '--', ...paths]),
-      runGit(this.directory, ['config', '--get', 'core.autocrlf']),
+      this.#git('ls-files', '--eol', '-z', '--cached', '--others', '--exclude-standard', '--', ...paths),
+      this.#git('config', '--get', 'core.autocrlf'),
     ]);
-    const isAutomatic = /^(?:true|yes|on|1|input)$/i.test(setting.stdout.toString().trim());
+    const hasAutoCrlf = /^(?:true|yes|on|1|input)$/i.test(setting.stdout.toString().trim());
     return splitOnNul(listing.stdout).flatMap((line) => {
-      const [, inIndex = '', attribute = '', name = ''] = /^i\/(\S*) +w\/\S* +attr\/(.*?) *\t(.*)$/.exec(line) ?? [];
+      // A line looks like `i/lf w/crlf attr/text=auto<TAB>nginx.conf`, where `i` is the index and `w` the work tree.
+      const [, indexEnding = '', attribute = '', name = ''] =
+        /^i\/(\S*) +w\/\S* +attr\/(.*?) *\t(.*)$/.exec(line) ?? [];
       // Unless a file is declared as text, git leaves it alone once it has been committed with CRLF.
-      const isDetected = attribute === '' ? isAutomatic : attribute.startsWith('text=auto');
-      const isConverted = /^text(?: |$)/.test(attribute) || (isDetected && ['', 'lf', 'none'].includes(inIndex));
+      const isAutoText = attribute === '' ? hasAutoCrlf : attribute.startsWith('text=auto');
+      const isConverted = /^text(?: |$)/.test(attribute) || (isAutoText && ['', 'lf', 'none'].includes(indexEnding));
       return isConverted ? [name] : [];
     });
   }

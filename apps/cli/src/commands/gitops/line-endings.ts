@@ -8,8 +8,12 @@ import type { LocalConfig } from './local-configs';
 
 export const attributesFileName = '.gitattributes';
 
-/** The line of `.gitattributes` that turns the conversion off. A pattern ends at a space, but `?` matches one. */
-const attributeLine = (name: string): string => `/${name.replace(/[*?[]/g, '\\$&').replaceAll(' ', '?')} -text`;
+/** Returns the line of `.gitattributes` that turns the conversion off for a file. */
+function attributeLine(name: string): string {
+  // Escape glob characters. A pattern cannot contain a space, so `?` stands in for it.
+  const pattern = name.replace(/[*?[]/g, '\\$&').replaceAll(' ', '?');
+  return `/${pattern} -text`;
+}
 
 /** Tells git to commit and check out the file unchanged on every machine. */
 export function keepLineEndings(directory: string, name: string): void {
@@ -27,9 +31,9 @@ export async function requireExactLineEndings(
   directory: string,
   files: readonly LocalConfig[],
 ): Promise<void> {
-  const candidates = files.filter(({ format, bytes }) => format === 'text' && bytes.includes('\r\n'));
-  if (candidates.length === 0) return;
-  const names = await folder.findConvertedFiles(candidates.map(({ name }) => name));
+  const crlfFiles = files.filter(({ format, bytes }) => format === 'text' && bytes.includes('\r\n'));
+  if (crlfFiles.length === 0) return;
+  const names = await folder.findConvertedFiles(crlfFiles.map(({ name }) => name));
   if (names.length === 0) return;
   abortCommand('differs', [
     `Nothing was changed. git converts the line endings of ${names.map((name) => join(directory, name)).join(', ')} ` +

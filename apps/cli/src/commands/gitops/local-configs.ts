@@ -1,8 +1,13 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { InvalidArgumentError } from 'commander';
-import { formatOfFileName, hasTemplateConstructs, isJsonObject, templateText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import {
+  type JsonValue,
+  formatOfFileName,
+  hasTemplateConstructs,
+  isJsonObject,
+  templateText,
+} from '@config-guardian/values';
 import { withTypesOf } from '@config-guardian/values/formats';
 import { abortCommand } from '../../terminal/command-error';
 import { quoteForShell } from '../../terminal/shell-quoting';
@@ -10,8 +15,7 @@ import { FormatError } from '../../files/file-format';
 import { readConfigFile } from '../../files/file-formats';
 import { resolveLinkTarget } from '../../files/link-target';
 import { systemErrorReason } from '../../files/system-error';
-import type { FileMapping, FileMappings } from './file-mappings';
-import { isAllowedPath, mappingsFileName, readMappings } from './file-mappings';
+import { type FileMapping, isAllowedPath, mappingsFileName, readMappings } from './file-mappings';
 
 export interface LocalFile extends FileMapping {
   /** The path for opening the file and for messages. */
@@ -27,7 +31,7 @@ export interface LocalConfig extends LocalFile, FileContent {
 }
 
 /** A config file that cannot be parsed, or a mapped file that does not exist. */
-export interface InvalidFile extends LocalFile {
+interface InvalidFile extends LocalFile {
   /** Starts with the file and line. */
   readonly message: string;
 }
@@ -53,22 +57,25 @@ export function parseConfigFile({ name, format, isTemplate }: FileMapping, bytes
 }
 
 /**
- * A file with `template: true` but no placeholder is plain text, unless `known` is a template. Services read the same
- * text either way, and the server would store the template as an object.
+ * Returns the file's value, but a template without placeholders as plain text, which services read the same way. It stays
+ * a template if `reference`, the value that it will be compared with, is one.
  */
-export function valueLike({ value, isTemplate }: FileMapping & FileContent, known: JsonValue | undefined): JsonValue {
-  const text = isTemplate && templateText(known) === undefined ? templateText(value) : undefined;
+export function unwrapPlainTemplate(
+  { value, isTemplate }: FileMapping & FileContent,
+  reference: JsonValue | undefined,
+): JsonValue {
+  if (!isTemplate || templateText(reference) !== undefined) return value;
+  const text = templateText(value);
   return text === undefined || hasTemplateConstructs(text) ? value : text;
 }
 
-/** Some formats only hold strings. Where `known` has a number, boolean or null with the same text, uses that. */
-export const withKnownTypes = (local: LocalConfig, known: JsonValue | undefined): LocalConfig => ({
-  ...local,
-  value:
-    local.isUntyped && isJsonObject(local.value) ? withTypesOf(local.value, known ?? null) : valueLike(local, known),
-});
+/** Formats such as .env hold only strings. Converts each to the number, boolean or null in `reference` with that text. */
+export function withKnownTypes(local: LocalConfig, reference: JsonValue | undefined): LocalConfig {
+  if (!local.isUntyped || !isJsonObject(local.value)) return { ...local, value: unwrapPlainTemplate(local, reference) };
+  return { ...local, value: withTypesOf(local.value, reference ?? null) };
+}
 
-/** Returns the command that sends the file as the directory reads it. */
+/** Returns the `cg set` command that sends the file with its mapped format. */
 export const formatSetCommand = ({ key, name, path, format, isTemplate }: LocalFile): string =>
   `cg set ${key} -f ${quoteForShell(path)}` +
   (format === formatOfFileName(name) ? '' : ` --format ${format}`) +
@@ -90,42 +97,40 @@ export function readFiles(directory: string, keys: readonly string[]): Directory
   const names = listDirectory(directory);
   const mappings = readMappings(directory);
   const configs = new Map<string, LocalConfig>();
-  const [invalidFiles, missingFiles]: [InvalidFile[], InvalidFile[]] = [[], []];
+  const invalidFiles: InvalidFile[] = [];
+  const missingFiles: InvalidFile[] = [];
   const pathsByKey = new Map<string, string>();
   for (const configFile of mappings.configFiles(names)) {
     const file = { ...configFile, path: join(directory, configFile.name) };
     const { key, name, path, isMapped } = file;
     if (keys.length > 0 && !keys.includes(key)) continue;
-    const duplicate = pathsByKey.get(key);
+    const duplicatePath = pathsByKey.get(key);
     if (isMapped) {
-      const problem =
-        duplicate === undefined
-          ? describeBadTarget(directory, path)
-          : `and ${duplicate} both define the config ${key}. Remove one of them.`;
-      if (problem !== undefined)
-        abortCommand('differs', `${locateEntry(directory, mappings, name)}: ${path} ${problem}`);
+      const describe = (problem: string): string =>
+        `${join(directory, mappingsFileName)}:${mappings.lineOf(name)}: ${path} ${problem}`;
+      if (duplicatePath !== undefined)
+        abortCommand('differs', describe(`and ${duplicatePath} both define the config ${key}. Remove one of them.`));
+      const problem = describeBadTarget(directory, path);
+      if (problem !== undefined) abortCommand('differs', describe(problem));
       if (!existsSync(path)) {
-        missingFiles.push({ ...file, message: `${locateEntry(directory, mappings, name)}: ${path} does not exist.` });
+        missingFiles.push({ ...file, message: describe('does not exist.') });
         continue;
       }
     } else if (!statSync(path).isFile()) continue;
     const addError = (message: string): void => void invalidFiles.push({ ...file, message });
-    if (duplicate !== undefined && configs.has(key))
-      addError(`${path}: ${duplicate} defines the same config. Remove one of them.`);
+    if (duplicatePath !== undefined && configs.has(key))
+      addError(`${path}: ${duplicatePath} defines the same config. Remove one of them.`);
     pathsByKey.set(key, path);
     try {
       const bytes = readFileSync(path);
       configs.set(key, { ...file, bytes, ...parseConfigFile(file, bytes) });
     } catch (error) {
       if (!(error instanceof FormatError)) throw error;
-      addError(`${path}${error.line ? `:${error.line}` : ''}: ${error.message}`);
+      addError(error.describeAt(path));
     }
   }
   return { configs, invalidFiles, missingFiles };
 }
-
-const locateEntry = (directory: string, mappings: FileMappings, name: string): string =>
-  `${join(directory, mappingsFileName)}:${mappings.lineOf(name)}`;
 
 /**
  * Returns why a path cannot be a mapped file. Any file can be read as text, so a symbolic link in a pull request could

@@ -1,5 +1,4 @@
-import { valueAt } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { type JsonValue, valueAt } from '@config-guardian/values';
 import type { Context } from '../shared/command';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { fetchSchemaNames } from '../configs/find-schema';
@@ -8,12 +7,11 @@ import { decodeFile } from '../../files/file-text';
 import { yamlFile } from '../../files/yaml-file';
 import type { Comparison } from './compare-directory';
 import { formatSetCommand } from './local-configs';
-import type { SchemasFile } from './schemas-file';
-import { schemasFileName } from './schemas-file';
+import { type SchemasFile, schemasFileName } from './schemas-file';
 
 /**
  * Updates `.schemas.yaml` to the server's schema names, and returns those names. An entry that was edited since the last
- * pull is kept. If no pull is recorded, as in a new clone, that applies to entries that differ from the last commit.
+ * pull is kept. If no pull is recorded, as in a new clone, the last commit takes its place.
  */
 export async function mergeSchemaNames(
   { api, out, targetFlags }: Context,
@@ -34,19 +32,22 @@ export async function mergeSchemaNames(
       committedNames ??= await readCommittedNames(folder);
       baseName = valueAt(committedNames, [key]);
     }
+    if (localName === serverName || localName === baseName) {
+      schemas.set(key, serverName);
+      continue;
+    }
     const file = files.get(key);
-    if (localName === serverName || localName === baseName) schemas.set(key, serverName);
-    else
-      out.message(
-        `Kept the schema ${localName} for ${key} in ${schemas.path}, but the server uses ${serverName}. cg apply does not ` +
-          `change schemas. To change it, run: ${file ? formatSetCommand(file) : `cg set ${key} -f FILE`} --schema ${quoteForShell(localName)}${targetFlags}`,
-      );
+    const setCommand = file ? formatSetCommand(file) : `cg set ${key} -f FILE`;
+    out.message(
+      `Kept the schema ${localName} for ${key} in ${schemas.path}, but the server uses ${serverName}. cg apply does not ` +
+        `change schemas. To change it, run: ${setCommand} --schema ${quoteForShell(localName)}${targetFlags}`,
+    );
   }
   return serverNames;
 }
 
 async function readCommittedNames(folder: Comparison['folder']): Promise<JsonValue> {
-  const bytes = typeof folder === 'string' ? undefined : await folder.readAtHead(schemasFileName);
+  const bytes = await folder?.readAtHead(schemasFileName);
   try {
     return bytes ? yamlFile.read(decodeFile(bytes).text) : {};
   } catch (error) {

@@ -1,13 +1,19 @@
-import { lineEdits, mergeTextContents, splitLines, textOf } from '@config-guardian/values';
-import type { JsonValue, LineConflict } from '@config-guardian/values';
+import {
+  type JsonValue,
+  type LineConflict,
+  lineEdits,
+  mergeTextContents,
+  splitLines,
+  textOf,
+} from '@config-guardian/values';
 
-export interface MergedText {
+interface MergedText {
   readonly content: JsonValue;
   /** `line` is the line in the local file. */
   readonly conflicts: readonly LineConflict[];
 }
 
-/** Merges a file and the server's content by lines. Returns undefined unless the server would merge them that way. */
+/** Merges a file and the server's content by lines. Returns undefined if the values cannot be merged as text. */
 export function mergeText(base: JsonValue, local: JsonValue, stored: JsonValue): MergedText | undefined {
   const merged = mergeTextContents(base, local, stored);
   if (!merged) return undefined;
@@ -16,11 +22,8 @@ export function mergeText(base: JsonValue, local: JsonValue, stored: JsonValue):
   // The merged text includes the server's other changes, which shift its line numbers against the file's.
   const edits = conflicts.length === 0 ? [] : lineEdits(linesOf(content), linesOf(local));
   const toLocalLine = (line: number): number => {
-    const edit = edits.findLast(({ end }) => end < line);
-    return edit ? line + edit.newEnd - edit.end : line;
+    const precedingEdit = edits.findLast(({ end }) => end < line);
+    return precedingEdit ? line + precedingEdit.newEnd - precedingEdit.end : line;
   };
-  return {
-    content,
-    conflicts: conflicts.map((conflict) => ({ ...conflict, line: toLocalLine(conflict.line) })),
-  };
+  return { content, conflicts: conflicts.map((conflict) => ({ ...conflict, line: toLocalLine(conflict.line) })) };
 }

@@ -1,9 +1,13 @@
-import type { JsonValue, LineConflict, Override } from '@config-guardian/values';
-import { isSameJsonValue, mergeDocuments } from '@config-guardian/values';
+import {
+  type JsonValue,
+  type LineConflict,
+  type Override,
+  isSameJsonValue,
+  mergeDocuments,
+} from '@config-guardian/values';
 import type { StoredConfig } from '../shared/stored-config';
 import { placeNewFields } from './field-order';
-import type { LocalConfig } from './local-configs';
-import { withKnownTypes } from './local-configs';
+import { type LocalConfig, withKnownTypes } from './local-configs';
 import { mergeText } from './merge-text';
 
 /** The server no longer has the merge base: it was pruned, erased, or lost in a restore from a backup. */
@@ -24,7 +28,7 @@ export interface MergeBase {
     local: LocalConfig | undefined,
     stored: StoredConfig | undefined,
   ): Promise<JsonValue | undefined>;
-  /** Whether the directory was last synchronized with this version. The base then lacks only its temporary values. */
+  /** Whether the directory was last synchronized with this version. If so, only temporary values differ from the base. */
   isCurrent(stored: StoredConfig): boolean;
   /** Whether a config that has no base may have been deleted on the server. */
   mayBeDeleted(key: string): Promise<boolean>;
@@ -56,14 +60,15 @@ export interface Conflict {
   /** The lines of a text file that both sides changed differently. */
   readonly conflictingLines?: readonly LineConflict[];
   /** The explanation, if the server no longer has the base. */
-  readonly baseRemoval?: string;
+  readonly missingBaseReason?: string;
 }
 
+/** The result for one key. `permanentFile` is its entry for `Plan.permanentFiles`. */
 type Outcome = (
   | Step
   | Conflict
-  | { readonly kind: 'newer'; readonly key: string }
-  | { readonly kind: 'same'; readonly stored: StoredConfig }
+  | { readonly kind: 'outdated'; readonly key: string }
+  | { readonly kind: 'unchanged'; readonly stored: StoredConfig }
 ) & { readonly permanentFile?: readonly [key: string, value: JsonValue] };
 
 /** The result of a three-way comparison of the files and the server. */
@@ -83,6 +88,10 @@ export interface Plan {
    */
   readonly permanentFiles: ReadonlyMap<string, JsonValue>;
 }
+
+/** Returns the keys of the configs whose files were removed. */
+export const deletedKeys = (steps: readonly Step[]): readonly string[] =>
+  steps.flatMap((step) => (step.kind === 'delete' ? [step.stored.key] : []));
 
 /** The maximum number of concurrent lookups on the server and in git. */
 const concurrency = 8;
@@ -111,9 +120,9 @@ export async function createPlan(
       (outcome) => outcome.kind === 'create' || outcome.kind === 'update' || outcome.kind === 'delete',
     ),
     conflicts: classified.filter((outcome) => outcome.kind === 'conflict'),
-    outdatedKeys: classified.flatMap((outcome) => (outcome.kind === 'newer' ? [outcome.key] : [])),
+    outdatedKeys: classified.flatMap((outcome) => (outcome.kind === 'outdated' ? [outcome.key] : [])),
     goneKeys: baseKeys.filter((key) => !files.has(key) && !serverConfigs.has(key)),
-    unchangedConfigs: classified.flatMap((outcome) => (outcome.kind === 'same' ? [outcome.stored] : [])),
+    unchangedConfigs: classified.flatMap((outcome) => (outcome.kind === 'unchanged' ? [outcome.stored] : [])),
     permanentFiles: new Map(classified.flatMap(({ permanentFile }) => (permanentFile ? [permanentFile] : []))),
   };
 }
@@ -124,16 +133,16 @@ async function classify(
   stored: StoredConfig | undefined,
   mergeBase: MergeBase,
 ): Promise<Outcome | undefined> {
-  if (file && stored && isSameJsonValue(file.value, stored.content)) return { kind: 'same', stored };
+  if (file && stored && isSameJsonValue(file.value, stored.content)) return { kind: 'unchanged', stored };
   if (!file && !stored) return undefined;
   let base: JsonValue | undefined;
   try {
     base = await mergeBase.contentOf(key, file, stored);
   } catch (error) {
     if (!(error instanceof BaseGoneError)) throw error;
-    return { kind: 'conflict', key, local: file, stored, baseRemoval: error.message };
+    return { kind: 'conflict', key, local: file, stored, missingBaseReason: error.message };
   }
-  // Without the base's types, `port=1` would look like an edit once the server has another number.
+  // A .env file holds only strings. Without the types of the base, its "1" would look like an edit of the number 1.
   const local = file && withKnownTypes(file, base);
   const conflict: Conflict = { kind: 'conflict', key, local, stored };
   if (!local) {
@@ -143,13 +152,13 @@ async function classify(
       : { ...conflict, conflictingPaths: [] };
   }
   if (!stored) {
-    if (base !== undefined) return isSameJsonValue(base, local.value) ? { kind: 'newer', key } : conflict;
+    if (base !== undefined) return isSameJsonValue(base, local.value) ? { kind: 'outdated', key } : conflict;
     return (await mergeBase.mayBeDeleted(key)) ? conflict : { kind: 'create', local };
   }
   if (base === undefined) return conflict;
   // If the server is unchanged, skip the merge to keep the file's field order.
   if (isSameJsonValue(base, stored.content)) return { kind: 'update', local, stored, base, isMerged: false };
-  // An edit replaces a temporary value that the last pull or apply has reported.
+  // If the version is current, only temporary values differ. The user was told about them, so local edits win.
   const outcome = mergeBase.isCurrent(stored)
     ? toMergedOutcome(base, local, stored, overlayEdits(base, local.value, stored.content, stored.permanentContent))
     : mergeBothSides(base, local, stored);
@@ -157,27 +166,36 @@ async function classify(
   return { ...outcome, permanentFile: [key, overlayEdits(base, local.value, stored.permanentContent)] };
 }
 
-/** Repeats the edits from `base` to `edited` on `target`. They win any conflict. */
-export const overlayEdits = (base: JsonValue, edited: JsonValue, target: JsonValue, permanent = target): JsonValue =>
-  (mergeText(base, edited, target) ?? mergeDocuments(base, target, edited, permanent)).content ?? null;
+/** Applies the edits from `base` to `edited` to `target`, and lets them win any conflict. */
+export function overlayEdits(
+  base: JsonValue,
+  edited: JsonValue,
+  target: JsonValue,
+  permanentTarget = target,
+): JsonValue {
+  const merged = mergeText(base, edited, target) ?? mergeDocuments(base, target, edited, permanentTarget);
+  return merged.content ?? null;
+}
 
+/** Merges text by lines, and other content by fields. */
 function mergeBothSides(base: JsonValue, local: LocalConfig, stored: StoredConfig): Outcome {
   const conflict: Conflict = { kind: 'conflict', key: stored.key, local, stored };
   const mergedText = mergeText(base, local.value, stored.content);
-  // In any other format, the lines of the text are not the lines of the file.
-  if (mergedText?.conflicts.length && local.format === 'text')
-    return { ...conflict, conflictingLines: mergedText.conflicts };
-  const { content = null, kept: conflictingPaths = [] } =
-    mergedText?.conflicts.length === 0
-      ? { content: mergedText.content }
-      : mergeDocuments(base, stored.content, local.value, stored.permanentContent);
-  return conflictingPaths.length > 0
-    ? { ...conflict, conflictingPaths }
-    : toMergedOutcome(base, local, stored, content);
+  if (mergedText?.conflicts.length === 0) return toMergedOutcome(base, local, stored, mergedText.content);
+  // Line numbers are useless for a string inside a JSON or YAML file.
+  if (mergedText && local.format === 'text') return { ...conflict, conflictingLines: mergedText.conflicts };
+  const { content, kept: conflictingPaths } = mergeDocuments(
+    base,
+    stored.content,
+    local.value,
+    stored.permanentContent,
+  );
+  if (conflictingPaths.length > 0) return { ...conflict, conflictingPaths };
+  return toMergedOutcome(base, local, stored, content ?? null);
 }
 
 function toMergedOutcome(base: JsonValue, local: LocalConfig, stored: StoredConfig, content: JsonValue): Outcome {
-  if (isSameJsonValue(content, stored.content)) return { kind: 'newer', key: stored.key };
+  if (isSameJsonValue(content, stored.content)) return { kind: 'outdated', key: stored.key };
   return {
     kind: 'update',
     local: { ...local, value: placeNewFields(content, local.value, stored.content) },

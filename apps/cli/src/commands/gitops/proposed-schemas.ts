@@ -1,7 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { formatCount, isSameJsonValue } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { type JsonValue, formatCount, isSameJsonValue } from '@config-guardian/values';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Context } from '../shared/command';
@@ -9,8 +8,7 @@ import { abortCommand } from '../../terminal/command-error';
 import { FormatError } from '../../files/file-format';
 import { readConfigFile } from '../../files/file-formats';
 import type { Project } from '../../api/find-project';
-import type { CreatedSchema } from '../configs/inferred-schema';
-import { deleteUnusedSchema, findSchemaOwner } from '../configs/inferred-schema';
+import { type CreatedSchema, deleteUnusedSchema, findSchemaOwner } from '../configs/inferred-schema';
 import { describeBadTarget } from './local-configs';
 import type { Step } from './plan';
 import type { SchemasFile } from './schemas-file';
@@ -32,8 +30,8 @@ interface Target {
 }
 
 /**
- * Gives each new config that has only a proposed schema the schema `PROJECT.KEY`, and creates it unless another
- * environment or an earlier attempt has. The choice is recorded in `schemas`, in memory.
+ * Creates the schemas that `cg import` proposed for new configs without an entry in `.schemas.yaml`. Each is named
+ * `PROJECT.KEY`, and an existing schema with that name is reused. Adds the IDs to `target.schemas` without saving it.
  */
 export async function createProposedSchemas(context: Context, target: Target, steps: readonly Step[]): Promise<void> {
   const { api, out, targetFlags } = context;
@@ -44,10 +42,10 @@ export async function createProposedSchemas(context: Context, target: Target, st
     .filter(({ path }) => existsSync(path))
     .map(({ key, path }) => ({ key, path, content: readProposal(directory, path) }));
   if (proposals.length === 0) return;
-  const owner = await findSchemaOwner(api, project);
-  const nameOf = (key: string): string => `${owner.name}.${key}`;
-  const owned = await api.list<Schema>('/v1/schemas', { projectId: owner.id });
-  const idsByName = new Map(owned.map(({ name, id }) => [name, id]));
+  const ownerProject = await findSchemaOwner(api, project);
+  const nameOf = (key: string): string => `${ownerProject.name}.${key}`;
+  const existingSchemas = await api.list<Schema>('/v1/schemas', { projectId: ownerProject.id });
+  const idsByName = new Map(existingSchemas.map(({ name, id }) => [name, id]));
   const missingCount = proposals.filter(({ key }) => !idsByName.has(nameOf(key))).length;
   if (isDryRun && missingCount > 0)
     abortCommand('failed', [
@@ -63,12 +61,12 @@ export async function createProposedSchemas(context: Context, target: Target, st
         out.message(`Using the existing schema ${name}. To replace it, run: cg schema change ${name} -f ${path}`);
       continue;
     }
-    const body = { name, projectId: owner.id, content, note: 'Proposed by cg import' };
+    const body = { name, projectId: ownerProject.id, content, note: 'Proposed by cg import' };
     const created = await api.change<Schema>('POST', '/v1/schemas', body).catch((error: unknown) => {
       if (error instanceof ApiError)
         out.message(
           `No config was changed, because the schema ${name} cannot be created from ${path}. That needs the role ` +
-            `admin in ${owner.name}. To use another schema, add "${key}: NAME" to ${schemas.path}.`,
+            `admin in ${ownerProject.name}. To use another schema, add "${key}: NAME" to ${schemas.path}.`,
         );
       throw error;
     });
@@ -103,6 +101,6 @@ function readProposal(directory: string, path: string): JsonValue {
     return readConfigFile(path, readFileSync(path), 'json').value;
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
-    return abortCommand('differs', `${path}${error.line ? `:${error.line}` : ''}: ${error.message}`);
+    return abortCommand('differs', error.describeAt(path));
   }
 }

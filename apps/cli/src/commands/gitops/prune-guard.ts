@@ -4,7 +4,8 @@ import { abortCommand } from '../../terminal/command-error';
 import { extensions } from '../../files/file-formats';
 import type { Comparison } from './compare-directory';
 import { mappingsFileName } from './file-mappings';
-import { findSkippedFiles, guessKey, configFileRule } from './skipped-files';
+import { deletedKeys } from './plan';
+import { configFileRule, findSkippedFiles, guessKey } from './skipped-files';
 
 /**
  * Fails unless the missing files were clearly removed on purpose. A file may also be missing because it was renamed,
@@ -12,27 +13,15 @@ import { findSkippedFiles, guessKey, configFileRule } from './skipped-files';
  */
 export async function requireSafePrune(comparison: Comparison, hasExplicitKeys: boolean): Promise<void> {
   const { directory, plan, files, serverConfigs, mergeBase, folder, project, targetFlags } = comparison;
-  const keys = [
-    ...plan.steps.flatMap((step) => (step.kind === 'delete' ? [step.stored.key] : [])),
-    ...plan.conflicts.flatMap(({ key, local }) => (local ? [] : [key])),
-  ];
+  const keys = [...deletedKeys(plan.steps), ...plan.conflicts.flatMap(({ key, local }) => (local ? [] : [key]))];
   if (keys.length === 0) return;
   const warnings: string[] = [];
   if (files.size === 0 && keys.length > 1 && !hasExplicitKeys)
     warnings.push(`${directory} contains no config files, but ${project.name} has ${serverConfigs.size}.`);
-  const knownKeys = new Set([...files.keys(), ...serverConfigs.keys()]);
   warnings.push(...keys.flatMap((key) => describeLostMapping(comparison, key) ?? []));
   const mappedNames = keys.flatMap((key) => mergeBase.mappedNameOf(key) ?? []);
-  const keysByFileName = new Map(
-    keys.map((key) => [basename(mergeBase.mappedNameOf(key) ?? key).replace(/^[^A-Za-z0-9]+/, ''), key]),
-  );
-  for (const path of findSkippedFiles(directory)) {
-    if (mappedNames.includes(path)) continue;
-    const guess = guessKey(path, [...knownKeys, ...keysByFileName.keys()]) ?? '';
-    const key = keys.includes(guess) ? guess : keysByFileName.get(guess);
-    if (key !== undefined) warnings.push(`${join(directory, path)} looks like the file for ${key}, but is not read.`);
-  }
-  if (typeof folder !== 'string') {
+  warnings.push(...describeMisplacedFiles(comparison, keys, mappedNames));
+  if (folder) {
     const names = [...keys.flatMap((key) => extensions.map((extension) => `${key}.${extension}`)), ...mappedNames];
     const excluded = await folder.findExcludedFiles(names);
     for (const name of names)
@@ -47,7 +36,27 @@ export async function requireSafePrune(comparison: Comparison, hasExplicitKeys: 
     ]);
 }
 
-/** Describes a config without a file whose former file still exists, but is no longer mapped to it. */
+/** Describes the skipped files that look like renamed or moved files of these configs. */
+function describeMisplacedFiles(
+  comparison: Comparison,
+  keys: readonly string[],
+  mappedNames: readonly string[],
+): readonly string[] {
+  const { directory, files, serverConfigs, mergeBase } = comparison;
+  // A mapped file need not be named after its key. Leading punctuation is removed, as in `guessKey`.
+  const fileNameOf = (key: string): string =>
+    basename(mergeBase.mappedNameOf(key) ?? key).replace(/^[^A-Za-z0-9]+/, '');
+  const keysByFileName = new Map(keys.map((key) => [fileNameOf(key), key]));
+  const knownNames = new Set([...files.keys(), ...serverConfigs.keys(), ...keysByFileName.keys()]);
+  return findSkippedFiles(directory).flatMap((path) => {
+    if (mappedNames.includes(path)) return [];
+    const guess = guessKey(path, knownNames) ?? '';
+    const key = keys.includes(guess) ? guess : keysByFileName.get(guess);
+    return key === undefined ? [] : [`${join(directory, path)} looks like the file for ${key}, but is not read.`];
+  });
+}
+
+/** Returns a warning if the config's file still exists, and only its entry in `.files.yaml` was removed. */
 export function describeLostMapping({ directory, mergeBase, files }: Comparison, key: string): string | undefined {
   const name = mergeBase.mappedNameOf(key);
   // A file that is now mapped to another key renames the config, as renaming KEY.json does.

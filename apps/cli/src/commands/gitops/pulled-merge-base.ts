@@ -1,22 +1,18 @@
-import { isSameJsonValue } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { type JsonValue, isSameJsonValue } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { ChangeRequest } from '../change-requests/change-request';
 import { ignoreUnsupported } from '../change-requests/failed-checks';
-import type { Revision } from '../shared/revisions';
-import { listRevisions } from '../shared/revisions';
-import type { StoredConfig } from '../shared/stored-config';
-import { configUrlPath } from '../shared/stored-config';
+import { type Revision, listRevisions } from '../shared/revisions';
+import { type StoredConfig, configUrlPath } from '../shared/stored-config';
 import type { Project } from '../../api/find-project';
 import { AppliedCommits } from './applied-commits';
 import { committedValue } from './commit-merge-base';
+import { applyTitlePrefix } from './commit-requests';
 import type { GitFolder } from './git-folder';
 import type { LocalConfig } from './local-configs';
-import { applyTitlePrefix } from './merged-commits';
-import type { MergeBase } from './plan';
-import { BaseGoneError } from './plan';
+import { type MergeBase, BaseGoneError } from './plan';
 import type { PulledVersions } from './pulled-versions';
 
 /** Uses the last pull on this machine as the merge base, or a later commit that a colleague has already applied. */
@@ -24,7 +20,7 @@ export class PulledMergeBase implements MergeBase {
   constructor(
     private readonly api: Api,
     private readonly project: Project,
-    private readonly folder: GitFolder | string,
+    private readonly folder: GitFolder | undefined,
     private readonly pulledVersions: PulledVersions,
   ) {}
 
@@ -40,34 +36,39 @@ export class PulledMergeBase implements MergeBase {
     return this.pulledVersions.isCurrent(stored);
   }
 
+  /** Tries the local record first, then git, and finally downloads the pulled version. */
   async contentOf(
     key: string,
     local: LocalConfig | undefined,
     stored: StoredConfig | undefined,
   ): Promise<JsonValue | undefined> {
-    const permanentBase = this.pulledVersions.permanentContentOf(key);
-    if (stored && this.isCurrent(stored)) return permanentBase === undefined ? stored.content : permanentBase;
-    if (this.pulledVersions.isNew(key)) return undefined;
+    const savedBase = this.pulledVersions.savedBaseOf(key);
+    if (stored && this.isCurrent(stored)) return savedBase === undefined ? stored.content : savedBase;
+    if (this.pulledVersions.awaitsCreation(key)) return undefined;
     // If an earlier run was interrupted before the server responded, the server may have that run's content.
     const sentValue = stored && this.pulledVersions.findSentValue(stored);
     if (sentValue !== undefined) return sentValue;
-    if (local && this.pulledVersions.isUnchanged(key, local.value)) return local.value;
+    if (local && this.pulledVersions.matchesBase(key, local.value)) return local.value;
+
     const { folder } = this;
     const pulledVersion = this.pulledVersions.versionOf(key);
-    if (stored && typeof folder !== 'string') {
-      const valueAt = async (commit: string): Promise<JsonValue | undefined> =>
+    // Since the last pull, a colleague's change may have reached both the server and, through git, the file.
+    if (stored && folder) {
+      const valueAtCommit = async (commit: string): Promise<JsonValue | undefined> =>
         committedValue((await folder.configsAt(commit)).get(key), local, stored);
-      const headValue = await valueAt(folder.head);
+      const headValue = await valueAtCommit(folder.head);
       if (headValue !== undefined && isSameJsonValue(headValue, stored.content)) return stored.content;
       const applied = await new AppliedCommits(this.api, this.project, folder, () => undefined).findLatest(key);
-      if (applied && applied.version > (pulledVersion ?? 0)) return valueAt(applied.commit);
+      if (applied && applied.version > (pulledVersion ?? 0)) return valueAtCommit(applied.commit);
     }
+
     // The recorded hash identifies the base even if the pulled version has been pruned since.
-    if (stored && this.pulledVersions.isUnchanged(key, stored.content)) return stored.content;
-    if (permanentBase !== undefined) return permanentBase;
+    if (stored && this.pulledVersions.matchesBase(key, stored.content)) return stored.content;
+    if (savedBase !== undefined) return savedBase;
     if (pulledVersion === undefined) return undefined;
     const pulled = await this.#fetchVersion(key, pulledVersion);
-    if (pulled === undefined ? !stored : this.pulledVersions.isUnchanged(key, pulled)) return pulled;
+    if (pulled === undefined && !stored) return undefined;
+    if (pulled !== undefined && this.pulledVersions.matchesBase(key, pulled)) return pulled;
     throw new BaseGoneError(
       `The server no longer has version ${pulledVersion} of ${key} as it was pulled, probably because a backup was restored.`,
     );
@@ -76,12 +77,16 @@ export class PulledMergeBase implements MergeBase {
   /** A config that has a history on the server was deleted, possibly by a colleague after its file arrived through git. */
   async mayBeDeleted(key: string): Promise<boolean> {
     const latest = await listRevisions(this.api, this.project, key, { pageSize: 1, content: false }).next();
-    if (latest.done || this.pulledVersions.isOwnDeletion(key, latest.value.version)) return false;
-    // The end of the temporary config that a new file has matched is expected.
-    if (this.pulledVersions.isNew(key) && this.pulledVersions.versionOf(key) === latest.value.version - 1) return false;
-    const expired = await this.#findExpiredChange(latest.value).catch(ignoreUnsupported);
-    // The file that cg apply --until sent from another checkout may have arrived through git.
-    return !expired || (expired.title.startsWith(applyTitlePrefix) && !this.pulledVersions.hasFollowedDeletion(key));
+    if (latest.done) return false;
+    const deletion = latest.value;
+    if (this.pulledVersions.isOwnDeletion(key, deletion.version)) return false;
+    // The file was waiting for a temporary config with the same key to expire, and this deletion is that expiry.
+    if (this.pulledVersions.awaitsCreation(key) && this.pulledVersions.versionOf(key) === deletion.version - 1)
+      return false;
+    const expiredChange = await this.#findExpiredChange(deletion).catch(ignoreUnsupported);
+    if (!expiredChange) return true;
+    // An expiry counts only if the file may be left over from a colleague's `cg apply --until`.
+    return expiredChange.title.startsWith(applyTitlePrefix) && !this.pulledVersions.hasRecordedDeletion(key);
   }
 
   /** Returns the temporary change whose expiry created the version, if any. */

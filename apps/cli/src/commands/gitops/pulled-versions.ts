@@ -1,34 +1,32 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { jsonText, parseStored, sortedJsonText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { type JsonValue, jsonText, parseStored, sortedJsonText } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { abortCommand } from '../../terminal/command-error';
 import type { StoredConfig } from '../shared/stored-config';
 import { makeFolder } from '../../files/make-folder';
 import { replaceFile } from '../../files/replace-file';
-import type { FileMapping } from './file-mappings';
-import { mappedNameOf } from './file-mappings';
+import { type FileMapping, mappedNameOf } from './file-mappings';
 import { overlayEdits } from './plan';
 
+/** The merge base of one file: the content that it had in common with the server at the last pull or apply. */
 interface VersionRecord {
   readonly version: number;
+  /** The hash of the base. */
   readonly hash: string;
   /**
-   * The base as JSON, if the version may differ from it: the file was written without the version's temporary values,
-   * or a change request created the version.
+   * The base as JSON. It is saved only if the server's version may contain more than the file: temporary values, or
+   * other users' changes that were merged when a change request was published.
    */
   readonly permanent?: string | undefined;
-  /** With `permanent`, the hash of the content that the directory was synchronized with. Earlier releases omit it. */
+  /** The hash of the server's content. Set only with `permanent`, and not by earlier releases. */
   readonly contentHash?: string | undefined;
-  /** Set if the file was added locally, and the version exists only because of another, temporary change. */
+  /** Set if the file is new, but its config cannot be created until a temporary config with that key expires. */
   readonly isNew?: true;
   /** The config's file, if it was mapped in `.files.yaml`. */
   readonly mappedName?: string | undefined;
 }
-
-type VersionRecords = Readonly<Record<string, VersionRecord>>;
 
 /** Content that was sent, but that the server has not confirmed yet. */
 interface UnconfirmedWrite {
@@ -50,12 +48,16 @@ interface RequestedEdit {
   readonly mappedName?: string | undefined;
 }
 
+type ByProject<Value> = Readonly<Record<string, Value>>;
+type ByKey<Value> = Readonly<Record<string, Value>>;
+
+/** The content of `.cg/versions.json`. */
 interface StateFile {
-  readonly projects: Readonly<Record<string, VersionRecords>>;
-  readonly sent?: Readonly<Record<string, Readonly<Record<string, UnconfirmedWrite>>>>;
-  readonly deleted?: Readonly<Record<string, Readonly<Record<string, number>>>>;
-  readonly requested?: Readonly<Record<string, readonly RequestedEdit[]>>;
-  readonly schemas?: Readonly<Record<string, string>>;
+  readonly projects: ByProject<ByKey<VersionRecord>>;
+  readonly sent?: ByProject<ByKey<UnconfirmedWrite>>;
+  readonly deleted?: ByProject<ByKey<number>>;
+  readonly requested?: ByProject<readonly RequestedEdit[]>;
+  readonly schemas?: ByKey<string>;
 }
 
 const stateFolder = '.cg';
@@ -68,11 +70,11 @@ export class PulledVersions {
   readonly #file: string;
   readonly #savedState: StateFile;
   readonly #records: Map<string, VersionRecord>;
-  readonly #sent: Map<string, UnconfirmedWrite>;
+  readonly #unconfirmedWrites: Map<string, UnconfirmedWrite>;
   /** The version of each deletion that came from this directory, or 0 for one that it pulled. */
   readonly #deletions: Map<string, number>;
   /** Oldest first. */
-  #requested: readonly RequestedEdit[];
+  #requestedEdits: readonly RequestedEdit[];
   /** The schema name of each config at the last pull from any project, because all projects share `.schemas.yaml`. */
   readonly schemaNames: Map<string, string>;
 
@@ -83,9 +85,9 @@ export class PulledVersions {
     this.#file = join(directory, stateFolder, 'versions.json');
     this.#savedState = readStateFile(this.#file);
     this.#records = new Map(Object.entries(this.#savedState.projects[projectId] ?? {}));
-    this.#sent = new Map(Object.entries(this.#savedState.sent?.[projectId] ?? {}));
+    this.#unconfirmedWrites = new Map(Object.entries(this.#savedState.sent?.[projectId] ?? {}));
     this.#deletions = new Map(Object.entries(this.#savedState.deleted?.[projectId] ?? {}));
-    this.#requested = this.#savedState.requested?.[projectId] ?? [];
+    this.#requestedEdits = this.#savedState.requested?.[projectId] ?? [];
     this.schemaNames = new Map(Object.entries(this.#savedState.schemas ?? {}));
   }
 
@@ -98,7 +100,7 @@ export class PulledVersions {
     return this.#records.get(key)?.version;
   }
 
-  permanentContentOf(key: string): JsonValue | undefined {
+  savedBaseOf(key: string): JsonValue | undefined {
     const permanent = this.#records.get(key)?.permanent;
     return permanent === undefined ? undefined : parseStored(permanent);
   }
@@ -107,8 +109,7 @@ export class PulledVersions {
     return this.#records.get(key)?.mappedName;
   }
 
-  /** Whether the file still has the content of the recorded version. */
-  isUnchanged(key: string, value: JsonValue): boolean {
+  matchesBase(key: string, value: JsonValue): boolean {
     return this.#records.get(key)?.hash === hashOf(value);
   }
 
@@ -124,15 +125,16 @@ export class PulledVersions {
   }
 
   /** Whether the file's config still has to be created once the recorded version expires. */
-  isNew(key: string): boolean {
+  awaitsCreation(key: string): boolean {
     return this.#records.get(key)?.isNew === true;
   }
 
+  /** Records that the file is based on this version. Pass `base` if the file lacks the version's temporary values. */
   record(
     { key, version, content, isTemporary }: Pick<StoredConfig, 'key' | 'version' | 'content' | 'isTemporary'>,
     file: FileMapping | undefined,
     base: JsonValue = content,
-    isNew = this.isNew(key) && this.versionOf(key) === version,
+    isNew = this.awaitsCreation(key) && this.versionOf(key) === version,
   ): void {
     const permanent = base === content ? undefined : jsonText(base);
     this.#setRecord(key, {
@@ -143,12 +145,12 @@ export class PulledVersions {
       mappedName: mappedNameOf(file),
       ...(isTemporary && isNew && { isNew }),
     });
-    this.#requested = this.#requested.map((edit) => (edit.key === key ? rebaseEdit(edit, base) : edit));
+    this.#requestedEdits = this.#requestedEdits.map((edit) => (edit.key === key ? rebaseEdit(edit, base) : edit));
   }
 
   #setRecord(key: string, record: VersionRecord): void {
     this.#records.set(key, record);
-    this.#sent.delete(key);
+    this.#unconfirmedWrites.delete(key);
     this.#deletions.delete(key);
   }
 
@@ -157,22 +159,22 @@ export class PulledVersions {
    * that it is applied after the expiry.
    */
   recordMatch(stored: StoredConfig, file: FileMapping | undefined): void {
-    const isPending = this.isPendingEdit(stored);
-    this.record(stored, file, isPending ? stored.permanentContent : stored.content, isPending);
+    const isTemporaryMatch = this.matchesOnlyTemporarily(stored);
+    this.record(stored, file, isTemporaryMatch ? stored.permanentContent : stored.content, isTemporaryMatch);
   }
 
-  /** For a config that matches its file: whether it does so only until a change from elsewhere expires. */
-  isPendingEdit(stored: StoredConfig): boolean {
+  /** Whether an edited file matches its config only because of a temporary change that was made elsewhere. */
+  matchesOnlyTemporarily(stored: StoredConfig): boolean {
     const { key, content, permanentContent, isTemporary } = stored;
-    const isEdited = isTemporary
-      ? this.isNew(key) || !this.isUnchanged(key, content)
-      : permanentContent !== undefined && this.#records.has(key) && !this.isUnchanged(key, content);
-    return isEdited && this.findSentValue(stored) === undefined;
+    if (this.findSentValue(stored) !== undefined) return false;
+    if (isTemporary) return this.awaitsCreation(key) || !this.matchesBase(key, content);
+    const hasTemporaryValues = permanentContent !== undefined;
+    return hasTemporaryValues && this.#records.has(key) && !this.matchesBase(key, content);
   }
 
   forget(key: string): void {
     this.#records.delete(key);
-    this.#sent.delete(key);
+    this.#unconfirmedWrites.delete(key);
   }
 
   recordDeletion(key: string, version: number): void {
@@ -184,8 +186,7 @@ export class PulledVersions {
     this.recordDeletion(key, 0);
   }
 
-  /** Whether the directory has been without the key's file since a deletion. */
-  hasFollowedDeletion(key: string): boolean {
+  hasRecordedDeletion(key: string): boolean {
     return this.#deletions.has(key);
   }
 
@@ -193,18 +194,18 @@ export class PulledVersions {
     return this.#deletions.get(key) === version;
   }
 
-  /** All branches share this record, but only the files of one have a change request's edits. */
+  /** Returns the change requests that were opened from this branch. The files of other branches lack their edits. */
   requestIdsOf(branch: string): ReadonlySet<string> {
-    return new Set(this.#requested.filter((edit) => edit.branch === branch).map(({ requestId }) => requestId));
+    return new Set(this.#requestedEdits.filter((edit) => edit.branch === branch).map(({ requestId }) => requestId));
   }
 
   recordRequested(edits: readonly RequestedEdit[]): void {
-    this.#requested = [...this.#requested, ...edits];
+    this.#requestedEdits = [...this.#requestedEdits, ...edits];
   }
 
   /** Makes the key's pending edits count as changes on the server once they are published. */
   forgetRequested(key: string): void {
-    this.#requested = this.#requested.filter((edit) => edit.key !== key);
+    this.#requestedEdits = this.#requestedEdits.filter((edit) => edit.key !== key);
   }
 
   /**
@@ -213,16 +214,17 @@ export class PulledVersions {
    */
   closeRequest(id: string, published: readonly ApiSchemas['ChangesetItemDto'][]): void {
     for (const { key, version, operation } of published) {
-      const edit = this.#requested.find((requested) => requested.requestId === id && requested.key === key);
-      if (!edit || (operation === 'delete') !== (edit.edited === undefined)) continue;
+      const edit = this.#requestedEdits.find((requested) => requested.requestId === id && requested.key === key);
+      if (!edit) continue;
       const { edited, mappedName } = edit;
-      if (edited === undefined) this.recordDeletion(key, version);
-      else {
+      // The change request may have been edited on the server, so its operation must still match the local edit.
+      if (operation === 'delete' && edited === undefined) this.recordDeletion(key, version);
+      if (operation !== 'delete' && edited !== undefined) {
         const hash = hashOf(parseStored(edited));
         this.#setRecord(key, { version, hash, permanent: edited, contentHash: hash, mappedName });
       }
     }
-    this.#requested = this.#requested.filter(({ requestId }) => requestId !== id);
+    this.#requestedEdits = this.#requestedEdits.filter(({ requestId }) => requestId !== id);
   }
 
   /**
@@ -231,12 +233,12 @@ export class PulledVersions {
    */
   recordSent(key: string, content: JsonValue, file: JsonValue): void {
     const isSame = hashOf(file) === hashOf(content);
-    this.#sent.set(key, { hash: hashOf(content), ...(!isSame && { file: jsonText(file) }) });
+    this.#unconfirmedWrites.set(key, { hash: hashOf(content), ...(!isSame && { file: jsonText(file) }) });
   }
 
   /** If the server's current content was sent from this directory, returns the file's content at that time. */
   findSentValue({ key, content }: StoredConfig): JsonValue | undefined {
-    const sent = this.#sent.get(key);
+    const sent = this.#unconfirmedWrites.get(key);
     if (sent?.hash !== hashOf(content)) return undefined;
     return sent.file === undefined ? content : parseStored(sent.file);
   }
@@ -251,15 +253,15 @@ export class PulledVersions {
       format: 1,
       projects,
       schemas: Object.fromEntries(this.schemaNames),
-      sent: this.#updateSection(this.#savedState.sent, Object.fromEntries(this.#sent)),
+      sent: this.#updateSection(this.#savedState.sent, Object.fromEntries(this.#unconfirmedWrites)),
       deleted: this.#updateSection(this.#savedState.deleted, Object.fromEntries(this.#deletions)),
-      requested: this.#updateSection(this.#savedState.requested, this.#requested),
+      requested: this.#updateSection(this.#savedState.requested, this.#requestedEdits),
     };
     replaceFile(this.#file, `${JSON.stringify(stored, null, 1)}\n`);
   }
 
   /** Replaces this project's entries in an optional section of the file. Returns undefined if the section is empty. */
-  #updateSection(section: Readonly<Record<string, object>> | undefined, entries: object): object | undefined {
+  #updateSection(section: ByProject<object> | undefined, entries: object): object | undefined {
     const projects = Object.entries({ ...section, [this.projectId]: entries });
     const withEntries = projects.filter(([, project]) => Object.keys(project).length > 0);
     return withEntries.length === 0 ? undefined : Object.fromEntries(withEntries);

@@ -1,15 +1,14 @@
 // Keeps the directory and its record of pulled versions in step with what `cg apply` sends to the server.
-import { isSameJsonValue, jsonText } from '@config-guardian/values';
+import { type JsonValue, isSameJsonValue, jsonText } from '@config-guardian/values';
 import type { Output } from '../shared/output';
 import type { StoredConfig } from '../shared/stored-config';
 import { FormatError } from '../../files/file-format';
 import type { Comparison } from './compare-directory';
-import { describeTemporaryValues } from './compare-directory';
 import { mappedNameOf } from './file-mappings';
 import { withKnownTypes } from './local-configs';
-import type { Plan, Step } from './plan';
-import { overlayEdits } from './plan';
+import { type Plan, type Step, overlayEdits } from './plan';
 import type { Changeset } from './send-changeset';
+import { describeTemporaryValues } from './temporary-changes';
 import { updateFile } from './write-files';
 
 /**
@@ -21,11 +20,8 @@ export function recordSent({ pulledVersions, files }: Comparison, steps: readonl
   for (const step of steps) {
     if (step.kind === 'delete') continue;
     const { key, value } = step.local;
-    pulledVersions.recordSent(
-      key,
-      value,
-      step.kind === 'update' && step.isMerged ? (files.get(key)?.value ?? value) : value,
-    );
+    const file = step.kind === 'update' && step.isMerged ? files.get(key) : undefined;
+    pulledVersions.recordSent(key, value, file?.value ?? value);
   }
   try {
     pulledVersions.save();
@@ -49,6 +45,7 @@ export function recordRequested(
       const { local } = step;
       const { key } = local;
       const isUpdate = step.kind === 'update';
+      // A merged step includes the server's changes, but only the file's own content may become its base.
       const { value } = isUpdate && step.isMerged ? withKnownTypes(files.get(key) ?? local, local.value) : local;
       const base = isUpdate ? jsonText(step.base) : undefined;
       return { requestId, branch, key, base, edited: jsonText(value), mappedName: mappedNameOf(local) };
@@ -70,9 +67,10 @@ export function recordApplied(
   if (!pulledVersions) return;
   const isRecorded = (stored: StoredConfig): boolean =>
     pulledVersions.isCurrent(stored) &&
-    !pulledVersions.isNew(stored.key) &&
-    pulledVersions.permanentContentOf(stored.key) === undefined &&
+    !pulledVersions.awaitsCreation(stored.key) &&
+    pulledVersions.savedBaseOf(stored.key) === undefined &&
     pulledVersions.mappedNameOf(stored.key) === mappedNameOf(files.get(stored.key));
+  // Do not rewrite the record if it is up to date.
   if (steps.length === 0 && plan.unchangedConfigs.every(isRecorded)) return;
   for (const stored of plan.unchangedConfigs) pulledVersions.recordMatch(stored, files.get(stored.key));
   const versions = new Map(changeset.items.map(({ key, version }) => [key, version]));
@@ -82,36 +80,40 @@ export function recordApplied(
       continue;
     }
     const { key, value: content, path } = step.local;
-    const { file, base } = withoutTemporaryValues(plan, step);
+    const { fileContent, base } = withoutTemporaryValues(plan, step);
     if (!isSameJsonValue(base, content)) out.message(describeTemporaryValues(key));
-    const isWritten = tryWrite(out, `Could not merge the server's changes to ${key} into ${path}`, () => {
-      if (step.kind !== 'update' || !(step.isMerged || plan.permanentFiles.has(key))) return;
-      if (isSameJsonValue(file, files.get(key)?.value ?? null)) return;
-      updateFile(directory, step.local, file);
+    const includesServerChanges = step.kind === 'update' && (step.isMerged || plan.permanentFiles.has(key));
+    if (includesServerChanges && !isSameJsonValue(fileContent, files.get(key)?.value ?? null)) {
+      const failure = `Could not merge the server's changes to ${key} into ${path}`;
+      if (!tryWrite(out, failure, () => updateFile(directory, step.local, fileContent))) continue;
       out.message(`Merged the server's changes to ${key} into ${path}.`);
-    });
-    if (isWritten) pulledVersions.record({ key, version: versions.get(key) ?? 0, content }, step.local, base);
+    }
+    pulledVersions.record({ key, version: versions.get(key) ?? 0, content }, step.local, base);
   }
   tryWrite(out, 'Could not record the base versions for the next run', () => pulledVersions.save());
 }
 
 /** Returns the content of an applied step's file, and the base of its next comparison. */
-function withoutTemporaryValues({ permanentFiles }: Plan, step: Exclude<Step, { kind: 'delete' }>) {
+function withoutTemporaryValues(
+  { permanentFiles }: Plan,
+  step: Exclude<Step, { kind: 'delete' }>,
+): { readonly fileContent: JsonValue; readonly base: JsonValue } {
   const { key, value } = step.local;
-  const file = permanentFiles.get(key);
-  if (file === undefined || step.kind === 'create') return { file: value, base: value };
+  const fileContent = permanentFiles.get(key);
+  if (fileContent === undefined || step.kind === 'create') return { fileContent: value, base: value };
   const { content, permanentContent = content } = step.stored;
-  return { file, base: overlayEdits(content, value, permanentContent) };
+  // The new base is the server's permanent content plus the edits that were just sent.
+  return { fileContent, base: overlayEdits(content, value, permanentContent) };
 }
 
 /** Reports a file error without failing the command, because the server has already applied the change. */
-function tryWrite(out: Output, consequence: string, work: () => void): boolean {
+function tryWrite(out: Output, failure: string, work: () => void): boolean {
   try {
     work();
     return true;
   } catch (error) {
     if (!isFileError(error)) throw error;
-    out.message(`${consequence}: ${(error as Error).message}`);
+    out.message(`${failure}: ${(error as Error).message}`);
     return false;
   }
 }

@@ -1,7 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isJsonObject, setOwnField } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { type JsonValue, isJsonObject, setOwnField } from '@config-guardian/values';
 import { abortCommand } from '../../terminal/command-error';
 import { decodeFile, encodeFile } from '../../files/file-text';
 import { FormatError } from '../../files/file-format';
@@ -51,6 +50,6 @@ function readNames(path: string): Record<string, JsonValue> {
     throw new FormatError('Expected lines of the form KEY: SCHEMA_NAME.');
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
-    return abortCommand('differs', `${path}${error.line ? `:${error.line}` : ''}: ${error.message}`);
+    return abortCommand('differs', error.describeAt(path));
   }
 }

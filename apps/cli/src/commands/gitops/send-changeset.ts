@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs';
 import { formatCount, referencedSecretName, tokensOf, valueAt } from '@config-guardian/values';
 import type { Api } from '../../api/api';
-import { ApiError } from '../../api/api-error';
-import type { InputError } from '../../api/api-error';
+import { type InputError, ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { errorMessage, isDirectWriteError } from '../../api/policy-errors';
 import type { ChangesetItem } from '../change-requests/open-request';
@@ -43,13 +42,14 @@ export async function toChangesetItems(
       continue;
     }
     const { key, value: content } = step.local;
-    const stored = step.kind === 'update' ? step.stored : undefined;
-    const schema = stored ? '' : (schemas.get(key) ?? '');
-    const schemaId = stored?.schemaId ?? schemaIds.get(schema) ?? (await findSchema(api, schema));
-    if (!stored) schemaIds.set(schema, schemaId);
-    const change = { projectId, key, content };
-    if (stored) items.push({ ...change, operation: 'update', expectedVersion: stored.version });
-    else items.push({ ...change, operation: 'create', schemaId });
+    if (step.kind === 'update') {
+      items.push({ projectId, key, content, operation: 'update', expectedVersion: step.stored.version });
+      continue;
+    }
+    const schemaName = schemas.get(key) ?? '';
+    const schemaId = schemaIds.get(schemaName) ?? (await findSchema(api, schemaName));
+    schemaIds.set(schemaName, schemaId);
+    items.push({ projectId, key, content, operation: 'create', schemaId });
   }
   return items;
 }
@@ -95,13 +95,17 @@ export async function withFileLocations<Result extends Changeset | undefined>(
   return errors.length === 0 ? result : abortCommand('differs', describeErrors(errors, steps, targetFlags));
 }
 
-const hasProposedSchema = ({ path, name, key }: LocalConfig): boolean =>
-  existsSync(path.slice(0, -name.length) + proposedSchemaName(key));
+function hasProposedSchema({ path, name, key }: LocalConfig): boolean {
+  const directoryPrefix = path.slice(0, -name.length);
+  return existsSync(directoryPrefix + proposedSchemaName(key));
+}
 
 function describeErrors(errors: readonly InputError[], steps: readonly Step[], targetFlags: string): readonly string[] {
   const typeHints = new Set<string>();
   const lines = errors.map((error) => {
-    const [pointer, message] = [error.pointer ?? '', errorMessage(error)];
+    const pointer = error.pointer ?? '';
+    const message = errorMessage(error);
+    // The pointer refers to the request body, as in /items/3/content/port.
     const [, index = '', field, ...tokens] = tokensOf(pointer) ?? [];
     const step = steps[Number(index)];
     if (step === undefined || step.kind === 'delete') return `${step?.stored.key ?? pointer} ${message}`;

@@ -3,8 +3,8 @@ import { basename, join } from 'node:path';
 import { formatOfFileName } from '@config-guardian/values';
 import { confirm } from '../../terminal/prompt';
 import type { Output } from '../shared/output';
-import type { FileMapping } from './file-mappings';
 import {
+  type FileMapping,
   addMapping,
   defaultKeyOf,
   formatMappings,
@@ -16,7 +16,7 @@ import { keepLineEndings } from './line-endings';
 import { describeBadTarget, listDirectory } from './local-configs';
 import { configFileRule, findSkippedFiles } from './skipped-files';
 
-/** Files that are obviously not configs. */
+/** Matches dotfiles other than `.env.*`, Markdown, and the usual files of a repository. */
 const nonConfigFiles = /^(?:\.(?!env\.)|readme|license|codeowners|makefile)|\.md$/i;
 
 const maxListed = 10;
@@ -25,34 +25,38 @@ const maxListed = 10;
  * Names the files that are not read although the user may have intended them as configs, and offers to map those of
  * known formats: with a prompt if `mayPrompt` is set and there is a terminal, and otherwise by printing the entries.
  */
-export async function reportUnmappedFiles(out: Output, directory: string, mayPrompt: boolean): Promise<void> {
+export async function reportUnmappedFiles(
+  out: Output,
+  directory: string,
+  { mayPrompt }: { readonly mayPrompt: boolean },
+): Promise<void> {
   const mappings = readMappings(directory);
-  const keys = new Set(mappings.configFiles(listDirectory(directory)).map(({ key }) => key));
-  let names = findSkippedFiles(directory, { ignoresErrors: true }).filter(
+  const usedKeys = new Set(mappings.configFiles(listDirectory(directory)).map(({ key }) => key));
+  let skippedNames = findSkippedFiles(directory, { ignoresErrors: true }).filter(
     (name) => !mappings.has(name) && !nonConfigFiles.test(basename(name)),
   );
-  const proposals = names.slice(0, maxListed).flatMap((name) => {
-    const file = proposeMapping(directory, name, keys);
-    if (file) keys.add(file.key);
+  const proposals = skippedNames.slice(0, maxListed).flatMap((name) => {
+    const file = proposeMapping(directory, name, usedKeys);
+    if (file) usedKeys.add(file.key);
     return file ?? [];
   });
   const mappingsPath = join(directory, mappingsFileName);
   // Some CI systems provide a terminal, where a prompt would block the job.
   const isInteractive = process.stdin.isTTY && process.stdout.isTTY && out.format === undefined && !process.env['CI'];
-  if (mayPrompt && isInteractive && names.length <= maxListed)
+  if (mayPrompt && isInteractive && skippedNames.length <= maxListed)
     for (const file of proposals) {
       const path = join(directory, file.name);
       if (!(await confirm(`Map ${path} to the config ${file.key} as ${file.format}, in ${mappingsPath}?`))) continue;
       addMapping(directory, file);
       // CRLF may be the result of git's conversion, which must not be made permanent.
       if (file.format === 'text' && !readFileSync(path).includes('\r\n')) keepLineEndings(directory, file.name);
-      names = names.filter((name) => name !== file.name);
+      skippedNames = skippedNames.filter((name) => name !== file.name);
     }
-  if (names.length === 0) return;
-  const paths = names.slice(0, maxListed).map((name) => join(directory, name));
-  const moreSuffix = names.length > maxListed ? ` and ${names.length - maxListed} more` : '';
+  if (skippedNames.length === 0) return;
+  const paths = skippedNames.slice(0, maxListed).map((name) => join(directory, name));
+  const moreSuffix = skippedNames.length > maxListed ? ` and ${skippedNames.length - maxListed} more` : '';
   out.message(`Skipped ${paths.join(', ')}${moreSuffix}. ${configFileRule}`);
-  const remaining = proposals.filter(({ name }) => names.includes(name));
+  const remaining = proposals.filter(({ name }) => skippedNames.includes(name));
   if (remaining.length > 0)
     out.message([
       `To read them as configs, add these lines to ${mappingsPath}. To skip a file silently, add "FILE: ignore".`,

@@ -1,16 +1,15 @@
 // Writes content from the server to a directory, and keeps `.files.yaml` in step with it.
 import { existsSync, lstatSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { hasTemplateConstructs, templateText, textOf } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { type JsonValue, hasTemplateConstructs, templateText, textOf } from '@config-guardian/values';
 import type { Output } from '../shared/output';
 import type { StoredConfig } from '../shared/stored-config';
 import { FormatError } from '../../files/file-format';
 import { renderConfigFile } from '../../files/file-formats';
 import { makeFolder } from '../../files/make-folder';
 import { replaceFile } from '../../files/replace-file';
-import type { FileMapping } from './file-mappings';
 import {
+  type FileMapping,
   addMapping,
   mappingsFileName,
   parseConfigFileName,
@@ -19,8 +18,7 @@ import {
   setTemplate,
 } from './file-mappings';
 import { keepLineEndings } from './line-endings';
-import type { LocalFile } from './local-configs';
-import { parseConfigFile } from './local-configs';
+import { type LocalFile, parseConfigFile } from './local-configs';
 
 /**
  * Writes the content to a config's file. With the file's current `bytes`, comments and unchanged lines are preserved.
@@ -34,10 +32,10 @@ export function updateFile(directory: string, file: LocalFile & { readonly bytes
       `It is not text on the server. Remove ${path} and its entry in ${mappingsFileName}, and pull it with --force.`,
     );
   const bytes = renderConfigFile(format, format === 'text' ? (text ?? '') : content, file.bytes);
-  // A template without placeholders is sent as plain text, so that text is no reason to change the mapping.
+  // A template without placeholders is stored as plain text, so getting such text back keeps `template: true`.
   const staysTemplate = file.isTemplate && !hasTemplateConstructs(text ?? '');
   const isTemplate = format === 'text' && (templateText(content) !== undefined || staysTemplate);
-  // In this order, an interrupted run never leaves plain text marked as a template.
+  // Clear the flag before the write and set it afterwards, so that an interruption never marks plain text as a template.
   if (file.isTemplate && !isTemplate) setTemplate(directory, name, false);
   makeFolder(dirname(path));
   replaceFile(path, bytes);
@@ -72,7 +70,8 @@ export function createFile(
     const path = join(directory, file.name);
     const existing = lstatSync(path, { throwIfNoEntry: false });
     // An identical file is left over from an interrupted pull, or has lost its entry.
-    if (!mappings.has(file.name) && (!existing || (existing.isFile() && readFileSync(path).equals(bytes)))) {
+    const isPathAvailable = !existing || (existing.isFile() && readFileSync(path).equals(bytes));
+    if (isPathAvailable && !mappings.has(file.name)) {
       replaceFile(path, bytes);
       addMapping(directory, file);
       keepLineEndings(directory, file.name);
@@ -90,12 +89,9 @@ export function createFile(
 }
 
 /** Returns undefined for content that is not text, or that a text file cannot hold exactly, such as a NUL character. */
-function toTextFile({
-  key,
-  content,
-  hasTemplates,
-}: StoredConfig): { readonly file: FileMapping; readonly bytes: Buffer } | undefined {
-  // A `$template` that an earlier release stored is plain data.
+function toTextFile(stored: StoredConfig): { readonly file: FileMapping; readonly bytes: Buffer } | undefined {
+  const { key, content, hasTemplates } = stored;
+  // Without `hasTemplates`, a `$template` field is ordinary data from a release that had no templates.
   const text = typeof content === 'string' || hasTemplates ? textOf(content) : undefined;
   const isTemplate = typeof content !== 'string';
   if (text === undefined || (!isTemplate && !text.includes('\n'))) return undefined;

@@ -18,7 +18,7 @@ export async function readExport<Result>(file: string, parse: (text: string) => 
     return parse(text);
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
-    return abortCommand('differs', `${name}${error.line ? `:${error.line}` : ''}: ${error.message}`);
+    return abortCommand('differs', error.describeAt(name));
   }
 }
 

@@ -8,7 +8,7 @@ import { resolveAccess, resolveServer } from '../../api/access';
 import type { Context } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import { readConfigs } from '../shared/stored-config';
-import { readDirectory, valueLike } from '../gitops/local-configs';
+import { readDirectory, unwrapPlainTemplate } from '../gitops/local-configs';
 import type { Project } from '../../api/find-project';
 import { isSecretOrTemplate } from '../shared/templates';
 
@@ -54,7 +54,7 @@ export async function readVerifyTarget(
       `Comparing with the files in ${directory}. To compare with what is served, add --project NAME.`,
     );
     const files = [...readDirectory(directory, []).values()];
-    const contents = new Map(files.map((file) => [file.key, valueLike(file, undefined)]));
+    const contents = new Map(files.map((file) => [file.key, unwrapPlainTemplate(file, undefined)]));
     return { project: undefined, label: `the folder ${directory}`, contents };
   }
   const project = await context.currentProject();

@@ -38,7 +38,7 @@ export function readDocuments(files: readonly PropertyFile[], notes: ImportNote[
       return toDocuments(file, parsed, notes);
     } catch (error) {
       if (!(error instanceof FormatError)) throw error;
-      errors.push(`${file.path}${error.line ? `:${error.line}` : ''}: ${error.message}`);
+      errors.push(error.describeAt(file.path));
       return [];
     }
   });

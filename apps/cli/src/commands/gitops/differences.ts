@@ -1,0 +1,62 @@
+// Turns a comparison into the diff that `cg diff` and `cg apply` print.
+import type { Change, JsonValue } from '@config-guardian/values';
+import { hangingIndent } from '../../terminal/terminal-text';
+import { holdsPlainData } from '../shared/stored-config';
+import { changesBetween, describeChanges } from '../shared/describe-changes';
+import type { Comparison } from './compare-directory';
+import { lacksOnlyTemporaryValues } from './temporary-changes';
+
+export interface Difference {
+  readonly key: string;
+  /** `newer` means that only the server has changed, so the file is outdated. */
+  readonly state: 'new' | 'changed' | 'deleted' | 'newer' | 'conflict';
+  /** The diff from the server to the file, or from the file to the server for `newer`. */
+  readonly changes: readonly Change[];
+  /** Set for `newer` if all changes are temporary, so that `cg pull` leaves the file as it is. */
+  readonly isTemporary?: true;
+  /** Set if the `$template` fields in this config are ordinary data. */
+  readonly isPlainData?: true;
+}
+
+const diffMarkers = { new: '+', changed: '~', deleted: '-', newer: '<', conflict: '!' } as const;
+const stateLabels: Readonly<Record<Difference['state'], string>> = {
+  new: '',
+  changed: '',
+  deleted: '  (file removed)',
+  newer: '  (changed on the server; run cg pull)',
+  conflict: '  (changed on both sides, or never pulled)',
+};
+
+export function listDifferences(
+  { plan, files, serverConfigs }: Comparison,
+  temporaryDeletions?: ReadonlySet<string>,
+): readonly Difference[] {
+  const toDifference = (key: string, state: Difference['state'], local = files.get(key)): Difference => {
+    const stored = serverConfigs.get(key);
+    const changes =
+      state === 'newer' ? diffValues(local?.value, stored?.content) : diffValues(stored?.content, local?.value);
+    return { key, state, ...(holdsPlainData(stored) && { isPlainData: true }), changes };
+  };
+  const localChanges = plan.steps.map((step) => {
+    if (step.kind === 'delete') return toDifference(step.stored.key, 'deleted');
+    return toDifference(step.local.key, step.kind === 'create' ? 'new' : 'changed', step.local);
+  });
+  const serverChanges = plan.outdatedKeys.map((key): Difference => {
+    const isTemporary = lacksOnlyTemporaryValues({ plan, files }, key) || temporaryDeletions?.has(key);
+    return { ...toDifference(key, 'newer'), ...(isTemporary && { isTemporary }) };
+  });
+  const conflicts = plan.conflicts.map(({ key }) => toDifference(key, 'conflict'));
+  return [...localChanges, ...serverChanges, ...conflicts].sort((a, b) => (a.key < b.key ? -1 : 1));
+}
+
+function diffValues(before: JsonValue | undefined, after: JsonValue | undefined): readonly Change[] {
+  if (before === undefined) return [{ pointer: '', kind: 'added', after }];
+  if (after === undefined) return [{ pointer: '', kind: 'removed', before }];
+  return changesBetween(before, after);
+}
+
+export const describeDifferences = (differences: readonly Difference[]): readonly string[] =>
+  differences.flatMap(({ key, state, changes, isTemporary, isPlainData }) => {
+    const label = isTemporary ? '  (temporary change on the server)' : stateLabels[state];
+    return hangingIndent([`${diffMarkers[state]} ${key}${label}`, ...describeChanges(changes, { isPlainData })], 4);
+  });
