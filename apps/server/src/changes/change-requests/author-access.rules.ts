@@ -66,19 +66,15 @@ export function requireTokenMayWithdraw(state: StateView, caller: Caller, change
     );
 }
 
-/**
- * Opening a change request withdraws the author's earlier ones from the same source, so the caller must be allowed to
- * withdraw each of them.
- */
-export function requireTokenMayReplace(
+/** Returns the caller's unpublished change requests from the same source, which a new one with these items withdraws. */
+export function findSuperseded(
   state: StateView,
   caller: Caller,
   source: string | null,
   items: readonly { readonly projectId: string }[],
-): void {
-  if (source === null) return;
-  for (const projectId of new Set(items.map((item) => item.projectId)))
-    for (const changeRequest of changeRequestsOf(state, projectId))
-      if (changeRequest.source === source && changeRequest.state !== 'published')
-        requireTokenMayWithdraw(state, caller, changeRequest);
+): readonly ChangeRequestEntity[] {
+  if (source === null) return [];
+  const projectIds = new Set(items.map(({ projectId }) => projectId));
+  const earlier = new Set([...projectIds].flatMap((projectId) => [...changeRequestsOf(state, projectId)]));
+  return [...earlier].filter((row) => row.source === source && row.state !== 'published' && isAuthor(row, caller));
 }

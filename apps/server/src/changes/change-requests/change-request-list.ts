@@ -15,8 +15,7 @@ import { History } from '../../storage/consensus/history';
 import { requireMember } from '../../access/roles/roles.permissions';
 import type { ListRequestsQuery } from './change-request-input.dto';
 import { toClosedView, toActiveView, needsActionFrom } from './change-request-view';
-import type { ChangeRequestView } from './change-request-view';
-import type { PublicChangeRequestState } from './change-request.dto';
+import type { PublicChangeRequestState, RequestDto } from './change-request.dto';
 import { openChangeRequest } from './commands/open-change-request.command';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
 import { changeRequestsOf } from '../../content/write-gate/change-request.rules';
@@ -58,7 +57,7 @@ const itemsOfConfigSql = 'SELECT index FROM request_items WHERE index = ANY ($1)
 
 interface ListEntry {
   readonly openedIndex: number;
-  readonly view: ChangeRequestView;
+  readonly view: RequestDto;
 }
 
 /** Upper limit per batch. Batches start at the page size and double until the page is full. */
@@ -84,7 +83,7 @@ export class ChangeRequestList {
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
-  async list(query: ListRequestsQuery, context: RequestContext): Promise<Page<ChangeRequestView>> {
+  async list(query: ListRequestsQuery, context: RequestContext): Promise<Page<RequestDto>> {
     this.consensus.requireSupported(openChangeRequest);
     const { projectId, cursor, limit, waitingFor, state: requestedState } = query;
     const { state, appliedIndex } = this.consensus;
@@ -223,7 +222,7 @@ export class ChangeRequestList {
   }
 }
 
-function matchesQuery(view: ChangeRequestView, query: ListRequestsQuery, context: RequestContext): boolean {
+function matchesQuery(view: RequestDto, query: ListRequestsQuery, context: RequestContext): boolean {
   const isActiveOnly = query.only === 'active' || query.key !== undefined;
   if (isActiveOnly && view.state === 'ended') return false;
   if (query.state !== undefined && view.state !== query.state) return false;

@@ -30,8 +30,7 @@ import { namedSchema } from '../../content/schemas/named-schema';
 import { schemas } from '../../content/schemas/schemas.table';
 import { guardsOf, toChangeInput, ChangeRequestContents } from './change-request-contents';
 import { toClosedView, toActiveView } from './change-request-view';
-import type { ChangeRequestView } from './change-request-view';
-import type { OwnedValuesDto, RequestItemDto } from './change-request.dto';
+import type { OwnedValuesDto, RequestItemDto, RequestDto } from './change-request.dto';
 import { openChangeRequest } from './commands/open-change-request.command';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
 import { requireChangeRequest } from '../../content/write-gate/change-request.rules';
@@ -57,7 +56,7 @@ interface ItemView extends Omit<RequestItemDto, 'content' | 'patch' | 'changes' 
   readonly changes: JsonText;
 }
 
-export interface ChangeRequestResponse extends ChangeRequestView {
+export interface ChangeRequestResponse extends RequestDto {
   readonly note: string | null;
   readonly items: readonly ItemView[];
   readonly events: readonly object[];

@@ -11,7 +11,7 @@ import { rollouts } from '../../content/write-gate/tables/rollouts.table';
 import { checksOf, stagesOf } from '../../content/write-gate/stages.rules';
 import { requireActor } from '../../access/users/users.permissions';
 import { mayEdit, mayReopen, mayWithdraw } from './author-access.rules';
-import type { PersonDto, RequestDto } from './change-request.dto';
+import type { ChangeRequestAction, PersonDto, RequestDto } from './change-request.dto';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
 import {
   approversOf,
@@ -31,24 +31,6 @@ import type { ClosedRequestEntity } from '../../content/write-gate/tables/closed
 import { configsOwnedBy } from '../../content/write-gate/temporary-values.rules';
 import { rewordProblem } from './event-notes';
 import type { OutdatedReason } from './outdated-items';
-
-/** `update` rebases the change request, and `seen` acknowledges an emergency change. */
-export type ChangeRequestAction =
-  | 'approve'
-  | 'reject'
-  | 'edit'
-  | 'withdraw'
-  | 'update'
-  | 'publish'
-  | 'start'
-  | 'seen'
-  | 'expire'
-  | 'reopen';
-
-/** A change request as returned in API lists. */
-export interface ChangeRequestView extends Omit<RequestDto, 'actions'> {
-  readonly actions: readonly ChangeRequestAction[];
-}
 
 type StoredChangeRequest = ChangeRequestEntity | ClosedRequestEntity;
 
@@ -89,7 +71,7 @@ export function toClosedView(
   caller: Caller,
   changeRequest: ClosedRequestEntity,
   projectIds: readonly string[],
-): ChangeRequestView {
+): RequestDto {
   const problem = rewordProblem(changeRequest);
   const reopenedAs = changeRequest.state === 'withdrawn' && problem !== null && parseReopenedNote(problem);
   const existingIds = projectIds.filter((projectId) => state.of(projects).get(projectId));
@@ -122,7 +104,7 @@ export function toActiveView(
   caller: Caller,
   changeRequest: ChangeRequestEntity,
   { now, outdatedReason, isInvalid, visible: visibleProjects }: ViewContext,
-): ChangeRequestView {
+): RequestDto {
   const requiredRoles = requiredRolesOf(state, changeRequest);
   const projectIds = requiredRoles.map(({ projectId }) => projectId).filter((id) => visibleProjects?.has(id) ?? true);
   const seesAllProjects = projectIds.length === requiredRoles.length;
@@ -183,7 +165,7 @@ function temporaryChangeStatus(
   state: StateView,
   { id, state: storedState, until, problem }: ChangeRequestEntity,
   seesAllProjects: boolean,
-): Partial<Pick<ChangeRequestView, 'state' | 'isLive' | 'problem'>> {
+): Partial<Pick<RequestDto, 'state' | 'isLive' | 'problem'>> {
   if (storedState !== 'published' || until === null) return {};
   if (configsOwnedBy(state, id).length === 0)
     return { state: 'ended', problem: 'None of its values is left to expire.' };
@@ -248,7 +230,7 @@ function availableActions(
 }
 
 /** Returns whether the change request is waiting for an action by the caller. */
-export function needsActionFrom(caller: Caller, { actions, state, createdBy }: ChangeRequestView): boolean {
+export function needsActionFrom(caller: Caller, { actions, state, createdBy }: RequestDto): boolean {
   if (actions.includes('approve') || actions.includes('seen')) return true;
   const canProceed = actions.some((action) => ['publish', 'start', 'update'].includes(action));
   return createdBy === caller.actorId && (canProceed || state === 'rejected' || state === 'failed');

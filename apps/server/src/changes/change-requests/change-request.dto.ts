@@ -36,6 +36,21 @@ export const changeRequestStates = [
 ] as const;
 export type PublicChangeRequestState = (typeof changeRequestStates)[number];
 
+/** `update` rebases the change request, and `seen` acknowledges an emergency change. */
+export type ChangeRequestAction = (typeof actions)[number];
+const actions = [
+  'approve',
+  'reject',
+  'edit',
+  'withdraw',
+  'update',
+  'publish',
+  'seen',
+  'expire',
+  'reopen',
+  'start',
+] as const;
+
 export class PersonDto {
   @ApiProperty(userIdExample)
   readonly id: string;
@@ -257,10 +272,10 @@ export class RequestDto {
 
   @ApiProperty({
     type: [String],
-    enum: ['approve', 'reject', 'edit', 'withdraw', 'update', 'publish', 'seen', 'expire', 'reopen', 'start'],
+    enum: actions,
     description: 'The actions currently available to you.',
   })
-  readonly actions: readonly string[];
+  readonly actions: readonly ChangeRequestAction[];
 }
 
 export class OwnedValuesDto {

@@ -1,18 +1,5 @@
-import {
-  Body,
-  Controller,
-  Get,
-  HttpCode,
-  Param,
-  Post,
-  Put,
-  Query,
-  UseInterceptors,
-  type CallHandler,
-  type ExecutionContext,
-  type NestInterceptor,
-  Injectable,
-} from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Injectable, Param, Post, Put, Query, UseInterceptors } from '@nestjs/common';
+import type { CallHandler, ExecutionContext, NestInterceptor } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { type Observable, catchError } from 'rxjs';
 import { PageOf, Reads, Writes } from '../../common/http/api-docs';
@@ -98,6 +85,10 @@ const writeProblems: readonly ProblemCode[] = [
   'too-many-secrets',
 ];
 
+/** Documents a write to an existing change request, with the problems that it adds to the common ones. */
+const WritesChangeRequest = (...problems: readonly ProblemCode[]) =>
+  Writes(RequestWithChangesDto, { takesIfMatch: false, problems: [...changeRequestProblems, ...problems] });
+
 @ApiTags('Requests')
 @ApiBearerAuth()
 @Controller('v1/requests')
@@ -171,10 +162,7 @@ export class ChangeRequestsController {
       'Available to its authors, if they have the roles for all of its changes. A change request can be edited ' +
       'at most 100 times.',
   })
-  @Writes(RequestWithChangesDto, {
-    takesIfMatch: false,
-    problems: [...changeRequestProblems, ...writeProblems, 'too-many-edits'],
-  })
+  @WritesChangeRequest(...writeProblems, 'too-many-edits')
   edit(@Param('requestId') id: string, @Body() dto: EditRequestDto, @Ctx() context: RequestContext) {
     return this.changeRequests.edit(id, dto, context);
   }
@@ -189,7 +177,7 @@ export class ChangeRequestsController {
       'Approves the version identified by `hash`. The approval counts for each project in which you could make the ' +
       'changes directly, for as long as you can. Authors cannot approve their own change request.',
   })
-  @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: changeRequestProblems })
+  @WritesChangeRequest()
   approve(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
     return this.changeRequests.approve(id, dto, context);
   }
@@ -204,7 +192,7 @@ export class ChangeRequestsController {
       'The author sees the note and can edit the change request to reopen it. Requires the same role as ' +
       'approving it.',
   })
-  @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: changeRequestProblems })
+  @WritesChangeRequest()
   reject(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
     return this.changeRequests.review(rejectChangeRequest, id, dto, context);
   }
@@ -221,7 +209,7 @@ export class ChangeRequestsController {
       'Available to its authors and to admins of all affected projects. A restricted API token must have the ' +
       'roles for all of its changes.',
   })
-  @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: changeRequestProblems })
+  @WritesChangeRequest()
   withdraw(
     @Param('requestId') id: string,
     @OptionalBody(WithdrawRequestDto) dto: object,
@@ -241,10 +229,7 @@ export class ChangeRequestsController {
       'Rebases the changes onto the current versions of their configs, which clears all approvals. Fails with ' +
       '`version-conflict` if another user changed the same value. Available to its authors.',
   })
-  @Writes(RequestWithChangesDto, {
-    takesIfMatch: false,
-    problems: [...changeRequestProblems, ...writeProblems, 'too-many-edits'],
-  })
+  @WritesChangeRequest(...writeProblems, 'too-many-edits')
   update(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
     return this.changeRequests.rebase(id, dto, context);
   }
@@ -261,7 +246,7 @@ export class ChangeRequestsController {
       'returns a new one with the same changes and times, which needs new approvals. A scheduled time that has ' +
       'passed is dropped. Requires the same roles as making the changes directly.',
   })
-  @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: [...changeRequestProblems, ...writeProblems] })
+  @WritesChangeRequest(...writeProblems)
   reopen(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
     return this.changeRequests.reopen(id, dto, context);
   }
@@ -277,7 +262,7 @@ export class ChangeRequestsController {
       'Applies the changes atomically. The change request must have all required approvals, and its scheduled ' +
       'time, if any, must have passed. Requires the same roles as making the changes directly.',
   })
-  @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: [...changeRequestProblems, ...writeProblems] })
+  @WritesChangeRequest(...writeProblems)
   publish(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
     return this.publisher.publish(id, dto.hash, context);
   }
@@ -295,10 +280,7 @@ export class ChangeRequestsController {
       'protected project this needs no approval only within the undo window, and while it is the last change of ' +
       'its configs. Requires the same roles as making the changes directly.',
   })
-  @Writes(RequestWithChangesDto, {
-    takesIfMatch: false,
-    problems: [...changeRequestProblems, ...writeProblems, 'too-many-emergencies'],
-  })
+  @WritesChangeRequest(...writeProblems, 'too-many-emergencies')
   async expire(
     @Param('requestId') id: string,
     @OptionalBody(ExpireRequestDto) dto: object,
@@ -317,7 +299,7 @@ export class ChangeRequestsController {
     summary: 'Acknowledge an emergency change',
     description: 'An emergency change stays flagged until another user acknowledges it. Requires the `editor` role.',
   })
-  @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: changeRequestProblems })
+  @WritesChangeRequest()
   acknowledge(
     @Param('requestId') id: string,
     @OptionalBody(ConfirmRequestDto) dto: object,

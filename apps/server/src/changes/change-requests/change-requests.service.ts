@@ -13,12 +13,7 @@ import type { CommandDefinition } from '../../storage/consensus/command';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { PromotionsService } from '../environments/promotions.service';
 import { validateAndPropose } from '../../storage/consensus/validate-and-propose';
-import {
-  requireMayEdit,
-  requireReopenable,
-  requireTokenMayReplace,
-  requireTokenMayWithdraw,
-} from './author-access.rules';
+import { requireMayEdit, requireReopenable, findSuperseded, requireTokenMayWithdraw } from './author-access.rules';
 import { carryOverBaseVersions, ChangeRequestContents } from './change-request-contents';
 import type { ChangeRequestContent } from './change-request-contents';
 import type { CreateRequestDto, DecideRequestDto } from './change-request-input.dto';
@@ -278,7 +273,9 @@ export class ChangeRequestsService {
       const validated = await validateItems();
       // Checked last, because the change requests may have been edited while the contents were validated.
       const { state } = this.consensus;
-      if (command === openChangeRequest) requireTokenMayReplace(state, context, metadata.source, items);
+      if (command === openChangeRequest)
+        for (const superseded of findSuperseded(state, context, metadata.source, items))
+          requireTokenMayWithdraw(state, context, superseded);
       else requireMayEdit(state, context, requireChangeRequest(state, context, metadata.requestId));
       // `closure` holds the schema versions used for validation, which may change before the items are published.
       return { ...metadata, items: validated.map((item) => Object.assign({}, item, { closure: undefined })) };

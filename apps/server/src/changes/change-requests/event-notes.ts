@@ -9,13 +9,9 @@ import {
   parseEventNote,
   unrevertedKeysPrefix,
 } from '../../common/problems/released-messages';
+import type { ConfigName } from '../../common/config-name';
 
 type EventWithNote = Pick<RequestEventEntity, 'requestId' | 'index' | 'note'> & { readonly type: string };
-
-interface ItemName {
-  readonly projectId: string;
-  readonly key: string;
-}
 
 /** Selects the items that a change request had at a log index. */
 const itemsAtIndexSql = `SELECT project_id AS "projectId", key FROM request_items WHERE index = (
@@ -42,13 +38,13 @@ export async function filterEventNote(
     type === 'ended' ||
     (type === 'withdrawn' && parseEventNote(note).kind === 'already-temporary');
   if (!isGenerated) return note;
-  return filterNote(note, await transaction.query<ItemName[]>(itemsAtIndexSql, [requestId, index]), visibleProjects);
+  return filterNote(note, await transaction.query<ConfigName[]>(itemsAtIndexSql, [requestId, index]), visibleProjects);
 }
 
 /** Redacts any note that cannot be attributed to a visible project. */
 export function filterNote(
   note: string,
-  items: readonly ItemName[],
+  items: readonly ConfigName[],
   visibleProjects: ReadonlySet<string>,
 ): string | null {
   const hiddenItems = items.filter(({ projectId }) => !visibleProjects.has(projectId));

@@ -3,8 +3,7 @@ import type { VisibleProjects } from '../changesets/visible-projects';
 import type { Caller } from '../../common/caller';
 import type { StateView } from '../../storage/consensus/state/state';
 import { actorName } from '../../access/roles/actor-name.rules';
-import type { ChangeRequestView } from './change-request-view';
-import type { ReplacingChangeDto } from './change-request.dto';
+import type { ReplacingChangeDto, RequestDto } from './change-request.dto';
 
 export interface ReviewSummary {
   readonly id: string;
@@ -49,9 +48,9 @@ export async function loadReviewSummaries(
 export function withReviewSummary(
   state: StateView,
   caller: Caller,
-  view: ChangeRequestView,
+  view: RequestDto,
   summaries: ReadonlyMap<string, ReviewSummary>,
-): ChangeRequestView {
+): RequestDto {
   const { commentCount = 0, actorId, replacedBy } = summaries.get(view.id) ?? {};
   const person = actorId ? { id: actorId, name: actorName(state, caller, actorId, view.projectIds) } : undefined;
   return {

@@ -58,7 +58,7 @@ const eventTypeByRequestEvent: Readonly<Partial<Record<RequestEventType, EventTy
  * predecessor are omitted unless $4 is true, or a content was removed and cannot be compared.
  */
 const configChangesSql = `
-  SELECT r.mod_index, min(r.created_at) AS at, min(r.created_by) AS actor_id, json_agg(
+  SELECT r.mod_index AS index, min(r.created_at) AS at, min(r.created_by) AS actor_id, json_agg(
     json_build_object('key', r.key, 'operation', r.operation, 'version', r.version) ORDER BY r.key, r.version
   ) AS changes
   FROM config_revisions r
@@ -114,34 +114,27 @@ const rolloutEventsSql = `
     ORDER BY index FETCH FIRST ${batchSize} ROWS WITH TIES
   ) AS e ORDER BY index, type <> 'halted', request_id`;
 
-interface ConfigChangesRow {
-  readonly mod_index: string;
-  readonly at: Date;
-  readonly actor_id: string | null;
-  readonly changes: WebhookEvent['changes'];
-}
-interface AuditedRow {
+interface EventRow {
   readonly index: string;
   readonly at: Date;
   readonly actor_id: string | null;
+}
+interface ConfigChangesRow extends EventRow {
+  readonly changes: WebhookEvent['changes'];
+}
+interface AuditedRow extends EventRow {
   readonly command: string;
   readonly subject_id: string;
   readonly summary: string;
   readonly version_after: number | null;
 }
-interface RequestRow extends EventChangeRequest {
-  readonly index: string;
-  readonly at: Date;
-  readonly actor_id: string | null;
+interface RequestRow extends EventRow, EventChangeRequest {
   readonly type: RequestEventType;
   readonly request_id: string;
   readonly proposed_changes: WebhookEvent['changes'] | null;
   readonly is_failed_expiry: boolean;
 }
-interface RolloutRow {
-  readonly index: string;
-  readonly at: Date;
-  readonly actor_id: string | null;
+interface RolloutRow extends EventRow {
   readonly type: (typeof rolloutSteps)[number];
   readonly rollout: EventRollout;
 }
@@ -153,45 +146,38 @@ export async function readProjectEvents(
 ): Promise<EventBatch> {
   let end = upTo;
   /** If a query hits its limit, the following queries must not read past its last index. */
-  const read = async <Row>(
-    query: string,
-    indexOf: (row: Row) => string,
-    argument: unknown,
-  ): Promise<readonly Row[]> => {
+  const read = async <Row extends EventRow>(query: string, argument: unknown): Promise<readonly Row[]> => {
     const rows = await transaction.query<Row[]>(query, [projectId, after, end, argument]);
     const last = rows.at(-1);
-    if (last && rows.length >= batchSize) end = Number(indexOf(last));
+    if (last && rows.length >= batchSize) end = Number(last.index);
     return rows;
   };
-  const changeRows = await read<ConfigChangesRow>(configChangesSql, (row) => row.mod_index, withUnchanged);
-  const auditedRows = await read<AuditedRow>(auditedCommandsSql, (row) => row.index, Object.keys(eventTypeByCommand));
-  const requestRows = await read<RequestRow>(
-    requestEventsSql,
-    (row) => row.index,
-    Object.keys(eventTypeByRequestEvent),
-  );
-  const rolloutRows = await read<RolloutRow>(rolloutEventsSql, (row) => row.index, rolloutSteps);
+  const changeRows = await read<ConfigChangesRow>(configChangesSql, withUnchanged);
+  const auditedRows = await read<AuditedRow>(auditedCommandsSql, Object.keys(eventTypeByCommand));
+  const requestRows = await read<RequestRow>(requestEventsSql, Object.keys(eventTypeByRequestEvent));
+  const rolloutRows = await read<RolloutRow>(rolloutEventsSql, rolloutSteps);
   const events = new Map<number, WebhookEvent>();
-  for (const { mod_index, at, actor_id, changes } of changeRows) {
-    const base = { type: 'config.changed', index: Number(mod_index), at: at.toISOString() } as const;
-    events.set(base.index, { ...base, actorId: actor_id, projectId, changes });
-  }
+  for (const row of changeRows)
+    events.set(Number(row.index), { ...toEvent('config.changed', row, projectId), changes: row.changes });
   for (const row of auditedRows) {
-    const { index, at, actor_id, command } = row;
-    const type = eventTypeByCommand[command] as EventType;
-    const base = { type, index: Number(index), at: at.toISOString(), actorId: actor_id, projectId };
-    events.set(base.index, { ...base, ...detailsOf(type, row) });
+    const type = eventTypeByCommand[row.command] as EventType;
+    events.set(Number(row.index), { ...toEvent(type, row, projectId), ...detailsOf(type, row) });
   }
   for (const row of requestRows) {
     const index = Number(row.index);
     const note = await filterEventNote(transaction, { ...row, requestId: row.request_id, index }, coveredProjectIds);
     events.set(index, toRequestEvent({ ...row, note }, projectId, events.get(index)));
   }
-  const rolloutEvents = rolloutRows.map(({ index, at, actor_id: actorId, type, rollout }): WebhookEvent => {
-    return { type: `rollout.${type}`, index: Number(index), at: at.toISOString(), actorId, projectId, rollout };
-  });
+  const rolloutEvents = rolloutRows.map((row) => ({
+    ...toEvent(`rollout.${row.type}`, row, projectId),
+    rollout: row.rollout,
+  }));
   const complete = [...events.values(), ...rolloutEvents].filter(({ index }) => index <= end);
   return { events: complete.sort((a, b) => a.index - b.index), upTo: end };
+}
+
+function toEvent(type: EventType, { index, at, actor_id: actorId }: EventRow, projectId: string): WebhookEvent {
+  return { type, index: Number(index), at: at.toISOString(), actorId, projectId };
 }
 
 function detailsOf(type: EventType, row: AuditedRow): Partial<WebhookEvent> {
@@ -203,16 +189,12 @@ function detailsOf(type: EventType, row: AuditedRow): Partial<WebhookEvent> {
 
 /** Webhooks that do not subscribe to change request events get the plain `config.changed` event instead. */
 function toRequestEvent(row: RequestRow, projectId: string, configEvent: WebhookEvent | undefined): WebhookEvent {
-  const { index, at, actor_id: actorId, request_id: id, title, state, note, proposed_changes: proposedChanges } = row;
+  const { request_id: id, title, state, note, proposed_changes: proposedChanges } = row;
   const type = eventTypeByRequestEvent[row.type] as EventType;
   const hasAppliedChanges =
     row.type === 'published' || row.type === 'ended' || row.type === 'emergency' || row.is_failed_expiry;
   return {
-    type,
-    index: Number(index),
-    at: at.toISOString(),
-    actorId,
-    projectId,
+    ...toEvent(type, row, projectId),
     changes: (hasAppliedChanges ? configEvent?.changes : proposedChanges) ?? [],
     request: { id, title, state, note, ...(row.is_failed_expiry && { isLive: true }) },
     ...(configEvent && { fallback: configEvent }),

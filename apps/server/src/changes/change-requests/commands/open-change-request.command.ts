@@ -2,15 +2,9 @@ import { defineCommand } from '../../../storage/consensus/command';
 import type { ApplyContext } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { anyUser } from '../../../access/users/users.permissions';
-import { requireReopenable } from '../author-access.rules';
+import { findSuperseded, requireReopenable } from '../author-access.rules';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
-import {
-  authorsOf,
-  closeChangeRequest,
-  recordEvent,
-  requiredRolesOf,
-  changeRequestsOf,
-} from '../../../content/write-gate/change-request.rules';
+import { closeChangeRequest, recordEvent, requiredRolesOf } from '../../../content/write-gate/change-request.rules';
 import { valueChanges } from '../../../content/write-gate/temporary-values.rules';
 import { changeRequestAuditNote, resultOf, writeChangeRequest } from '../write-change-request.rules';
 import type { ChangeRequestResult, ChangeRequestInput } from '../write-change-request.rules';
@@ -23,7 +17,9 @@ export const openChangeRequest = defineCommand<ChangeRequestInput, ChangeRequest
   requires: anyUser,
   allowsApiTokens: true,
   apply(state, payload, context) {
-    withdrawSuperseded(state, payload, context);
+    // A change request from a source such as a Git branch includes the changes of the earlier ones.
+    for (const superseded of findSuperseded(state, context, payload.source, payload.items))
+      withdraw(state, superseded, 'A newer request from the same source takes its place.', context);
     const changeRequest = writeChangeRequest(state, payload, undefined, context);
     const requiredRoles = requiredRolesOf(state, changeRequest);
     recordEvent(state, changeRequest, requiredRoles, { type: 'opened', note: payload.note }, context);
@@ -55,19 +51,4 @@ export const openChangeRequestV2 = defineCommand<ChangeRequestInput & Reopening,
 function withdraw(state: WritableState, changeRequest: ChangeRequestEntity, note: string, context: ApplyContext): void {
   recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), { type: 'withdrawn', note }, context);
   closeChangeRequest(state, { ...changeRequest, problem: note }, 'withdrawn', context);
-}
-
-/**
- * Withdraws the author's earlier change requests from the same source, such as a Git branch, because the new one
- * includes their changes.
- */
-function withdrawSuperseded(state: WritableState, { source, items }: ChangeRequestInput, context: ApplyContext): void {
-  if (source === null) return;
-  const projectIds = new Set(items.map(({ projectId }) => projectId));
-  const earlier = [...projectIds].flatMap((projectId) => [...changeRequestsOf(state, projectId)]);
-  for (const changeRequest of new Set(earlier)) {
-    const isAuthor = context.actorId !== null && authorsOf(changeRequest).has(context.actorId);
-    if (changeRequest.source !== source || changeRequest.state === 'published' || !isAuthor) continue;
-    withdraw(state, changeRequest, 'A newer request from the same source takes its place.', context);
-  }
 }
