@@ -9,6 +9,7 @@ import { acceptedCodings } from '../compression/accepted-codings';
 import { readyRepresentation } from '../compression/representation';
 import type { CachedResponse, ResponseCache, SpringTarget } from '../response-cache';
 import { contentTypeOf, textSecurityPolicy } from '../response-cache';
+import { ResponseWriter } from './response-writer';
 import { SharedConfirmation, confirmationTimeoutMs } from './shared-confirmation';
 import type { FastTarget } from './fast-target';
 import type { ParsedRead } from './parse-read';
@@ -16,9 +17,6 @@ import { parseRead } from './parse-read';
 import type { FastReadSettings } from './plain-requests';
 import { PlainRequests } from './plain-requests';
 import type { ReadSource } from './read-source';
-
-/** Copying a larger body into a string costs more than it saves. */
-const maxInlineBodyBytes = 4 * 1024;
 
 type RoutedRequest = IncomingMessage & { route?: FastTarget['route'] };
 
@@ -77,8 +75,8 @@ export class FastReads {
   /** Reads that arrive in the same turn of the event loop are served as a batch, which is cheaper. */
   readonly #localReads: FastRead[] = [];
   readonly #plainRequests: PlainRequests;
-  /** Alternating names and values, for each of the few header arrays of `PlainRequests`. */
-  readonly #constantHeaders = new Map<ReturnType<PlainRequests['headersFor']>, readonly string[]>();
+  /** One writer per header array of `PlainRequests`. There are only a few. */
+  readonly #writers = new Map<ReturnType<PlainRequests['headersFor']>, ResponseWriter>();
   #fallback: Handler = () => undefined;
   #slowReaderTimeoutMs = 0;
   #completions: CompletionTracker = { end: () => undefined, endOnClose: () => undefined };
@@ -136,7 +134,6 @@ export class FastReads {
     const requestId = requestIdOf(request);
     const matchedEtag = matchEtag(request.headers['if-none-match'], cached.etag, representation.etag);
     const headers = [
-      ...this.#constantHeadersFor(request),
       'X-Request-Id',
       requestId,
       'X-Config-Index',
@@ -152,10 +149,7 @@ export class FastReads {
     if (matchedEtag === undefined && representation.coding !== null)
       headers.push('Content-Encoding', representation.coding);
     const body = matchedEtag !== undefined || request.method === 'HEAD' ? undefined : representation.body;
-    response.writeHead(matchedEtag === undefined ? 200 : 304, headers);
-    // Node sends a string body in one write with the head. Latin-1 maps each byte to one character.
-    if (body && body.length <= maxInlineBodyBytes) response.end(body.toString('latin1'), 'latin1');
-    else response.end(body);
+    this.#writerFor(request).write(response, matchedEtag === undefined ? 200 : 304, headers, body);
     tracing()?.recordForResponse(response, 'read barrier', read.startedAt, { 'config_guardian.level': target.level });
     this.recorder.onResponse(request, response, { requestId, projectId, startedAt: read.startedAt });
     // The kernel has accepted most responses in full by now.
@@ -164,18 +158,18 @@ export class FastReads {
     closeOnSlowReader(response, this.#slowReaderTimeoutMs);
   }
 
-  #constantHeadersFor(request: IncomingMessage): readonly string[] {
+  #writerFor(request: IncomingMessage): ResponseWriter {
     const headers = this.#plainRequests.headersFor(request);
-    const cached = this.#constantHeaders.get(headers);
+    const cached = this.#writers.get(headers);
     if (cached) return cached;
-    const constantHeaders = [
+    const writer = new ResponseWriter([
       ...headers.flat(),
       ...cacheControl,
       'Vary',
       `${this.#plainRequests.vary}, Accept-Encoding`,
-    ];
-    this.#constantHeaders.set(headers, constantHeaders);
-    return constantHeaders;
+    ]);
+    this.#writers.set(headers, writer);
+    return writer;
   }
 
   #findResponse(
