@@ -17,27 +17,27 @@ export class AppliedCommits {
   constructor(
     private readonly api: Api,
     private readonly project: Project,
-    private readonly folder: GitFolder,
+    private readonly git: GitFolder,
     /** Called when the server has a config from a newer commit than the one that is checked out. */
     private readonly onStaleCheckout: (reason: string) => void,
   ) {}
 
   /** Returns the latest ancestor of HEAD that this config was applied from, and the version that it created. */
   async findLatest(key: string): Promise<AppliedCommit | undefined> {
-    const { head, headTime } = this.folder;
+    const { head, headTime } = this.git;
     const revisions = listRevisions(this.api, this.project, key, { pageSize: 50, content: false });
     for await (const { note, createdAt, version } of revisions) {
       const commit = parseCommitNote(note);
       if (commit === undefined) continue;
-      const isAncestor = await this.folder.isAncestor(commit, head);
+      const isAncestor = await this.git.isAncestor(commit, head);
       if (isAncestor) return { commit, version };
-      if (isAncestor === false && (await this.folder.isAncestor(head, commit)))
+      if (isAncestor === false && (await this.git.isAncestor(head, commit)))
         this.onStaleCheckout(
           `${key} was already applied from commit ${shortHash(commit)}, which is newer than the checked-out commit ${shortHash(head)}. ` +
             'Apply the newest commit instead.',
         );
-      // The commit is not available locally, so fall back to comparing timestamps.
-      else if (isAncestor === undefined && Date.parse(createdAt) > headTime)
+      // Undefined means that this clone lacks the commit, so only the timestamps can be compared.
+      if (isAncestor === undefined && Date.parse(createdAt) > headTime)
         this.onStaleCheckout(
           `${key} was applied from commit ${shortHash(commit)} after the checked-out commit ${shortHash(head)} was created. Cannot tell ` +
             'which is newer, because this checkout does not contain both. Fetch the full history (fetch-depth: 0).',

@@ -1,6 +1,7 @@
 import { formatCount } from '@config-guardian/values';
 import type { Command } from 'commander';
 import type { ApiSchemas } from '../../api/api-schemas';
+import type { Project } from '../../api/find-project';
 import { type Context, defineCommand, withContext } from '../shared/command';
 import type { Output } from '../shared/output';
 import { configUrlPath } from '../shared/stored-config';
@@ -15,7 +16,6 @@ import {
 } from '../change-requests/open-request';
 import { previewItems, reportStoppedSchedules, warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import { warnAboutExpiries } from '../change-requests/expiry-warnings';
-import { warnAboutFailedCheck } from '../change-requests/failed-checks';
 import { listPendingIfPossible, reportRunningChanges } from '../change-requests/remaining-requests';
 import type { CreatedSchema } from '../configs/inferred-schema';
 import { warnAboutExposedValues, warnAboutPlainReplacements } from '../secrets/reference-changes';
@@ -31,10 +31,11 @@ import { toOrderedPatch } from './ordered-patch';
 import { type Step, deletedKeys } from './plan';
 import { createProposedSchemas, deleteUnusedSchemas } from './proposed-schemas';
 import { describeLostMapping, requireSafePrune } from './prune-guard';
-import { recordApplied, recordRequested, recordSent } from './record-apply';
+import { awaitsPublication } from './published-requests';
+import { recordApplied, recordRequested, recordSent, recordUnchanged } from './record-apply';
 import { SchemasFile } from './schemas-file';
 import { type Changeset, sendChangeset, toChangesetItems, withFileLocations } from './send-changeset';
-import { findTemporaryDeletions, warnAboutTemporaryMatches } from './temporary-changes';
+import { findTemporaryDeletionsOrWarn, warnAboutTemporaryMatches } from './temporary-changes';
 import { reportUnmappedFiles } from './unmapped-files';
 
 interface Options extends ChangeOptions {
@@ -49,6 +50,7 @@ interface ApplyPlan {
   /** The keys from the command line. Empty means all keys. */
   readonly keys: readonly string[];
   readonly comparison: Comparison;
+  /** One creation, update or deletion for each config that changes. */
   readonly steps: readonly Step[];
   /** The steps in the format of the API, in the same order. */
   readonly items: readonly ChangesetItem[];
@@ -83,6 +85,7 @@ async function applyDirectory(
   keys: readonly string[],
   options: Options,
 ): Promise<void> {
+  // Planning creates the schemas that `cg import` has proposed for new configs. A failed run deletes them again.
   const createdSchemas: CreatedSchema[] = [];
   try {
     const plan = await planApply(context, directory, keys, options, (schema) => createdSchemas.push(schema));
@@ -95,16 +98,20 @@ async function applyDirectory(
 
 async function applyPlan(context: Context, plan: ApplyPlan, options: Options): Promise<void> {
   if (plan.items.length === 0) return reportNoChanges(context, plan, options);
-  const parts = options.inParts ? splitIntoParts(plan) : [];
-  if (parts.length > 1) return applyInParts(context, plan, parts, options);
+  if (options.inParts) {
+    const parts = splitIntoParts(plan);
+    if (parts.length > 1) return applyInParts(context, plan, parts, options);
+  }
   requireOnePart(plan.items);
   if (options.dryRun) return previewApply(context, plan, options);
+  // A rerun of a CI job finds the change request that it has already opened.
   if (opensChangeRequest(options) && (await reuseEarlierRequest(context, plan.comparison.commitRange, options))) return;
 
-  const pending = await listPendingIfPossible(context, plan.comparison.project.id);
-  const previews = pending.length === 0 ? [] : await previewItems(context, plan.items);
-  // A new change request may replace an earlier one of cg apply, so those are reported afterwards.
-  const replaceableIds = opensChangeRequest(options) ? earlierAppliesIn(pending).map(({ id }) => id) : [];
+  const pendingRequests = await listPendingIfPossible(context, plan.comparison.project.id);
+  // The server previews how the changes affect pending change requests, if there are any.
+  const previews = pendingRequests.length === 0 ? [] : await previewItems(context, plan.items);
+  // A new change request may replace those of earlier runs, so they are reported at the end instead of here.
+  const replaceableIds = opensChangeRequest(options) ? earlierAppliesIn(pendingRequests).map(({ id }) => id) : [];
   warnAboutAffectedRequests(context, previews, replaceableIds);
   warnAboutExpiries(context, previews, options);
 
@@ -115,10 +122,10 @@ async function applyPlan(context: Context, plan: ApplyPlan, options: Options): P
     await reportApplied(context, plan);
     await reportStoppedSchedules(context, previews);
   }
-  await reportEarlierApplies(context, pending);
+  await reportEarlierApplies(context, pendingRequests);
 }
 
-/** Validates all parts, and then applies one after another. A later run skips the configs that are already applied. */
+/** Validates all parts, and then applies one after another. Applied configs match their files, so a rerun omits them. */
 async function applyInParts(
   context: Context,
   plan: ApplyPlan,
@@ -138,7 +145,7 @@ async function applyInParts(
     out.differences(differences, describeDifferences(differences));
     return out.message(`Dry run: the changes are valid for ${comparison.project.name}, in ${parts.length} parts.`);
   }
-  const pending = await listPendingIfPossible(context, comparison.project.id);
+  const pendingRequests = await listPendingIfPossible(context, comparison.project.id);
   const changesets = await sendParts(out, parts, async (part) => {
     recordSent(comparison, part.steps);
     const changeset = await send(part, { emergency: options.emergency });
@@ -148,7 +155,7 @@ async function applyInParts(
   out.differences({ items: changesets.flatMap(({ items }) => items), changesets }, describeDifferences(differences));
   await reportApplied(context, plan);
   await reportStoppedSchedules(context, previews);
-  await reportEarlierApplies(context, pending);
+  await reportEarlierApplies(context, pendingRequests);
 }
 
 /** Compares the files with the server and decides what to send. Fails on a conflict or an unsafe `--prune`. */
@@ -168,37 +175,34 @@ async function planApply(
   const comparison = await compareDirectory(context, directory, files, { keys, base, isDryRun, isRequest });
   const schemas = new SchemasFile(directory);
   if (prune) await requireSafePrune(comparison, hasExplicitKeys);
-  const temporaryDeletions = await findTemporaryDeletions(api, comparison).catch(
-    warnAboutFailedCheck(context, 'temporary deletions'),
-  );
+  const temporaryDeletions = await findTemporaryDeletionsOrWarn(context, comparison);
   requireNoConflict(comparison, prune, temporaryDeletions);
   warnAboutTemporaryMatches(out, comparison, temporaryDeletions);
 
   const selectedSteps = selectSteps(comparison, prune, out);
   warnAboutFiles(out, selectedSteps);
-  await warnAboutDeletionsInUse(context, comparison, selectedSteps);
   const { project } = comparison;
+  await warnAboutDeletionsInUse(context, project, selectedSteps);
   const target = { project, directory, schemas, isDryRun, onCreated: onSchemaCreated };
   await createProposedSchemas(context, target, selectedSteps);
   const steps = await convertUntypedValues(api, selectedSteps, schemas);
-  const items = await toChangesetItems(api, comparison.project.id, steps, schemas);
-  const differences = listDifferences({
-    ...comparison,
-    plan: { ...comparison.plan, steps, outdatedKeys: [], conflicts: [] },
-  });
+  const items = await toChangesetItems(api, project.id, steps, schemas);
+  // Show only what is sent, without the skipped keys.
+  const differences = listDifferences(comparison, { steps, outdatedKeys: [], conflicts: [] });
   await warnAboutPlainReplacements(context, project, differences);
   return { keys, comparison, steps, items, differences };
 }
 
-async function reportNoChanges(context: Context, { comparison, items }: ApplyPlan, { dryRun }: Options): Promise<void> {
+async function reportNoChanges(context: Context, { comparison }: ApplyPlan, { dryRun }: Options): Promise<void> {
   const { out } = context;
-  if (!dryRun) recordApplied(comparison, [], { items: [] }, out);
-  out.object({ items }, '');
+  if (!dryRun) recordUnchanged(comparison, out);
+  // Scripts get an empty changeset as JSON. There is no text output.
+  out.object({ items: [] }, '');
   out.message(`Nothing to change in ${comparison.project.name}.`);
   if (!dryRun) await withdrawEarlierRequest(context, comparison.commitRange);
-  const pending = await listPendingIfPossible(context, comparison.project.id);
-  await reportEarlierApplies(context, pending);
-  reportRunningChanges(context, pending);
+  const pendingRequests = await listPendingIfPossible(context, comparison.project.id);
+  await reportEarlierApplies(context, pendingRequests);
+  reportRunningChanges(context, pendingRequests);
 }
 
 /** Implements `--dry-run`: the server validates the changes, and nothing is written. */
@@ -215,46 +219,46 @@ async function previewApply({ api, out, targetFlags }: Context, plan: ApplyPlan,
 
 /** Sends the changes. Returns the applied changeset, or undefined if the changes are in a change request instead. */
 async function submitApply(context: Context, plan: ApplyPlan, options: Options): Promise<Changeset | undefined> {
-  const { keys, comparison, steps, items } = plan;
-  const { directory, commitRange, pulledVersions, folder } = comparison;
-  const { note, emergency } = options;
-  const body = toChangesetBody(plan, options);
-  const buildDraft = async (): Promise<RequestDraft> => {
-    const patches = steps.map((step) => toOrderedPatch(comparison.project.id, step));
-    return {
-      title: body.title,
-      items,
-      patches: patches.map(({ item }) => item),
-      note: commitRange ? formatRangeNote(commitRange.base, commitRange.folder.head, note) : note,
-      onOpened: ({ id, state }) => {
-        recordRequested(comparison, steps, id, context.out);
-        if (options.until !== undefined && pulledVersions && folder)
-          context.out.message(
-            'Warning: Do not commit this temporary change. A cg apply in another checkout or branch can make it permanent.',
-          );
-        if (state !== 'open' && state !== 'approved') return;
-        for (const path of patches.flatMap(({ replacedPaths = [] }) => replacedPaths))
-          context.out.message(
-            `To keep the position of a new field, the change request replaces ${path} as a whole. ` +
-              'Any other change there, including an expiry, outdates it.',
-          );
-      },
-      ...(await findRequestOrigin(comparison, directory, keys)),
-    };
+  const buildDraft = (): Promise<RequestDraft> => draftChangeRequest(context.out, plan, options);
+  const applyDirectly = (): Promise<Changeset> => {
+    recordSent(plan.comparison, plan.steps);
+    return sendChangeset(context.api, { ...toChangesetBody(plan, options), emergency: options.emergency });
   };
-  return withFileLocations(steps, context.targetFlags, () =>
-    applyOrOpenRequest(context, options, buildDraft, () => {
-      recordSent(comparison, steps);
-      return sendChangeset(context.api, { ...body, emergency });
-    }),
-  );
+  const send = (): Promise<Changeset | undefined> => applyOrOpenRequest(context, options, buildDraft, applyDirectly);
+  return withFileLocations(plan.steps, context.targetFlags, send);
 }
 
-async function reportApplied(
-  context: Context,
-  { comparison: { project }, steps, items, differences }: ApplyPlan,
-): Promise<void> {
+async function draftChangeRequest(out: Output, plan: ApplyPlan, { note, until }: Options): Promise<RequestDraft> {
+  const { keys, comparison, steps, items } = plan;
+  const { directory, commitRange, git } = comparison;
+  const patches = steps.map((step) => toOrderedPatch(comparison.project.id, step));
+  // With --base, which sets `commitRange`, the files are already committed.
+  const mayBeCommittedLater = git !== undefined && !commitRange;
+  return {
+    title: titleOf(items),
+    items,
+    patches: patches.map((patch) => (patch.sendAs === 'patch' ? patch.item : undefined)),
+    note: commitRange ? formatRangeNote(commitRange.base, commitRange.git.head, note) : note,
+    onOpened: (request) => {
+      recordRequested(comparison, steps, request.id, out);
+      if (until !== undefined && mayBeCommittedLater)
+        out.message(
+          'Warning: Do not commit this temporary change. A cg apply in another checkout or branch can make it permanent.',
+        );
+      if (!awaitsPublication(request)) return;
+      for (const path of patches.flatMap(({ replacedPaths }) => replacedPaths))
+        out.message(
+          `To keep the position of a new field, the change request replaces ${path} as a whole. ` +
+            'Any other change there, including an expiry, outdates it.',
+        );
+    },
+    ...(await findRequestOrigin(comparison, directory, keys)),
+  };
+}
+
+async function reportApplied(context: Context, { comparison, steps, items, differences }: ApplyPlan): Promise<void> {
   const { out, targetFlags } = context;
+  const { project } = comparison;
   for (const { key, changes } of differences) warnAboutExposedValues(context, key, changes);
   out.message(`Changed ${formatCount(items.length, 'config')} in ${project.name}.`);
   for (const key of deletedKeys(steps))
@@ -263,19 +267,17 @@ async function reportApplied(
   await remindToPromote(context, project, changedKeys);
 }
 
-function toChangesetBody(
-  { comparison: { commitRange }, items }: ApplyPlan,
-  { note, dryRun, confirm }: Options,
-): ApiSchemas['CreateChangesetDto'] {
-  const title = `${applyTitlePrefix}${items.map(({ key }) => key).join(', ')}`.slice(0, 200);
-  return { title, note: commitRange ? formatCommitNote(commitRange.folder.head, note) : note, dryRun, confirm, items };
+const maxTitleLength = 200;
+const titleOf = (items: readonly ChangesetItem[]): string =>
+  `${applyTitlePrefix}${items.map(({ key }) => key).join(', ')}`.slice(0, maxTitleLength);
+
+function toChangesetBody({ comparison, items }: ApplyPlan, options: Options): ApiSchemas['CreateChangesetDto'] {
+  const { commitRange } = comparison;
+  const note = commitRange ? formatCommitNote(commitRange.git.head, options.note) : options.note;
+  return { title: titleOf(items), note, dryRun: options.dryRun, confirm: options.confirm, items };
 }
 
-async function warnAboutDeletionsInUse(
-  { api, out }: Context,
-  { project }: Comparison,
-  steps: readonly Step[],
-): Promise<void> {
+async function warnAboutDeletionsInUse({ api, out }: Context, project: Project, steps: readonly Step[]): Promise<void> {
   for (const key of deletedKeys(steps)) {
     const preview = await previewDeletion(api, configUrlPath(project, key));
     const instanceCount = preview ? countBaseInstances(preview) : 0;
@@ -286,13 +288,14 @@ async function warnAboutDeletionsInUse(
 
 /** Returns the steps to send, and reports those that are skipped. */
 function selectSteps(comparison: Comparison, prune: boolean, out: Output): readonly Step[] {
-  const { plan, serverConfigs } = comparison;
-  for (const key of plan.outdatedKeys)
+  const { serverConfigs } = comparison;
+  const { steps, outdatedKeys } = comparison.plan;
+  for (const key of outdatedKeys)
     out.message(`Skipped ${key}: it was only ${serverConfigs.has(key) ? 'changed' : 'deleted'} on the server.`);
-  if (prune) return plan.steps;
-  for (const key of deletedKeys(plan.steps))
+  if (prune) return steps;
+  for (const key of deletedKeys(steps))
     out.message(
       describeLostMapping(comparison, key) ?? `The file for ${key} was removed. Use --prune to delete the config.`,
     );
-  return plan.steps.filter(({ kind }) => kind !== 'delete');
+  return steps.filter(({ kind }) => kind !== 'delete');
 }

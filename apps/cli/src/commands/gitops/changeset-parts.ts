@@ -38,10 +38,11 @@ export function requireOnePart(items: readonly ChangesetItem[]): void {
  * never missing under both keys.
  */
 export function splitIntoParts({ steps, items }: Part): readonly Part[] {
-  const changes = steps.flatMap((step, index) => (items[index] ? [{ step, item: items[index] }] : []));
-  changes.sort((a, b) => Number(a.step.kind === 'delete') - Number(b.step.kind === 'delete'));
+  const changes = steps.map((step, index) => ({ step, item: items[index] as ChangesetItem }));
+  const writes = changes.filter(({ step }) => step.kind !== 'delete');
+  const deletions = changes.filter(({ step }) => step.kind === 'delete');
   const parts: { steps: Step[]; items: ChangesetItem[]; bytes: number }[] = [];
-  for (const { step, item } of changes) {
+  for (const { step, item } of [...writes, ...deletions]) {
     const bytes = maxSizeOf(step);
     let part = parts.at(-1);
     if (!part || part.items.length === limits.items || part.bytes + bytes > limits.bytes) {
@@ -57,9 +58,10 @@ export function splitIntoParts({ steps, items }: Part): readonly Part[] {
 
 /** The server counts the new content or the one that an undo would restore, whichever is larger, as a JSON string. */
 function maxSizeOf(step: Step): number {
+  // The JSON text is encoded twice because the escaped quotes count too.
   const sizeOf = (content: JsonValue): number => Buffer.byteLength(JSON.stringify(jsonText(content)));
   const newBytes = step.kind === 'delete' ? 0 : sizeOf(step.local.value);
-  return Math.max(newBytes, step.kind === 'create' ? 0 : sizeOf(step.stored.content)) + itemOverheadBytes;
+  return Math.max(newBytes, step.kind === 'create' ? 0 : sizeOf(step.remote.content)) + itemOverheadBytes;
 }
 
 /** Runs a dry run of every part, and fails unless all of them can be applied. Returns the items of the dry runs. */
@@ -86,6 +88,7 @@ export async function validateParts(
     }
   }
   if (failures[0]) abortCommand(failures[0].reason, [...failures.flatMap(errorLinesOf), nothingChanged]);
+  // The content is valid, but the project may require approval or a rollout. --emergency bypasses that.
   const policyError = previews.flatMap(({ errors = [] }) => errors).find(isDirectWriteError);
   if (!policyError || options.emergency !== undefined) return previews;
   if (!isApprovalError(policyError)) return abortCommand('failed', `${nothingChanged} ${errorMessage(policyError)}`);

@@ -1,4 +1,4 @@
-import { type JsonValue, isJsonObject, isSameJsonValue } from '@config-guardian/values';
+import { type MaybeJson, isJsonObject, isSameJsonValue } from '@config-guardian/values';
 import { withTypesOf } from '@config-guardian/values/formats';
 import { abortCommand } from '../../terminal/command-error';
 import type { StoredConfig } from '../shared/stored-config';
@@ -17,16 +17,16 @@ export const isNullCommit = (commit: string): boolean => /^0{40,64}$/.test(commi
  */
 export class CommitMergeBase implements MergeBase {
   private constructor(
-    private readonly folder: GitFolder,
+    private readonly git: GitFolder,
     readonly commit: string,
     private readonly configs: ReadonlyMap<string, CommittedConfig>,
     private readonly appliedCommits: AppliedCommits,
   ) {}
 
-  static async read(folder: GitFolder, revision: string, appliedCommits: AppliedCommits): Promise<CommitMergeBase> {
-    if (isNullCommit(revision)) return new CommitMergeBase(folder, revision, new Map(), appliedCommits);
-    const commit = await resolveBaseCommit(folder, revision);
-    return new CommitMergeBase(folder, commit, await folder.configsAt(commit), appliedCommits);
+  static async read(git: GitFolder, revision: string, appliedCommits: AppliedCommits): Promise<CommitMergeBase> {
+    if (isNullCommit(revision)) return new CommitMergeBase(git, revision, new Map(), appliedCommits);
+    const commit = await resolveBaseCommit(git, revision);
+    return new CommitMergeBase(git, commit, await git.configsAt(commit), appliedCommits);
   }
 
   get keys(): Iterable<string> {
@@ -37,12 +37,9 @@ export class CommitMergeBase implements MergeBase {
     return mappedNameOf(this.configs.get(key));
   }
 
-  async contentOf(
-    key: string,
-    local: LocalConfig | undefined,
-    stored: StoredConfig | undefined,
-  ): Promise<JsonValue | undefined> {
-    const baseValue = committedValue(this.configs.get(key), local, stored);
+  /** `local` is the config's file, and `remote` is the config on the server. */
+  async contentOf(key: string, local: LocalConfig | undefined, remote: StoredConfig | undefined): Promise<MaybeJson> {
+    const baseValue = committedValue(this.configs.get(key), local, remote);
     // If the file is still absent or unchanged, there is nothing to send.
     if (!local && baseValue === undefined) return undefined;
     if (local && baseValue !== undefined && isSameJsonValue(baseValue, local.value)) return baseValue;
@@ -50,60 +47,60 @@ export class CommitMergeBase implements MergeBase {
     // its change, which may since have been undone on the server.
     const lastApplied = await this.appliedCommits.findLatest(key);
     if (!lastApplied) return baseValue;
-    const isAfterBase = isNullCommit(this.commit) || !(await this.folder.isAncestor(lastApplied.commit, this.commit));
+    const isAfterBase = isNullCommit(this.commit) || !(await this.git.isAncestor(lastApplied.commit, this.commit));
     if (!isAfterBase) return baseValue;
-    const appliedConfigs = await this.folder.configsAt(lastApplied.commit);
-    return committedValue(appliedConfigs.get(key), local, stored);
+    const appliedConfigs = await this.git.configsAt(lastApplied.commit);
+    return committedValue(appliedConfigs.get(key), local, remote);
   }
 
-  /** Always false, because a commit records no versions. */
+  /** Whether the base is known to be the server's latest version. It never is, because a commit records no versions. */
   isCurrent(): boolean {
     return false;
   }
 
-  /** Always false, because the commits show whether a file is new. */
-  async mayBeDeleted(): Promise<boolean> {
+  /** A file that the base commit lacks is always new, never left over from a deleted config. */
+  async mayBeLeftOver(): Promise<boolean> {
     return false;
   }
 }
 
 /**
- * Returns a committed value. A .env or .properties file only holds strings, so the types of its fields are taken from the server's
- * value and the local value.
+ * Returns a committed file's value in a form that can be compared with the other two. A .env or .properties file holds
+ * only strings (`isUntyped`), so each field takes its type from the server's value, or else from the local one.
  */
 export function committedValue(
   committed: CommittedConfig | undefined,
   local: LocalConfig | undefined,
-  stored: StoredConfig | undefined,
-): JsonValue | undefined {
+  remote: StoredConfig | undefined,
+): MaybeJson {
   if (!committed) return undefined;
-  if (!committed.isUntyped || !isJsonObject(committed.value)) return unwrapPlainTemplate(committed, stored?.content);
-  const withServerTypes = withTypesOf(committed.value, stored?.content ?? null);
+  if (!committed.isUntyped || !isJsonObject(committed.value)) return unwrapPlainTemplate(committed, remote?.content);
+  const withServerTypes = withTypesOf(committed.value, remote?.content ?? null);
   return withTypesOf(withServerTypes, local?.value ?? null);
 }
 
 /** Resolves a revision to its hash. Fails unless it is an ancestor of HEAD. */
-async function resolveBaseCommit(folder: GitFolder, revision: string): Promise<string> {
+async function resolveBaseCommit(git: GitFolder, revision: string): Promise<string> {
   if (revision === '' || revision.startsWith('-'))
     abortCommand('failed', '--base must be a commit, such as origin/main.');
-  const commit = await folder.resolveCommit(revision);
+  const commit = await git.resolveCommit(revision);
   if (commit === undefined)
     return abortCommand(
       'failed',
       `Commit "${revision}" was not found. If this is a shallow clone, fetch the full history (fetch-depth: 0).`,
     );
-  if (await folder.isAncestor(commit, folder.head)) return commit;
+  if (await git.isAncestor(commit, git.head)) return commit;
   const base = `${revision} (${shortHash(commit)})`;
-  if (await folder.isAncestor(folder.head, commit))
+  if (await git.isAncestor(git.head, commit))
     abortCommand(
       'failed',
-      `Nothing was changed. The checked-out commit ${shortHash(folder.head)} is older than the base ${base}, so applying it would ` +
+      `Nothing was changed. The checked-out commit ${shortHash(git.head)} is older than the base ${base}, so applying it would ` +
         'revert later changes. Check out the newest commit, or rerun its job.',
     );
   return abortCommand(
     'failed',
-    `Nothing was changed. The base ${base} is not an ancestor of the checked-out commit ${shortHash(folder.head)}. ` +
-      ((await folder.isShallow())
+    `Nothing was changed. The base ${base} is not an ancestor of the checked-out commit ${shortHash(git.head)}. ` +
+      ((await git.isShallow())
         ? 'This is a shallow clone. Fetch the full history (fetch-depth: 0).'
         : `Use their merge base: --base "$(git merge-base ${revision} HEAD)"`),
   );

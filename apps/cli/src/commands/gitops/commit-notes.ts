@@ -9,7 +9,8 @@ const maxNoteLength = 500;
 export function formatCommitNote(commit: string, note: string | undefined): string {
   if (note === undefined || note === '') return `Commit ${commit}`;
   const combined = `${note} (commit ${commit})`;
-  return parseCommitNote(note) === commit || combined.length > maxNoteLength ? note : combined;
+  const alreadyNamesCommit = parseCommitNote(note) === commit;
+  return alreadyNamesCommit || combined.length > maxNoteLength ? note : combined;
 }
 
 /** Returns the SHA-1 or SHA-256 commit hash at the end of a note. */

@@ -12,13 +12,14 @@ import { hasRequestedStages, rollOut } from '../change-requests/stages/start-rol
 import { isNullCommit } from './commit-merge-base';
 import { parseCommitNote, parseRangeBase } from './commit-notes';
 import { type GitFolder, shortHash } from './git-folder';
+import { awaitsPublication, wasPublished } from './published-requests';
 
 /** The title prefix of changesets and change requests from `cg apply`. */
 export const applyTitlePrefix = 'Apply ';
 
 /** The commits that a CI run applies: everything after `base`. */
 export interface CommitRange {
-  readonly folder: GitFolder;
+  readonly git: GitFolder;
   readonly base: string;
   /** An unpublished change request from an earlier run. Set only if this run also opens a change request. */
   readonly earlierRequest: EarlierRequest | undefined;
@@ -40,7 +41,7 @@ const maxRequests = 200;
 export async function findUnpublishedRequest(
   api: Api,
   { id: projectId }: Project,
-  folder: GitFolder,
+  git: GitFolder,
   onStaleCheckout: (reason: string) => void,
 ): Promise<EarlierRequest | undefined> {
   const query = { projectId, limit: maxRequests };
@@ -54,19 +55,16 @@ export async function findUnpublishedRequest(
     const shortBase = parseRangeBase(note);
     if (head === undefined || shortBase === undefined) continue;
     // The base of a new branch is the all-zero hash, which git cannot resolve.
-    const base = /^0+$/.test(shortBase) ? '0'.repeat(head.length) : await folder.resolveCommit(shortBase);
-    if (base === undefined || !(await belongsToFolder(request, folder, base))) continue;
-    if (!(await folder.isAncestor(head, folder.head))) {
-      if (await folder.isAncestor(folder.head, head))
-        onStaleCheckout(
-          `Change request ${shortId(request)} was already opened from commit ${shortHash(head)}, which is ` +
-            `newer than the checked-out commit ${shortHash(folder.head)}. Apply the newest commit instead.`,
-        );
-      continue;
-    }
-    // A temporary change whose expiry has failed is `failed`, although it was published.
-    const wasPublished = request.state === 'published' || request.state === 'ended' || request.isLive;
-    return wasPublished ? undefined : { request, base, head };
+    const base = /^0+$/.test(shortBase) ? '0'.repeat(head.length) : await git.resolveCommit(shortBase);
+    if (base === undefined || !(await belongsToFolder(request, git, base))) continue;
+    const isInCheckout = await git.isAncestor(head, git.head);
+    if (isInCheckout) return wasPublished(request) ? undefined : { request, base, head };
+    // The change request is from a newer commit, which is reported, or from an unrelated branch.
+    if (await git.isAncestor(git.head, head))
+      onStaleCheckout(
+        `Change request ${shortId(request)} was already opened from commit ${shortHash(head)}, which is ` +
+          `newer than the checked-out commit ${shortHash(git.head)}. Apply the newest commit instead.`,
+      );
   }
   return undefined;
 }
@@ -81,10 +79,12 @@ export async function reuseEarlierRequest(
   options: ChangeOptions,
 ): Promise<boolean> {
   const { at, until, publishOnApproval, stages } = options;
-  const { request, head } = commitRange?.earlierRequest ?? {};
-  if (!request || head !== commitRange?.folder.head) return false;
-  if (at !== undefined || until !== undefined) return false;
-  if (request.isBehind || !['open', 'approved'].includes(request.state)) return false;
+  if (!commitRange?.earlierRequest) return false;
+  const { request, head } = commitRange.earlierRequest;
+  const hasSchedule = at !== undefined || until !== undefined;
+  if (head !== commitRange.git.head || hasSchedule) return false;
+  // `isBehind` means that one of its configs has changed since it was opened.
+  if (request.isBehind || !awaitsPublication(request)) return false;
   if (publishOnApproval && !request.publishOnApproval) return false;
   if (stages && !hasRequestedStages(request, options)) return false;
   if (!stages) showItems(context.out, request);
@@ -101,7 +101,7 @@ export async function withdrawEarlierRequest(
   { api, out }: Context,
   commitRange: CommitRange | undefined,
 ): Promise<void> {
-  const { request } = commitRange?.earlierRequest ?? {};
+  const request = commitRange?.earlierRequest?.request;
   if (!request || request.state === 'withdrawn') return;
   await api.change('POST', `/v1/requests/${request.id}/withdraw`, {
     note: 'Superseded by a later merge that leaves nothing to change.',
@@ -110,10 +110,10 @@ export async function withdrawEarlierRequest(
 }
 
 /** Several directories may hold configs of one project, so a change request may be for another directory. */
-async function belongsToFolder({ items }: ChangeRequestDetails, folder: GitFolder, base: string): Promise<boolean> {
-  const headConfigs = await folder.configsAt(folder.head);
-  const baseConfigs = isNullCommit(base) ? headConfigs : await folder.configsAt(base);
-  return items.some(({ key }) => headConfigs.has(key) || baseConfigs.has(key));
+async function belongsToFolder({ items }: ChangeRequestDetails, git: GitFolder, base: string): Promise<boolean> {
+  const headConfigs = await git.configsAt(git.head);
+  const baseConfigs = isNullCommit(base) ? undefined : await git.configsAt(base);
+  return items.some(({ key }) => headConfigs.has(key) || baseConfigs?.has(key));
 }
 
 /**
@@ -127,20 +127,18 @@ const maxSourceLength = 200;
 const hashOf = (parts: readonly string[]): string => createHash('sha256').update(parts.join('\n')).digest('hex');
 
 /**
- * Returns the authors and the source of a change request. The server replaces an earlier change request that has the
- * same source.
+ * Returns the authors of a change request and its `source`, a string that identifies the directory that it comes from.
+ * The server replaces an earlier change request that has the same source.
  */
 export async function findRequestOrigin(
-  { branch, commitRange }: { readonly branch: string; readonly commitRange: CommitRange | undefined },
+  { branch, commitRange }: { readonly branch: string; readonly commitRange?: CommitRange },
   directory: string,
   keys: readonly string[],
 ): Promise<{ readonly authors?: readonly string[]; readonly source: string }> {
-  if (!commitRange) {
-    // Outside CI, the source is the machine, the directory and the branch, if any.
-    return { source: hashOf([hostname(), resolve(directory), branch, ...keys]) };
-  }
-  const source = [await commitRange.folder.sourceId(), ...keys].join(' ');
-  const authors = await commitRange.folder.authorsSince(isNullCommit(commitRange.base) ? undefined : commitRange.base);
+  // Outside CI, there is no commit range. The source is then the machine, the directory and the branch, if any.
+  if (!commitRange) return { source: hashOf([hostname(), resolve(directory), branch, ...keys]) };
+  const source = [await commitRange.git.sourceId(), ...keys].join(' ');
+  const authors = await commitRange.git.authorsSince(isNullCommit(commitRange.base) ? undefined : commitRange.base);
   return {
     source: source.length > maxSourceLength ? hashOf([source]) : source,
     authors: authors.filter((author) => emailPattern.test(author)).slice(0, maxAuthors),

@@ -15,7 +15,7 @@ import { type CommitRange, findUnpublishedRequest } from './commit-requests';
 import { mappingsFileName } from './file-mappings';
 import { GitFolder } from './git-folder';
 import { requireExactLineEndings } from './line-endings';
-import { type LocalConfig, withKnownTypes } from './local-configs';
+import { type LocalConfig, normalizeLike } from './local-configs';
 import { type MergeBase, type Plan, type Step, createPlan } from './plan';
 import { catchUpWithRequests } from './published-requests';
 import { PulledMergeBase } from './pulled-merge-base';
@@ -23,8 +23,17 @@ import { PulledVersions } from './pulled-versions';
 import type { SchemasFile } from './schemas-file';
 import { warnAboutTemporaryLists } from './temporary-changes';
 
+/** The common ancestor of the files and the server: the last pull, or the commit that --base names. */
+interface Baseline {
+  readonly mergeBase: MergeBase;
+  /** The local record of the last pull. Set only without --base. */
+  readonly pulledVersions?: PulledVersions;
+  /** The commits that are being applied. Set only with --base. */
+  readonly commitRange?: CommitRange;
+}
+
 /** The result of comparing a directory of config files with a project on the server. */
-export interface Comparison {
+export interface Comparison extends Baseline {
   /** Identifies the checked-out git branch. Empty outside a git checkout. */
   readonly branch: string;
   readonly directory: string;
@@ -34,13 +43,8 @@ export interface Comparison {
   readonly plan: Plan;
   readonly files: ReadonlyMap<string, LocalConfig>;
   readonly serverConfigs: ReadonlyMap<string, StoredConfig>;
-  readonly mergeBase: MergeBase;
-  /** Undefined when the base is a commit. */
-  readonly pulledVersions: PulledVersions | undefined;
   /** The git checkout that contains the files, if any. */
-  readonly folder: GitFolder | undefined;
-  /** The commits that are being applied. Undefined when the base is the last pull. */
-  readonly commitRange: CommitRange | undefined;
+  readonly git: GitFolder | undefined;
 }
 
 interface ComparisonOptions {
@@ -48,9 +52,9 @@ interface ComparisonOptions {
   readonly keys: readonly string[];
   /** The commit that the files are based on. */
   readonly base?: string | undefined;
-  /** In a dry run, a stale checkout is only a warning. */
+  /** In a dry run, a stale checkout (one that is older than a commit already applied) is only a warning. */
   readonly isDryRun?: boolean;
-  /** Set if the changes go into a change request, which must include those of an earlier, unpublished one. */
+  /** Set if the changes go into a change request. */
   readonly isRequest?: boolean;
   /** Compare with the server at this point in time. */
   readonly asOf?: string | undefined;
@@ -60,70 +64,50 @@ interface ComparisonOptions {
 export async function compareDirectory(
   { api, currentProject, out, targetFlags }: Context,
   directory: string,
-  files: ReadonlyMap<string, LocalConfig>,
+  allFiles: ReadonlyMap<string, LocalConfig>,
   { keys, base, isDryRun, isRequest, asOf }: ComparisonOptions,
 ): Promise<Comparison> {
   const project = await currentProject();
-  const folderOrError = await GitFolder.open(directory);
-  const folder = folderOrError instanceof GitFolder ? folderOrError : undefined;
-  const branch = (await folder?.sourceId()) ?? '';
+  const gitOrError = await GitFolder.open(directory);
+  const git = gitOrError instanceof GitFolder ? gitOrError : undefined;
+  const branch = (await git?.sourceId()) ?? '';
 
-  let mergeBase: MergeBase;
-  let pulledVersions: PulledVersions | undefined;
-  let commitRange: CommitRange | undefined;
+  let baseline: Baseline;
   if (base === undefined) {
-    pulledVersions = new PulledVersions(directory, project.id);
+    const pulledVersions = new PulledVersions(directory, project.id);
     await catchUpWithRequests(api, project.id, pulledVersions, branch);
-    mergeBase = new PulledMergeBase(api, project, folder, pulledVersions);
+    baseline = { mergeBase: new PulledMergeBase(api, project, git, pulledVersions), pulledVersions };
   } else {
-    if (!folder) abortCommand('failed', `--base requires a git checkout, but ${folderOrError as string}`);
+    if (!git) abortCommand('failed', `--base requires a git checkout, but ${gitOrError as string}`);
     const onStaleCheckout = (reason: string): void =>
       isDryRun ? out.message(reason) : abortCommand('differs', `Nothing was changed. ${reason}`);
+    // A change request for the whole directory replaces an unpublished one, so it starts from that one's base.
     const earlierRequest =
-      isRequest && keys.length === 0 ? await findUnpublishedRequest(api, project, folder, onStaleCheckout) : undefined;
-    const appliedCommits = new AppliedCommits(api, project, folder, onStaleCheckout);
-    const commitBase = await CommitMergeBase.read(folder, earlierRequest?.base ?? base, appliedCommits);
-    commitRange = { folder, base: commitBase.commit, earlierRequest };
-    mergeBase = commitBase;
+      isRequest && keys.length === 0 ? await findUnpublishedRequest(api, project, git, onStaleCheckout) : undefined;
+    const appliedCommits = new AppliedCommits(api, project, git, onStaleCheckout);
+    const mergeBase = await CommitMergeBase.read(git, earlierRequest?.base ?? base, appliedCommits);
+    baseline = { mergeBase, commitRange: { git, base: mergeBase.commit, earlierRequest } };
   }
 
-  const storedConfigs = await api.list<StoredConfig>(`/v1/projects/${project.id}/configs`, {
-    include: 'content',
-    at: asOf,
-  });
+  const query = { include: 'content', at: asOf };
+  const allConfigs = await api.list<StoredConfig>(`/v1/projects/${project.id}/configs`, query);
   const isSelected = (key: string): boolean => keys.length === 0 || keys.includes(key);
-  const serverConfigs = new Map(
-    storedConfigs.filter(({ key }) => isSelected(key)).map((config) => [config.key, config]),
-  );
-  const selectedFiles = new Map(
-    [...files]
-      .filter(([key]) => isSelected(key))
-      .map(([key, local]) => [key, withKnownTypes(local, serverConfigs.get(key)?.content)]),
-  );
-  const baseKeys = [...mergeBase.keys].filter(isSelected);
+  const serverConfigs = new Map(allConfigs.filter(({ key }) => isSelected(key)).map((config) => [config.key, config]));
+  const files = new Map<string, LocalConfig>();
+  for (const [key, local] of allFiles)
+    if (isSelected(key)) files.set(key, normalizeLike(local, serverConfigs.get(key)?.content));
+  const baseKeys = [...baseline.mergeBase.keys].filter(isSelected);
   const unknownKey = keys.find((key) => !files.has(key) && !serverConfigs.has(key) && !baseKeys.includes(key));
   if (unknownKey !== undefined)
     abortCommand('failed', `Config "${unknownKey}" was not found in ${project.name} or in ${directory}.`);
 
-  const plan = await createPlan(selectedFiles, serverConfigs, baseKeys, mergeBase);
-  if (folder) {
+  const plan = await createPlan(files, serverConfigs, baseKeys, baseline.mergeBase);
+  if (git) {
     const unchangedKeys = new Set(plan.unchangedConfigs.map(({ key }) => key));
-    const changedFiles = [...selectedFiles.values()].filter(({ key }) => !unchangedKeys.has(key));
-    await requireExactLineEndings(folder, directory, changedFiles);
+    const changedFiles = [...files.values()].filter(({ key }) => !unchangedKeys.has(key));
+    await requireExactLineEndings(git, directory, changedFiles);
   }
-  return {
-    directory,
-    branch,
-    mergeBase,
-    project,
-    targetFlags,
-    plan,
-    files: selectedFiles,
-    serverConfigs,
-    pulledVersions,
-    folder,
-    commitRange,
-  };
+  return { ...baseline, directory, branch, project, targetFlags, plan, files, serverConfigs, git };
 }
 
 /** Converts values from .env and .properties files to the types that the schema expects. */
@@ -139,14 +123,13 @@ export async function convertUntypedValues(
       continue;
     }
     const { local } = step;
-    const stored = step.kind === 'update' ? step.stored : undefined;
-    const schema = schemas.get(local.key);
+    const remote = step.kind === 'update' ? step.remote : undefined;
+    const schemaName = schemas.get(local.key);
+    let schemaId = remote?.schemaId;
+    if (schemaName !== undefined) schemaId ??= await findSchema(api, schemaName);
     // If a new config has no known schema, its values remain strings.
-    const schemaId = stored?.schemaId ?? (schema === undefined ? undefined : await findSchema(api, schema));
-    const value =
-      schemaId === undefined
-        ? local.value
-        : await inferTypes(api, schemaId, local.value, wholeContent(stored?.content));
+    let { value } = local;
+    if (schemaId !== undefined) value = await inferTypes(api, schemaId, value, wholeContent(remote?.content));
     convertedSteps.push({ ...step, local: { ...local, value } });
   }
   return convertedSteps;
@@ -161,9 +144,9 @@ export function warnAboutFiles(out: Output, steps: readonly Step[]): void {
     for (const { line, message } of warnings) out.message(`${path}:${line}: ${message}`);
     const remedy =
       format === 'text' ? `add template: true to its entry in ${mappingsFileName}.` : 'write {"$template": "..."}.';
-    const previous = step.kind === 'update' ? step.stored.content : undefined;
+    const previous = step.kind === 'update' ? step.remote.content : undefined;
     out.message(describeNewCiphers(key, value, previous));
     for (const hint of describePlainPlaceholder(value, remedy, previous)) out.message(`${path}: ${hint}`);
-    if (step.kind === 'update') warnAboutTemporaryLists(out, step.stored, value);
+    if (step.kind === 'update') warnAboutTemporaryLists(out, step.remote, value);
   }
 }

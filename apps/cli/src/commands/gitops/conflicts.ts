@@ -1,36 +1,38 @@
-import { type Override, jsonText, textOf } from '@config-guardian/values';
+import { jsonText, textOf } from '@config-guardian/values';
 import { formatShortValue, formatShortValuePair } from '../shared/output';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { abortCommand } from '../../terminal/command-error';
 import { backupDirectory } from './backups';
 import type { Comparison } from './compare-directory';
 import { formatSetCommand } from './local-configs';
-import type { Conflict } from './plan';
+import type { Conflict, PathConflict } from './plan';
 
 /** Fails if there are conflicts, describing each one and how to resolve it. */
 export function requireNoConflict(
-  { directory, plan, pulledVersions, project, targetFlags }: Comparison,
+  { directory, plan, commitRange, project, targetFlags }: Comparison,
   prune: boolean,
-  temporaryDeletions: ReadonlySet<string> | undefined,
+  temporaryDeletions: ReadonlySet<string>,
 ): void {
   // Without --prune, configs without a file are left alone, so they cannot conflict.
   const conflicts = plan.conflicts.filter(({ local }) => prune || local);
   if (conflicts.length === 0) return;
   const keys = conflicts.map(({ key }) => key);
-  const reason = pulledVersions
-    ? `changed in ${project.name} since the last pull, or never pulled.`
-    : `the content in ${project.name} matches neither the base nor the files.`;
-  const locationHint = pulledVersions ? '' : ' in a local clone';
+  // CI compares against a commit (--base) instead of the last pull, and cannot resolve a conflict in its own checkout.
+  const isBasedOnCommit = commitRange !== undefined;
+  const reason = isBasedOnCommit
+    ? `the content in ${project.name} matches neither the base nor the files.`
+    : `changed in ${project.name} since the last pull, or never pulled.`;
+  const locationHint = isBasedOnCommit ? ' in a local clone' : '';
   abortCommand('differs', [
     `Nothing was changed. Conflict in ${keys.join(', ')}: ${reason} Run \`cg diff ${directory}${targetFlags}\` ` +
       `for details. To take the server's version and keep a copy of yours in ${backupDirectory(directory)}, run${locationHint}: cg pull ` +
       `${directory} ${keys.join(' ')} --force${targetFlags}`,
     ...conflicts.flatMap((conflict) =>
-      temporaryDeletions?.has(conflict.key)
+      temporaryDeletions.has(conflict.key)
         ? `${conflict.key} is only temporarily deleted on the server. Apply its file after the deletion expires.`
         : describeConflict(conflict, targetFlags),
     ),
-    ...(pulledVersions ? [] : ['Then commit the resolution. The next run continues from that commit.']),
+    ...(isBasedOnCommit ? ['Then commit the resolution. The next run continues from that commit.'] : []),
   ]);
 }
 
@@ -40,24 +42,20 @@ export const describeConflict = (conflict: Conflict, targetFlags: string): reado
   ...describeSides(conflict, targetFlags),
 ];
 
-export const describeMissingBase = ({ missingBaseReason }: Conflict): readonly string[] =>
-  missingBaseReason === undefined
-    ? []
-    : [
-        `${missingBaseReason} The last pull was of that version, so cg cannot merge. Pull with --force, then repeat your edit.`,
-      ];
+export function describeMissingBase({ missingBaseReason }: Conflict): readonly string[] {
+  const advice = 'The last pull was of that version, so cg cannot merge. Pull with --force, then repeat your edit.';
+  return missingBaseReason === undefined ? [] : [`${missingBaseReason} ${advice}`];
+}
 
-function describeSides(
-  { key, local, stored, conflictingPaths, conflictingLines }: Conflict,
-  targetFlags: string,
-): readonly string[] {
+function describeSides(conflict: Conflict, targetFlags: string): readonly string[] {
+  const { key, local, remote, conflictingPaths, conflictingLines } = conflict;
   if (!local)
     return [
       `The file for ${key} was removed, but the config has since changed on the server. To delete it anyway, ` +
         `run: cg delete ${key} --yes${targetFlags}`,
     ];
   const setCommand = formatSetCommand(local);
-  if (!stored)
+  if (!remote)
     return [`${key} was deleted on the server. To recreate it, run: ${setCommand} --schema NAME${targetFlags}`];
   const overwriteHint = `To replace the server's whole text with yours: ${setCommand}${targetFlags}`;
   if (conflictingLines)
@@ -68,20 +66,27 @@ function describeSides(
       }),
       overwriteHint,
     ];
+  // With neither lines nor paths, no merge was attempted, because the common ancestor is unknown.
   if (!conflictingPaths)
     return [`Cannot tell which version of ${key} is newer. To keep yours: ${setCommand}${targetFlags}`];
   if (local.format === 'text') {
-    const isOneLine = typeof local.value === typeof stored.content && textOf(stored.content)?.includes('\n') === false;
-    const reason = isOneLine
-      ? 'both sides changed its only line'
-      : `one side changed whether ${key} is plain text, a template or another value`;
+    // Plain text is a string, and a template is an object.
+    const isSameKind = typeof local.value === typeof remote.content;
+    const isOneLine = textOf(remote.content)?.includes('\n') === false;
+    const reason =
+      isSameKind && isOneLine
+        ? 'both sides changed its only line'
+        : `one side changed whether ${key} is plain text, a template or another value`;
     return [`${local.path} cannot be merged by lines, because ${reason}.`, overwriteHint];
   }
-  return conflictingPaths.map((conflict) => describePathConflict(key, conflict, targetFlags));
+  return conflictingPaths.map((pathConflict) => describePathConflict(key, pathConflict, targetFlags));
 }
 
-function describePathConflict(key: string, conflict: Override, targetFlags: string): string {
-  const { pointer, value: localValue, parentValue: serverValue } = conflict;
+function describePathConflict(
+  key: string,
+  { pointer, localValue, serverValue }: PathConflict,
+  targetFlags: string,
+): string {
   const path = pointer === '' ? key : `${key}#${pointer}`;
   const [localText, serverText] =
     localValue === undefined || serverValue === undefined

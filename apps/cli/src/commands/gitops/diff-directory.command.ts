@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
-import { warnAboutFailedCheck } from '../change-requests/failed-checks';
 import { type Context, defineCommand, withContext } from '../shared/command';
 import { exitCodes, abortCommand } from '../../terminal/command-error';
 import { warnAboutPlainReplacements } from '../secrets/reference-changes';
@@ -9,7 +8,7 @@ import { describeMissingBase } from './conflicts';
 import { describeDifferences, listDifferences } from './differences';
 import { parseDirectory, readDirectory } from './local-configs';
 import { SchemasFile } from './schemas-file';
-import { findTemporaryDeletions, warnAboutTemporaryMatches } from './temporary-changes';
+import { findTemporaryDeletionsOrWarn, warnAboutTemporaryMatches } from './temporary-changes';
 import { reportUnmappedFiles } from './unmapped-files';
 
 export const diffCommand = (): Command =>
@@ -30,6 +29,7 @@ async function diffDirectory(
   { base }: { readonly base?: string },
 ): Promise<void> {
   const { api, out } = context;
+  // Catch the mistake `cg diff KEY 3 4`.
   const looksLikeVersions = keys.length > 0 && keys.every((key) => /^\d+$/.test(key));
   if (looksLikeVersions && !existsSync(directory))
     abortCommand(
@@ -42,11 +42,9 @@ async function diffDirectory(
   warnAboutFiles(out, comparison.plan.steps);
   for (const line of comparison.plan.conflicts.flatMap(describeMissingBase)) out.message(line);
   const steps = await convertUntypedValues(api, comparison.plan.steps, new SchemasFile(directory));
-  const temporaryDeletions = await findTemporaryDeletions(api, comparison).catch(
-    warnAboutFailedCheck(context, 'temporary deletions'),
-  );
+  const temporaryDeletions = await findTemporaryDeletionsOrWarn(context, comparison);
   warnAboutTemporaryMatches(out, comparison, temporaryDeletions);
-  const differences = listDifferences({ ...comparison, plan: { ...comparison.plan, steps } }, temporaryDeletions);
+  const differences = listDifferences(comparison, { ...comparison.plan, steps }, temporaryDeletions);
   const updates = differences.filter(({ state }) => state === 'changed');
   await warnAboutPlainReplacements(context, comparison.project, updates);
   if (differences.length > 0) process.exitCode = exitCodes.differs;

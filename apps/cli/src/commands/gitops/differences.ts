@@ -4,6 +4,7 @@ import { hangingIndent } from '../../terminal/terminal-text';
 import { holdsPlainData } from '../shared/stored-config';
 import { changesBetween, describeChanges } from '../shared/describe-changes';
 import type { Comparison } from './compare-directory';
+import type { Plan } from './plan';
 import { lacksOnlyTemporaryValues } from './temporary-changes';
 
 export interface Difference {
@@ -14,7 +15,7 @@ export interface Difference {
   readonly changes: readonly Change[];
   /** Set for `newer` if all changes are temporary, so that `cg pull` leaves the file as it is. */
   readonly isTemporary?: true;
-  /** Set if the `$template` fields in this config are ordinary data. */
+  /** Set if services receive this config's `$template` fields unresolved, so they are not shown as templates. */
   readonly isPlainData?: true;
 }
 
@@ -29,23 +30,24 @@ const stateLabels: Readonly<Record<Difference['state'], string>> = {
 
 export function listDifferences(
   { plan, files, serverConfigs }: Comparison,
+  shown: Pick<Plan, 'steps' | 'outdatedKeys' | 'conflicts'>,
   temporaryDeletions?: ReadonlySet<string>,
 ): readonly Difference[] {
   const toDifference = (key: string, state: Difference['state'], local = files.get(key)): Difference => {
-    const stored = serverConfigs.get(key);
+    const remote = serverConfigs.get(key);
     const changes =
-      state === 'newer' ? diffValues(local?.value, stored?.content) : diffValues(stored?.content, local?.value);
-    return { key, state, ...(holdsPlainData(stored) && { isPlainData: true }), changes };
+      state === 'newer' ? diffValues(local?.value, remote?.content) : diffValues(remote?.content, local?.value);
+    return { key, state, ...(holdsPlainData(remote) && { isPlainData: true }), changes };
   };
-  const localChanges = plan.steps.map((step) => {
-    if (step.kind === 'delete') return toDifference(step.stored.key, 'deleted');
+  const localChanges = shown.steps.map((step) => {
+    if (step.kind === 'delete') return toDifference(step.remote.key, 'deleted');
     return toDifference(step.local.key, step.kind === 'create' ? 'new' : 'changed', step.local);
   });
-  const serverChanges = plan.outdatedKeys.map((key): Difference => {
+  const serverChanges = shown.outdatedKeys.map((key): Difference => {
     const isTemporary = lacksOnlyTemporaryValues({ plan, files }, key) || temporaryDeletions?.has(key);
     return { ...toDifference(key, 'newer'), ...(isTemporary && { isTemporary }) };
   });
-  const conflicts = plan.conflicts.map(({ key }) => toDifference(key, 'conflict'));
+  const conflicts = shown.conflicts.map(({ key }) => toDifference(key, 'conflict'));
   return [...localChanges, ...serverChanges, ...conflicts].sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 

@@ -2,12 +2,11 @@ import { type ChangeRequest, type ChangeRequestDetails, shortId } from '../chang
 import { describeTiming, nameRequest } from '../change-requests/remaining-requests';
 import type { Context } from '../shared/command';
 import { applyTitlePrefix } from './commit-requests';
+import { awaitsPublication } from './published-requests';
 
 /** Selects the unpublished change requests that earlier runs of `cg apply` have opened. */
 export const earlierAppliesIn = (requests: readonly ChangeRequest[]): readonly ChangeRequest[] =>
-  requests.filter(
-    ({ title, state }) => title.startsWith(applyTitlePrefix) && (state === 'open' || state === 'approved'),
-  );
+  requests.filter((request) => request.title.startsWith(applyTitlePrefix) && awaitsPublication(request));
 
 /** Reports which change requests of earlier applies this run has withdrawn, and which are still pending. */
 export async function reportEarlierApplies(
@@ -20,7 +19,7 @@ export async function reportEarlierApplies(
     const timing = describeTiming(request);
     if (state === 'withdrawn')
       out.message(`Withdrew change request ${name}, which was ${timing}. The new one takes its place.`);
-    else if (state === 'open' || state === 'approved')
+    else if (awaitsPublication({ state }))
       out.message(
         `Change request ${name} is still ${timing}. To withdraw it, run: cg withdraw ${shortId(request)}${targetFlags}`,
       );

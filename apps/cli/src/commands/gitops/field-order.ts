@@ -6,13 +6,13 @@ import { type JsonValue, type MaybeJson, getOwnField, isJsonObject } from '@conf
  * Moves the fields that the file added back to their positions in the file, recursively. For example, if the file has
  * `a, new, b` and the merge gave `a, b, new`, the result is `a, new, b`. All other fields keep the server's order.
  */
-export function placeNewFields(merged: JsonValue, local: MaybeJson, stored: MaybeJson): JsonValue {
-  if (!isJsonObject(merged) || !isJsonObject(local) || !isJsonObject(stored)) return merged;
+export function placeNewFields(merged: JsonValue, local: MaybeJson, remote: MaybeJson): JsonValue {
+  if (!isJsonObject(merged) || !isJsonObject(local) || !isJsonObject(remote)) return merged;
   // For each field on the server, collect the new fields that directly precede it in the file.
   const newNamesBefore = new Map<string, readonly string[]>();
   let newNames: string[] = [];
   for (const name of Object.keys(local).filter((localName) => Object.hasOwn(merged, localName))) {
-    if (Object.hasOwn(stored, name)) {
+    if (Object.hasOwn(remote, name)) {
       newNamesBefore.set(name, newNames);
       newNames = [];
     } else newNames.push(name);
@@ -22,7 +22,7 @@ export function placeNewFields(merged: JsonValue, local: MaybeJson, stored: Mayb
   return Object.fromEntries(
     Array.from(names, (name) => [
       name,
-      placeNewFields(getOwnField(merged, name) ?? null, getOwnField(local, name), getOwnField(stored, name)),
+      placeNewFields(getOwnField(merged, name) ?? null, getOwnField(local, name), getOwnField(remote, name)),
     ]),
   );
 }

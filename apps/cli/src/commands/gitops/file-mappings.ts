@@ -47,7 +47,7 @@ export function parseConfigFileName(name: string): FileMapping | undefined {
   return isExtension(format) ? { name, key, format, isTemplate: false, isMapped: false } : undefined;
 }
 
-/** `app.toml` holds the config `app`, as `app.json` does. A text file keeps its extension, which tells editors its syntax. */
+/** `app.toml` holds the config `app`, as `app.json` does. The key of a text file keeps the extension: `nginx.conf`. */
 export function defaultKeyOf(name: string): string {
   const [, stem = '', extension = ''] = /^(.*)\.(\w+)$/s.exec(basename(name)) ?? [];
   const format = extension.toLowerCase();
@@ -70,28 +70,20 @@ export class FileMappings {
   readonly errors: FormatError[] = [];
   /** All entries as written, including those that are invalid or `ignore`. */
   readonly #entries: JsonObject;
+  readonly #namesByKey = new Map<string, string>();
 
   constructor(private readonly text: string) {
     this.#entries = this.#collectError(() => readEntries(text)) ?? {};
-    const namesByKey = new Map<string, string>();
     for (const [name, entry] of Object.entries(this.#entries))
-      this.#collectError(() => {
-        if (entry === 'ignore') return;
-        const file = this.#parseEntry(name, entry);
-        const other = namesByKey.get(file.key);
-        if (other !== undefined)
-          this.#fail([name], `${name} and ${other} both define the config ${file.key}. Give one of them another key.`);
-        namesByKey.set(file.key, name);
-        this.files.push(file);
-      });
+      if (entry !== 'ignore') this.#collectError(() => this.#addFile(this.#parseEntry(name, entry)));
   }
 
   /** Parses the bytes of the file. Undefined stands for a directory without one. */
   static parse(bytes: Buffer | undefined): FileMappings {
-    const empty = new FileMappings('');
-    if (!bytes) return empty;
-    // If the bytes cannot be decoded, the result has that error and no entries.
-    return empty.#collectError(() => new FileMappings(decodeFile(bytes).text)) ?? empty;
+    const fallback = new FileMappings('');
+    if (!bytes) return fallback;
+    // If the bytes cannot be decoded, the error is recorded in the fallback, which has no entries.
+    return fallback.#collectError(() => new FileMappings(decodeFile(bytes).text)) ?? fallback;
   }
 
   /** Whether the file has an entry. An entry takes precedence over what the file's name implies. */
@@ -107,6 +99,15 @@ export class FileMappings {
   configFiles(names: readonly string[]): readonly FileMapping[] {
     const unmappedNames = names.filter((name) => !this.has(name));
     return [...unmappedNames.flatMap((name) => parseConfigFileName(name) ?? []), ...this.files];
+  }
+
+  #addFile(file: FileMapping): void {
+    const { name, key } = file;
+    const other = this.#namesByKey.get(key);
+    if (other !== undefined)
+      this.#fail([name], `${name} and ${other} both define the config ${key}. Give one of them another key.`);
+    this.#namesByKey.set(key, name);
+    this.files.push(file);
   }
 
   #parseEntry(name: string, entry: JsonValue): FileMapping {
@@ -130,10 +131,11 @@ export class FileMappings {
     return { name, key, format, isTemplate: template, isMapped: true };
   }
 
-  #fail(tokens: readonly string[], message: string): never {
-    throw new FormatError(message, yamlFile.lineOf(this.text, tokens));
+  #fail(yamlPath: readonly string[], message: string): never {
+    throw new FormatError(message, yamlFile.lineOf(this.text, yamlPath));
   }
 
+  /** Runs `work`. If it throws a `FormatError`, adds that to `errors` and returns undefined. */
   #collectError<Result>(work: () => Result): Result | undefined {
     try {
       return work();
@@ -153,10 +155,8 @@ const hasOnlyComments = (text: string): boolean =>
 function readEntries(text: string): JsonObject {
   const entries = hasOnlyComments(text) ? {} : yamlFile.read(text);
   if (isJsonObject(entries)) return entries;
-  throw new FormatError(
-    'Expected one entry per file, such as "nginx.conf: { format: text }".',
-    yamlFile.lineOf(text, []),
-  );
+  const line = yamlFile.lineOf(text, []);
+  throw new FormatError('Expected one entry per file, such as "nginx.conf: { format: text }".', line);
 }
 
 /** Reads the directory's `.files.yaml`, if it has one. Fails with the line of every error. */
@@ -169,11 +169,8 @@ export function readMappings(directory: string): FileMappings {
     abortCommand('failed', `Cannot read ${path}: ${systemErrorReason(error as Error)}.`);
   }
   const mappings = FileMappings.parse(bytes);
-  if (mappings.errors.length === 0) return mappings;
-  return abortCommand(
-    'differs',
-    mappings.errors.map((error) => error.describeAt(path)),
-  );
+  const messages = mappings.errors.map((error) => error.describeAt(path));
+  return messages.length === 0 ? mappings : abortCommand('differs', messages);
 }
 
 const toEntry = ({ name, key, format, isTemplate }: FileMapping): JsonObject => ({
@@ -198,6 +195,7 @@ export function setTemplate(directory: string, name: string, isTemplate: boolean
   editMappings(directory, (entries) => {
     const { template: _previous, ...fields } = isJsonObject(entries[name]) ? entries[name] : ({} as JsonObject);
     const entry = isTemplate ? { ...fields, template: true } : fields;
+    // Avoid writing an empty entry. The format is known, because only text files can be templates.
     return { ...entries, [name]: Object.keys(entry).length > 0 ? entry : { format: 'text' } };
   });
 }
@@ -212,6 +210,7 @@ function editMappings(directory: string, change: (entries: JsonObject) => JsonOb
   if (Object.keys(entries).length === 0) text = commentLinesOf(file.text);
   else if (hasOnlyComments(file.text)) text = withFinalNewline(file.text) + yamlFile.write(entries);
   else text = yamlFile.edit(file.text, entries);
-  if (text === heading) rmSync(path);
+  const hasOnlyGeneratedHeading = text === heading;
+  if (hasOnlyGeneratedHeading) rmSync(path);
   else replaceFile(path, encodeEdit(text, file, bytes));
 }

@@ -18,22 +18,24 @@ interface GitResult {
 
 /**
  * Removes the variables that git sets for hooks. With `GIT_DIR` set, git would treat the current directory as the root
- * of the work tree.
+ * of the work tree. If `GIT_WORK_TREE` names the root, they are harmless and are kept.
  */
 function gitEnvironment(): NodeJS.ProcessEnv {
   const { GIT_DIR: _directory, GIT_INDEX_FILE: _index, GIT_PREFIX: _prefix, ...remainingVariables } = process.env;
   return remainingVariables['GIT_WORK_TREE'] ? process.env : remainingVariables;
 }
 
-/** Runs git. Resolves with exit code 127 if git is not installed. */
+const gitExitCodes = { notInstalled: 127, fatal: 128 };
+
+/** Runs git, and reports any failure through the exit code. */
 const runGit = (directory: string, args: readonly string[], input = ''): Promise<GitResult> =>
   new Promise((resolve) => {
     const options = { cwd: directory, env: gitEnvironment(), encoding: 'buffer', maxBuffer: 1024 ** 3 } as const;
     // `execFile` throws synchronously for some invalid working directories.
     if (!existsSync(directory))
-      return resolve({ code: 128, stdout: Buffer.alloc(0), stderr: `${directory} does not exist` });
+      return resolve({ code: gitExitCodes.fatal, stdout: Buffer.alloc(0), stderr: `${directory} does not exist` });
     const child = execFile('git', args, options, (error, stdout, stderr) => {
-      const failureCode = typeof error?.code === 'number' ? error.code : 127;
+      const failureCode = typeof error?.code === 'number' ? error.code : gitExitCodes.notInstalled;
       resolve({ code: error ? failureCode : 0, stdout, stderr: stderr.toString() });
     });
     // git may exit before it has read all input.
@@ -47,7 +49,7 @@ export class GitFolder {
 
   private constructor(
     private readonly directory: string,
-    /** Relative to the repository root; empty for the root itself. */
+    /** The same directory, relative to the repository root. Empty for the root itself. */
     private readonly path: string,
     /** The checked-out commit. */
     readonly head: string,
@@ -55,16 +57,13 @@ export class GitFolder {
     readonly headTime: number,
   ) {}
 
-  /**
-   * Opens the checkout that contains the directory. Returns an error message instead if git is not installed, or if
-   * there is no repository or commit.
-   */
+  /** Returns an error message instead if git is not installed, or if there is no repository or commit. */
   static async open(directory: string): Promise<GitFolder | string> {
     const [prefix, head] = await Promise.all([
       runGit(directory, ['rev-parse', '--show-prefix']),
       runGit(directory, ['show', '--no-patch', '--format=%H %ct', 'HEAD']),
     ]);
-    if (prefix.code === 127) return 'git is not installed';
+    if (prefix.code === gitExitCodes.notInstalled) return 'git is not installed';
     const [, hash, seconds] = /^(\w+) (\d+)\n$/.exec(head.stdout.toString()) ?? [];
     if (hash === undefined) return `git failed: ${(prefix.stderr || head.stderr).trim().replace(/\s+/g, ' ')}`;
     const path = prefix.stdout.toString().replace(/\/?\n$/, '');
@@ -92,9 +91,9 @@ export class GitFolder {
     return (await this.#git('rev-parse', '--is-shallow-repository')).stdout.toString().trim() === 'true';
   }
 
-  /** Identifies the repository, branch and directory in a way that is the same for every clone. */
+  /** Identifies the repository, branch and directory alike in every clone. Without a remote, uses the local path. */
   async sourceId(): Promise<string> {
-    const [remote, root, head] = await Promise.all([
+    const [remote, root, headRef] = await Promise.all([
       this.#git('remote', 'get-url', 'origin'),
       this.#git('rev-parse', '--show-toplevel'),
       this.#git('symbolic-ref', '--quiet', '--short', 'HEAD'),
@@ -107,7 +106,7 @@ export class GitFolder {
       .replace(':', '/');
     const { GITHUB_REF_NAME, CI_COMMIT_REF_NAME, BRANCH_NAME } = process.env;
     // Some CI systems check out a detached HEAD.
-    const branch = head.stdout.toString().trim() || GITHUB_REF_NAME || CI_COMMIT_REF_NAME || BRANCH_NAME || '';
+    const branch = headRef.stdout.toString().trim() || GITHUB_REF_NAME || CI_COMMIT_REF_NAME || BRANCH_NAME || '';
     return [repository, branch, this.path].filter((part) => part !== '').join(' ');
   }
 
@@ -123,24 +122,21 @@ export class GitFolder {
 
   /** Returns the directory's configs at a commit, by key. Skips unreadable files, which cannot have been applied. */
   configsAt(commit: string): Promise<ReadonlyMap<string, CommittedConfig>> {
-    const cached = this.#cache.get(commit) ?? this.#configsAt(commit);
+    const cached = this.#cache.get(commit) ?? this.#readConfigsAt(commit);
     this.#cache.set(commit, cached);
     return cached;
   }
 
-  async #configsAt(commit: string): Promise<ReadonlyMap<string, CommittedConfig>> {
-    const path = (await this.#namesAt(commit, this.path)) ? this.path : await this.#formerPath(commit);
+  async #readConfigsAt(commit: string): Promise<ReadonlyMap<string, CommittedConfig>> {
+    const hasSamePath = (await this.#namesAt(commit, this.path)) !== undefined;
+    const path = hasSamePath ? this.path : await this.#formerPath(commit);
     const names = (await this.#namesAt(commit, path)) ?? [];
     // Each commit is read with its own mappings, because files and keys may have been renamed since.
-    const [mappingsBlob] = names.includes(mappingsFileName)
-      ? await this.#readBlobs(commit, path, [mappingsFileName])
-      : [];
+    const hasMappings = names.includes(mappingsFileName);
+    const [mappingsBlob] = hasMappings ? await this.#readBlobs(commit, path, [mappingsFileName]) : [];
     const files = FileMappings.parse(mappingsBlob).configFiles(names);
-    const blobs = await this.#readBlobs(
-      commit,
-      path,
-      files.map(({ name }) => name),
-    );
+    const fileNames = files.map(({ name }) => name);
+    const blobs = await this.#readBlobs(commit, path, fileNames);
     const configs = new Map<string, CommittedConfig>();
     for (const [index, file] of files.entries()) {
       const blob = blobs[index];
@@ -171,10 +167,7 @@ export class GitFolder {
     return code === 0 ? splitOnNul(stdout) : undefined;
   }
 
-  /**
-   * Finds the directory's path at `commit` if it has been renamed since: the directory that most of its files were
-   * moved from.
-   */
+  /** Finds the path that a renamed directory had at `commit`: the one that most of its files were moved from. */
   async #formerPath(commit: string): Promise<string> {
     const { stdout } = await this.#git('diff', '--name-status', '-z', '-M', '--diff-filter=R', commit, 'HEAD');
     const fileCounts = new Map<string, number>();
@@ -193,6 +186,7 @@ export class GitFolder {
    * in other checkouts, so their configs must not be pruned.
    */
   async findExcludedFiles(names: readonly string[]): Promise<ReadonlySet<string>> {
+    // A file that a commit removed and that is now ignored was probably only untracked, with `git rm --cached`.
     const options = ['--no-renames', '--diff-filter=D', '--name-only', '--relative', '-z', '--format='];
     const removed = await this.#git('log', ...options, '--', ...names.map((name) => `:(literal)${name}`));
     const [ignored, tracked] = await Promise.all([
@@ -204,7 +198,7 @@ export class GitFolder {
     return new Set([...splitOnNul(ignored.stdout), ...sparse]);
   }
 
-  /** Returns the CRLF files among `names` that git has committed, or would commit, with LF line endings. */
+  /** Given the names of files with CRLF, returns those that git has committed, or would commit, with LF line endings. */
   async findConvertedFiles(names: readonly string[]): Promise<readonly string[]> {
     const paths = names.map((name) => `:(literal)${name}`);
     const [listing, setting] = await Promise.all([
@@ -216,10 +210,11 @@ export class GitFolder {
       // A line looks like `i/lf w/crlf attr/text=auto<TAB>nginx.conf`, where `i` is the index and `w` the work tree.
       const [, indexEnding = '', attribute = '', name = ''] =
         /^i\/(\S*) +w\/\S* +attr\/(.*?) *\t(.*)$/.exec(line) ?? [];
-      // Unless a file is declared as text, git leaves it alone once it has been committed with CRLF.
+      const isDeclaredText = /^text(?: |$)/.test(attribute);
       const isAutoText = attribute === '' ? hasAutoCrlf : attribute.startsWith('text=auto');
-      const isConverted = /^text(?: |$)/.test(attribute) || (isAutoText && ['', 'lf', 'none'].includes(indexEnding));
-      return isConverted ? [name] : [];
+      // Automatic conversion applies only to files that are untracked (''), or indexed with LF or no line endings.
+      const isAutoConverted = isAutoText && ['', 'lf', 'none'].includes(indexEnding);
+      return isDeclaredText || isAutoConverted ? [name] : [];
     });
   }
 }
@@ -233,12 +228,13 @@ const splitOnNul = (stdout: Buffer): readonly string[] =>
 /** Parses the output of `git cat-file --batch`. Yields undefined for objects that are not files. */
 function* parseBlobs(stdout: Buffer): Generator<Buffer | undefined> {
   for (let offset = 0; offset < stdout.length;) {
-    const end = stdout.indexOf('\n', offset);
-    const header = stdout.toString('utf8', offset, end);
+    const bodyStart = stdout.indexOf('\n', offset) + 1;
+    const header = stdout.toString('utf8', offset, bodyStart - 1);
     // The header is `HASH blob SIZE`, or `dangling SIZE` for a broken symlink. A missing object has no size.
     const size = / (\d+)$/.exec(header)?.[1];
-    offset = end + 1 + (size === undefined ? 0 : Number(size) + 1);
-    yield / blob \d+$/.test(header) ? stdout.subarray(end + 1, offset - 1) : undefined;
+    const bodyEnd = bodyStart + Number(size ?? 0);
+    offset = size === undefined ? bodyStart : bodyEnd + '\n'.length;
+    yield / blob \d+$/.test(header) ? stdout.subarray(bodyStart, bodyEnd) : undefined;
   }
 }
 

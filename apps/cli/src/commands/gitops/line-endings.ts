@@ -27,13 +27,13 @@ export function keepLineEndings(directory: string, name: string): void {
 
 /** Fails if git converts one of the text files, because this machine and CI would then send different bytes. */
 export async function requireExactLineEndings(
-  folder: GitFolder,
+  git: GitFolder,
   directory: string,
   files: readonly LocalConfig[],
 ): Promise<void> {
   const crlfFiles = files.filter(({ format, bytes }) => format === 'text' && bytes.includes('\r\n'));
   if (crlfFiles.length === 0) return;
-  const names = await folder.findConvertedFiles(crlfFiles.map(({ name }) => name));
+  const names = await git.findConvertedFiles(crlfFiles.map(({ name }) => name));
   if (names.length === 0) return;
   abortCommand('differs', [
     `Nothing was changed. git converts the line endings of ${names.map((name) => join(directory, name)).join(', ')} ` +

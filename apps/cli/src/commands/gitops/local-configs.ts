@@ -22,7 +22,7 @@ export interface LocalFile extends FileMapping {
   readonly path: string;
 }
 
-/** The content of a config file. */
+/** `isUntyped` is set for formats that hold only strings, such as .env. */
 export type FileContent = Pick<ReturnType<typeof readConfigFile>, 'value' | 'isUntyped' | 'warnings'>;
 
 /** A config stored in a local file. */
@@ -57,8 +57,8 @@ export function parseConfigFile({ name, format, isTemplate }: FileMapping, bytes
 }
 
 /**
- * Returns the file's value, but a template without placeholders as plain text, which services read the same way. It stays
- * a template if `reference`, the value that it will be compared with, is one.
+ * Turns `{"$template": "abc"}` into `"abc"` if it has no placeholders, because services read both the same way. Returns
+ * the value unchanged otherwise, or if `reference`, the value that it will be compared with, is a template too.
  */
 export function unwrapPlainTemplate(
   { value, isTemplate }: FileMapping & FileContent,
@@ -69,8 +69,11 @@ export function unwrapPlainTemplate(
   return text === undefined || hasTemplateConstructs(text) ? value : text;
 }
 
-/** Formats such as .env hold only strings. Converts each to the number, boolean or null in `reference` with that text. */
-export function withKnownTypes(local: LocalConfig, reference: JsonValue | undefined): LocalConfig {
+/**
+ * Removes differences from `reference` that come only from the file format: a template without placeholders is unwrapped,
+ * and "1" in a .env file becomes the number 1 if `reference` has that number.
+ */
+export function normalizeLike(local: LocalConfig, reference: JsonValue | undefined): LocalConfig {
   if (!local.isUntyped || !isJsonObject(local.value)) return { ...local, value: unwrapPlainTemplate(local, reference) };
   return { ...local, value: withTypesOf(local.value, reference ?? null) };
 }
@@ -105,6 +108,7 @@ export function readFiles(directory: string, keys: readonly string[]): Directory
     const { key, name, path, isMapped } = file;
     if (keys.length > 0 && !keys.includes(key)) continue;
     const duplicatePath = pathsByKey.get(key);
+    // A wrong entry in `.files.yaml` fails the command immediately, with the line of the entry.
     if (isMapped) {
       const describe = (problem: string): string =>
         `${join(directory, mappingsFileName)}:${mappings.lineOf(name)}: ${path} ${problem}`;
@@ -116,17 +120,18 @@ export function readFiles(directory: string, keys: readonly string[]): Directory
         missingFiles.push({ ...file, message: describe('does not exist.') });
         continue;
       }
-    } else if (!statSync(path).isFile()) continue;
-    const addError = (message: string): void => void invalidFiles.push({ ...file, message });
+    }
+    if (!isMapped && !statSync(path).isFile()) continue;
+    // Two file names can imply one key, as app.json and app.yaml do. If the first is invalid, it is already reported.
     if (duplicatePath !== undefined && configs.has(key))
-      addError(`${path}: ${duplicatePath} defines the same config. Remove one of them.`);
+      invalidFiles.push({ ...file, message: `${path}: ${duplicatePath} defines the same config. Remove one of them.` });
     pathsByKey.set(key, path);
     try {
       const bytes = readFileSync(path);
       configs.set(key, { ...file, bytes, ...parseConfigFile(file, bytes) });
     } catch (error) {
       if (!(error instanceof FormatError)) throw error;
-      addError(error.describeAt(path));
+      invalidFiles.push({ ...file, message: error.describeAt(path) });
     }
   }
   return { configs, invalidFiles, missingFiles };
@@ -141,7 +146,8 @@ export function describeBadTarget(directory: string, path: string): string | und
   let target = resolveLinkTarget(path);
   while (!existsSync(target) && dirname(target) !== target) target = resolveLinkTarget(dirname(target));
   const name = relative(realpathSync.native(directory), realpathSync.native(target)).replaceAll(sep, '/');
-  if (name !== '' && !isAllowedPath(name))
+  const isDirectoryItself = name === '';
+  if (!isDirectoryItself && !isAllowedPath(name))
     return 'is a symbolic link that leaves the directory. Copy the file instead.';
   return existsSync(path) && !statSync(path).isFile() ? 'is not a file. Map each file by its own path.' : undefined;
 }

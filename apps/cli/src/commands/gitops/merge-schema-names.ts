@@ -11,28 +11,27 @@ import { type SchemasFile, schemasFileName } from './schemas-file';
 
 /**
  * Updates `.schemas.yaml` to the server's schema names, and returns those names. An entry that was edited since the last
- * pull is kept. If no pull is recorded, as in a new clone, the last commit takes its place.
+ * pull is kept. If no pull is recorded, as in a new clone, edits are detected against the last commit.
  */
 export async function mergeSchemaNames(
   { api, out, targetFlags }: Context,
-  { serverConfigs, pulledVersions, folder, files }: Comparison,
+  { serverConfigs, pulledVersions, git, files }: Comparison,
   schemas: SchemasFile,
 ): Promise<ReadonlyMap<string, string>> {
   const configs = [...serverConfigs.values()];
-  const namesById = await fetchSchemaNames(
-    api,
-    configs.map(({ schemaId }) => schemaId),
-  );
-  const serverNames = new Map(configs.map(({ key, schemaId }) => [key, namesById.get(schemaId) ?? '']));
+  const schemaIds = configs.map(({ schemaId }) => schemaId);
+  const namesById = await fetchSchemaNames(api, schemaIds);
+  const serverNames = new Map(configs.map(({ key, schemaId }) => [key, namesById.get(schemaId) as string]));
   let committedNames: JsonValue | undefined;
   for (const [key, serverName] of serverNames) {
     const localName = schemas.get(key) ?? serverName;
     let baseName: JsonValue | undefined = pulledVersions?.schemaNames.get(key);
     if (localName !== serverName && baseName === undefined) {
-      committedNames ??= await readCommittedNames(folder);
+      committedNames ??= await readCommittedNames(git);
       baseName = valueAt(committedNames, [key]);
     }
-    if (localName === serverName || localName === baseName) {
+    const isEditedLocally = localName !== serverName && localName !== baseName;
+    if (!isEditedLocally) {
       schemas.set(key, serverName);
       continue;
     }
@@ -46,8 +45,8 @@ export async function mergeSchemaNames(
   return serverNames;
 }
 
-async function readCommittedNames(folder: Comparison['folder']): Promise<JsonValue> {
-  const bytes = await folder?.readAtHead(schemasFileName);
+async function readCommittedNames(git: Comparison['git']): Promise<JsonValue> {
+  const bytes = await git?.readAtHead(schemasFileName);
   try {
     return bytes ? yamlFile.read(decodeFile(bytes).text) : {};
   } catch (error) {

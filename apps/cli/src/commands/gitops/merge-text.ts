@@ -14,8 +14,8 @@ interface MergedText {
 }
 
 /** Merges a file and the server's content by lines. Returns undefined if the values cannot be merged as text. */
-export function mergeText(base: JsonValue, local: JsonValue, stored: JsonValue): MergedText | undefined {
-  const merged = mergeTextContents(base, local, stored);
+export function mergeText(base: JsonValue, local: JsonValue, remote: JsonValue): MergedText | undefined {
+  const merged = mergeTextContents(base, local, remote);
   if (!merged) return undefined;
   const { content, conflicts } = merged;
   const linesOf = (value: JsonValue): readonly string[] => splitLines(textOf(value) ?? '');

@@ -7,32 +7,32 @@ import type { Step } from './plan';
 
 type Patch = NonNullable<ChangesetItem['patch']>;
 
-interface OrderedPatch {
-  /** Undefined if the step cannot be sent as a patch. */
-  readonly item?: ChangesetItem | undefined;
-  /** The objects that are replaced only to keep their field order, as `KEY` or `KEY#POINTER`. */
-  readonly replacedPaths?: readonly string[];
-}
+/** `replacedPaths` names the objects that are replaced only to keep their field order, as `KEY` or `KEY#POINTER`. */
+type OrderedPatch =
+  | { readonly sendAs: 'patch'; readonly item: ChangesetItem; readonly replacedPaths: readonly string[] }
+  | { readonly sendAs: 'whole-config'; readonly replacedPaths: readonly string[] };
+
+const rootPath = '';
 
 export function toOrderedPatch(projectId: string, step: Step): OrderedPatch {
-  if (step.kind !== 'update') return {};
-  const { key, content, permanentContent = content, version: expectedVersion } = step.stored;
-  const { value } = step.local;
-  const item = patchForEdit(content, { projectId, key, content: value, expectedVersion });
-  const paths = findMisorderedObjects(item?.patch ?? [], value);
-  if (!item?.patch || paths.length === 0) return { item };
-  // A patch overwrites the temporary values in an object that it replaces, whereas a full update leaves them alone.
+  if (step.kind !== 'update') return { sendAs: 'whole-config', replacedPaths: [] };
+  const { key, content: serverContent, permanentContent = serverContent, version: expectedVersion } = step.remote;
+  const fileContent = step.local.value;
+  const item = patchForEdit(serverContent, { projectId, key, content: fileContent, expectedVersion });
+  if (!item?.patch) return { sendAs: 'whole-config', replacedPaths: [] };
+  const paths = findMisorderedObjects(item.patch, fileContent);
+  // `permanentContent` is the server's content without temporary (expiring) values. Replacing an object in a patch
+  // would overwrite those values, whereas the server leaves them alone when it gets the whole config.
   const hasTemporaryValue = (path: string): boolean =>
-    !isSameJsonValue(valueAtPath(content, path), valueAtPath(permanentContent, path));
-  if (paths.includes('') || paths.some(hasTemporaryValue)) return { replacedPaths: [key] };
-  return {
-    item: { ...item, patch: replaceObjects(item.patch, paths, value) },
-    replacedPaths: paths.map((path) => `${key}#${path}`),
-  };
+    !isSameJsonValue(valueAtPath(serverContent, path), valueAtPath(permanentContent, path));
+  if (paths.includes(rootPath) || paths.some(hasTemporaryValue))
+    return { sendAs: 'whole-config', replacedPaths: [key] };
+  const patch = replaceObjects(item.patch, paths, fileContent);
+  return { sendAs: 'patch', item: { ...item, patch }, replacedPaths: paths.map((path) => `${key}#${path}`) };
 }
 
-/** Returns the paths of the outermost objects whose field order after the patch would differ from that in `content`. */
-function findMisorderedObjects(patch: Patch, content: JsonValue): readonly string[] {
+/** Returns the paths of the outermost objects whose field order after the patch would differ from the file's. */
+function findMisorderedObjects(patch: Patch, fileContent: JsonValue): readonly string[] {
   const addedNamesByObject = new Map<string, Set<string>>();
   for (const { path } of patch.filter(({ op }) => op === 'add')) {
     const tokens = tokensOf(path) ?? [];
@@ -42,7 +42,7 @@ function findMisorderedObjects(patch: Patch, content: JsonValue): readonly strin
   }
   const paths: string[] = [];
   for (const [path, addedNames] of addedNamesByObject) {
-    const object = valueAtPath(content, path);
+    const object = valueAtPath(fileContent, path);
     if (!isJsonObject(object)) continue;
     const fileOrder = Object.keys(object);
     const oldNames = fileOrder.filter((name) => !addedNames.has(name));
@@ -54,14 +54,14 @@ function findMisorderedObjects(patch: Patch, content: JsonValue): readonly strin
 }
 
 /** Replaces the operations below each path with one that sets the whole object. */
-function replaceObjects(patch: Patch, paths: readonly string[], content: JsonValue): Patch {
+function replaceObjects(patch: Patch, paths: readonly string[], fileContent: JsonValue): Patch {
   const replacedPaths = new Set<string>();
   return patch.flatMap((operation): Patch => {
     const path = paths.find((parent) => isBelow(operation.path, parent));
     if (path === undefined) return [operation];
     if (replacedPaths.has(path)) return [];
     replacedPaths.add(path);
-    return [{ op: 'replace', path, value: valueAtPath(content, path) }];
+    return [{ op: 'replace', path, value: valueAtPath(fileContent, path) }];
   });
 }
 

@@ -15,7 +15,7 @@ import type { SchemasFile } from './schemas-file';
 
 type Schema = ApiSchemas['SchemaDto'];
 
-/** Holds what `cg import` writes besides configs. Config keys never start with a dot. */
+/** Holds what `cg import` writes besides configs. No config key starts with a dot, so the name cannot collide. */
 export const importFolderName = '.import';
 
 /** The file with the schema that `cg apply` creates for a new config that has no entry in `.schemas.yaml`. */
@@ -31,7 +31,7 @@ interface Target {
 
 /**
  * Creates the schemas that `cg import` proposed for new configs without an entry in `.schemas.yaml`. Each is named
- * `PROJECT.KEY`, and an existing schema with that name is reused. Adds the IDs to `target.schemas` without saving it.
+ * `PROJECT.KEY`, and an existing schema with that name is reused. Their IDs go into `target.schemas`, in memory only.
  */
 export async function createProposedSchemas(context: Context, target: Target, steps: readonly Step[]): Promise<void> {
   const { api, out, targetFlags } = context;
@@ -42,6 +42,7 @@ export async function createProposedSchemas(context: Context, target: Target, st
     .filter(({ path }) => existsSync(path))
     .map(({ key, path }) => ({ key, path, content: readProposal(directory, path) }));
   if (proposals.length === 0) return;
+  // The schemas of an environment belong to its base project.
   const ownerProject = await findSchemaOwner(api, project);
   const nameOf = (key: string): string => `${ownerProject.name}.${key}`;
   const existingSchemas = await api.list<Schema>('/v1/schemas', { projectId: ownerProject.id });
@@ -76,7 +77,7 @@ export async function createProposedSchemas(context: Context, target: Target, st
   if (missingCount > 0) out.message(`Created ${formatCount(missingCount, 'schema')}, named ${nameOf('KEY')}.`);
 }
 
-/** Cleans up after a failed apply. Otherwise, the next attempt would ignore corrections to the proposals. */
+/** Cleans up after a failed apply. The next attempt would otherwise reuse these schemas, even if their files changed. */
 export async function deleteUnusedSchemas(context: Context, created: readonly CreatedSchema[]): Promise<void> {
   const { out } = context;
   let deletedCount = 0;

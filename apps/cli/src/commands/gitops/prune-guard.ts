@@ -12,18 +12,20 @@ import { configFileRule, findSkippedFiles, guessKey } from './skipped-files';
  * moved, ignored or excluded from the checkout, and then its config must not be deleted.
  */
 export async function requireSafePrune(comparison: Comparison, hasExplicitKeys: boolean): Promise<void> {
-  const { directory, plan, files, serverConfigs, mergeBase, folder, project, targetFlags } = comparison;
-  const keys = [...deletedKeys(plan.steps), ...plan.conflicts.flatMap(({ key, local }) => (local ? [] : [key]))];
+  const { directory, plan, files, serverConfigs, mergeBase, git, project, targetFlags } = comparison;
+  const conflictsWithoutFile = plan.conflicts.filter(({ local }) => !local);
+  const keys = [...deletedKeys(plan.steps), ...conflictsWithoutFile.map(({ key }) => key)];
   if (keys.length === 0) return;
   const warnings: string[] = [];
+  // Removing the last file is plausible, but losing several at once suggests a broken checkout.
   if (files.size === 0 && keys.length > 1 && !hasExplicitKeys)
     warnings.push(`${directory} contains no config files, but ${project.name} has ${serverConfigs.size}.`);
   warnings.push(...keys.flatMap((key) => describeLostMapping(comparison, key) ?? []));
   const mappedNames = keys.flatMap((key) => mergeBase.mappedNameOf(key) ?? []);
   warnings.push(...describeMisplacedFiles(comparison, keys, mappedNames));
-  if (folder) {
+  if (git) {
     const names = [...keys.flatMap((key) => extensions.map((extension) => `${key}.${extension}`)), ...mappedNames];
-    const excluded = await folder.findExcludedFiles(names);
+    const excluded = await git.findExcludedFiles(names);
     for (const name of names)
       if (excluded.has(name)) warnings.push(`${join(directory, name)} is excluded by git and may exist elsewhere.`);
   }
@@ -36,21 +38,21 @@ export async function requireSafePrune(comparison: Comparison, hasExplicitKeys: 
     ]);
 }
 
-/** Describes the skipped files that look like renamed or moved files of these configs. */
+/** Describes unread files that look like renamed or moved files of `keys`. `mappedNames` were in `.files.yaml`. */
 function describeMisplacedFiles(
-  comparison: Comparison,
+  { directory, files, serverConfigs, mergeBase }: Comparison,
   keys: readonly string[],
   mappedNames: readonly string[],
 ): readonly string[] {
-  const { directory, files, serverConfigs, mergeBase } = comparison;
   // A mapped file need not be named after its key. Leading punctuation is removed, as in `guessKey`.
   const fileNameOf = (key: string): string =>
     basename(mergeBase.mappedNameOf(key) ?? key).replace(/^[^A-Za-z0-9]+/, '');
   const keysByFileName = new Map(keys.map((key) => [fileNameOf(key), key]));
   const knownNames = new Set([...files.keys(), ...serverConfigs.keys(), ...keysByFileName.keys()]);
   return findSkippedFiles(directory).flatMap((path) => {
-    if (mappedNames.includes(path)) return [];
-    const guess = guessKey(path, knownNames) ?? '';
+    // The guess is a key or a file name. Formerly mapped files are reported by `describeLostMapping` instead.
+    const guess = guessKey(path, knownNames);
+    if (guess === undefined || mappedNames.includes(path)) return [];
     const key = keys.includes(guess) ? guess : keysByFileName.get(guess);
     return key === undefined ? [] : [`${join(directory, path)} looks like the file for ${key}, but is not read.`];
   });

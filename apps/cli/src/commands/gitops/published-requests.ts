@@ -6,9 +6,16 @@ import type { PulledVersions } from './pulled-versions';
 
 type PublishedItems = readonly ApiSchemas['ChangesetItemDto'][];
 
+export const awaitsPublication = ({ state }: Pick<ChangeRequest, 'state'>): boolean =>
+  state === 'open' || state === 'approved';
+
+/** A temporary change is `ended` after its expiry. If the expiry failed, only `isLive` shows that it was published. */
+export const wasPublished = ({ state, isLive }: Pick<ChangeRequest, 'state' | 'isLive'>): boolean =>
+  state === 'published' || state === 'ended' || isLive;
+
 /**
- * Advances the merge base over the directory's change requests that have been published since the last run. Otherwise
- * their edits would look like changes that someone else made on the server.
+ * Updates the record of what each file is based on, for the directory's change requests that were published since the
+ * last run. Otherwise their edits would look like changes that someone else made on the server.
  */
 export async function catchUpWithRequests(
   api: Api,
@@ -23,17 +30,16 @@ export async function catchUpWithRequests(
       throw error;
     });
     if (items === 'pending') continue;
-    pulledVersions.closeRequest(
-      id,
-      items.filter((item) => item.projectId === projectId),
-    );
+    const projectItems = items.filter((item) => item.projectId === projectId);
+    pulledVersions.closeRequest(id, projectItems);
   }
 }
 
 /** Returns what a change request has changed, even if that has expired since, or `pending` if it can still be published. */
 async function fetchOutcome(api: Api, id: string): Promise<PublishedItems | 'pending'> {
   const { state, isLive, reopenedAs } = await api.get<ChangeRequest>(`/v1/requests/${id}`);
+  // Reopening withdraws a change request and creates a copy with a new ID.
   if (state === 'withdrawn') return reopenedAs === undefined ? [] : fetchOutcome(api, reopenedAs);
-  if (state !== 'published' && state !== 'ended' && !isLive) return 'pending';
+  if (!wasPublished({ state, isLive })) return 'pending';
   return (await api.get<ApiSchemas['ChangesetDto']>(`/v1/changesets/${id}`)).items;
 }

@@ -52,7 +52,11 @@ async function pullDirectory(
   requireReplaceable(files, force);
   let comparison = await compareDirectory(context, directory, files.configs, { keys, asOf });
   const configCount = formatCount(comparison.serverConfigs.size, 'config');
-  if (asOf === undefined) comparison = await withoutTemporaryConfigs(context, comparison, files, force);
+  // Pending expiries concern only the current state, not a past one (--as-of).
+  if (asOf === undefined) {
+    comparison = withoutTemporaryCreations(context, comparison, files);
+    comparison = await reconcileDeletions(context, comparison, force);
+  }
   const schemas = new SchemasFile(directory);
   const schemaNames = await mergeSchemaNames(context, comparison, schemas);
 
@@ -93,6 +97,7 @@ function describeSkippedFiles(
       'It changed both locally and on the server.',
       ...describeConflict(conflict, targetFlags),
     ]);
+  // --force has replaced the invalid files, except for those that have no config on the server.
   for (const { key, message } of invalidFiles) if (!serverConfigs.has(key)) reasons.set(key, message);
   const lines = [...reasons].flatMap(([key, reason]) => {
     const [summary, ...details] = toLines(reason);
@@ -106,36 +111,37 @@ function describeSkippedFiles(
   return lines;
 }
 
-/**
- * Leaves out temporary creations and deletions. If their files were created or removed, a later apply could make them
- * permanent.
- */
-async function withoutTemporaryConfigs(
-  { api, out }: Context,
-  comparison: Comparison,
-  { invalidFiles, missingFiles }: DirectoryFiles,
-  force: boolean,
-): Promise<Comparison> {
-  const { plan, files, mergeBase, pulledVersions } = comparison;
-  const unreadableKeys = [...invalidFiles, ...missingFiles].map(({ key }) => key);
-  const knownKeys = new Set([...files.keys(), ...mergeBase.keys, ...unreadableKeys]);
+/** Leaves out new configs that will expire. If they got a file, a later apply could make them permanent. */
+function withoutTemporaryCreations({ out }: Context, comparison: Comparison, files: DirectoryFiles): Comparison {
+  const unreadableKeys = [...files.invalidFiles, ...files.missingFiles].map(({ key }) => key);
+  const knownKeys = new Set([...comparison.files.keys(), ...comparison.mergeBase.keys, ...unreadableKeys]);
   const serverConfigs = new Map(comparison.serverConfigs);
   for (const { key, isTemporary } of comparison.serverConfigs.values()) {
     if (!isTemporary || knownKeys.has(key)) continue;
     serverConfigs.delete(key);
     out.message(`${key} exists only temporarily on the server, so it gets no file.`);
   }
+  return { ...comparison, serverConfigs };
+}
+
+/**
+ * Records the configs that are permanently gone on both sides. Returns the comparison without the server's deletions that
+ * will expire, so that their files are kept.
+ */
+async function reconcileDeletions({ api, out }: Context, comparison: Comparison, force: boolean): Promise<Comparison> {
+  const { plan, pulledVersions } = comparison;
   const temporaryDeletions = await findTemporaryDeletions(api, comparison);
   for (const key of temporaryDeletions) {
-    if (files.has(key)) out.message(`Kept the file for ${key}: it is only temporarily deleted on the server.`);
-    // --force discards the local removal, which --prune would otherwise apply after the expiry.
+    if (comparison.files.has(key))
+      out.message(`Kept the file for ${key}: it is only temporarily deleted on the server.`);
+    // The user removed the file. --force forgets that, so that `cg apply --prune` does not delete the restored config.
     else if (force) pulledVersions?.forget(key);
   }
   for (const key of plan.goneKeys) if (!temporaryDeletions.has(key)) pulledVersions?.recordPulledDeletion(key);
   warnAboutTemporaryMatches(out, comparison, temporaryDeletions);
   const outdatedKeys = plan.outdatedKeys.filter((key) => !temporaryDeletions.has(key));
   const conflicts = plan.conflicts.filter(({ key }) => !temporaryDeletions.has(key));
-  return { ...comparison, serverConfigs, plan: { ...plan, outdatedKeys, conflicts } };
+  return { ...comparison, plan: { ...plan, outdatedKeys, conflicts } };
 }
 
 /** Fails on invalid files unless --force may replace them. If two files define one config, the user must choose. */
@@ -145,9 +151,6 @@ function requireReplaceable({ configs, invalidFiles }: DirectoryFiles, force: bo
   const keys = [...configs.keys(), ...invalidFiles.map(({ key }) => key)];
   const hasDuplicates = new Set(keys).size < keys.length;
   if (hasDuplicates) abortCommand('differs', messages);
-  if (!force)
-    abortCommand('differs', [
-      ...messages,
-      "Use --force to replace them with the server's version. A copy of each is kept.",
-    ]);
+  const advice = "Use --force to replace them with the server's version. A copy of each is kept.";
+  if (!force) abortCommand('differs', [...messages, advice]);
 }

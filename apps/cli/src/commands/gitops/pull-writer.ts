@@ -19,7 +19,10 @@ export interface PullOptions {
   readonly asOf?: string;
 }
 
-/** Writes the server's changes to the directory, and records the versions that the files are then based on. */
+/**
+ * Writes the server's changes to the directory, and records in `pulledVersions` which version each file is then based on.
+ * Files get only a config's permanent content, because they would keep temporary values after those expire.
+ */
 export class PullWriter {
   writtenCount = 0;
   /** A file that cannot be written is skipped without affecting the others. */
@@ -28,7 +31,7 @@ export class PullWriter {
   constructor(
     private readonly out: Output,
     private readonly comparison: Comparison,
-    private readonly files: DirectoryFiles,
+    private readonly unreadable: Pick<DirectoryFiles, 'invalidFiles' | 'missingFiles'>,
     private readonly options: PullOptions,
   ) {}
 
@@ -36,12 +39,12 @@ export class PullWriter {
     const { directory, plan, files, serverConfigs, pulledVersions } = this.comparison;
     makeFolder(directory);
     for (const key of this.#keysToOverwrite()) {
-      const stored = serverConfigs.get(key);
-      if (stored && lacksOnlyTemporaryValues(this.comparison, key)) this.#recordPermanent(stored, files.get(key));
+      const remote = serverConfigs.get(key);
+      if (remote && lacksOnlyTemporaryValues(this.comparison, key)) this.#recordPermanent(remote, files.get(key));
       else this.#tryWrite(key, () => this.#overwrite(key));
     }
     for (const step of plan.steps) if (step.kind === 'update') this.#mergeIntoEditedFile(step);
-    for (const stored of plan.unchangedConfigs) pulledVersions?.recordMatch(stored, files.get(stored.key));
+    for (const remote of plan.unchangedConfigs) pulledVersions?.recordMatch(remote, files.get(remote.key));
   }
 
   saveState(schemas: SchemasFile, serverSchemaNames: ReadonlyMap<string, string>): void {
@@ -69,19 +72,20 @@ export class PullWriter {
     const { force, format, asOf } = this.options;
     const hasKey = (item: { readonly key: string }): boolean => item.key === key;
     const local = files.get(key);
-    const invalidFile = this.files.invalidFiles.find(hasKey);
+    const invalidFile = this.unreadable.invalidFiles.find(hasKey);
     const fileToBackUp = invalidFile ?? (plan.conflicts.some(hasKey) ? local : undefined);
     if (fileToBackUp)
       this.out.message(`Saved a copy of ${fileToBackUp.path} as ${backUpFile(directory, fileToBackUp.path)}`);
+    // The overwritten file no longer has the edits that were sent in change requests.
     if (force) pulledVersions?.forgetRequested(key);
 
-    const stored = serverConfigs.get(key);
-    if (stored) {
-      const content = this.#fileContentOf(stored);
-      const knownFile = local ?? invalidFile ?? this.files.missingFiles.find(hasKey);
+    const remote = serverConfigs.get(key);
+    if (remote) {
+      const content = this.#fileContentOf(remote);
+      const knownFile = local ?? invalidFile ?? this.unreadable.missingFiles.find(hasKey);
       if (knownFile) updateFile(directory, knownFile, content);
-      const file = knownFile ?? createFile(directory, { ...stored, content }, format, this.out);
-      return this.#recordPermanent(stored, file);
+      const file = knownFile ?? createFile(directory, { ...remote, content }, format, this.out);
+      return this.#recordPermanent(remote, file);
     }
     if (local) {
       removeFile(directory, local);
@@ -91,28 +95,31 @@ export class PullWriter {
     pulledVersions?.recordPulledDeletion(key);
   }
 
-  #mergeIntoEditedFile({ local, stored, isMerged }: Extract<Step, { kind: 'update' }>): void {
+  /** `isMerged` means that `local.value` has server changes that the file on disk still lacks. */
+  #mergeIntoEditedFile({ local, remote, isMerged }: Extract<Step, { kind: 'update' }>): void {
     const { directory, plan, pulledVersions } = this.comparison;
-    const { key } = stored;
+    const { key } = remote;
+    const write = (content: JsonValue): void => this.#tryWrite(key, () => updateFile(directory, local, content));
     const hasTemporaryValues = plan.permanentFiles.has(key);
-    const content = hasTemporaryValues ? this.#fileContentOf(stored) : local.value;
-    const isUpToDate = hasTemporaryValues ? lacksOnlyTemporaryValues(this.comparison, key) : !isMerged;
-    if (!isUpToDate) this.#tryWrite(key, () => updateFile(directory, local, content));
-    if (this.errorsByKey.has(key)) return;
-    if (hasTemporaryValues) this.#recordPermanent(stored, local);
-    else pulledVersions?.record(stored, local);
+    if (hasTemporaryValues) {
+      if (!lacksOnlyTemporaryValues(this.comparison, key)) write(this.#fileContentOf(remote));
+      if (!this.errorsByKey.has(key)) this.#recordPermanent(remote, local);
+    } else {
+      if (isMerged) write(local.value);
+      if (!this.errorsByKey.has(key)) pulledVersions?.record(remote, local);
+    }
   }
 
-  /** Leaves out temporary values, because a file would keep them after they expire. */
+  /** Returns the config's permanent content, including local edits if the plan has merged any into it. */
   #fileContentOf({ key, content, permanentContent = content }: StoredConfig): JsonValue {
     const merged = this.comparison.plan.permanentFiles.get(key);
     return merged === undefined ? permanentContent : merged;
   }
 
   /** Records the config without its temporary values as the file's merge base. */
-  #recordPermanent(stored: StoredConfig, file: FileMapping | undefined): void {
-    this.comparison.pulledVersions?.record(stored, file, stored.permanentContent);
-    if (stored.permanentContent !== undefined) this.out.message(describeTemporaryValues(stored.key));
+  #recordPermanent(remote: StoredConfig, file: FileMapping | undefined): void {
+    this.comparison.pulledVersions?.record(remote, file, remote.permanentContent);
+    if (remote.permanentContent !== undefined) this.out.message(describeTemporaryValues(remote.key));
   }
 
   #tryWrite(key: string, write: () => void): void {
@@ -120,14 +127,17 @@ export class PullWriter {
       write();
       this.writtenCount += 1;
     } catch (error) {
-      this.errorsByKey.set(key, describeFileError(error) ?? this.#abort(error));
+      const reason = describeFileError(error);
+      if (reason === undefined) this.#abort(error);
+      this.errorsByKey.set(key, reason);
     }
   }
 
   /** Fails when no more files can be written. The files so far are complete, and the next pull continues from there. */
   #abort(error: unknown): never {
     const { directory, pulledVersions, targetFlags } = this.comparison;
-    if ((error as NodeJS.ErrnoException).code === undefined) throw error;
+    const isSystemError = (error as NodeJS.ErrnoException).code !== undefined;
+    if (!isSystemError) throw error;
     try {
       pulledVersions?.save();
     } catch {
@@ -141,7 +151,6 @@ export class PullWriter {
   }
 }
 
-/** Errors that only affect one file, so the pull can continue. */
 const perFileErrors: Readonly<Record<string, string>> = {
   ENAMETOOLONG: 'Its file name is too long for this file system. Use cg get, set or edit instead.',
   EISDIR: 'A directory with its file name exists.',

@@ -1,3 +1,5 @@
+// A temporary change expires. It either creates a config (`isTemporary`), or changes values in one, whose content without
+// those values is `permanentContent`. A pull does not write temporary values to files.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,7 +22,7 @@ interface VersionRecord {
    * other users' changes that were merged when a change request was published.
    */
   readonly permanent?: string | undefined;
-  /** The hash of the server's content. Set only with `permanent`, and not by earlier releases. */
+  /** The hash of the server's content. Set only with `permanent`. */
   readonly contentHash?: string | undefined;
   /** Set if the file is new, but its config cannot be created until a temporary config with that key expires. */
   readonly isNew?: true;
@@ -43,7 +45,7 @@ interface RequestedEdit {
   readonly key: string;
   /** The merge base as JSON. Only an update has one. */
   readonly base?: string | undefined;
-  /** The merge base after the publication, as JSON. Undefined for a deletion. */
+  /** The edited file as JSON, which becomes the merge base once it is published. Undefined for a deletion. */
   readonly edited?: string | undefined;
   readonly mappedName?: string | undefined;
 }
@@ -61,17 +63,16 @@ interface StateFile {
 }
 
 const stateFolder = '.cg';
+/** Recorded for a deletion that was pulled, so that it never counts as this directory's own. Versions start at 1. */
+const pulledDeletionVersion = 0;
 
-/**
- * Records, per project, which config version each file is based on. The record is only valid on this machine, so it is
- * stored in a git-ignored directory.
- */
+/** Records which config version each file is based on. The record is valid only on this machine, so git ignores it. */
 export class PulledVersions {
-  readonly #file: string;
+  readonly #statePath: string;
   readonly #savedState: StateFile;
   readonly #records: Map<string, VersionRecord>;
   readonly #unconfirmedWrites: Map<string, UnconfirmedWrite>;
-  /** The version of each deletion that came from this directory, or 0 for one that it pulled. */
+  /** The version at which each config was deleted. */
   readonly #deletions: Map<string, number>;
   /** Oldest first. */
   #requestedEdits: readonly RequestedEdit[];
@@ -82,8 +83,8 @@ export class PulledVersions {
     private readonly directory: string,
     private readonly projectId: string,
   ) {
-    this.#file = join(directory, stateFolder, 'versions.json');
-    this.#savedState = readStateFile(this.#file);
+    this.#statePath = join(directory, stateFolder, 'versions.json');
+    this.#savedState = readStateFile(this.#statePath);
     this.#records = new Map(Object.entries(this.#savedState.projects[projectId] ?? {}));
     this.#unconfirmedWrites = new Map(Object.entries(this.#savedState.sent?.[projectId] ?? {}));
     this.#deletions = new Map(Object.entries(this.#savedState.deleted?.[projectId] ?? {}));
@@ -95,7 +96,6 @@ export class PulledVersions {
     return this.#records.keys();
   }
 
-  /** The version that the file is based on. */
   versionOf(key: string): number | undefined {
     return this.#records.get(key)?.version;
   }
@@ -120,8 +120,10 @@ export class PulledVersions {
   isCurrent({ key, version, content }: StoredConfig): boolean {
     const record = this.#records.get(key);
     if (record?.version !== version) return false;
-    const contentHash = record.permanent === undefined ? record.hash : record.contentHash;
-    return contentHash === undefined || contentHash === hashOf(content);
+    const isBaseServerContent = record.permanent === undefined;
+    if (isBaseServerContent) return record.hash === hashOf(content);
+    // Earlier releases did not record `contentHash`, so the version has to suffice for their records.
+    return record.contentHash === undefined || record.contentHash === hashOf(content);
   }
 
   /** Whether the file's config still has to be created once the recorded version expires. */
@@ -134,6 +136,7 @@ export class PulledVersions {
     { key, version, content, isTemporary }: Pick<StoredConfig, 'key' | 'version' | 'content' | 'isTemporary'>,
     file: FileMapping | undefined,
     base: JsonValue = content,
+    // By default, recording the same version again keeps its `isNew` flag.
     isNew = this.awaitsCreation(key) && this.versionOf(key) === version,
   ): void {
     const permanent = base === content ? undefined : jsonText(base);
@@ -155,18 +158,19 @@ export class PulledVersions {
   }
 
   /**
-   * Records a config that matches its file. An edit that only matches another change's temporary value stays an edit, so
-   * that it is applied after the expiry.
+   * Records a config that equals its file. If that holds only until a temporary change expires, the permanent content
+   * becomes the base, so that the file still counts as edited (or new) and is applied after the expiry.
    */
-  recordMatch(stored: StoredConfig, file: FileMapping | undefined): void {
-    const isTemporaryMatch = this.matchesOnlyTemporarily(stored);
-    this.record(stored, file, isTemporaryMatch ? stored.permanentContent : stored.content, isTemporaryMatch);
+  recordMatch(remote: StoredConfig, file: FileMapping | undefined): void {
+    const needsApplyAfterExpiry = this.matchesOnlyTemporarily(remote);
+    this.record(remote, file, needsApplyAfterExpiry ? remote.permanentContent : remote.content, needsApplyAfterExpiry);
   }
 
   /** Whether an edited file matches its config only because of a temporary change that was made elsewhere. */
-  matchesOnlyTemporarily(stored: StoredConfig): boolean {
-    const { key, content, permanentContent, isTemporary } = stored;
-    if (this.findSentValue(stored) !== undefined) return false;
+  matchesOnlyTemporarily(remote: StoredConfig): boolean {
+    const { key, content, permanentContent, isTemporary } = remote;
+    const wasSentFromHere = this.findSentValue(remote) !== undefined;
+    if (wasSentFromHere) return false;
     if (isTemporary) return this.awaitsCreation(key) || !this.matchesBase(key, content);
     const hasTemporaryValues = permanentContent !== undefined;
     return hasTemporaryValues && this.#records.has(key) && !this.matchesBase(key, content);
@@ -183,7 +187,7 @@ export class PulledVersions {
   }
 
   recordPulledDeletion(key: string): void {
-    this.recordDeletion(key, 0);
+    this.recordDeletion(key, pulledDeletionVersion);
   }
 
   hasRecordedDeletion(key: string): boolean {
@@ -220,6 +224,7 @@ export class PulledVersions {
       // The change request may have been edited on the server, so its operation must still match the local edit.
       if (operation === 'delete' && edited === undefined) this.recordDeletion(key, version);
       if (operation !== 'delete' && edited !== undefined) {
+        // With this `contentHash`, the record is current only if the server published exactly the file's content.
         const hash = hashOf(parseStored(edited));
         this.#setRecord(key, { version, hash, permanent: edited, contentHash: hash, mappedName });
       }
@@ -227,13 +232,10 @@ export class PulledVersions {
     this.#requestedEdits = this.#requestedEdits.filter(({ requestId }) => requestId !== id);
   }
 
-  /**
-   * Records content before it is sent, because the command may be interrupted before the response. `file` is the
-   * content of the file, which differs from `content` if server changes were merged in.
-   */
-  recordSent(key: string, content: JsonValue, file: JsonValue): void {
-    const isSame = hashOf(file) === hashOf(content);
-    this.#unconfirmedWrites.set(key, { hash: hashOf(content), ...(!isSame && { file: jsonText(file) }) });
+  /** Records content before it is sent, in case no response arrives. `fileContent` lacks any merged server changes. */
+  recordSent(key: string, content: JsonValue, fileContent: JsonValue): void {
+    const isSame = hashOf(fileContent) === hashOf(content);
+    this.#unconfirmedWrites.set(key, { hash: hashOf(content), ...(!isSame && { file: jsonText(fileContent) }) });
   }
 
   /** If the server's current content was sent from this directory, returns the file's content at that time. */
@@ -247,21 +249,19 @@ export class PulledVersions {
     const gitignore = join(this.directory, stateFolder, '.gitignore');
     makeFolder(join(this.directory, stateFolder));
     if (!existsSync(gitignore)) replaceFile(gitignore, '*\n');
-    const { projectId } = this;
-    const projects = { ...this.#savedState.projects, [projectId]: Object.fromEntries(this.#records) };
-    const stored = {
+    const state = {
       format: 1,
-      projects,
+      projects: { ...this.#savedState.projects, [this.projectId]: Object.fromEntries(this.#records) },
       schemas: Object.fromEntries(this.schemaNames),
-      sent: this.#updateSection(this.#savedState.sent, Object.fromEntries(this.#unconfirmedWrites)),
-      deleted: this.#updateSection(this.#savedState.deleted, Object.fromEntries(this.#deletions)),
-      requested: this.#updateSection(this.#savedState.requested, this.#requestedEdits),
+      sent: this.#withProjectEntries(this.#savedState.sent, Object.fromEntries(this.#unconfirmedWrites)),
+      deleted: this.#withProjectEntries(this.#savedState.deleted, Object.fromEntries(this.#deletions)),
+      requested: this.#withProjectEntries(this.#savedState.requested, this.#requestedEdits),
     };
-    replaceFile(this.#file, `${JSON.stringify(stored, null, 1)}\n`);
+    replaceFile(this.#statePath, `${JSON.stringify(state, null, 1)}\n`);
   }
 
   /** Replaces this project's entries in an optional section of the file. Returns undefined if the section is empty. */
-  #updateSection(section: ByProject<object> | undefined, entries: object): object | undefined {
+  #withProjectEntries(section: ByProject<object> | undefined, entries: object): object | undefined {
     const projects = Object.entries({ ...section, [this.projectId]: entries });
     const withEntries = projects.filter(([, project]) => Object.keys(project).length > 0);
     return withEntries.length === 0 ? undefined : Object.fromEntries(withEntries);
@@ -286,6 +286,4 @@ function readStateFile(file: string): StateFile {
 }
 
 /** The hash does not depend on field order. */
-function hashOf(value: JsonValue): string {
-  return createHash('sha256').update(sortedJsonText(value)).digest('base64url');
-}
+const hashOf = (value: JsonValue): string => createHash('sha256').update(sortedJsonText(value)).digest('base64url');

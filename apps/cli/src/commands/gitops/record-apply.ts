@@ -1,20 +1,18 @@
-// Keeps the directory and its record of pulled versions in step with what `cg apply` sends to the server.
+// Updates the files and `pulledVersions`, the local record of each file's merge base, as `cg apply` sends changes. A run
+// with --base has no such record. If a step `isMerged`, its `local.value` has server changes that the file still lacks.
 import { type JsonValue, isSameJsonValue, jsonText } from '@config-guardian/values';
 import type { Output } from '../shared/output';
 import type { StoredConfig } from '../shared/stored-config';
 import { FormatError } from '../../files/file-format';
 import type { Comparison } from './compare-directory';
 import { mappedNameOf } from './file-mappings';
-import { withKnownTypes } from './local-configs';
+import { normalizeLike } from './local-configs';
 import { type Plan, type Step, overlayEdits } from './plan';
 import type { Changeset } from './send-changeset';
 import { describeTemporaryValues } from './temporary-changes';
 import { updateFile } from './write-files';
 
-/**
- * Records what is about to be sent. If this run is interrupted before the response, the next run would otherwise
- * mistake the change for another user's.
- */
+/** Records what is about to be sent, so that the run after an interrupted one recognizes the change as its own. */
 export function recordSent({ pulledVersions, files }: Comparison, steps: readonly Step[]): void {
   if (!pulledVersions) return;
   for (const step of steps) {
@@ -32,21 +30,17 @@ export function recordSent({ pulledVersions, files }: Comparison, steps: readonl
 }
 
 /** Records the edits in a new change request, so that a later run can tell its publication from a change by others. */
-export function recordRequested(
-  { pulledVersions, files, branch }: Comparison,
-  steps: readonly Step[],
-  requestId: string,
-  out: Output,
-): void {
+export function recordRequested(comparison: Comparison, steps: readonly Step[], requestId: string, out: Output): void {
+  const { pulledVersions, files, branch } = comparison;
   if (!pulledVersions) return;
   pulledVersions.recordRequested(
     steps.map((step) => {
-      if (step.kind === 'delete') return { requestId, branch, key: step.stored.key };
+      if (step.kind === 'delete') return { requestId, branch, key: step.remote.key };
       const { local } = step;
       const { key } = local;
       const isUpdate = step.kind === 'update';
       // A merged step includes the server's changes, but only the file's own content may become its base.
-      const { value } = isUpdate && step.isMerged ? withKnownTypes(files.get(key) ?? local, local.value) : local;
+      const { value } = isUpdate && step.isMerged ? normalizeLike(files.get(key) ?? local, local.value) : local;
       const base = isUpdate ? jsonText(step.base) : undefined;
       return { requestId, branch, key, base, edited: jsonText(value), mappedName: mappedNameOf(local) };
     }),
@@ -54,54 +48,56 @@ export function recordRequested(
   tryWrite(out, 'Could not record the change request for the next run', () => pulledVersions.save());
 }
 
-/**
- * Records the new versions as the base of the next comparison. Also writes merged server changes to the files, or the
- * next run would revert them.
- */
-export function recordApplied(
-  { directory, plan, files, pulledVersions }: Comparison,
-  steps: readonly Step[],
-  changeset: Changeset,
-  out: Output,
-): void {
+/** After a run that had nothing to send, records the configs that match their files, unless the record is up to date. */
+export function recordUnchanged(comparison: Comparison, out: Output): void {
+  const { plan, files, pulledVersions } = comparison;
   if (!pulledVersions) return;
-  const isRecorded = (stored: StoredConfig): boolean =>
-    pulledVersions.isCurrent(stored) &&
-    !pulledVersions.awaitsCreation(stored.key) &&
-    pulledVersions.savedBaseOf(stored.key) === undefined &&
-    pulledVersions.mappedNameOf(stored.key) === mappedNameOf(files.get(stored.key));
-  // Do not rewrite the record if it is up to date.
-  if (steps.length === 0 && plan.unchangedConfigs.every(isRecorded)) return;
-  for (const stored of plan.unchangedConfigs) pulledVersions.recordMatch(stored, files.get(stored.key));
+  const isRecorded = (remote: StoredConfig): boolean =>
+    pulledVersions.isCurrent(remote) &&
+    !pulledVersions.awaitsCreation(remote.key) &&
+    pulledVersions.savedBaseOf(remote.key) === undefined &&
+    pulledVersions.mappedNameOf(remote.key) === mappedNameOf(files.get(remote.key));
+  if (!plan.unchangedConfigs.every(isRecorded)) recordApplied(comparison, [], { items: [] }, out);
+}
+
+/** Records the new versions. Also writes merged server changes to the files, or the next run would revert them. */
+export function recordApplied(comparison: Comparison, steps: readonly Step[], changeset: Changeset, out: Output): void {
+  const { directory, plan, files, pulledVersions } = comparison;
+  if (!pulledVersions) return;
+  for (const remote of plan.unchangedConfigs) pulledVersions.recordMatch(remote, files.get(remote.key));
   const versions = new Map(changeset.items.map(({ key, version }) => [key, version]));
+  const unknownVersion = 0;
   for (const step of steps) {
     if (step.kind === 'delete') {
-      pulledVersions.recordDeletion(step.stored.key, versions.get(step.stored.key) ?? 0);
+      pulledVersions.recordDeletion(step.remote.key, versions.get(step.remote.key) ?? unknownVersion);
       continue;
     }
     const { key, value: content, path } = step.local;
     const { fileContent, base } = withoutTemporaryValues(plan, step);
-    if (!isSameJsonValue(base, content)) out.message(describeTemporaryValues(key));
+    const hasTemporaryValues = !isSameJsonValue(base, content);
+    if (hasTemporaryValues) out.message(describeTemporaryValues(key));
     const includesServerChanges = step.kind === 'update' && (step.isMerged || plan.permanentFiles.has(key));
     if (includesServerChanges && !isSameJsonValue(fileContent, files.get(key)?.value ?? null)) {
       const failure = `Could not merge the server's changes to ${key} into ${path}`;
+      // A file that could not be updated keeps its old base.
       if (!tryWrite(out, failure, () => updateFile(directory, step.local, fileContent))) continue;
       out.message(`Merged the server's changes to ${key} into ${path}.`);
     }
-    pulledVersions.record({ key, version: versions.get(key) ?? 0, content }, step.local, base);
+    pulledVersions.record({ key, version: versions.get(key) ?? unknownVersion, content }, step.local, base);
   }
   tryWrite(out, 'Could not record the base versions for the next run', () => pulledVersions.save());
 }
 
-/** Returns the content of an applied step's file, and the base of its next comparison. */
+/** Returns a step's file content and next merge base. Both omit the server's temporary values, which will expire. */
 function withoutTemporaryValues(
   { permanentFiles }: Plan,
   step: Exclude<Step, { kind: 'delete' }>,
 ): { readonly fileContent: JsonValue; readonly base: JsonValue } {
   const { key, value } = step.local;
+  // Only configs with temporary values have an entry.
   const fileContent = permanentFiles.get(key);
   if (fileContent === undefined || step.kind === 'create') return { fileContent: value, base: value };
-  const { content, permanentContent = content } = step.stored;
+  const { content, permanentContent = content } = step.remote;
   // The new base is the server's permanent content plus the edits that were just sent.
   return { fileContent, base: overlayEdits(content, value, permanentContent) };
 }

@@ -11,7 +11,7 @@ import { yamlFile } from '../../files/yaml-file';
 export const schemasFileName = '.schemas.yaml';
 const heading = '# Maps config keys to schema names. cg apply uses this when it creates a config.\n';
 
-/** The file that maps each config to its schema. */
+/** The file that maps each config key to the name or ID of its schema. */
 export class SchemasFile {
   readonly path: string;
   readonly #schemaNames: Record<string, JsonValue>;

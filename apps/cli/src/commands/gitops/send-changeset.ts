@@ -37,16 +37,17 @@ export async function toChangesetItems(
   const schemaIds = new Map<string, string>();
   for (const step of steps) {
     if (step.kind === 'delete') {
-      const { key, version: expectedVersion } = step.stored;
+      const { key, version: expectedVersion } = step.remote;
       items.push({ projectId, key, operation: 'delete', expectedVersion });
       continue;
     }
     const { key, value: content } = step.local;
     if (step.kind === 'update') {
-      items.push({ projectId, key, content, operation: 'update', expectedVersion: step.stored.version });
+      items.push({ projectId, key, content, operation: 'update', expectedVersion: step.remote.version });
       continue;
     }
-    const schemaName = schemas.get(key) ?? '';
+    // `requireSchemas` has checked that the entry exists.
+    const schemaName = schemas.get(key) as string;
     const schemaId = schemaIds.get(schemaName) ?? (await findSchema(api, schemaName));
     schemaIds.set(schemaName, schemaId);
     items.push({ projectId, key, content, operation: 'create', schemaId });
@@ -64,12 +65,10 @@ function requireSchemas(steps: readonly Step[], schemas: SchemasFile): void {
     withoutSchema.length === 1
       ? [`${first.path} is a new config`, 'it']
       : [`${first.path} and ${formatCount(withoutSchema.length - 1, 'other file')} are new configs`, 'them'];
+  const exampleYaml = yamlFile.write(Object.fromEntries(withoutSchema.map(({ key }) => [key, 'NAME'])));
   abortCommand('differs', [
     `${subject}. Specify the schema for ${pronoun} in ${schemas.path}:`,
-    ...yamlFile
-      .write(Object.fromEntries(withoutSchema.map(({ key }) => [key, 'NAME'])))
-      .trimEnd()
-      .split('\n'),
+    ...exampleYaml.trimEnd().split('\n'),
     'Run `cg schema list` to see the schemas. To skip files, list only the keys to apply: cg apply DIR KEY...',
   ]);
 }
@@ -90,11 +89,12 @@ export async function withFileLocations<Result extends Changeset | undefined>(
     if (!(error instanceof ApiError) || error.errors.length === 0) throw error;
     return abortCommand(error.isContentError ? 'differs' : 'failed', describeErrors(error.errors, steps, targetFlags));
   });
-  // Only a dry run returns errors in its items.
+  // Only a dry run returns errors in its items. The caller handles those that only call for approval or a rollout.
   const errors = result?.items.flatMap((item) => item.errors ?? []).filter((error) => !isDirectWriteError(error)) ?? [];
   return errors.length === 0 ? result : abortCommand('differs', describeErrors(errors, steps, targetFlags));
 }
 
+/** Whether `cg import` inferred a schema for this file. If so, a type error may be the schema's fault. */
 function hasProposedSchema({ path, name, key }: LocalConfig): boolean {
   const directoryPrefix = path.slice(0, -name.length);
   return existsSync(directoryPrefix + proposedSchemaName(key));
@@ -108,16 +108,17 @@ function describeErrors(errors: readonly InputError[], steps: readonly Step[], t
     // The pointer refers to the request body, as in /items/3/content/port.
     const [, index = '', field, ...tokens] = tokensOf(pointer) ?? [];
     const step = steps[Number(index)];
-    if (step === undefined || step.kind === 'delete') return `${step?.stored.key ?? pointer} ${message}`;
+    if (step === undefined) return `${pointer} ${message}`;
+    if (step.kind === 'delete') return `${step.remote.key} ${message}`;
     const { path, format, bytes, value } = step.local;
     if (field !== 'content') return `${path}: ${message}`;
-    // In a project without any secret, the server validates a reference as an ordinary object.
+    // In a project without secrets, the server leaves {"$secret": ...} unresolved, which shows up as a type error.
     const secret = isTypeError(error) ? referencedSecretName(valueAt(value, tokens)) : undefined;
     const hint =
       secret === undefined ? '' : `, because its secret is missing. ${missingSecretHint(secret, targetFlags)}`;
     if (secret === undefined && isTypeError(error) && hasProposedSchema(step.local))
       typeHints.add(inferredTypeHint('PROJECT.KEY'));
-    // An error in a text concerns no particular line.
+    // A text file is validated as one string, so its errors have no line.
     if (format === 'text') return `${path}: The text ${message}`;
     const location = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;
     const line = fileFormats[format].lineOf(decodeConfigFile(format, bytes).text, tokens);

@@ -14,20 +14,21 @@ export function findSkippedFiles(directory: string, { ignoresErrors = false } = 
   const mappings = readMappings(directory);
   const mappedNames = new Set(mappings.files.map(({ name }) => name));
   const isConfigFile = (name: string): boolean => {
+    // An entry in `.files.yaml` either maps the file or says `ignore`.
     if (mappings.has(name)) return mappedNames.has(name);
     if (!parseConfigFileName(name)) return false;
     return statSync(join(directory, name), { throwIfNoEntry: false })?.isFile() === true;
   };
+  // A subdirectory with its own schemas or mappings holds other configs, such as an environment's.
+  const isSeparateConfigFolder = (path: string): boolean =>
+    metadataFiles.some((name) => existsSync(join(directory, path, name)));
   const skipped: string[] = [];
   const walk = (folder: string): void => {
     for (const entry of entriesOf(join(directory, folder), ignoresErrors)) {
       const path = posix.join(folder, entry.name);
       if (ignoredFolders.has(entry.name) || skipped.length >= maxFiles) continue;
-      if (!entry.isDirectory()) {
-        if (!isConfigFile(path)) skipped.push(path);
-      }
-      // Skip subdirectories with their own schemas or mappings: they hold other configs, such as an environment's.
-      else if (!metadataFiles.some((name) => existsSync(join(directory, path, name)))) walk(path);
+      if (entry.isDirectory() && !isSeparateConfigFolder(path)) walk(path);
+      if (!entry.isDirectory() && !isConfigFile(path)) skipped.push(path);
     }
   };
   walk('');
@@ -45,10 +46,7 @@ function entriesOf(folder: string, ignoresErrors: boolean): readonly Dirent[] {
 
 export const configFileRule = `Only KEY.json, .jsonc, .yaml, .yml and .env outside of subdirectories are read, and the files in ${mappingsFileName}.`;
 
-/**
- * Guesses the key that a skipped file was meant for: `Copy of web.json`, `.web.json.swp` and `old/web.json` all give
- * `web`.
- */
+/** Guesses a skipped file's key: `Copy of web.json`, `.web.json.swp` and `old/web.json` all give `web`. */
 export function guessKey(path: string, keys: Iterable<string>): string | undefined {
   const name = basename(path).replace(/^(?:[^A-Za-z0-9]+|copy(?: \(?\d+\)?)? of )+/i, '');
   let bestMatch: string | undefined;

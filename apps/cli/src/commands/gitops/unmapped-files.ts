@@ -22,8 +22,8 @@ const nonConfigFiles = /^(?:\.(?!env\.)|readme|license|codeowners|makefile)|\.md
 const maxListed = 10;
 
 /**
- * Names the files that are not read although the user may have intended them as configs, and offers to map those of
- * known formats: with a prompt if `mayPrompt` is set and there is a terminal, and otherwise by printing the entries.
+ * Reports files that cg skips although they may be meant as configs, and proposes entries in `.files.yaml` for them.
+ * In a terminal, and if `mayPrompt` is set, it asks whether to add each entry. Otherwise it prints the entries.
  */
 export async function reportUnmappedFiles(
   out: Output,
@@ -48,7 +48,7 @@ export async function reportUnmappedFiles(
       const path = join(directory, file.name);
       if (!(await confirm(`Map ${path} to the config ${file.key} as ${file.format}, in ${mappingsPath}?`))) continue;
       addMapping(directory, file);
-      // CRLF may be the result of git's conversion, which must not be made permanent.
+      // Turn off git's line-ending conversion, unless the file has CRLF: git may have added that at checkout.
       if (file.format === 'text' && !readFileSync(path).includes('\r\n')) keepLineEndings(directory, file.name);
       skippedNames = skippedNames.filter((name) => name !== file.name);
     }
@@ -70,8 +70,9 @@ function proposeMapping(directory: string, name: string, usedKeys: ReadonlySet<s
   const key = defaultKeyOf(name)
     .replace(/[^\w.-]+/g, '-')
     .replace(/^[^A-Za-z0-9]+/, '');
-  const isMisnamed = format === 'text' && /\.(?:jsonc?|ya?ml|env)\.txt$/i.test(name);
-  if (format === undefined || key === '' || usedKeys.has(key) || isMisnamed || !isAllowedPath(name)) return undefined;
+  const isConfigSavedAsTxt = format === 'text' && /\.(?:jsonc?|ya?ml|env)\.txt$/i.test(name);
+  if (format === undefined || key === '' || usedKeys.has(key) || isConfigSavedAsTxt || !isAllowedPath(name))
+    return undefined;
   const path = join(directory, name);
   if (!existsSync(path) || describeBadTarget(directory, path) !== undefined) return undefined;
   return { name, key, format, isTemplate: false, isMapped: true };

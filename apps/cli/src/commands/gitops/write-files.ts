@@ -25,22 +25,27 @@ import { type LocalFile, parseConfigFile } from './local-configs';
  * Throws if the format cannot represent the content.
  */
 export function updateFile(directory: string, file: LocalFile & { readonly bytes?: Buffer }, content: JsonValue): void {
-  const { name, path, format } = file;
+  const { name, path, format, isTemplate: wasTemplate, bytes: oldBytes } = file;
+  if (format !== 'text') return writeFile(path, renderConfigFile(format, content, oldBytes));
   const text = textOf(content);
-  if (format === 'text' && text === undefined)
+  if (text === undefined)
     throw new FormatError(
       `It is not text on the server. Remove ${path} and its entry in ${mappingsFileName}, and pull it with --force.`,
     );
-  const bytes = renderConfigFile(format, format === 'text' ? (text ?? '') : content, file.bytes);
-  // A template without placeholders is stored as plain text, so getting such text back keeps `template: true`.
-  const staysTemplate = file.isTemplate && !hasTemplateConstructs(text ?? '');
-  const isTemplate = format === 'text' && (templateText(content) !== undefined || staysTemplate);
+  const bytes = renderConfigFile('text', text, oldBytes);
+  // cg sends a template without placeholders as plain text, so pulling such text must not clear `template: true`.
+  const isTemplate = templateText(content) !== undefined || (wasTemplate && !hasTemplateConstructs(text));
   // Clear the flag before the write and set it afterwards, so that an interruption never marks plain text as a template.
-  if (file.isTemplate && !isTemplate) setTemplate(directory, name, false);
+  if (wasTemplate && !isTemplate) setTemplate(directory, name, false);
+  writeFile(path, bytes);
+  if (!wasTemplate && isTemplate) setTemplate(directory, name, true);
+  // Text is stored byte for byte, so stop git from converting the line endings of a recreated file or one with CRLF.
+  if (!oldBytes || bytes.includes('\r\n')) keepLineEndings(directory, name);
+}
+
+function writeFile(path: string, bytes: Buffer): void {
   makeFolder(dirname(path));
   replaceFile(path, bytes);
-  if (!file.isTemplate && isTemplate) setTemplate(directory, name, true);
-  if (format === 'text' && (!file.bytes || bytes.includes('\r\n'))) keepLineEndings(directory, name);
 }
 
 export function removeFile(directory: string, { name, path, isMapped }: LocalFile): void {
@@ -49,53 +54,63 @@ export function removeFile(directory: string, { name, path, isMapped }: LocalFil
 }
 
 /**
- * Creates the file of a config that has none. Unless the user chose a `format`, templates become text files, and so do
+ * Creates the file of a config that has none. Unless the user chose a format, templates become text files, and so do
  * multi-line strings if the directory has `.files.yaml`. Everything else is JSON, as pipelines of earlier releases expect.
  */
 export function createFile(
   directory: string,
-  stored: StoredConfig,
-  format: 'json' | 'yaml' | undefined,
+  remote: StoredConfig,
+  chosenFormat: 'json' | 'yaml' | undefined,
   out: Output,
 ): FileMapping {
-  const { key, content } = stored;
-  const textFile = format === undefined ? toTextFile(stored) : undefined;
+  const textFile = chosenFormat === undefined ? tryCreateTextFile(directory, remote, out) : undefined;
+  if (textFile) return textFile;
+  const { key, content } = remote;
+  const format = chosenFormat ?? 'json';
+  const name = `${key}.${format}`;
+  const path = join(directory, name);
+  if (readMappings(directory).has(name))
+    throw new FormatError(`${name} has another purpose in ${mappingsFileName}. Map a file to this key.`);
+  if (existsSync(path)) throw new FormatError(`${name} collides with another config's file name on this file system.`);
+  replaceFile(path, renderConfigFile(format, content));
+  return { name, key, format, isTemplate: false, isMapped: false };
+}
+
+/** Returns undefined if the config has to be written as JSON instead. */
+function tryCreateTextFile(directory: string, remote: StoredConfig, out: Output): FileMapping | undefined {
+  const textFile = toTextFile(remote);
+  if (!textFile) return undefined;
+  const { file, bytes } = textFile;
+  const { key, name, isTemplate } = file;
   const mappings = readMappings(directory);
-  if (textFile && !textFile.file.isTemplate && !existsSync(join(directory, mappingsFileName)))
+  if (!isTemplate && !existsSync(join(directory, mappingsFileName))) {
     out.message(
       `${key} is text. For a plain file instead of ${key}.json, delete that, create ${mappingsFileName}, and pull with --force.`,
     );
-  else if (textFile) {
-    const { file, bytes } = textFile;
-    const path = join(directory, file.name);
-    const existing = lstatSync(path, { throwIfNoEntry: false });
-    // An identical file is left over from an interrupted pull, or has lost its entry.
-    const isPathAvailable = !existing || (existing.isFile() && readFileSync(path).equals(bytes));
-    if (isPathAvailable && !mappings.has(file.name)) {
-      replaceFile(path, bytes);
-      addMapping(directory, file);
-      keepLineEndings(directory, file.name);
-      return file;
-    }
-    out.message(`${path} is not the file for ${key}, so the config is written to ${key}.json.`);
+    return undefined;
   }
-  const name = `${key}.${format ?? 'json'}`;
   const path = join(directory, name);
-  if (mappings.has(name))
-    throw new FormatError(`${name} has another purpose in ${mappingsFileName}. Map a file to this key.`);
-  if (existsSync(path)) throw new FormatError(`${name} collides with another config's file name on this file system.`);
-  replaceFile(path, renderConfigFile(format ?? 'json', content));
-  return { name, key, format: format ?? 'json', isTemplate: false, isMapped: false };
+  const existing = lstatSync(path, { throwIfNoEntry: false });
+  // An identical file can be reused: it is left over from an interrupted pull, or has lost its entry.
+  const isPathAvailable = !existing || (existing.isFile() && readFileSync(path).equals(bytes));
+  if (!isPathAvailable || mappings.has(name)) {
+    out.message(`${path} is not the file for ${key}, so the config is written to ${key}.json.`);
+    return undefined;
+  }
+  replaceFile(path, bytes);
+  addMapping(directory, file);
+  keepLineEndings(directory, name);
+  return file;
 }
 
-/** Returns undefined for content that is not text, or that a text file cannot hold exactly, such as a NUL character. */
-function toTextFile(stored: StoredConfig): { readonly file: FileMapping; readonly bytes: Buffer } | undefined {
-  const { key, content, hasTemplates } = stored;
+/** Renders a template or multi-line string. Returns undefined for other content, or if the text would not read back. */
+function toTextFile(remote: StoredConfig): { readonly file: FileMapping; readonly bytes: Buffer } | undefined {
+  const { key, content, hasTemplates } = remote;
   // Without `hasTemplates`, a `$template` field is ordinary data from a release that had no templates.
   const text = typeof content === 'string' || hasTemplates ? textOf(content) : undefined;
   const isTemplate = typeof content !== 'string';
   if (text === undefined || (!isTemplate && !text.includes('\n'))) return undefined;
-  // Without its entry, a file named `values.yaml` would be read as the config `values`.
+  // The key `values.yaml` gets `.txt` appended, or its file could be mistaken for the YAML config `values`.
   const name = parseConfigFileName(key) ? `${key}.txt` : key;
   const file = { name, key, format: 'text', isTemplate, isMapped: true } as const;
   try {
