@@ -48,10 +48,7 @@ export class EnvironmentsController {
   })
   @Writes(CreatedProjectDto, {
     status: 201,
-    problems: [
-      ...(['cluster-upgrading', 'project-not-found', 'name-taken'] as const),
-      ...(['nested-environment', 'too-many-environments'] as const),
-    ],
+    problems: ['cluster-upgrading', 'project-not-found', 'name-taken', 'nested-environment', 'too-many-environments'],
   })
   create(@Param('projectId') projectId: string, @Body() dto: CreateEnvironmentDto, @Ctx() context: RequestContext) {
     return this.environments.create(projectId, dto, context);

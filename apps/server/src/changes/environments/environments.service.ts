@@ -46,6 +46,7 @@ export class EnvironmentsService {
       apiKeyHint,
     };
     const { result, repeated } = await this.consensus.execute(createEnvironment, payload, context);
+    // A retry returns no API key, because the stored hash belongs to the key of the first attempt.
     return { ...toProjectView(this.consensus.state, context, result), ...(!repeated && { apiKey }) };
   }
 }

@@ -13,12 +13,12 @@ import { ExpectedConfigDto, IncludedOverrideDto } from './promotions.dto';
 
 const pipe = new StrictValidationPipe();
 
-/** Parses a list in the request body. Rejects with all errors, including items that have the same `identify`. */
+/** Parses a list in the request body, and rejects with all errors. Two items must not have the same `idOf`. */
 async function parseList<Item extends object>(
   field: string,
   items: readonly unknown[],
   metatype: new () => Item,
-  { noun, identify }: { readonly noun: string; readonly identify: (item: Item) => string },
+  { noun, idOf }: { readonly noun: string; readonly idOf: (item: Item) => string },
 ): Promise<readonly Item[]> {
   const errors = new ErrorList();
   const parsed: Item[] = [];
@@ -29,10 +29,10 @@ async function parseList<Item extends object>(
     const pointer = `/${field}/${position}`;
     try {
       const item = pipe.transform(input, { type: 'body', metatype }) as Item;
-      const earlierPosition = positionById.get(identify(item));
+      const earlierPosition = positionById.get(idOf(item));
       if (earlierPosition !== undefined)
         errors.add({ pointer, message: `refers to the same ${noun} as /${field}/${earlierPosition}` });
-      positionById.set(identify(item), position);
+      positionById.set(idOf(item), position);
       parsed.push(item);
     } catch (error) {
       if (!(error instanceof Rejected) || !error.detail.errors) throw error;
@@ -48,10 +48,10 @@ async function parseList<Item extends object>(
 
 /** Parses the `expected` items that a client copied from a dry run. */
 export const parseExpectedConfigs = (items: readonly unknown[]): Promise<readonly ExpectedConfigDto[]> =>
-  parseList('expected', items, ExpectedConfigDto, { noun: 'config', identify: ({ key }) => key });
+  parseList('expected', items, ExpectedConfigDto, { noun: 'config', idOf: ({ key }) => key });
 
 export const parseIncludedOverrides = (items: readonly unknown[]): Promise<readonly IncludedOverrideDto[]> =>
-  parseList('include', items, IncludedOverrideDto, { noun: 'value', identify: ({ key, pointer }) => key + pointer });
+  parseList('include', items, IncludedOverrideDto, { noun: 'value', idOf: ({ key, pointer }) => key + pointer });
 
 /**
  * Plans exactly the changes that a dry run showed. Rejects with `version-conflict` if a source or target version has
@@ -68,13 +68,15 @@ export async function planExpected(
   const slicer = new TimeSlicer();
   const selectedConfigs: PlannedConfig[] = [];
   for (const [position, config] of expected.entries()) {
-    const { key, baseVersion, previousVersion } = config;
-    // `SourceOverrides` plans and checks these.
+    // A dry run's `baseVersion` is the version to promote, and `previousVersion` is the one that it replaces.
+    const { key, baseVersion: expectedSource, previousVersion: expectedTarget } = config;
+    // `SourceOverrides` plans and checks the configs whose overrides are promoted too.
     if (promotion.include?.some((override) => override.key === key)) continue;
     const planned = plan.get(key);
-    if (planned?.sourceVersion === baseVersion && isTargetUnchanged(planned.current, previousVersion))
+    const isPromoted = !planned && baseVersionOf(state, { projectId: promotion.environmentId, key }) === expectedSource;
+    if (planned?.sourceVersion === expectedSource && isTargetUnchanged(planned.current, expectedTarget))
       selectedConfigs.push(planned);
-    else if (planned || baseVersionOf(state, { projectId: promotion.environmentId, key }) !== baseVersion)
+    else if (!isPromoted)
       errors.add({ pointer: `/expected/${position}`, ...describeConflict(state, promotion, config, planned) });
     await slicer.next();
   }
@@ -82,26 +84,22 @@ export async function planExpected(
   return selectedConfigs;
 }
 
-/**
- * Returns whether the environment's config is unchanged since the dry run. Secret rotations are ignored, because
- * promotions do not affect secrets.
- */
+/** `expectedVersion` is null if the dry run found no config. A secret rotation does not count as a change. */
 export const isTargetUnchanged = (current: ConfigEntity | undefined, expectedVersion: number | null): boolean =>
   current ? expectedVersion !== null && hasSameContentAs(current, expectedVersion) : expectedVersion === null;
 
 function describeConflict(
   state: StateView,
   promotion: PromotionInput,
-  { key, baseVersion, previousVersion }: ExpectedConfigDto,
+  { key, baseVersion: expectedSource, previousVersion: expectedTarget }: ExpectedConfigDto,
   planned: PlannedConfig | undefined,
 ): Pick<InputError, 'message' | 'currentVersion'> {
   const sourceVersion = sourceVersionOf(state, promotion, key);
   const targetVersion = planned?.current?.version ?? null;
-  const targetAction = previousVersion === null ? `create ${key}` : `replace version ${previousVersion} of ${key}`;
-  const [action, actual] =
-    sourceVersion === baseVersion
-      ? [targetAction, targetVersion]
-      : [`promote version ${baseVersion} of ${key}`, sourceVersion];
+  const targetAction = expectedTarget === null ? `create ${key}` : `replace version ${expectedTarget} of ${key}`;
+  const hasSourceChanged = sourceVersion !== expectedSource;
+  const action = hasSourceChanged ? `promote version ${expectedSource} of ${key}` : targetAction;
+  const actual = hasSourceChanged ? sourceVersion : targetVersion;
   if (actual === null) return { message: `Expected to ${action}, but that config does not exist.` };
   return { message: `Expected to ${action}, but the current version is ${actual}.`, currentVersion: actual };
 }

@@ -5,6 +5,7 @@ import { batchOverrides } from './merge/merge-reply';
 import type { MergedTexts, OverrideText, OverrideView } from './merge/merge-texts';
 import { toOverrideView } from './merge/merge-texts';
 
+/** `isCut` means that the values are omitted. `combines` counts the overrides that a collapsed entry stands for. */
 export type ConfigOverride = OverrideView & { readonly key: string; readonly isCut?: true };
 
 /** Collects the overrides that a promotion keeps or removes, in as much detail as the response size limit allows. */

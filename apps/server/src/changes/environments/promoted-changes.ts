@@ -40,7 +40,7 @@ export class PromotedChanges {
     }
   }
 
-  /** Promotes one config. `versions` must know its source and base versions. */
+  /** Merges the base project's changes from `base` (last promoted) to `source`. Null content is a deletion. */
   async promote(
     planned: PlannedConfig,
     projectId: string,
@@ -56,18 +56,16 @@ export class PromotedChanges {
     if (!current) {
       const wasDeletedInEnvironment = baseContent !== null && !isExplicitlyRequested;
       if (!source || sourceContent === null || wasDeletedInEnvironment) return noChange;
-      const { schemaId } = source;
-      return {
-        ...noChange,
-        change: { operation: 'create', schemaId, content: new JsonText(sourceContent), ...target },
-      };
+      const content = new JsonText(sourceContent);
+      return { ...noChange, change: { operation: 'create', schemaId: source.schemaId, content, ...target } };
     }
-    if (sourceContent === baseContent && (sourceContent === null || source?.schemaId === base?.schemaId))
-      return noChange;
+    const hasSameSchema = sourceContent === null || source?.schemaId === base?.schemaId;
+    if (sourceContent === baseContent && hasSameSchema) return noChange;
     const { content, ...overrides } = await runMerge({
       base: baseContent,
       parent: sourceContent,
       current: current.content,
+      // Inverses are the edits that will restore the original values when temporary changes expire.
       ...(planned.inverses.length > 0 && { stored: { content: current.content, inverses: planned.inverses } }),
       maxBytes,
     });

@@ -10,11 +10,9 @@ import type { IncludedOverrideDto } from './promotions.dto';
 
 export interface PromotionInput {
   readonly environmentId: string;
+  /** The base project. Each config of an environment has a base version: the last version promoted from there. */
   readonly parentId: string;
-  /**
-   * The source: the base project or a sibling environment. For a sibling, the base versions of its configs are
-   * promoted.
-   */
+  /** The source: the base project, or a sibling environment whose base versions the target should get too. */
   readonly fromId: string;
   /** The keys to promote, or null for all. */
   readonly keys: readonly string[] | null;
@@ -31,7 +29,7 @@ export interface PlannedConfig {
   readonly baseVersion: number | null;
   /** The environment's current config. */
   readonly current: ConfigEntity | undefined;
-  /** The edits that restore the temporary values of `current`, as JSON text, in order of expiry. */
+  /** The edits that will undo the temporary changes to `current`, as JSON text, in order of expiry. */
   readonly inverses: readonly string[];
   /** True if the request listed this key, in which case a config deleted in the environment is recreated. */
   readonly isExplicitlyRequested: boolean;
@@ -44,7 +42,9 @@ const contentVersionOf = ({ version, sameSince }: ConfigEntity): number => sameS
 export function sourceVersionOf(state: StateView, { parentId, fromId }: PromotionInput, key: string): number | null {
   if (fromId !== parentId) return baseVersionOf(state, { projectId: fromId, key });
   const existing = state.of(configs).get(parentId, key);
-  return existing ? contentVersionOf(existing) : lastVersionOf(state, { projectId: parentId, key }) || null;
+  if (existing) return contentVersionOf(existing);
+  const deletionVersion = lastVersionOf(state, { projectId: parentId, key });
+  return deletionVersion > 0 ? deletionVersion : null;
 }
 
 /**
@@ -57,29 +57,28 @@ export async function planPromotion(state: StateView, promotion: PromotionInput)
   const isExplicitlyRequested = promotion.keys !== null;
   const isFromParent = fromId === parentId;
   const rows = {
-    existing: isFromParent ? selectRows(state, configs, parentId, promotion) : [],
-    deleted: isFromParent ? selectRows(state, configTombstones, parentId, promotion) : [],
-    promoted: isFromParent ? [] : selectRows(state, configBases, fromId, promotion),
-    bases: selectRows(state, configBases, environmentId, promotion),
-    current: selectRows(state, configs, environmentId, promotion),
+    parentConfigs: isFromParent ? selectRows(state, configs, parentId, promotion) : [],
+    parentDeletions: isFromParent ? selectRows(state, configTombstones, parentId, promotion) : [],
+    siblingBases: isFromParent ? [] : selectRows(state, configBases, fromId, promotion),
+    targetBases: selectRows(state, configBases, environmentId, promotion),
+    targetConfigs: selectRows(state, configs, environmentId, promotion),
   };
   const inversesByKey = new Map<string, readonly string[]>();
   for (const key of expiriesIn(state, environmentId).keys())
     inversesByKey.set(key, inversesOf(state, { projectId: environmentId, key }));
   const slicer = new TimeSlicer();
   const sources = new Map([
-    ...(await toEntries(rows.existing, contentVersionOf, slicer)),
-    ...(await toEntries(rows.deleted, ({ lastVersion }) => lastVersion, slicer)),
-    ...(await toEntries(rows.promoted, ({ baseVersion }) => baseVersion, slicer)),
+    ...(await toEntries(rows.parentConfigs, contentVersionOf, slicer)),
+    ...(await toEntries(rows.parentDeletions, ({ lastVersion }) => lastVersion, slicer)),
+    ...(await toEntries(rows.siblingBases, ({ baseVersion }) => baseVersion, slicer)),
   ]);
   await slicer.next();
-  const bases = new Map(await toEntries(rows.bases, ({ baseVersion }) => baseVersion, slicer));
-  const currentByKey = new Map(await toEntries(rows.current, (config) => config, slicer));
+  const bases = new Map(await toEntries(rows.targetBases, ({ baseVersion }) => baseVersion, slicer));
+  const currentByKey = new Map(await toEntries(rows.targetConfigs, (config) => config, slicer));
   // Include previously promoted keys, which may have been deleted since.
-  const previouslyPromoted = isFromParent ? rows.bases : [];
-  const keys = isExplicitlyRequested
-    ? promotion.keys
-    : [...rows.existing, ...rows.promoted, ...previouslyPromoted].map(({ key }) => key);
+  const previouslyPromoted = isFromParent ? rows.targetBases : [];
+  const sourceRows = [...rows.parentConfigs, ...rows.siblingBases, ...previouslyPromoted];
+  const keys = promotion.keys ?? sourceRows.map(({ key }) => key);
   const planned: PlannedConfig[] = [];
   for (const key of new Set([...keys].sort())) {
     await slicer.next();

@@ -35,16 +35,19 @@ export class PromotionsController {
   @Writes(PromotionDto, {
     takesIfMatch: false,
     problems: [
-      ...([
-        'cluster-upgrading',
-        ...writePolicyProblems,
-        'too-many-emergencies',
-        'project-not-found',
-        'not-an-environment',
-        'config-not-found',
-      ] as const),
-      ...(['schema-not-found', 'version-conflict', 'key-taken', 'content-invalid', 'validation-cut-off'] as const),
-      ...(['secrets-key-missing', 'too-many-secrets'] as const),
+      'cluster-upgrading',
+      ...writePolicyProblems,
+      'too-many-emergencies',
+      'project-not-found',
+      'not-an-environment',
+      'config-not-found',
+      'schema-not-found',
+      'version-conflict',
+      'key-taken',
+      'content-invalid',
+      'validation-cut-off',
+      'secrets-key-missing',
+      'too-many-secrets',
     ],
   })
   promote(

@@ -50,7 +50,7 @@ export interface PromotionResponse {
   readonly isSourceEmpty: boolean;
 }
 
-/** The fields that select what is promoted. */
+/** The fields that select what is promoted. `expected` pins the versions that a dry run showed. */
 export type PromotionScope = Pick<PromoteDto, 'from' | 'keys' | 'expected' | 'include'>;
 
 interface Plan {
@@ -76,8 +76,10 @@ export class PromotionsService {
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
+  /** Writes a series of changesets, because a promotion may not fit in one. */
   async promote(projectId: string, dto: PromoteDto, context: RequestContext): Promise<PromotionResponse> {
     this.consensus.requireSupported(createEnvironment);
+    // A retry with the same Idempotency-Key gets only the changesets that the first attempt wrote.
     const earlierChangesets = await this.series.findFinished(context);
     if (earlierChangesets)
       return { changesets: earlierChangesets, kept: [], ended: [], skipped: [], leftBehind: [], isSourceEmpty: false };
@@ -85,8 +87,9 @@ export class PromotionsService {
     const { promotion, skipped } = plan;
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     // The source's overrides get only a share of the response, because the diffs matter more.
-    const notPromoted = await this.sourceOverrides.listNotPromoted(promotion, new ResponseBudget(budget.remaining / 4));
-    if (notPromoted.length > 0) budget.trySpend(notPromoted);
+    const leftBehind = await this.sourceOverrides.listNotPromoted(promotion, new ResponseBudget(budget.remaining / 4));
+    if (leftBehind.length > 0) budget.trySpend(leftBehind);
+    // A dry run's diffs share the budget with the report.
     const report = new OverrideReport(dto.dryRun ? budget : new ResponseBudget(this.settings.maxResponseBytes));
     const series: SeriesInput = {
       title: 'Promotion',
@@ -98,16 +101,8 @@ export class PromotionsService {
     const changesets = dto.dryRun
       ? await this.series.dryRun(series, context, budget)
       : await this.series.write(series, context);
-    const { keptOverrides, removedOverrides } = report;
-    const isSourceEmpty = this.#isSourceEmpty(promotion);
-    return {
-      changesets,
-      kept: keptOverrides,
-      ended: removedOverrides,
-      skipped,
-      leftBehind: notPromoted,
-      isSourceEmpty,
-    };
+    const { keptOverrides: kept, removedOverrides: ended } = report;
+    return { changesets, kept, ended, skipped, leftBehind, isSourceEmpty: this.#isSourceEmpty(promotion) };
   }
 
   /** Returns the changes of a promotion, for use in a change request. */
@@ -120,7 +115,7 @@ export class PromotionsService {
     return { ...this.#changesOf(plan), skipped: plan.skipped };
   }
 
-  /** Lists the differences between the config and its base version. */
+  /** Lists the differences between the config and the version of the base project that was last promoted to it. */
   async overrides(projectId: string, key: string, context: RequestContext): Promise<readonly OverrideView[]> {
     this.consensus.requireSupported(createEnvironment);
     const { state } = this.consensus;
@@ -138,6 +133,7 @@ export class PromotionsService {
 
   #isSourceEmpty({ parentId, fromId }: PromotionInput): boolean {
     const { state } = this.consensus;
+    // A sibling passes on only the versions that were promoted to it, which `configBases` records.
     const [first] = (fromId === parentId ? state.of(configs) : state.of(configBases)).list('byProject', [fromId]);
     return first === undefined;
   }
@@ -150,13 +146,13 @@ export class PromotionsService {
     const { state } = this.consensus;
     // The next two calls read the state in the same tick, so no expiry can happen in between.
     const expiries = expiriesIn(state, promotion.fromId);
-    const candidates = await (expected ? planExpected(state, promotion, expected) : planPromotion(state, promotion));
-    const temporaryKeys = new Set(candidates.map(({ key }) => key).filter((key) => expiries.has(key)));
+    const planned = await (expected ? planExpected(state, promotion, expected) : planPromotion(state, promotion));
+    const temporaryKeys = new Set(planned.map(({ key }) => key).filter((key) => expiries.has(key)));
     const skipped = [...expiries]
       .filter(([key]) => temporaryKeys.has(key))
       .map(([key, expiry]) => ({ key, ...expiry }));
     const includedKeys = new Set(includedConfigs.map(({ promoted }) => promoted.key));
-    const otherConfigs = candidates.filter(({ key }) => !temporaryKeys.has(key) && !includedKeys.has(key));
+    const otherConfigs = planned.filter(({ key }) => !temporaryKeys.has(key) && !includedKeys.has(key));
     return { promotion, includedConfigs, otherConfigs, skipped };
   }
 
@@ -168,6 +164,7 @@ export class PromotionsService {
   #changesOf(plan: Plan, report?: OverrideReport): Pick<SeriesInput, 'items' | 'linkedItems'> {
     return {
       items: { [Symbol.asyncIterator]: () => this.#generateChanges(plan, report) },
+      // These must share a changeset, because the environments' items refer to the base project's new version.
       linkedItems: plan.includedConfigs.flatMap(({ items }) => items),
     };
   }
@@ -209,10 +206,7 @@ export class PromotionsService {
     return promotion;
   }
 
-  /**
-   * Resolves `from` to a sibling environment. A missing environment and one where the caller has no role produce the
-   * same error.
-   */
+  /** `from` is an ID or a name. The error does not reveal whether an inaccessible environment exists. */
   #resolveSibling({ projectId, parentId }: EnvironmentEntity, from: string, context: RequestContext): string {
     const { state } = this.consensus;
     const byName = state.of(environments).find('name', parentId, from);

@@ -38,7 +38,11 @@ export interface IncludedConfig {
 /** Limits per history query, in configs and in characters of the source's contents. */
 const batchLimits = { items: 100, size: 4 * 1024 ** 2 } as const;
 
-/** A promotion between environments does not copy the source's overrides, unless the caller lists them in `include`. */
+/**
+ * A promotion from one environment (the source, `fromId`) to another (the target, `environmentId`) copies only base
+ * versions: the versions of the base project (`parentId`) that the source's configs were promoted from. It leaves out
+ * the source's overrides, unless the caller lists them in `include`.
+ */
 @Injectable()
 export class SourceOverrides {
   constructor(
@@ -55,9 +59,9 @@ export class SourceOverrides {
   ): Promise<readonly ConfigOverride[]> {
     if (fromId === parentId) return [];
     const { state } = this.consensus;
-    const keysOf = (rows: Iterable<ConfigName>): string[] => Array.from(rows, ({ key }) => key);
-    const allKeys =
-      keys ?? [state.of(configs), state.of(configBases)].flatMap((table) => keysOf(table.list('byProject', [fromId])));
+    const sourceRows = (): readonly ConfigName[] =>
+      [state.of(configs), state.of(configBases)].flatMap((table) => [...table.list('byProject', [fromId])]);
+    const allKeys = keys ?? sourceRows().map(({ key }) => key);
     const sources = await mapInSlices([...new Set(allKeys)].sort(), (key) => ({
       key,
       baseVersion: baseVersionOf(state, { projectId: fromId, key }),
@@ -107,6 +111,7 @@ export class SourceOverrides {
       const content = 'content' in item && item.content instanceof JsonText ? item.content.text : '';
       return itemSizeBytes(this.consensus.state, { ...item, content });
     });
+    // All items must fit in one changeset, of whose size limit only the share `fillFactor` is used.
     enforceChangesetLimits(items.length, Math.ceil(sizes.reduce((sum, size) => sum + size, 0) / fillFactor));
     return planned;
   }
@@ -120,11 +125,11 @@ export class SourceOverrides {
     const overrides = include.filter((override) => override.key === key);
     const fail = (code: ProblemCode, message: string, override = overrides[0]): never =>
       reject(code, { errors: [{ pointer: `/include/${include.findIndex((each) => each === override)}`, message }] });
-    const [base, source, current] = [parentId, fromId, environmentId].map((id) => state.of(configs).get(id, key));
+    const [base, source, target] = [parentId, fromId, environmentId].map((id) => state.of(configs).get(id, key));
     const inverses = inversesOf(state, { projectId: environmentId, key });
     const lastVersion = lastVersionOf(state, { projectId: parentId, key });
     const sourceBase = baseVersionOf(state, { projectId: fromId, key });
-    const baseVersion = baseVersionOf(state, { projectId: environmentId, key });
+    const targetBase = baseVersionOf(state, { projectId: environmentId, key });
     const newBaseVersion = lastVersion + 1;
     if (!source) return fail('config-not-found', `the source environment has no config ${key}`);
     if (expiriesIn(state, fromId).has(key) || expiriesIn(state, parentId).has(key))
@@ -135,34 +140,39 @@ export class SourceOverrides {
       ({ expectedVersion }) => expectedVersion && !hasSameContentAs(source, expectedVersion),
     );
     const hasBaseChanged = previewed && previewed.baseVersion !== newBaseVersion;
-    const hasTargetChanged = previewed && !isTargetUnchanged(current, previewed.previousVersion);
+    const hasTargetChanged = previewed && !isTargetUnchanged(target, previewed.previousVersion);
     if (hasSourceChanged || hasBaseChanged || hasTargetChanged)
       fail('version-conflict', `${key} has changed since the preview`);
 
     const maxBytes = this.settings.maxResponseBytes;
     const take = overrides.map(({ pointer }) => pointer);
     const merged = await runMerge({ base: base?.content ?? null, current: source.content, take, maxBytes });
+    // An entry with `combines` stands for a list that was too long to return, so it may contain any pointer.
     for (const override of overrides)
       if (!merged.keptOverrides.some(({ pointer, combines }) => combines || isAtOrBelow(pointer, override.pointer))) {
         const path = shorten(`${key}#${override.pointer}`, maxQuotedLength);
         fail('validation-failed', `${path} is not an override in the source environment`, override);
       }
     const newBase = { content: merged.content ?? 'null', schemaId: (base ?? source).schemaId };
-    const stored = await this.versions.read(parentId, baseVersion === null ? [] : [[key, baseVersion]]);
+    const stored = await this.versions.read(parentId, targetBase === null ? [] : [[key, targetBase]]);
+    // The new base version is not in the history yet.
     const versions: ProjectVersionLookup = (_key, version) =>
       version === newBaseVersion ? newBase : stored(key, version);
-    const planned = { key, sourceVersion: newBaseVersion, baseVersion, current, inverses, isExplicitlyRequested: true };
+    const planned = {
+      key,
+      sourceVersion: newBaseVersion,
+      baseVersion: targetBase,
+      current: target,
+      inverses,
+      isExplicitlyRequested: true,
+    };
     const promoted = await this.promotedChanges.promote(planned, environmentId, versions, maxBytes);
 
     const inBase = { projectId: parentId, key, content: new JsonText(newBase.content) };
+    const afterDeletion = lastVersion > 0 ? { expectedVersion: lastVersion } : {};
     const baseItem: ChangeInput = base
       ? { ...inBase, operation: 'update', expectedVersion: lastVersion }
-      : {
-          ...inBase,
-          operation: 'create',
-          schemaId: newBase.schemaId,
-          ...(lastVersion > 0 && { expectedVersion: lastVersion }),
-        };
+      : { ...inBase, operation: 'create', schemaId: newBase.schemaId, ...afterDeletion };
     const sourceItem: ChangeInput = {
       projectId: fromId,
       key,

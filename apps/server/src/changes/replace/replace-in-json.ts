@@ -15,10 +15,10 @@ export interface Replacement {
   readonly whole?: boolean;
 }
 
-/** A hyphen continues a word, as in `new-db`, and a dot continues a number, as in `1.2.3`. */
-const insideWord =
-  /(?<=[\p{L}\p{M}\p{N}_])-?[\p{L}\p{M}\p{N}_]|(?<=[\p{L}\p{M}\p{N}_]-)[\p{L}\p{M}\p{N}_]|(?<=\d)\.\d|(?<=\d\.)\d/uy;
 const wordCharacter = /[\p{L}\p{M}\p{N}_]/u;
+const word = wordCharacter.source;
+/** Matches between two word characters, and on either side of the hyphen in `new-db` or the dot in `1.2`. */
+const insideWord = new RegExp(String.raw`(?<=${word})-?${word}|(?<=${word}-)${word}|(?<=\d)\.\d|(?<=\d\.)\d`, 'uy');
 const excerptMargin = 20;
 
 function splitsWord(text: string, position: number): boolean {
@@ -28,9 +28,11 @@ function splitsWord(text: string, position: number): boolean {
 
 /** Splits the text around the matches to replace. `excerpt` shows the first one inside a longer word or number. */
 function splitAtMatches(text: string, { find, replace, whole }: Replacement) {
-  // Punctuation at an end of the search text is a boundary in itself.
+  // Punctuation at an end of the search text is a boundary in itself. A character can take two UTF-16 units.
   const checksStart = wordCharacter.test([...find.slice(0, 2)].at(0) ?? '');
   const checksEnd = wordCharacter.test([...find.slice(-2)].at(-1) ?? '');
+  const isPartialMatch = (start: number, end: number): boolean =>
+    (checksStart && splitsWord(text, start)) || (checksEnd && splitsWord(text, end));
   const parts: string[] = [];
   let excerpt: string | undefined;
   let copiedUpTo = 0;
@@ -40,11 +42,11 @@ function splitAtMatches(text: string, { find, replace, whole }: Replacement) {
     const end = start + find.length;
     while (existingStart >= 0 && existingStart + replace.length <= start)
       existingStart = text.indexOf(replace, existingStart + replace.length);
-    if (existingStart >= 0 && existingStart < end) continue;
-    if (excerpt === undefined && ((checksStart && splitsWord(text, start)) || (checksEnd && splitsWord(text, end)))) {
-      if (whole) continue;
+    const isAlreadyReplaced = existingStart >= 0 && existingStart < end;
+    if (isAlreadyReplaced) continue;
+    if (whole && isPartialMatch(start, end)) continue;
+    if (!whole && excerpt === undefined && isPartialMatch(start, end))
       excerpt = sliceWellFormed(text, Math.max(0, start - excerptMargin), end + excerptMargin);
-    }
     parts.push(text.slice(copiedUpTo, start));
     copiedUpTo = end;
   }
@@ -52,7 +54,7 @@ function splitAtMatches(text: string, { find, replace, whole }: Replacement) {
   return { parts, excerpt };
 }
 
-/** Escapes each `{{secret` that a replacement has formed, so that it never creates a placeholder. */
+/** In a template, `{{secret name}}` is a placeholder. A replacement must not create one, so its start is quoted. */
 const escapePlaceholders = (literal: string): string => literal.replaceAll(/\{\{secret(?![\w-])/g, '{{"{{secret"}}');
 
 /**

@@ -27,7 +27,9 @@ import { ReturningMatches } from './returning-matches';
 const searchBatchSize = 100;
 
 export interface ProposedReplacement extends Proposal {
+  /** The matches inside a longer word or number. */
   readonly partialMatches: readonly PartialMatchDto[];
+  /** The expiries and open change requests that will write the old text again. Only the first page has them. */
   readonly returningMatches?: readonly ReturningMatchDto[];
   readonly nextCursor: string | null;
 }
@@ -56,23 +58,18 @@ export class ReplacementsService {
   async propose(dto: ReplaceDto, context: RequestContext): Promise<ProposedReplacement> {
     if (dto.find === dto.replace)
       reject('validation-failed', { errors: [{ pointer: '/replace', message: 'must be different from find' }] });
-    const changes: ChangeDetails[] = [];
-    const { items, preview, hasMore } = await this.proposals.propose(
-      this.#generateChanges(dto, changes, context),
-      context,
-    );
-    // Leave a key for the next page if only some of its environments fit, unless it is the only one.
-    const [nextBaseId, nextKey] = changes[items.length]?.position ?? [];
-    const nextKeyStart = changes.findIndex(({ position: [baseId, key] }) => baseId === nextBaseId && key === nextKey);
-    const length = nextKeyStart > 0 ? nextKeyStart : items.length;
-    const last = changes[length - 1];
+    const details: ChangeDetails[] = [];
+    const changes = this.#generateChanges(dto, details, context);
+    const { items, preview, hasMore } = await this.proposals.propose(changes, context);
+    const length = pageLength(details, items.length);
+    const last = details[length - 1];
     const returningMatches =
       dto.cursor === undefined ? await this.returning.find(this.#resolveProjectIds(dto, context), dto, context) : [];
     return {
       items: items.slice(0, length).map((item, _position, page) => this.#followBase(item, page)),
       preview: preview.slice(0, length),
       hasMore,
-      partialMatches: changes.slice(0, length).flatMap(({ partialMatch }) => partialMatch ?? []),
+      partialMatches: details.slice(0, length).flatMap(({ partialMatch }) => partialMatch ?? []),
       ...(returningMatches.length > 0 && { returningMatches }),
       nextCursor: hasMore && last ? encodeCursor(last.position) : null,
     };
@@ -93,13 +90,13 @@ export class ReplacementsService {
     return environmentOf(this.consensus.state, projectId)?.parentId ?? projectId;
   }
 
-  /** Keeps an environment up to date if it was, so that the replaced values do not become overrides. */
+  /** Bases an up-to-date environment on its base project's new version, so that replaced values are not overrides. */
   #followBase(item: ChangeInput, page: readonly ChangeInput[]): ChangeInput {
     const { state } = this.consensus;
     const baseId = this.#baseIdOf(item.projectId);
     const [base, baseVersion] = [state.of(configs).get(baseId, item.key), baseVersionOf(state, item)];
-    if (item.operation !== 'update' || !base || baseVersion === null || state.clusterVersion < valueChanges.since)
-      return item;
+    const supportsFollows = state.clusterVersion >= valueChanges.since;
+    if (!supportsFollows || item.operation !== 'update' || !base || baseVersion === null) return item;
     const isBaseReplaced = page.some(({ projectId, key }) => projectId === baseId && key === item.key);
     return isBaseReplaced && hasSameContentAs(base, baseVersion) ? { ...item, follows: baseId } : item;
   }
@@ -128,6 +125,7 @@ export class ReplacementsService {
 
   /** Yields the configs after the cursor that may contain the text, ordered by `Position`. */
   async *#searchAll(dto: ReplaceDto, context: RequestContext): AsyncGenerator<ConfigEntity, void> {
+    // Without a cursor, the empty strings sort before every ID.
     const [afterBaseId = '', afterKey, afterProjectId = ''] =
       dto.cursor === undefined ? [] : decodeCursor(dto.cursor, 3);
     const projectIdsByBase = new Map<string, string[]>();
@@ -148,22 +146,31 @@ export class ReplacementsService {
     }
   }
 
+  /** `includesAfter` also yields the key `after`, for a project that the previous page did not reach at that key. */
   async *#search(
-    q: string,
-    start: { readonly projectId: string; readonly after: string | undefined; readonly includesAfter: boolean },
+    text: string,
+    { projectId, after, includesAfter }: { projectId: string; after: string | undefined; includesAfter: boolean },
     { deadline }: RequestContext,
   ): AsyncGenerator<ConfigEntity, void> {
-    const { projectId } = start;
-    const first = start.after && start.includesAfter && this.consensus.state.of(configs).get(projectId, start.after);
+    const first = after && includesAfter ? this.consensus.state.of(configs).get(projectId, after) : undefined;
     if (first) yield first;
-    for (let { after } = start; ;) {
-      const search = new ConfigSearch(() => this.consensus.state, { q }, searchBatchSize, deadline);
+    for (;;) {
+      const search = new ConfigSearch(() => this.consensus.state, { q: text }, searchBatchSize, deadline);
       await search.scan({ projectId, prefix: '', after });
       yield* search.results;
       if (!search.isFull) return;
       after = search.results.at(-1)?.key;
     }
   }
+}
+
+/** Leaves a key for the next page if only some of its environments fit, unless that would empty the page. */
+function pageLength(details: readonly ChangeDetails[], fittingCount: number): number {
+  const firstOmitted = details[fittingCount];
+  if (!firstOmitted) return fittingCount;
+  const [omittedBaseId, omittedKey] = firstOmitted.position;
+  const keyStart = details.findIndex(({ position: [baseId, key] }) => baseId === omittedBaseId && key === omittedKey);
+  return keyStart > 0 ? keyStart : fittingCount;
 }
 
 /** Merges sequences that are sorted by key. Equal keys keep the order of the sequences. */

@@ -31,14 +31,16 @@ const nextItemSql = `SELECT place, key, patch, guards, CASE WHEN patch IS NULL T
   WHERE index = $1 AND project_id = $2 AND strpos(COALESCE(patch, content), $3) > 0 AND place > $4 ORDER BY place LIMIT 1`;
 
 interface ItemRow {
+  /** The item's position in its change request. */
   readonly place: number;
   readonly key: string;
   readonly patch: string | null;
+  /** The values that the patch expects to find. For an edit of a multiline string, this is the original string. */
   readonly guards: string | null;
   readonly content: string | null;
 }
 
-/** Finds the expiries and pending change requests that will write a text again after it has been replaced. */
+/** Finds where replaced text will return: when a temporary change expires, or an open change request is published. */
 @Injectable()
 export class ReturningMatches {
   constructor(
@@ -66,9 +68,10 @@ export class ReturningMatches {
     const { state } = this.consensus;
     const rows = [...state.of(temporaryValues).list('byProject', [projectId])];
     for (const { key, requestId, inverse } of rows) {
+      // The inverse is the edit that the expiry will apply, so it holds the original values.
       if (!inverse?.includes(escapedSearchText(replacement))) continue;
       const before = state.of(configs).get(projectId, key)?.content;
-      const after = (await this.#replace(before, replacement)) ?? before;
+      const after = before && (await this.#afterReplacement(before, replacement));
       const { remaining } = rebaseInverse(parseInverse(inverse), parseContent(before), parseContent(after));
       const { title = '', until: at = null } = state.of(changeRequests).get(requestId) ?? {};
       // The expiry restores only the temporary values that the replacement does not overwrite.
@@ -92,15 +95,15 @@ export class ReturningMatches {
         );
         if (!item) break;
         place = item.place;
-        // If the replacement changes the config, only patches can still be published. `affectedRequests` lists the rest.
         const current = this.consensus.state.of(configs).get(projectId, item.key)?.content ?? null;
+        // An item that sets the whole content cannot be published once the replacement has changed the config.
         if (item.patch === null && (await this.#matches(current, replacement))) continue;
         if (await this.#matches(await this.#writtenBy(item, current, replacement, at !== null), replacement))
           yield { projectId, key: item.key, requestId, title, kind: 'request', at };
       }
   }
 
-  /** Returns what an item would write after the replacement. An edit of a text is merged by lines into the result. */
+  /** Returns what an item would write after the replacement. An edit of a multiline string is merged line by line. */
   async #writtenBy(
     { patch, guards, content }: ItemRow,
     current: string | null,
@@ -110,7 +113,7 @@ export class ReturningMatches {
     if (patch === null) return content;
     if (current === null || !isTextGuard(guards)) return valuesWrittenBy(patch);
     const merged = await contentJobs.patchContent({
-      content: (await this.#replace(current, replacement)) ?? current,
+      content: await this.#afterReplacement(current, replacement),
       patch,
       maxDepth: this.settings.maxDepth,
       guards: { isScheduled, expected: guards },
@@ -119,11 +122,12 @@ export class ReturningMatches {
   }
 
   async #matches(content: string | null, replacement: Replacement): Promise<boolean> {
-    return (await this.#replace(content, replacement)) !== undefined;
+    if (!content) return false;
+    return (await replaceInJson(content, replacement, this.settings.maxContentBytes)) !== undefined;
   }
 
-  async #replace(content: string | null | undefined, replacement: Replacement): Promise<string | null | undefined> {
-    return content ? replaceInJson(content, replacement, this.settings.maxContentBytes) : undefined;
+  async #afterReplacement(content: string, replacement: Replacement): Promise<string> {
+    return (await replaceInJson(content, replacement, this.settings.maxContentBytes)) ?? content;
   }
 }
 

@@ -29,6 +29,7 @@ const erasedContents = 'SELECT content FROM config_revisions WHERE project_id = 
 /**
  * Guesses the leaked values: the strings that the erased versions have and the current version lacks. Strings are split
  * into lines and at separators, to find a password in a URL. Parts made only of letters are skipped as ordinary words.
+ * The first pattern captures a JSON string and the colon after it, if any, which marks a field name to skip.
  * PostgreSQL does the work, so that large contents do not block the event loop.
  */
 const valuesSql = String.raw`WITH lines AS (
@@ -63,7 +64,7 @@ const versionsSql = `SELECT project_id AS "projectId", version, ${matchOf('conte
     ${nearest('mod_index')}
   ) AS revision`;
 
-/** Opening a change request can withdraw another one at the same log index. */
+/** The event type matters, because the same log entry can also withdraw another change request. */
 const requestIdOfItem = `(SELECT request_id FROM request_events WHERE index = item.index AND type IN ('opened', 'edited') LIMIT 1)`;
 
 const itemsSql = `SELECT project_id AS "projectId", index, ${requestIdOfItem} AS "requestId", ${matchOf('concat(content, patch, guards)')}
@@ -79,14 +80,16 @@ const commentsSql = `SELECT index, request_id AS "requestId",
     AND EXISTS (SELECT FROM unnest($2::text[]) AS value WHERE strpos(quoted::text, value) > 0)
   ORDER BY index LIMIT ${maxRowsPerTable}`;
 
-/** Selects the items that were written against one of the versions, or that restored, produced or promoted it. */
+/** Selects the change request items that derive from one of the versions. Here, $4 lists only the environments. */
 const derivedItemsSql = `SELECT index FROM request_items AS item
   WHERE project_id = $1 AND key = $2 AND content_removed IS NULL AND (
+    -- The item replaces the version, creates it, or rolls back to it.
     expected_version = ANY ($3) OR expected_version + 1 = ANY ($3) OR target_version = ANY ($3)
-    OR patch IS NOT NULL AND EXISTS (
+    -- A patch can apply to a later version than expected, so only its changeset tells which one it created.
+    OR (patch IS NOT NULL AND EXISTS (
       SELECT FROM changesets JOIN changeset_items AS published USING (index)
-      WHERE changesets.id = ${requestIdOfItem} AND published.project_id = $1 AND published.key = $2 AND published.version = ANY ($3)))
-  UNION SELECT index FROM request_items
+      WHERE changesets.id = ${requestIdOfItem} AND published.project_id = $1 AND published.key = $2 AND published.version = ANY ($3))))
+  UNION SELECT index FROM request_items -- The item promotes the version to an environment.
   WHERE project_id = ANY ($4) AND key = $2 AND content_removed IS NULL AND base_version = ANY ($3)`;
 
 export async function findDerivedItems(
@@ -100,31 +103,29 @@ export async function findDerivedItems(
   return rows.map(({ index }) => Number(index));
 }
 
-/** Searches the same key in these projects. It must run before the erasure, because no hash of a content is kept. */
+/** Searches the same key in these projects for the guessed values and `searchText`. It must run before the erasure. */
 export async function findCopies(
   transaction: EntityManager,
   { projectId, key }: ConfigName,
   versions: readonly number[],
   projectIds: readonly string[],
-  find?: string,
+  searchText?: string,
 ): Promise<ContentCopies> {
-  const lines = await transaction.query<{ line: string }[]>(valuesSql, [projectId, key, versions]);
-  const values = lines.slice(0, maxValues).map(({ line }) => line);
-  const text = find === undefined ? undefined : JSON.stringify(find).slice(1, -1);
+  const guesses = await transaction.query<{ line: string }[]>(valuesSql, [projectId, key, versions]);
+  const values = guesses.slice(0, maxValues).map(({ line }) => line);
+  const text = searchText === undefined ? undefined : JSON.stringify(searchText).slice(1, -1);
   if (text !== undefined) values.push(text);
   const parameters = [projectId, key, versions, projectIds, values];
   type Searched<Row> = (Row | { readonly match: null })[];
   const revisions = await transaction.query<Searched<Copy & { version: number }>>(versionsSql, parameters);
   const items = await transaction.query<Searched<Copy & { index: string; requestId: string }>>(itemsSql, parameters);
-  const comments = await transaction.query<Record<'index' | 'requestId' | 'projectId', string>[]>(commentsSql, [
-    projectIds,
-    values,
-  ]);
-  // Without a value to search for, the leaked one is short, is not a string, or is still in the current version. A text
-  // that the versions lack is probably mistyped, so finding no copy of it proves nothing.
+  type CommentRow = Record<'index' | 'requestId' | 'projectId', string>;
+  const comments = await transaction.query<CommentRow[]>(commentsSql, [projectIds, values]);
+  // The search proves nothing unless it looked for the leaked value. That needs at least one guess with none left out,
+  // or a `searchText` that the erased versions really contain.
   const isConclusive =
     text === undefined
-      ? lines.length > 0 && lines.length <= maxValues
+      ? guesses.length > 0 && guesses.length <= maxValues
       : (await transaction.query<unknown[]>(sourceOfTextSql, [projectId, key, versions, text])).length > 0;
   return {
     versions: revisions.filter((row) => row.match !== null),

@@ -26,6 +26,7 @@ export class ErasedEntries implements OnModuleInit, OnModuleDestroy {
   ) {}
 
   onModuleInit(): void {
+    // Nodes that share a database have no Raft log.
     if (this.node.sharesDatabase) return;
     this.events.on(versionsErased, ({ index }) => this.node.log.purge?.(index));
     this.events.on(commentDeleted, ({ index, payload }) => {

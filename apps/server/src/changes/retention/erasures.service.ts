@@ -28,7 +28,7 @@ export class ErasuresService {
     private readonly history: History,
   ) {}
 
-  /** Returns once the contents are gone from this node's database. */
+  /** Returns once the contents are gone from this node's database. A dry run can also search for the text `find`. */
   async erase(
     config: ConfigName,
     { versions, dryRun = false, find }: EraseDto,
@@ -49,7 +49,7 @@ export class ErasuresService {
         }
         return { ...response, dryRun };
       } catch (error) {
-        // A change request changed during the search.
+        // Despite its name, `schema-changed` here means that a change request changed during the search, so plan again.
         if (!(error instanceof Rejected) || error.code !== 'schema-changed' || context.deadline.isExpired) throw error;
       }
     }
@@ -63,12 +63,14 @@ export class ErasuresService {
     const baseId = environmentOf(state, projectId)?.parentId ?? projectId;
     const projectIds = [baseId, ...environmentIdsOf(state, baseId)];
     const environmentIds = environmentIdsOf(state, projectId);
-    // An emergency change keeps its versions only for a reviewer. Without one, a leaked value could never be erased.
+    // A change that bypassed approval blocks the erasure until it is reviewed. Ignore it if no user can review it.
     const requests = activeRequestsOf(state, projectId).filter((request) => !isUnreviewableEmergency(state, request));
     const findDependencies = searchDependencies(state, config, new Date(now).toISOString(), requests);
     const unpublished = requests.filter((request) => request.state !== 'published');
+    // The items of a change request are identified by the log index that wrote them, its `contentIndex`.
     const itemsInUse = new Set(unpublished.map(({ contentIndex }) => contentIndex));
     const removed = removedRangesOf(state, config);
+    const hasAllContents = !versions.some((version) => includesVersion(removed, version));
     const { deletion, dependencies, derivedItems, copies, textCopies } = await this.history.at(
       checkedIndex,
       deadline,
@@ -88,18 +90,16 @@ export class ErasuresService {
     );
     const reported = textCopies ?? copies;
     const clearedProjectIds = [projectId, ...environmentIds];
-    const items = reported.items.filter(
-      (item) => !clearedProjectIds.includes(item.projectId) || !itemIndexes.includes(item.index),
+    const remainingItems = reported.items.filter(
+      (item) => !(clearedProjectIds.includes(item.projectId) && itemIndexes.includes(item.index)),
     );
     const onePerKind = new Map(dependencies.map((each) => [`${each.version} ${each.kind}`, each]));
     return {
       payload: { projectId, key, versions, dependencies: [...onePerKind.values()], itemIndexes, checkedIndex },
       response: {
         versions: [...new Set(versions)].sort((a, b) => a - b),
-        remainingCopies: this.#describeCopies(key, projectIds, { ...reported, items }),
-        isSearchComplete:
-          textCopies?.isComplete ??
-          (copies.isComplete && !versions.some((version) => includesVersion(removed, version))),
+        remainingCopies: this.#describeCopies(key, projectIds, { ...reported, items: remainingItems }),
+        isSearchComplete: textCopies ? textCopies.isComplete : copies.isComplete && hasAllContents,
       },
     };
   }
@@ -111,6 +111,7 @@ export class ErasuresService {
       const defaults = { version: null, isCurrent: false, requestId: null, returnsOnExpiry: false };
       return { projectId, projectName, environment, match, ...defaults };
     };
+    // The `inverse` of a temporary change holds the original values, which its expiry will write again.
     const expiries = projectIds
       .flatMap((projectId) => [...state.withDeleted(temporaryValues).list('byConfig', [projectId, key])])
       .filter(({ inverse }) => copies.values.some((value) => inverse?.includes(value)))

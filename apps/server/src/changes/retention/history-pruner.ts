@@ -20,12 +20,12 @@ import { firstGap, toRanges } from './version-ranges';
 
 const passIntervalMs = 5 * 60_000;
 const retryDelayMs = 10_000;
-/** The leader's other tasks wait for a run, so a long pass continues in the next one. */
+/** Limits one call of `perform`, which blocks the leader's other tasks. The next call continues the pass. */
 const maxRunMs = 200;
 const queryTimeoutMs = 5_000;
 const dayMs = 24 * 60 * 60_000;
 const keysPerStep = 200;
-/** The limits of one command. Each node clears these contents in the transaction that history reads wait for. */
+/** The limits of one command. They keep its database transaction short, because history reads wait for it. */
 const maxVersions = 100;
 const maxBytes = 256 * 1024;
 const maxItems = 100;
@@ -35,7 +35,7 @@ const dueKeysSql = `SELECT candidate.key FROM unnest($2::text[], $3::integer[]) 
   WHERE (SELECT created_at FROM config_revisions
     WHERE project_id = $1 AND key = candidate.key AND version = candidate.version + 1) <= $4`;
 
-/** Selects the last version of the next batch. A version's age counts from when the next one replaced it. */
+/** Selects the last of the versions $3 to $4 that was replaced by the time $5 and starts within `maxBytes`. */
 const batchEndSql = `SELECT max(version) AS last FROM (
     SELECT version, lead(created_at) OVER ordered AS replaced_at,
       sum(octet_length(content)) OVER (ordered ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
@@ -43,7 +43,10 @@ const batchEndSql = `SELECT max(version) AS last FROM (
     WINDOW ordered AS (ORDER BY version)
   ) AS revision WHERE replaced_at <= $5 AND coalesce(bytes_before, 0) < ${maxBytes}`;
 
-/** The prefixes and the order match the index `request_items_unpruned`, without which each batch would scan the table. */
+/**
+ * Selects the change request items that are based on versions up to $3, except those in use ($5). The redundant `left`
+ * conditions and the order let PostgreSQL use the index `request_items_unpruned`.
+ */
 const itemsSql = `SELECT index FROM request_items
   WHERE left(project_id, 100) = left($1, 100) AND left(key, 200) = left($2, 200)
     AND project_id = $1 AND key = $2 AND expected_version <= $3 AND content_removed IS NULL
@@ -57,7 +60,8 @@ const itemsSql = `SELECT index FROM request_items
 export class HistoryPruner implements LeaderTask, OnModuleInit {
   readonly name = 'prune history';
   #pass: AsyncGenerator<void, void> | undefined;
-  #lastPass = { atMs: -Infinity, index: 0 };
+  #nextPassAtMs = -Infinity;
+  #lastPassIndex = 0;
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -72,9 +76,10 @@ export class HistoryPruner implements LeaderTask, OnModuleInit {
   async perform(): Promise<void> {
     if (!this.#pass) {
       const { state, now, appliedIndex } = this.consensus;
-      const [changedPolicy] = state.of(retentionPolicies).changedAfter(this.#lastPass.index);
-      if (!changedPolicy && now - this.#lastPass.atMs < passIntervalMs) return;
-      this.#lastPass = { atMs: now, index: appliedIndex };
+      const [changedPolicy] = state.of(retentionPolicies).changedAfter(this.#lastPassIndex);
+      if (!changedPolicy && now < this.#nextPassAtMs) return;
+      this.#nextPassAtMs = now + passIntervalMs;
+      this.#lastPassIndex = appliedIndex;
       this.#pass = this.#steps();
     }
     try {
@@ -82,7 +87,7 @@ export class HistoryPruner implements LeaderTask, OnModuleInit {
         if ((await this.#pass.next()).done) this.#pass = undefined;
     } catch (error) {
       this.#pass = undefined;
-      this.#lastPass.atMs = this.consensus.now - passIntervalMs + retryDelayMs;
+      this.#nextPassAtMs = this.consensus.now + retryDelayMs;
       throw error;
     }
   }
@@ -129,8 +134,8 @@ export class HistoryPruner implements LeaderTask, OnModuleInit {
       const config = { projectId, key };
       const limit = lastPrunableVersion(state, config, policy.versions);
       const removed = removedRangesOf(state, config);
-      const range =
-        firstGap(removed, limit) && firstPrunableRange(removed, dependenciesInState(state, config, at), limit);
+      if (isRemovedUpTo(removed, limit)) return [];
+      const range = firstPrunableRange(removed, dependenciesInState(state, config, at), limit);
       return range ? { key, version: range[0] } : [];
     });
     if (candidates.length === 0) return [];
@@ -141,7 +146,7 @@ export class HistoryPruner implements LeaderTask, OnModuleInit {
     return rows.map(({ key }) => key);
   }
 
-  /** Returns whether it pruned anything. It waits until the previous batch is in the database, which paces the pass. */
+  /** Returns whether it pruned anything. `history.at` waits for the previous batch, which paces the pass. */
   async #pruneBatch(config: ConfigName): Promise<boolean> {
     const batch = await this.#findBatch(config);
     return batch !== undefined && (await this.consensus.executeAsSystem(pruneVersions, batch)).result.isPruned;
@@ -153,7 +158,7 @@ export class HistoryPruner implements LeaderTask, OnModuleInit {
     const policy = state.of(retentionPolicies).get(projectId);
     if (!policy) return undefined;
     const [removed, limit] = [removedRangesOf(state, config), lastPrunableVersion(state, config, policy.versions)];
-    if (!firstGap(removed, limit)) return undefined;
+    if (isRemovedUpTo(removed, limit)) return undefined;
     const findDependencies = searchDependencies(state, config, new Date(now).toISOString());
     const itemsInUse = activeRequestsOf(state, projectId).map(({ contentIndex }) => contentIndex);
     return this.history.at(checkedIndex, Deadline.after(queryTimeoutMs), async (transaction) => {
@@ -172,6 +177,8 @@ export class HistoryPruner implements LeaderTask, OnModuleInit {
     });
   }
 }
+
+const isRemovedUpTo = (removed: readonly VersionRange[], limit: number): boolean => !firstGap(removed, limit);
 
 const firstPrunableRange = (
   removed: readonly VersionRange[],

@@ -1,5 +1,5 @@
 // The content of an old version is "pruned" by a retention policy or "erased" by an admin, unless something depends on
-// it.
+// it. `state.withDeleted` also reads the rows of deleted projects, which count because they can be restored.
 import type { ConfigName } from '../../common/config-name';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
 import {
@@ -21,6 +21,7 @@ import { environments, projects } from '../../access/projects/projects.table';
 import { contentRemovals } from './retention.table';
 import { mergeRanges } from './version-ranges';
 
+/** The cluster version that the retention commands need. */
 export const historyRetention = { since: 4 } as const satisfies VersionChain;
 
 /** A reason to keep the content of a version. */
@@ -39,7 +40,6 @@ export interface CheckedRemoval extends ConfigName {
   readonly checkedIndex: number;
 }
 
-/** Includes deleted environments, because they can be restored. */
 export const environmentIdsOf = (state: StateView, projectId: string): readonly string[] =>
   Array.from(state.withDeleted(environments).list('byParent', [projectId]), (environment) => environment.projectId);
 
@@ -52,7 +52,7 @@ export function activeRequestsOf(state: StateView, projectId: string): readonly 
       ({ requestId }) => table.get(requestId) ?? [],
     ),
   ]);
-  // An emergency change lists only its protected projects, but its undo needs the versions of all that it changed.
+  // A change that bypassed approval is listed only under its protected projects, but may have changed this one too.
   for (const request of table.all()) if (request.emergency !== null) requests.push(request);
   return [...new Set(requests)];
 }
@@ -89,17 +89,19 @@ export function dependenciesInState(state: StateView, config: ConfigName, at: st
   if (current) {
     const remedy = 'write a version without the value, or delete the config';
     found.push({ version: current.version, kind: 'current', message: `is the current version; ${remedy}` });
-    // A promotion refers to the version that wrote the content, not to the secret rotations since.
+    // `sameSince` is the version that wrote the content, if later ones only rotated secrets. Promotions refer to it.
     if (current.sameSince)
       found.push({ version: current.sameSince, kind: 'current', message: `wrote the current content; ${remedy}` });
   }
   for (const id of environmentIdsOf(state, projectId)) {
     const base = state.withDeleted(configBases).get(id, key);
     if (base) found.push({ version: base.baseVersion, kind: 'environment', message: describeBase(state, id) });
+    // A temporary change in an environment needs the base project's versions from before and after it.
     for (const row of state.withDeleted(temporaryValues).list('byConfig', [id, key]))
       for (const version of [row.baseVersion, row.promotedVersion])
         if (version !== null) found.push(expiryDependency(version, row.requestId));
   }
+  // An expiry or an undo compares the version that the change created with the one before it.
   for (const { version, requestId } of state.withDeleted(temporaryValues).list('byConfig', [projectId, key]))
     found.push(expiryDependency(version - 1, requestId), expiryDependency(version, requestId));
   const undo = undoWindowOf(state, config, at);

@@ -22,9 +22,9 @@ export const retentionProjectRef: ReferenceDefinition<RetentionPolicyEntity, Pro
 /** Replaces the hash of a change request whose values were removed. */
 export const redactedHash = '0'.repeat(64);
 
-/** `erased` replaces `pruned` but not the reverse, so the result does not depend on the order of the removals. */
-const ofKey = `key = $2 AND (content_removed IS NULL OR content_removed = 'pruned' AND $5 = 'erased')`;
-const ofConfig = `project_id = $1 AND ${ofKey}`;
+/** Part of `redactionSql`. `erased` replaces `pruned` but not the reverse, so the order of removals does not matter. */
+const clearableInKey = `key = $2 AND (content_removed IS NULL OR (content_removed = 'pruned' AND $5 = 'erased'))`;
+const clearableInConfig = `project_id = $1 AND ${clearableInKey}`;
 const indexOfVersion = (version: string): string =>
   `(SELECT mod_index FROM config_revisions WHERE project_id = $1 AND key = $2 AND version = ${version})`;
 
@@ -33,17 +33,17 @@ const indexOfVersion = (version: string): string =>
  *
  * - The hash of a closed change request is unsalted, so it could confirm a guess.
  * - The reason for an automatic halt quotes an instance's error, which can quote the config.
- * - A takeover records the temporary values that a write replaced. Temporary changes pass original values on to each
- *   other, so an erased value can be in any later takeover.
+ * - A takeover is a write over a temporary value. Its `inverse` holds the original value, which successive temporary
+ *   changes pass on. An erasure therefore clears all later takeovers, and pruning only those of its versions.
  *
  * $1 project, $2 key, $3 and $4 first and last version, $5 reason, $6 item indexes, $7 log index, $8 environments.
  */
 const redactionSql = `WITH revisions AS (
     UPDATE config_revisions SET content = NULL, content_removed = $5::text
-    WHERE ${ofConfig} AND version BETWEEN $3::integer AND $4::integer AND operation <> 'delete'
+    WHERE ${clearableInConfig} AND version BETWEEN $3::integer AND $4::integer AND operation <> 'delete'
   ), items AS (
     UPDATE request_items SET content = NULL, patch = NULL, guards = NULL, content_removed = $5
-    WHERE (project_id = $1 OR project_id = ANY ($8::text[])) AND ${ofKey} AND index = ANY ($6::bigint[])
+    WHERE (project_id = $1 OR project_id = ANY ($8::text[])) AND ${clearableInKey} AND index = ANY ($6::bigint[])
   ), hashes AS (
     UPDATE closed_requests SET hash = '${redactedHash}' WHERE content_index = ANY ($6)
       AND opened_index = ANY (ARRAY(SELECT opened_index FROM request_events WHERE index = ANY ($6)))
@@ -53,7 +53,7 @@ const redactionSql = `WITH revisions AS (
       AND request_id = ANY (ARRAY(SELECT request_id FROM request_events WHERE index = ANY ($6) AND type IN ('opened', 'edited')))
   )
   UPDATE takeovers SET inverse = NULL, content_removed = $5
-  WHERE ${ofConfig} AND index >= ${indexOfVersion('$3')} AND index < $7::bigint
+  WHERE ${clearableInConfig} AND index >= ${indexOfVersion('$3')} AND index < $7::bigint
     AND ($5 = 'erased' OR index <= ${indexOfVersion('$4 + 1')})`;
 
 /** Converts a JSON list of numbers or IDs to a PostgreSQL array. */

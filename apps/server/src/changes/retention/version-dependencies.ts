@@ -18,9 +18,10 @@ import type { Dependency } from './retention.rules';
  * Selects the versions of a config ($1, $2) that change requests ($4 to $8) need. $3 lists the project and its
  * environments, which refer to the project's versions as their base. A change request needs:
  *
- * - Until it is published: the versions that an item replaces, restores or promotes. A schedule is also checked against
- *   the emergency writes since, and an undo is planned again from the versions around the change that it reverses.
- * - Afterwards, until it expires or is acknowledged: the versions that it created and replaced, and their bases.
+ * - `item`, while it is unpublished: the versions that its items replace, restore or promote.
+ * - `write`: the versions before and after each write that it may have to undo or compare with.
+ *
+ * `OFFSET 0` keeps PostgreSQL from flattening a lookup into a join.
  */
 const requestVersionsSql = `WITH request AS (
     SELECT * FROM unnest($4::text[], $5::bigint[], $6::boolean[], $7::boolean[], $8::bigint[])
@@ -31,10 +32,11 @@ const requestVersionsSql = `WITH request AS (
       WHERE index = request.index AND project_id = ANY ($3) AND key = $2
     ) AS i WHERE NOT is_published
   ), write AS (
+    -- Its own write, which can still expire or awaits review.
     SELECT id, coalesce((SELECT index FROM changesets WHERE id = request.id), index) AS index FROM request WHERE is_published
-    UNION ALL
+    UNION ALL -- The write that it will undo.
     SELECT id, reverts FROM item WHERE reverts IS NOT NULL
-    UNION ALL
+    UNION ALL -- The writes that have bypassed approval since it was scheduled.
     SELECT id, e.index FROM item JOIN emergency_writes AS e ON e.project_id = $1 AND e.key = $2 AND e.index > item.index
       WHERE is_scheduled AND item.project_id = $1
   )
@@ -47,6 +49,9 @@ const requestVersionsSql = `WITH request AS (
       SELECT project_id, version, base_version FROM config_revisions
       WHERE project_id = created.project_id AND key = $2 AND version IN (created.version - 1, created.version) OFFSET 0
     ) AS r`;
+
+/** `isBase` means that the change request needs the version as the base of an environment's config. */
+type RequestVersionRow = { readonly id: string; readonly isBase: boolean; readonly version: number | null };
 
 const baseVersionSql = `SELECT base_version AS version FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND version = $3 AND base_version IS NOT NULL`;
@@ -74,7 +79,7 @@ export function searchDependencies(
 ): (transaction: EntityManager) => Promise<readonly Dependency[]> {
   const { projectId, key } = config;
   const inState = dependenciesInState(state, config, at);
-  const wholeConfigOwner = state.withDeleted(temporaryChanges).get(projectId, key)?.requestId;
+  const wholeConfigExpiryId = state.withDeleted(temporaryChanges).get(projectId, key)?.requestId;
   const environmentIds = environmentIdsOf(state, projectId);
   const undoWindows = environmentIds.flatMap((id) => {
     const window = undoWindowOf(state, { projectId: id, key }, at);
@@ -87,26 +92,25 @@ export function searchDependencies(
       for (const { version } of await transaction.query<{ version: number }[]>(baseVersionSql, [id, key, created - 1]))
         found.push(undoDependency(version, until));
     if (requests.length === 0) return found;
-    const rows = await transaction.query<{ id: string; isBase: boolean; version: number | null }[]>(
-      requestVersionsSql,
-      [
-        projectId,
-        key,
-        [projectId, ...environmentIds],
-        requests.map(({ id }) => id),
-        requests.map(({ contentIndex }) => contentIndex),
-        requests.map((request) => request.state === 'published'),
-        requests.map(({ publishAt }) => publishAt !== null),
-        requests.map(({ reverts }) => reverts ?? null),
-      ],
-    );
+    const rows = await transaction.query<RequestVersionRow[]>(requestVersionsSql, [
+      projectId,
+      key,
+      [projectId, ...environmentIds],
+      requests.map(({ id }) => id),
+      requests.map(({ contentIndex }) => contentIndex),
+      requests.map((request) => request.state === 'published'),
+      requests.map(({ publishAt }) => publishAt !== null),
+      requests.map(({ reverts }) => reverts ?? null),
+    ]);
     const requestsById = new Map(requests.map((request) => [request.id, request]));
     for (const { id, isBase, version } of rows) {
       const request = requestsById.get(id);
       if (!request || version === null) continue;
-      // `dependenciesInState` covers a temporary change more precisely: only while it has values to restore.
-      const isCoveredByState = request.state === 'published' && request.emergency === null && id !== wholeConfigOwner;
-      if (isBase || !isCoveredByState) found.push(requestDependency(state, request, version));
+      // A published change request stays active until it expires or, after an emergency, is reviewed. `inState` already
+      // covers expiries, except for their base versions and those that restore a whole config.
+      const awaitsOnlyExpiry = request.state === 'published' && request.emergency === null;
+      const isCoveredByState = awaitsOnlyExpiry && !isBase && id !== wholeConfigExpiryId;
+      if (!isCoveredByState) found.push(requestDependency(state, request, version));
     }
     return found;
   };

@@ -13,6 +13,7 @@ function detectEncoding([first, second]: Uint8Array): Encoding {
 export async function* decodeFile(chunks: AsyncIterable<Buffer>): AsyncGenerator<string, void> {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
   let line = 1;
+  // Holds the undecoded start until two bytes reveal the encoding, and then the end of the last chunk, for errors.
   let previousBytes: Buffer = Buffer.alloc(0);
   for await (const chunk of chunks) {
     if (!decoder && previousBytes.length + chunk.length < 2) {
@@ -33,7 +34,7 @@ export async function* decodeFile(chunks: AsyncIterable<Buffer>): AsyncGenerator
     previousBytes = bytes.subarray(-3);
   }
   try {
-    const rest = (decoder ?? new TextDecoder('utf-8', { fatal: true })).decode(decoder ? undefined : previousBytes);
+    const rest = decoder ? decoder.decode() : new TextDecoder('utf-8', { fatal: true }).decode(previousBytes);
     if (rest !== '') yield rest;
   } catch {
     rejectEncoding(decoder?.encoding ?? 'utf-8', previousBytes, line);

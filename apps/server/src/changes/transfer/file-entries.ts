@@ -41,12 +41,16 @@ export async function* parseEntries(
     const pointer = pointerOf(part.path);
     try {
       const value = await parsePart(part, limits);
-      if (seen.has(pointer)) rejectField('', 'appears twice');
+      if (seen.has(pointer)) rejectPart('appears twice');
       seen.add(pointer);
       if (seen.size > maxEntries)
         reject('payload-too-large', `The file has more than ${maxEntries} entries. Split it into several files.`);
-      const entry = toEntry(part.path, value);
-      if (entry && errors.isEmpty) yield entry;
+      const [field, name] = part.path;
+      if (name === undefined) requireValidField(field, value);
+      else {
+        const entry = field === 'schemas' ? toSchemaEntry(name, value) : toConfigEntry(name, value);
+        if (errors.isEmpty) yield entry;
+      }
     } catch (error) {
       if (!(error instanceof Rejected) || !error.detail.errors) throw error;
       const { line } = part.position;
@@ -67,50 +71,45 @@ export async function* parseEntries(
 
 async function parsePart({ path, text, position }: FilePart, limits: ParseLimits): Promise<JsonValue> {
   try {
-    // A config entry has the same shape as a request body, so a large entry is parsed by the worker that parses large
-    // bodies, and its content stays text.
+    // A config entry has the shape of a request body, so the worker thread for large bodies can parse it.
     const isLongConfig = path.length === 2 && path[0] === 'configs' && text.length >= largeBodyBytes;
     if (isLongConfig) return (await readLargeBody({ bytes: Buffer.from(text), ...limits })) as JsonValue;
     return parseReceived(text, limits);
   } catch (error) {
+    // Parsing again throws the syntax error with its position in the whole file.
     if (error instanceof Rejected && error.code === 'malformed-json') assertValidSyntax(text, position);
     throw error;
   }
 }
 
-function toEntry([section, name]: readonly string[], value: JsonValue): FileEntry | undefined {
-  if (name !== undefined) return section === 'schemas' ? toSchemaEntry(name, value) : toConfigEntry(name, value);
-  switch (section) {
-    case 'format':
-      // Some tools write integers with a decimal point.
-      return value === 1 || (value instanceof RawNumber && Number(value.text) === 1)
-        ? undefined
-        : rejectField('', 'must be 1, the only supported format');
-    case 'project':
-      // The exported project's name is informational. Configs are imported into the project in the URL.
-      return typeof value === 'string' ? undefined : rejectField('', 'must be a string');
-    case 'schemas':
-    case 'configs':
-      return value === null ? undefined : rejectField('', 'must be an object that maps names to entries');
-    default:
-      return rejectField('', `is an unknown field; ${fileFieldsHint}`);
-  }
+/** Validates a top-level field, which produces no entry. */
+function requireValidField(field: string | undefined, value: JsonValue): void {
+  if (field === 'format') {
+    // Some tools write integers with a decimal point.
+    const format = value instanceof RawNumber ? Number(value.text) : value;
+    if (format !== 1) rejectPart('must be 1, the only supported format');
+  } else if (field === 'project') {
+    // The exported project's name is informational. Configs are imported into the project in the URL.
+    if (typeof value !== 'string') rejectPart('must be a string');
+  } else if (field === 'schemas' || field === 'configs') {
+    // An object would have been split into entries already. Null stands for an empty section.
+    if (value !== null) rejectPart('must be an object that maps names to entries');
+  } else rejectPart(`is an unknown field; ${fileFieldsHint}`);
 }
 
 function toSchemaEntry(name: string, content: JsonValue): FileEntry {
   if (!/[^\s\p{Cc}\p{Cf}]/u.test(name) || name.length > maxNameLength || name.includes('\0'))
-    rejectField('', `must be a schema name: 1 to ${maxNameLength} characters, not only whitespace`);
+    rejectPart(`must be a schema name: 1 to ${maxNameLength} characters, not only whitespace`);
   return { kind: 'schema', name, content };
 }
 
 function toConfigEntry(key: string, value: JsonValue): FileEntry {
   const configFieldsHint = 'a config has the fields schema (a schema name) and content';
   if (!keyPattern.test(key))
-    rejectField(
-      '',
+    rejectPart(
       'must be a config key: 1 to 255 ASCII letters, digits, dots, dashes or underscores, starting with a letter or digit',
     );
-  if (!isJsonObject(value)) return rejectField('', `must be an object: ${configFieldsHint}`);
+  if (!isJsonObject(value)) return rejectPart(`must be an object: ${configFieldsHint}`);
   const errors: InputError[] = Object.keys(value)
     .filter((name) => !configFields.has(name))
     .map((name) => ({
@@ -141,5 +140,5 @@ function toConfigEntry(key: string, value: JsonValue): FileEntry {
 const isVersionOrNull = (value: unknown): value is number | null =>
   value === null || (typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= maxVersion);
 
-const rejectField = (pointer: string, message: string): never =>
-  reject('validation-failed', { errors: [{ pointer, message }] });
+/** The pointer is relative to the part. `parseEntries` adds the part's path and line. */
+const rejectPart = (message: string): never => reject('validation-failed', { errors: [{ pointer: '', message }] });

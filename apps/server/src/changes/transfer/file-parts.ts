@@ -9,10 +9,7 @@ const maxLeadingWhitespace = 1024 ** 2;
 /** Matches a comment, a document marker, or a key without enclosing braces. */
 const yamlStart = /^(?:#|---|%YAML|(["']?)[\w-]+\1[ \t]*:(?:\s|$))/;
 
-/**
- * Splits a file into its parts (see `FilePart`). The format is detected from the content. If that is ambiguous,
- * `mediaType` decides.
- */
+/** Splits a file into top-level fields, schemas and configs. `mediaType` decides only if the format is ambiguous. */
 export async function* splitFile(chunks: AsyncIterable<string>, mediaType: string): AsyncGenerator<FilePart, void> {
   const rest = chunks[Symbol.asyncIterator]();
   let head = '';

@@ -34,12 +34,11 @@ export class FileSchemas {
     }
   }
 
-  /**
-   * Returns the schemas that do not exist yet. Rejects if a schema in the file differs from the stored schema of that
-   * name.
-   */
-  requireNoConflicts(): ReadonlyMap<string, JsonValue> {
-    if (this.#conflicts.length > 0) reject('import-differs', { errors: this.#conflicts });
+  get newSchemas(): ReadonlyMap<string, JsonValue> {
     return this.#newSchemas;
+  }
+
+  requireNoConflicts(): void {
+    if (this.#conflicts.length > 0) reject('import-differs', { errors: this.#conflicts });
   }
 }

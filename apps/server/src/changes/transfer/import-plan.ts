@@ -16,13 +16,13 @@ import type { SpooledConfig, SpooledConfigs } from './spooled-configs';
 export const conflictRules = ['fail', 'skip', 'replace'] as const;
 export type ConflictRule = (typeof conflictRules)[number];
 
-const skipStep = 0;
-const createStep = -1;
+/** The action for one config. A number is the version to replace. */
+type Step = 'skip' | 'create' | number;
 
 /** The changes that an import must make. Configs that are not in the file are left unchanged. */
 export class ImportPlan {
-  /** For each config in the file: `skipStep`, `createStep`, or the version to replace. */
-  readonly #steps: number[] = [];
+  /** One step for each config, in the order of the file. */
+  readonly #steps: Step[] = [];
   readonly #conflicts: InputError[] = [];
 
   constructor(
@@ -38,10 +38,7 @@ export class ImportPlan {
     return this.#conflicts;
   }
 
-  /**
-   * Compares the file with the project's current state. Rejects a config whose schema is neither stored nor in the
-   * file.
-   */
+  /** Compares the file with the project. Rejects a config whose schema is neither stored nor in the file. */
   async build(onConflict: ConflictRule): Promise<void> {
     const timeSlicer = new TimeSlicer();
     const unknownSchemaErrors: InputError[] = [];
@@ -62,33 +59,34 @@ export class ImportPlan {
     const { projectId } = this;
     let index = 0;
     for await (const config of this.file) {
-      const step = this.#steps[index++] ?? skipStep;
-      if (step === skipStep) continue;
+      const step = this.#steps[index++] ?? 'skip';
+      if (step === 'skip') continue;
       const fields = {
         projectId,
         key: config.key,
+        // If the schema was deleted after `build`, the empty ID fails validation.
         schemaId: this.#schemaIdOf(config) ?? '',
         content: new JsonText(config.content),
-        hasTemplates: this.#hasTemplates(config),
+        hasTemplates: this.#templatesFlagOf(config),
       };
       // Keep the spread last. V8 creates a hidden class for every object that has properties after a spread, and frees
       // it only in a full garbage collection.
-      yield step === createStep
+      yield step === 'create'
         ? { operation: 'create', ...fields }
         : { operation: 'update', expectedVersion: step, ...fields };
     }
   }
 
-  #stepFor(config: SpooledConfig, onConflict: ConflictRule): number {
+  #stepFor(config: SpooledConfig, onConflict: ConflictRule): Step {
     const current = this.state().of(configs).get(this.projectId, config.key);
-    // The changeset checks the version when it is applied, so no concurrent change is overwritten.
+    // The file may name the version to replace, or null to only create. The changeset checks it when it is applied.
     const { expectedVersion = current?.version } = config;
-    const writeStep = expectedVersion ?? createStep;
+    const writeStep = expectedVersion ?? 'create';
     if (!current) return writeStep;
     const hasOtherSchema = current.schemaId !== this.#schemaIdOf(config);
     const activatesTemplates = config.hasTemplates && !hasTemplates(current) && templatesIn(config.content).length > 0;
-    if (!hasOtherSchema && !activatesTemplates && isSameValue(current.content, config.content)) return skipStep;
-    if (onConflict === 'skip') return skipStep;
+    if (!hasOtherSchema && !activatesTemplates && isSameValue(current.content, config.content)) return 'skip';
+    if (onConflict === 'skip') return 'skip';
     if (onConflict === 'fail' && this.#conflicts.length < maxErrors) {
       const conflict = hasOtherSchema
         ? 'already exists with a different schema'
@@ -100,10 +98,10 @@ export class ImportPlan {
   }
 
   /**
-   * Files of earlier releases have no flag, so without it a `$template` is plain data. A config that already has
-   * templates is an exception: replacing it follows the rule for ordinary writes.
+   * Without the file's flag, a `$template` is plain data (false), as in files of earlier releases. If the stored config
+   * already has templates, the result is undefined, which lets the write detect them from the content.
    */
-  #hasTemplates(config: SpooledConfig): boolean | undefined {
+  #templatesFlagOf(config: SpooledConfig): boolean | undefined {
     if (config.hasTemplates) return true;
     return hasTemplates(this.state().of(configs).get(this.projectId, config.key)) ? undefined : false;
   }

@@ -6,20 +6,17 @@ import { maxPartChars, sections } from './file-part';
 
 /** Characters of context kept around a syntax error to explain it. */
 const errorContextChars = 1_000;
+const minDiscardChars = 64_000;
 
-/**
- * Splits streaming JSON into its parts (see `FilePart`). It only finds where each part ends; the parts are parsed
- * later. Throws `MalformedJson`.
- */
+/** Splits streaming JSON into top-level fields, schemas and configs, without parsing them. Throws `MalformedJson`. */
 export async function* jsonParts(chunks: AsyncIterable<string>): AsyncGenerator<FilePart, void> {
   const reader = new JsonStreamReader(chunks);
   for await (const name of reader.fieldNames()) {
-    if (!sections.has(name) || (await reader.peek()) !== '{') yield { path: [name], ...(await reader.value([name])) };
-    else
-      for await (const entryName of reader.fieldNames())
-        yield { path: [name, entryName], ...(await reader.value([name, entryName])) };
+    const hasEntries = sections.has(name) && (await reader.peek()) === '{';
+    if (hasEntries) for await (const entryName of reader.fieldNames()) yield await reader.readPart([name, entryName]);
+    else yield await reader.readPart([name]);
   }
-  if ((await reader.peek()) !== undefined) await reader.fail('the end of the text');
+  if ((await reader.peek()) !== undefined) await reader.failExpecting('the end of the text');
 }
 
 /** Reads JSON from a stream one field at a time, buffering little more than the current value. */
@@ -40,8 +37,9 @@ class JsonStreamReader {
     await this.#expect('{', 'a config file in JSON (starting with {) or YAML,');
     if ((await this.peek()) === '}') return this.#advance();
     for (;;) {
-      if ((await this.peek()) !== '"') await this.fail('a member name in double quotes');
-      const { text, position } = await this.value([]);
+      if ((await this.peek()) !== '"') await this.failExpecting('a member name in double quotes');
+      // A field name is a JSON string, so it is read like a value.
+      const { text, position } = await this.readPart([]);
       await this.#expect(':', "':'");
       assertValidSyntax(text, position);
       yield JSON.parse(text) as string;
@@ -51,9 +49,9 @@ class JsonStreamReader {
   }
 
   /** Reads the text of the next value. */
-  async value(path: readonly string[]): Promise<Omit<FilePart, 'path'>> {
+  async readPart(path: readonly string[]): Promise<FilePart> {
     const first = await this.peek();
-    if (first === undefined || first === '}' || first === ',') await this.fail('a value');
+    if (first === undefined || first === '}' || first === ',') await this.failExpecting('a value');
     this.#discardConsumed();
     const [position, from] = [this.#locate(), this.#offset];
     const scan: ValueScan = { at: from, depth: 0 };
@@ -67,7 +65,7 @@ class JsonStreamReader {
     const text = this.#text.slice(from, this.#offset);
     // The value is unterminated, so let the parser report the exact error.
     if (!isComplete) assertValidSyntax(text, position);
-    return { text, position };
+    return { path, text, position };
   }
 
   /** Returns the next non-whitespace character without consuming it, or undefined at the end. */
@@ -82,14 +80,14 @@ class JsonStreamReader {
     }
   }
 
-  async fail(expected: Expected): Promise<never> {
+  async failExpecting(expected: Expected): Promise<never> {
     // Read ahead, because the following text helps to diagnose the error.
     while (this.#text.length - this.#offset < errorContextChars && (await this.#readChunk()));
     throw malformedAt(this.#text, this.#offset, expected, this.#bufferStart);
   }
 
   async #expect(char: string, expected: Expected): Promise<void> {
-    if ((await this.peek()) !== char) await this.fail(expected);
+    if ((await this.peek()) !== char) await this.failExpecting(expected);
     this.#advance();
   }
 
@@ -120,7 +118,7 @@ class JsonStreamReader {
   }
 
   #discardConsumed(): void {
-    if (this.#offset < 64 * errorContextChars) return;
+    if (this.#offset < minDiscardChars) return;
     const from = this.#offset - errorContextChars;
     this.#bufferStart = positionOf(this.#text, from, this.#bufferStart);
     this.#text = this.#text.slice(from);
@@ -147,9 +145,11 @@ function scanToEnd(text: string, scan: ValueScan): boolean {
       // The string will be scanned again when more text has arrived.
       if (end >= text.length) return false;
       scan.at = end;
-    } else if (char === '{' || char === '[') scan.depth += 1;
-    else if (scan.depth === 0 && (isClosing || char === ',' || whiteSpace.has(char))) return true;
-    else if (isClosing) scan.depth -= 1;
+    }
+    // A number, boolean or null ends before a delimiter. Any other value ends after its closing character.
+    if (scan.depth === 0 && (isClosing || char === ',' || whiteSpace.has(char))) return true;
+    if (char === '{' || char === '[') scan.depth += 1;
+    if (isClosing) scan.depth -= 1;
     if (scan.depth === 0 && (isClosing || char === '"')) {
       scan.at += 1;
       return true;

@@ -46,22 +46,20 @@ export class MissingSchemas {
     context: RequestContext,
   ): Promise<readonly MissingSchema[]> {
     if (contents.size > 0) this.#requireCreatePermission([...contents.keys()], projectId, context);
-    const sources = new Map(
-      [...contents].map(([name, content]) => [
-        name,
-        candidateOf(name, declaredUri(content) ?? '', canonicalText(content)),
-      ]),
-    );
+    // Until a schema is stored, its name serves as its ID. Its URI is empty if it has no `$id`.
+    const unstored = Array.from(contents, ([name, content]) => {
+      const source = candidateOf(name, declaredUri(content) ?? '', canonicalText(content));
+      return { name, content, source };
+    });
     // Each schema is inspected together with all the others, because they may reference each other in a cycle.
-    const candidates = candidatesOf([...sources.values()]);
+    const sourcesByUri = candidatesOf(unstored.map(({ source }) => source));
     const inspected: MissingSchema[] = [];
     const errors = new ErrorList();
     let firstRejection: Rejected | undefined;
-    for (const [name, source] of sources) {
-      const content = contents.get(name) ?? null;
+    for (const { name, content, source } of unstored) {
       try {
-        requireUniqueUri(source, candidates);
-        const { sources: references } = await this.checks.requireStorable(content, null, candidates);
+        requireUniqueUri(source, sourcesByUri);
+        const { sources: references } = await this.checks.requireStorable(content, null, sourcesByUri);
         inspected.push({ name, content, bundle: { root: source, references } });
       } catch (error) {
         if (!(error instanceof Rejected) || error.code === 'overloaded') throw error;
@@ -92,6 +90,7 @@ export class MissingSchemas {
       const names = cycle.map(({ name }) => name);
       const commandId = hash('sha256', JSON.stringify([context.commandId, 'schema', ...names]), 'base64url');
       const deadline = Deadline.after(this.settings.requestTimeoutMs);
+      // Retries of this command are recognized by its derived ID, so drop the fields that identify the whole import.
       const { plainHash: _, matchesStored: __, ...baseContext } = context;
       const commandContext = { ...baseContext, commandId, fingerprint: commandId, deadline };
       const [first, ...others] = cycle;
@@ -101,10 +100,7 @@ export class MissingSchemas {
     }
   }
 
-  /**
-   * Schemas imported by a system administrator have no owner. Otherwise the target project owns them, or its base
-   * project if the target is an environment.
-   */
+  /** The base project owns the new schemas, unless a system administrator imports them. */
   #ownerFor(projectId: string, context: RequestContext): { readonly projectId?: string } {
     const { state } = this.consensus;
     if (requireActor(state, context).isAdmin) return {};
@@ -124,13 +120,13 @@ export class MissingSchemas {
 }
 
 /** Schemas reference each other by `$id`, so it must also be unique within the file. */
-function requireUniqueUri({ uri, schemaId: name }: SchemaCandidate, candidates: SchemaCandidates): void {
-  const otherName = candidates.get(uri)?.schemaId;
+function requireUniqueUri({ uri, schemaId: name }: SchemaCandidate, sourcesByUri: SchemaCandidates): void {
+  const otherName = sourcesByUri.get(uri)?.schemaId;
   if (uri !== '' && otherName !== name)
     reject('schema-id-taken', `The $id ${uri} is also used by the schema "${otherName}" in the file.`);
 }
 
-/** Groups schemas into strongly connected components, in dependency order. */
+/** Groups schemas that reference each other, in dependency order. `bundle.references` includes indirect references. */
 function groupByCycle(missing: readonly MissingSchema[]): readonly (readonly MissingSchema[])[] {
   const keyOf = ({ bundle }: MissingSchema): string => bundle.root.key;
   const missingKeys = new Set(missing.map(keyOf));
@@ -149,7 +145,7 @@ function groupByCycle(missing: readonly MissingSchema[]): readonly (readonly Mis
     const cycleMember = [...reachableFrom(key)].find(
       (candidate) => cycles.has(candidate) && reachableFrom(candidate).has(key),
     );
-    const cycle = cycles.get(cycleMember ?? '') ?? [];
+    const cycle = cycles.get(cycleMember ?? key) ?? [];
     cycle.push(schema);
     cycles.set(key, cycle);
   }

@@ -7,11 +7,11 @@ import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { parseProjectName } from '../../access/projects/environment.rules';
 import { requireProject } from '../../access/projects/project.rules';
-import { closureOf } from '../../content/schemas/schema.rules';
+import { closureOf, requireSchema } from '../../content/schemas/schema.rules';
 import { hasTemplates } from '../../content/secret-values/secret.rules';
 import type { FileFormat, ProjectFile } from './project-file';
 import { jsonFile, yamlFile } from './project-file';
-import type { YamlEntry } from './yaml-jobs';
+import type { NamedJson } from './yaml-jobs';
 
 const contentTypes: Readonly<Record<FileFormat, string>> = {
   json: 'application/json; charset=utf-8',
@@ -49,11 +49,12 @@ export class ProjectExport {
     const schemaContentsByName = new Map(
       [...usedSchemaIds].flatMap((id) => closureOf(state, id)).map(({ name, content }) => [name, content]),
     );
-    const schemaNamesById = new Map([...usedSchemaIds].map((id) => [id, closureOf(state, id)[0]?.name ?? '']));
-    const configOf = ({ key, schemaId, content, secrets = null }: ConfigEntity): YamlEntry => [
-      key,
-      `{"schema":${JSON.stringify(schemaNamesById.get(schemaId))},${hasTemplates({ secrets }) ? '"hasTemplates":true,' : ''}"content":${content}}`,
-    ];
+    const schemaNamesById = new Map([...usedSchemaIds].map((id) => [id, requireSchema(state, id).name]));
+    const configOf = (config: ConfigEntity): NamedJson => {
+      const schema = JSON.stringify(schemaNamesById.get(config.schemaId));
+      const templatesFlag = hasTemplates(config) ? '"hasTemplates":true,' : '';
+      return [config.key, `{"schema":${schema},${templatesFlag}"content":${config.content}}`];
+    };
     return {
       project: parseProjectName(requireProject(state, projectId)).name,
       schemas: [...schemaContentsByName].sort(([a], [b]) => (a < b ? -1 : 1)),

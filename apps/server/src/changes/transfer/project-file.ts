@@ -2,14 +2,14 @@ import { TimeSlicer } from '../../common/time-slicer';
 import { indentedChunks } from '@config-guardian/values';
 import { isTooDeepToIndent } from './indentation';
 import { writeYamlEntries } from './yaml-jobs';
-import type { YamlEntry } from './yaml-jobs';
+import type { NamedJson } from './yaml-jobs';
 
 /** The contents of an export file, in order. */
 export interface ProjectFile {
   readonly project: string;
   /** Sorted by name, as canonical JSON. */
-  readonly schemas: readonly YamlEntry[];
-  readonly configs: Iterable<YamlEntry>;
+  readonly schemas: readonly NamedJson[];
+  readonly configs: Iterable<NamedJson>;
 }
 
 export const fileFormats = ['json', 'yaml'] as const;
@@ -45,7 +45,7 @@ export async function* yamlFile({ project, ...sections }: ProjectFile): AsyncGen
   const [head = ''] = await writeYamlEntries([['project', JSON.stringify(project)]]);
   yield `format: 1\n${head}`;
   for (const [section, entries] of Object.entries(sections)) {
-    let [batch, characters, isEmpty] = [[] as YamlEntry[], 0, true];
+    let [batch, characters, isEmpty] = [[] as NamedJson[], 0, true];
     for (const entry of entries) {
       if (isEmpty) yield `${section}:\n`;
       isEmpty = false;

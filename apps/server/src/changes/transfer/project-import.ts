@@ -52,11 +52,10 @@ export interface ImportResponse {
 
 /** Each import uses disk space, memory and time on the YAML worker. */
 const maxConcurrentImports = 4;
-const title = 'Import';
 
 /**
  * Imports configs from a file. It spools the upload to disk, parses it incrementally, compares it with the project, and
- * validates all changes before writing any.
+ * validates all changes before writing any. They are written as a series of changesets, because they may not fit in one.
  */
 @Injectable()
 export class ProjectImport {
@@ -68,7 +67,7 @@ export class ProjectImport {
     private readonly missingSchemas: MissingSchemas,
     private readonly secrets: SecretValidation,
     private readonly series: ChangesetSeries,
-    private readonly requests: ChangeRequestsService,
+    private readonly changeRequests: ChangeRequestsService,
     private readonly spool: Spool,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxDepth'>,
   ) {}
@@ -87,66 +86,75 @@ export class ProjectImport {
       });
     this.#runningImports += 1;
     let upload: ReceivedFile | undefined;
-    let configs: SpooledConfigs | undefined;
+    let fileConfigs: SpooledConfigs | undefined;
     try {
       const directory = await this.spool.directory();
-      configs = await SpooledConfigs.create(directory);
+      fileConfigs = await SpooledConfigs.create(directory);
       upload = await ReceivedFile.receive(request, response, directory);
+      // A retry with the same Idempotency-Key gets the changesets that the first attempt wrote.
       const finishedChangesets = await this.series.findFinished(request.context);
       if (finishedChangesets) return { schemas: [], changesets: finishedChangesets };
-      const schemas = await this.#read(upload, request, configs);
+      const fileSchemas = await this.#parse(upload, request, fileConfigs);
       // Writing can take a long time and no longer needs the upload.
       await upload.remove();
-      return await this.#run(projectId, query, { file: configs, schemas }, request.context);
+      return await this.#run(projectId, query, fileConfigs, fileSchemas, request.context);
     } finally {
       this.#runningImports -= 1;
       await upload?.remove();
-      await configs?.remove();
+      await fileConfigs?.remove();
     }
   }
 
-  async #read(file: ReceivedFile, { headers }: ContextRequest, configs: SpooledConfigs): Promise<FileSchemas> {
+  /** Adds the upload's configs to `fileConfigs`, and returns its schemas. */
+  async #parse(upload: ReceivedFile, { headers }: ContextRequest, fileConfigs: SpooledConfigs): Promise<FileSchemas> {
     const schemas = new FileSchemas(() => this.consensus.state);
     const timeSlicer = new TimeSlicer();
     try {
-      const parts = splitFile(file.text(), headers['content-type'] ?? '');
+      const parts = splitFile(upload.text(), headers['content-type'] ?? '');
       // The content is nested one level deep in its config entry.
       for await (const entry of parseEntries(parts, { maxDepth: this.settings.maxDepth, outerLevels: 1 })) {
         if (entry.kind === 'schema') schemas.add(entry.name, entry.content, this.checks.schemaText(entry.content));
-        else await configs.add(entry);
+        else await fileConfigs.add(entry);
         await timeSlicer.next();
       }
     } catch (error) {
       if (error instanceof MalformedJson) reject('malformed-json', error.message);
       throw error;
     }
-    await configs.flush();
+    await fileConfigs.flush();
     return schemas;
   }
 
   async #run(
     projectId: string,
     query: ImportQuery,
-    { file, schemas }: { readonly file: SpooledConfigs; readonly schemas: FileSchemas },
+    fileConfigs: SpooledConfigs,
+    fileSchemas: FileSchemas,
     context: RequestContext,
   ): Promise<ImportResponse> {
-    const { dryRun = false, onConflict = 'fail', request = false } = query;
+    const { dryRun = false, onConflict = 'fail', request: opensChangeRequests = false } = query;
     const intent = intentOf(query);
-    const missing = await this.missingSchemas.inspect(schemas.requireNoConflicts(), projectId, context);
-    const byName = new Map(missing.map((schema) => [schema.name, schema]));
-    const plan = new ImportPlan(projectId, file, new Set(byName.keys()), () => this.consensus.state);
+    fileSchemas.requireNoConflicts();
+    const missing = await this.missingSchemas.inspect(fileSchemas.newSchemas, projectId, context);
+    const missingByName = new Map(missing.map((schema) => [schema.name, schema]));
+    const plan = new ImportPlan(projectId, fileConfigs, new Set(missingByName.keys()), () => this.consensus.state);
     await plan.build(onConflict);
     if (plan.conflicts.length > 0 && !dryRun) reject('import-differs', { errors: plan.conflicts });
     const series: SeriesInput = {
-      title,
+      title: 'Import',
       ...intent,
       items: plan,
       pointerOf: ({ key }) => pointerOf(['configs', key]),
-      simulate: (item) => this.#simulateWithNewSchema(item, byName, intent, context),
+      simulate: (item) => {
+        if (item.operation !== 'create' && item.operation !== 'update') return undefined;
+        // The plan uses the name of a missing schema as its ID. Other items get the series' default validation.
+        const schema = item.schemaId === undefined ? undefined : missingByName.get(item.schemaId);
+        return schema && this.#simulateWithMissingSchema(item, schema, intent, context);
+      },
       prepare: () => this.missingSchemas.create(missing, projectId, intent.note, context),
     };
-    const names = [...byName.keys()];
-    if (request && !dryRun) return this.#openChangeRequests(names, series, context);
+    const names = [...missingByName.keys()];
+    if (opensChangeRequests && !dryRun) return this.#openChangeRequests(names, series, context);
     if (!dryRun) return { schemas: names, changesets: await this.series.write(series, context) };
     const previews = await this.series.dryRun(series, context);
     const changesets = await mapInSlices(previews, (changeset) => markConflicts(changeset, onConflict));
@@ -164,51 +172,39 @@ export class ProjectImport {
     const times = { publishAt: null, until: null, timeZone: null };
     const confirmation = confirmationOf(this.consensus.state, series);
     const metadata = { title: series.title, note: series.note, ...confirmation, ...times, authors: [], source: null };
-    const requests = await this.requests.openAll(metadata, this.series.toBatches(series, context), context);
+    const requests = await this.changeRequests.openAll(metadata, this.series.toBatches(series, context), context);
     return { schemas: [], changesets: [], requests };
   }
 
-  /** Validates an item whose schema is not stored yet. Returns undefined for all other items. */
-  #simulateWithNewSchema(
-    item: ChangeInput,
-    missing: ReadonlyMap<string, MissingSchema>,
+  /** Repeats the checks of a write, because a command cannot be dry-run before its schema is stored. */
+  async #simulateWithMissingSchema(
+    item: Extract<ChangeInput, { operation: 'create' | 'update' }>,
+    schema: MissingSchema,
     intent: ChangeIntent,
     context: RequestContext,
-  ): Promise<SimulatedItem> | undefined {
-    if ((item.operation !== 'create' && item.operation !== 'update') || item.schemaId === undefined) return undefined;
-    const schema = missing.get(item.schemaId);
-    if (!schema) return undefined;
+  ): Promise<SimulatedItem> {
     const { projectId, key } = item;
-    const simulate = async (): Promise<SimulatedItem> => {
-      this.consensus.checkPermission(commandByOperation.create.requires, context, { projectId });
-      const content = this.checks.contentText(item.content);
-      const itemWithText = { ...item, content };
-      const resolved = new JsonText(
-        this.secrets.resolve(projectId, content, item.hasTemplates !== false)?.text ?? content,
-      );
-      await withRedactedErrors(content, this.missingSchemas.requireValid(schema, resolved));
-      const { state } = this.consensus;
-      const before = state.of(configs).get(projectId, key);
-      const newSchema = { id: null, name: schema.name, version: 1 };
-      const version = lastVersionOf(state, item) + 1;
-      // The schema does not exist yet, so the command cannot be dry-run, and the write cannot be an undo.
-      const write = { projectId, key, version, before, after: { schemaId: '', content } };
-      const circumstances = { ...context, atMs: this.consensus.now, isEmergency: bypassesApproval(intent) };
-      const policy = previewPolicy(intent, (attempted) => {
-        const decision = decideWrite(state, { ...write, ...toCommandFields(state, attempted, item) }, circumstances);
-        return decision instanceof Rejected ? decision : undefined;
-      });
-      return {
-        content,
-        hasTemplates: item.hasTemplates !== false,
-        version,
-        currentContent: before?.content ?? null,
-        bytes: itemSizeBytes(state, itemWithText),
-        newSchema,
-        ...policy,
-      };
-    };
-    return simulate();
+    // The plan sets true or false, or leaves the flag undefined if the stored config already has templates.
+    const hasTemplates = item.hasTemplates !== false;
+    this.consensus.checkPermission(commandByOperation.create.requires, context, { projectId });
+    const content = this.checks.contentText(item.content);
+    const itemWithText = { ...item, content };
+    const resolved = new JsonText(this.secrets.resolve(projectId, content, hasTemplates)?.text ?? content);
+    await withRedactedErrors(content, this.missingSchemas.requireValid(schema, resolved));
+    const { state } = this.consensus;
+    const before = state.of(configs).get(projectId, key);
+    const newSchema = { id: null, name: schema.name, version: 1 };
+    const version = lastVersionOf(state, item) + 1;
+    // The schema has no ID yet. The write gate needs one only to recognize an undo, which this write cannot be.
+    const write = { projectId, key, version, before, after: { schemaId: '', content } };
+    const circumstances = { ...context, atMs: this.consensus.now, isEmergency: bypassesApproval(intent) };
+    // These are the rejections that a confirmation or a change request would solve. Any other is thrown.
+    const rejections = previewPolicy(intent, (attempted) => {
+      const decision = decideWrite(state, { ...write, ...toCommandFields(state, attempted, item) }, circumstances);
+      return decision instanceof Rejected ? decision : undefined;
+    });
+    const bytes = itemSizeBytes(state, itemWithText);
+    return { content, hasTemplates, version, currentContent: before?.content ?? null, bytes, newSchema, ...rejections };
   }
 }
 

@@ -22,7 +22,7 @@ const decompressors: ReadonlyMap<string, () => Transform> = new Map<string, () =
 export class ReceivedFile {
   private constructor(private readonly path: string) {}
 
-  /** Resolves when the upload is complete, and sets the request's fingerprint. */
+  /** Resolves when the upload is complete, and sets the request's fingerprint, the hash that identifies a retry. */
   static async receive(request: ContextRequest, response: Response, directory: string): Promise<ReceivedFile> {
     const chunks = bodyOf(request);
     sendContinue(request, response);
@@ -85,7 +85,7 @@ function toRejection(error: unknown, request: ContextRequest): unknown {
   if (!request.complete && request.destroyed) return new Rejected('request-timeout');
   const isCompressed = request.headers['content-encoding'] !== undefined;
   const { code = '' } = error as NodeJS.ErrnoException;
-  // Disk errors are not the client's fault.
+  // System errors, such as ENOSPC, are not the client's fault.
   if (!isCompressed || /^E[A-Z]+$/.test(code)) return error;
   return new Rejected('malformed-file', { detail: 'The body could not be decompressed. Check its Content-Encoding.' });
 }

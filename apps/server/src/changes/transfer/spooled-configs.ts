@@ -70,6 +70,7 @@ export class SpooledConfigs {
         from = end + 1;
       }
       partialBytes = data.length - from;
+      // Move the unfinished line to the front, and grow the buffer if that line fills it.
       const next = partialBytes === buffer.length ? Buffer.allocUnsafeSlow(2 * partialBytes) : buffer;
       data.copy(next, 0, from);
       buffer = next;

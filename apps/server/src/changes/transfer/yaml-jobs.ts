@@ -7,9 +7,9 @@ import { JobLimitError } from '../../common/threads/worker-pool';
 import { isTooDeepToIndent } from './indentation';
 
 /** A mapping entry with its value as JSON text. */
-export type YamlEntry = readonly [name: string, text: string];
+export type NamedJson = readonly [name: string, text: string];
 
-/** An anchor from an earlier mapping, with its value as JSON text, or null if the value was too large to retain. */
+/** A YAML anchor (`&name`) of an earlier mapping: its value as JSON (null if too large), and that value's depth. */
 export type RetainedAnchor = readonly [name: string, text: string | null, depth: number];
 
 interface ParseRequest {
@@ -21,7 +21,7 @@ interface ParseRequest {
 }
 
 export interface YamlMapping {
-  readonly entries: readonly YamlEntry[];
+  readonly entries: readonly NamedJson[];
   readonly anchors: readonly RetainedAnchor[];
 }
 
@@ -37,7 +37,7 @@ const jobOptions = { cpuLimitMs: 20_000, wallLimitMs: 60_000, alwaysUsesThread: 
 const jobs = defineJobs(__filename, { parse, serialize }, jobOptions);
 
 /** Serializes each entry as a separate mapping that ends with a line break. */
-export const writeYamlEntries = (entries: readonly YamlEntry[], indent = ''): Promise<readonly string[]> =>
+export const writeYamlEntries = (entries: readonly NamedJson[], indent = ''): Promise<readonly string[]> =>
   jobs.serialize({ entries, indent }).catch(rethrowLimitAsTooLarge);
 
 /** Returns the entries and anchors of each mapping, or its parse error. */
@@ -49,7 +49,7 @@ function rethrowLimitAsTooLarge(error: unknown): never {
   reject('payload-too-large', `Processing this YAML takes too long: ${error.message}. Send it as JSON instead.`);
 }
 
-function serialize(request: { readonly entries: readonly YamlEntry[]; readonly indent: string }): readonly string[] {
+function serialize(request: { readonly entries: readonly NamedJson[]; readonly indent: string }): readonly string[] {
   return request.entries.map(([name, text]) => {
     const yaml = yamlText({ [name]: parseStored(text) }, isTooDeepToIndent(text) ? { flowLevel: 1 } : {});
     // Do not indent empty lines.
@@ -71,7 +71,7 @@ function parse(request: ParseRequest): readonly (YamlMapping | MappingError)[] {
       const { value, anchors } = readYaml(text, knownAnchors);
       if (!isJsonObject(value)) return { message: 'Expected a mapping such as name: value', line: 1, column: null };
       for (const [name, anchor] of anchors) knownAnchors.set(name, anchor);
-      const entries = Object.keys(value).map((name): YamlEntry => [name, canonicalText(value[name] ?? null)]);
+      const entries = Object.keys(value).map((name): NamedJson => [name, canonicalText(value[name] ?? null)]);
       return { entries, anchors: [...anchors].map(retain) };
     } catch (error) {
       if (!(error instanceof YamlSyntaxError)) throw error;

@@ -19,7 +19,8 @@ class YamlAnchors {
   add(anchors: readonly RetainedAnchor[]): void {
     for (const anchor of anchors) {
       const [name, text] = anchor;
-      this.#characters += (text?.length ?? 0) - (this.#anchors.get(name)?.[1]?.length ?? 0);
+      const [, replacedText] = this.#anchors.get(name) ?? [];
+      this.#characters += (text?.length ?? 0) - (replacedText?.length ?? 0);
       this.#anchors.set(name, anchor);
     }
   }
@@ -39,24 +40,20 @@ class YamlAnchors {
 
 /** Lines that form a complete YAML mapping: a top-level field, or one entry of a section. */
 interface Mapping {
+  /** `schemas` or `configs`, or null for a top-level field. */
   readonly section: string | null;
   readonly line: number;
   text: string;
 }
 
 const singleLineHint = ' (the file has only one line: curl -d strips line breaks, so use --data-binary)';
-/**
- * The batch size for the worker. The results of larger batches would be promoted to V8's old generation, which is
- * rarely garbage collected.
- */
+/** The batch size for the worker thread. Larger results would reach V8's old generation, which is rarely collected. */
 const batchChars = 64 * 1024;
 
-/**
- * Splits streaming YAML into its parts (see `FilePart`), based on indentation. Rejects with `malformed-file` and the
- * line of the error.
- */
+/** Splits streaming YAML into top-level fields, schemas and configs. Rejects with `malformed-file` and the line. */
 export async function* yamlParts(chunks: AsyncIterable<string>): AsyncGenerator<FilePart, void> {
   const anchors = new YamlAnchors();
+  // `mappingsOf` counts the lines that it has read here, for error messages.
   const file = { lines: 0 };
   let [batch, characters] = [[] as Mapping[], 0];
   async function* parseBatch(): AsyncGenerator<FilePart, void> {
@@ -66,16 +63,14 @@ export async function* yamlParts(chunks: AsyncIterable<string>): AsyncGenerator<
       anchors: anchors.referencedBy(texts),
       maxAnchorChars: anchors.remainingChars,
     });
-    for (const [index, mapping] of parsed.entries()) {
+    for (const [index, result] of parsed.entries()) {
       const { section, line } = batch[index] as Mapping;
-      if ('line' in mapping)
-        rejectYaml(
-          `${mapping.message}${file.lines === 1 ? singleLineHint : ''}`,
-          line + mapping.line - 1,
-          mapping.column,
-        );
-      for (const [name, value] of mapping.entries) yield* partsOf(section, name, value, line);
-      anchors.add(mapping.anchors);
+      if ('message' in result) {
+        const hint = file.lines === 1 ? singleLineHint : '';
+        rejectYaml(`${result.message}${hint}`, line + result.line - 1, result.column);
+      }
+      for (const [name, value] of result.entries) yield* partsOf(section, name, value, line);
+      anchors.add(result.anchors);
     }
     [batch, characters] = [[], 0];
   }
@@ -100,19 +95,17 @@ function* partsOf(section: string | null, name: string, text: string, line: numb
 const multipleDocumentsMessage = 'Only one YAML document is allowed, but another one starts';
 const sectionHeader = /^(["']?)(schemas|configs)\1\s*:\s*(?:#.*)?$/;
 const documentMarker = /^(?:(?:---|\.\.\.)(?:\s+#.*)?|%\w+ .*)$/;
-/**
- * Matches lines that continue the previous entry without further indentation: list items, the value of an explicit key,
- * and closing brackets.
- */
+/** Matches lines that continue an entry at its own indentation: list items, `: value` and closing brackets. */
 const continuationLine = /^(?:[-:](?:\s|$)|[}\]])/;
 /** A Git merge conflict marker at the start of a line. No valid YAML looks like this. */
 const conflictMarker = /^(?:<{7}|={7}|>{7})(?: |$)/;
 
+/** Groups lines by indentation into mappings that can be parsed separately. A section's header line is dropped. */
 async function* mappingsOf(lines: AsyncIterable<string>, file: { lines: number }): AsyncGenerator<Mapping, void> {
   let mapping: Mapping | undefined;
   let section: string | null = null;
   let isDocumentEnded = false;
-  /** The indentation of the top-level fields and of the current section's entries. */
+  /** The indentation of the top-level fields and of the current section's entries. The first of each sets it. */
   let topLevelIndent: number | undefined;
   let entryIndent: number | undefined;
   for await (const text of lines) {
@@ -123,8 +116,10 @@ async function* mappingsOf(lines: AsyncIterable<string>, file: { lines: number }
       rejectYaml('Unresolved merge conflict marker: keep the lines of one side', line);
     const isBlank = trimmed === '' || trimmed.startsWith('#');
     if (!isBlank && indent === 0 && documentMarker.test(trimmed)) {
-      if (topLevelIndent !== undefined && !trimmed.startsWith('...')) rejectYaml(multipleDocumentsMessage, line);
-      isDocumentEnded ||= topLevelIndent !== undefined;
+      // Markers before the content are ignored. After it, only the end marker `...` is allowed.
+      if (topLevelIndent === undefined) continue;
+      if (!trimmed.startsWith('...')) rejectYaml(multipleDocumentsMessage, line);
+      isDocumentEnded = true;
       continue;
     }
     if (!isBlank && isDocumentEnded) rejectYaml(multipleDocumentsMessage, line);

@@ -8,7 +8,7 @@ import type { ChangeInput } from '../changesets/change-input';
 import { lastVersionOf } from '../changesets/changeset.rules';
 
 export interface VersionedConfigState extends ConfigState {
-  /** Counts deletions. 0 if the key never existed. */
+  /** The last version, or 0 if the key never existed. If it is a deletion, `content` and `schemaId` are null. */
   readonly version: number;
 }
 

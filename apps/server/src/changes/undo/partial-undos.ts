@@ -35,14 +35,14 @@ export class PartialUndos {
     const results: DryRunItem[] = [];
     for (const item of items) {
       const id = this.#isUndoWithoutApproval(item) ? await this.#findApprovedChangeset(item, context) : undefined;
-      if (id !== undefined && !warnings.has(id)) warnings.set(id, await this.#findRemainder(id, items, context));
+      if (id !== undefined && !warnings.has(id)) warnings.set(id, await this.#warnIfPartlyUndone(id, items, context));
       const partlyUndoes = id === undefined ? undefined : warnings.get(id);
       results.push(partlyUndoes ? { ...item, partlyUndoes } : item);
     }
     return results;
   }
 
-  /** The dry run has applied the write policy, which lets nothing but an undo into a protected project. */
+  /** A protected project accepts no direct write except an undo, so a valid item that changes a config must be one. */
   #isUndoWithoutApproval({ projectId, errors, version, previousVersion }: DryRunItem): boolean {
     return (
       errors.length === 0 && version !== previousVersion && protectionOf(this.consensus.state, projectId) !== undefined
@@ -51,6 +51,7 @@ export class PartialUndos {
 
   async #findApprovedChangeset(item: DryRunItem, { deadline }: RequestContext): Promise<string | undefined> {
     const { state, appliedIndex } = this.consensus;
+    // `sameSince` is the version that wrote the content, if later ones only rotated secrets.
     const version = state.of(configs).get(item.projectId, item.key)?.sameSince ?? lastVersionOf(state, item);
     const [row] = await this.history.at(appliedIndex, deadline, (transaction) =>
       transaction.query<{ id: string }[]>(approvedChangesetSql, [item.projectId, item.key, version]),
@@ -58,7 +59,7 @@ export class PartialUndos {
     return row?.id;
   }
 
-  async #findRemainder(
+  async #warnIfPartlyUndone(
     changesetId: string,
     written: readonly DryRunItem[],
     context: RequestContext,

@@ -41,6 +41,7 @@ export class ProposedChanges {
     const preview: DryRunItem[] = [];
     let [logBytes, responseBytes] = [0, 0];
     for await (const change of changes) {
+      // `planned` is internal to the server, which rejects submitted items that have it.
       const { planned: _planned, ...item } = change;
       if (context.deadline.isExpired) reject('timeout');
       if (items.length === changesetLimits.items) return { items, preview, hasMore: true };
@@ -54,6 +55,7 @@ export class ProposedChanges {
       items.push(item);
       preview.push(result.item);
     }
+    // Only the last page warns about partly undone changesets, and it considers only its own items.
     return { items, preview: await this.partialUndos.addWarnings(preview, context), hasMore: false };
   }
 }

@@ -30,6 +30,7 @@ const batchLimits = { items: 50, size: 4 * 1024 ** 2 } as const;
 /** A key whose config may have changed since the point in time. */
 interface ChangedKey {
   readonly key: string;
+  /** Undefined if the config did not exist then. */
   readonly past: HistoricalKey | undefined;
 }
 
@@ -52,25 +53,27 @@ export class RestorationsService {
   ): Promise<Proposal & Pick<RestorationDto, 'changedSecrets' | 'skippedKeys'>> {
     const pointInTime = await this.#resolveTarget(projectId, target, context);
     const project = { projectId, pointInTime };
-    const listKeys = () =>
+    const keyBatches = () =>
       keys
         ? [this.#requestedKeys(projectId, pointInTime, [...new Set(keys)])]
         : this.#changedKeys(project, after, context);
     // With a single key there is nothing else to restore, and reading its version gives a more precise error.
-    const skippedKeys = keys?.length === 1 && !skipRemoved ? [] : await this.#findRemoved(project, listKeys(), context);
+    const checksRemoved = skipRemoved || keys?.length !== 1;
+    const skippedKeys = checksRemoved ? await this.#findRemoved(project, keyBatches(), context) : [];
     if (skippedKeys.length > 0 && !skipRemoved)
       throw rejectionWithAdvice(
         'version-gone',
         `Cannot roll back ${listNames(skippedKeys)}: the content from that time was pruned or erased.`,
         'To roll back only the other configs, add "skipRemoved": true (cg: --skip-removed).',
       );
+    // Secrets are not restored, so the response names those that the past contents use and that have changed since.
     const range = { projectId, after: pointInTime.index };
     const changedSecretsIn = await findChangedSecrets(this.consensus, this.history, range, context.deadline);
     const changedSecrets = new Set<string>();
     const onPastContent = (content: string | null): void => {
       for (const name of changedSecretsIn(content)) changedSecrets.add(name);
     };
-    const changes = this.#generateChanges(project, listKeys(), new Set(skippedKeys), onPastContent, context);
+    const changes = this.#generateChanges(project, keyBatches(), new Set(skippedKeys), onPastContent, context);
     const proposal = await this.proposals.propose(changes, context);
     return {
       ...proposal,
@@ -111,12 +114,12 @@ export class RestorationsService {
       const { state } = this.consensus;
       const range = { prefix: '', after };
       const current = listKeysAt(state, { projectId: project.projectId }, range);
-      const keys = take(joinByKey(listKeysAt(state, project, range), current), keysPerBatch);
-      const changed = keys.map(([past, present]) => ({ key: (past ?? present)?.key ?? '', past }));
-      // A past key that refers to the current `config` row has not changed since.
-      yield changed.filter(({ past }) => !past || !('config' in past));
-      if (keys.length < keysPerBatch) return;
-      after = changed.at(-1)?.key;
+      const pairs = take(joinByKey(listKeysAt(state, project, range), current), keysPerBatch);
+      const batch = pairs.map(([past, present]) => ({ key: (past ?? present)?.key ?? '', past }));
+      // `past` has a `config` field only if the config is unchanged since then.
+      yield batch.filter(({ past }) => !past || !('config' in past));
+      if (batch.length < keysPerBatch) return;
+      after = batch.at(-1)?.key;
     }
   }
 
@@ -150,7 +153,7 @@ export class RestorationsService {
       const keys = changedKeys.filter(({ key }) => !skippedKeys.has(key));
       const pastKeys = keys.flatMap(({ past }) => past ?? []);
       const pastConfigsByKey = await this.historicalConfigs.find(project, pastKeys, context);
-      // A config that did not exist then is deleted, and also returns to the base version that its key had.
+      // A config that was promoted into existence since is deleted, and its record of the last promotion is reset too.
       const promotedSince = keys
         .map(({ key }) => key)
         .filter(
@@ -165,10 +168,10 @@ export class RestorationsService {
         );
         for (const { key } of batch) {
           const past = pastConfigsByKey.get(key);
-          const content = past && contents(key, past.version)?.content;
-          onPastContent(content ?? null);
+          const content = contents(key, past?.version ?? null)?.content ?? null;
+          onPastContent(content);
           const { schemaId = null, baseVersion = baseVersions.get(key) ?? null } = past ?? {};
-          const restored = { content: content ?? null, schemaId, baseVersion };
+          const restored = { content, schemaId, baseVersion };
           const current = currentStateOf(this.consensus.state, { projectId, key });
           if (!isSameState(current, restored)) yield changeToState({ projectId, key }, current, restored);
         }

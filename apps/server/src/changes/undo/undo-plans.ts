@@ -1,3 +1,8 @@
+// Terms used in this file:
+// - A temporary change "owns" the values that it will restore when it expires, until a write "releases" them.
+// - A "takeover" records that a later write overwrote an owned value.
+// - The "base version" of an environment's config is the version of the base project that was last promoted to it.
+// - An item's `planned` fields are instructions for the write gate. Clients cannot set them.
 import type { BaseContents, ConfigState, LeftAlone } from '@config-guardian/values';
 import { Injectable } from '@nestjs/common';
 import { isDeepStrictEqual } from 'node:util';
@@ -33,7 +38,6 @@ import { projectsVisibleTo } from '../changesets/visible-projects';
 import { requireNotRemoved } from '../../content/configs/removed-versions.rules';
 import { isSameConfig } from '../../common/config-name';
 
-/** A past change with its revisions. */
 export interface PastChange extends Omit<UndoneChange, 'isComplete'> {
   readonly items: readonly ItemWithRevisions[];
   /** Whether it also affects a deleted project. It stays in effect there, and the project may be restored. */
@@ -50,7 +54,7 @@ export interface UndoPlan {
 }
 
 export interface RevertPlan extends Pick<UndoPlan, 'undo' | 'items'> {
-  /** The temporary configs that the change deleted and whose temporary changes have ended. They stay deleted. */
+  /** The configs that the change deleted and that stay deleted, because they would have expired by now. */
   readonly skipped: readonly ChangeInput[];
 }
 
@@ -80,8 +84,8 @@ type TimedContext = Pick<RequestContext, 'deadline'>;
 
 /**
  * Plans the changeset items that reverse a change. An undo keeps values that were written later, a revert fails if
- * there are any, and an expiry restores the values of a temporary change. This class loads the history, and the pure
- * functions `planUndo` and `planExpiry` compute the contents.
+ * there are any, and an expiry restores the values of a temporary change. This class loads the history, and
+ * `contentJobs` computes the contents.
  */
 @Injectable()
 export class UndoPlans {
@@ -100,8 +104,8 @@ export class UndoPlans {
       transaction.query<ChangeRow[]>(changeByIndexSql, [reference]),
     );
     if (row && row.changesetId !== null) return this.#loadChangeset(row.changesetId, context);
-    const { projectId = null, key = '', version = null } = row ?? {};
-    if (projectId === null || version === null) return reject('changeset-not-found', changeNotFoundMessage);
+    if (!row || row.projectId === null || row.version === null) reject('changeset-not-found', changeNotFoundMessage);
+    const { projectId, key, version } = row;
     const isVisible = projectsVisibleTo(state, context)?.has(projectId) ?? true;
     if (!isVisible || !state.of(projects).get(projectId)) reject('changeset-not-found', changeNotFoundMessage);
     return { index: reference, changesetId: null, items: [await this.#loadItem({ projectId, key }, version, context)] };
@@ -112,7 +116,7 @@ export class UndoPlans {
    * is given and does not list that config. The undo then skips it, and is incomplete.
    */
   async plan(
-    { items: changed, hasDeletedProject, ...change }: PastChange,
+    { items: pastItems, hasDeletedProject, ...change }: PastChange,
     context: TimedContext,
     requiredConfigs?: readonly ConfigName[],
   ): Promise<UndoPlan> {
@@ -120,9 +124,9 @@ export class UndoPlans {
     const items: ChangeInput[] = [];
     const leftAlone: (ConfigName & LeftAlone)[] = [];
     const newOverrides: ConfigName[] = [];
-    let isPartial = hasDeletedProject;
+    let skipsConfigs = hasDeletedProject;
     const slicer = new TimeSlicer();
-    for (const item of changed) {
+    for (const item of pastItems) {
       if (item.version === item.previousVersion) continue;
       const config = { projectId: item.projectId, key: item.key };
       try {
@@ -133,13 +137,13 @@ export class UndoPlans {
       } catch (error) {
         if (!(error instanceof Rejected) || error.code !== 'version-gone') throw error;
         const isRequired = !requiredConfigs || requiredConfigs.some((other) => isSameConfig(other, item));
-        const spansProjects = changed.some(({ projectId }) => projectId !== item.projectId);
+        const spansProjects = pastItems.some(({ projectId }) => projectId !== item.projectId);
         if (isRequired) throw spansProjects ? this.#addProjectName(error, item) : error;
-        isPartial = true;
+        skipsConfigs = true;
       }
       await slicer.next();
     }
-    return { undo: { ...change, isComplete: leftAlone.length === 0 && !isPartial }, items, leftAlone, newOverrides };
+    return { undo: { ...change, isComplete: leftAlone.length === 0 && !skipsConfigs }, items, leftAlone, newOverrides };
   }
 
   /** Environments share their keys, so a key and a version do not tell which of them blocks the undo. */
@@ -151,13 +155,13 @@ export class UndoPlans {
     });
   }
 
-  /** Plans an undo with one item for each item of the change. An item conflicts if its config has changed since. */
-  async planRevert({ items: changed, ...change }: PastChange, context: TimedContext): Promise<RevertPlan> {
+  /** Plans each item against the state right after the change, so that it conflicts if its config has changed since. */
+  async planRevert({ items: pastItems, ...change }: PastChange, context: TimedContext): Promise<RevertPlan> {
     const takeovers = await this.#loadTakeovers(change.index, context);
     const items: ChangeInput[] = [];
     const skipped: ChangeInput[] = [];
     const slicer = new TimeSlicer();
-    for (const item of changed) {
+    for (const item of pastItems) {
       const { version } = item;
       const { change: revert } = await this.#planItem(change, item, { ...stateAfter(item), version }, takeovers);
       const staysDeleted = item.operation === 'delete' && revert.operation === 'delete';
@@ -195,8 +199,8 @@ export class UndoPlans {
   }
 
   /**
-   * Plans the expiry of the values that a temporary change owns in one config. With `only`, it restores just the values
-   * at these positions, and the change keeps the others.
+   * Plans the expiry of the values that a temporary change owns in one config. `only` selects some of the
+   * `valueCount` owned values by index. Such a partial expiry releases nothing, so it has no `planned` fields.
    */
   async planExpiry(
     owned: TemporaryValuesEntity,
@@ -245,20 +249,19 @@ export class UndoPlans {
       ...((releasesValues || ownsConfig) && { releases: changesetId }),
       ...(restores.length > 0 && { restores }),
     };
-    const changesExpiries = target.content !== null && (releasesValues || restores.length > 0);
-    const changesContent = target.content !== null && target.content !== current.content;
+    const change = { ...changeToState(item, current, target), planned };
+    const changesState = !isSameState(current, target);
+    if (target.content === null) return { change, hasEffect: changesState, leftAlone, createsOverrides: false };
+    // Even with the same content, the write is needed if it changes which values will expire.
+    const hasEffect = changesState || releasesValues || restores.length > 0;
     const keepsNewerBase = target.baseVersion !== null && target.baseVersion !== before.baseVersion;
-    return {
-      change: { ...changeToState(item, current, target), planned },
-      hasEffect: !isSameState(current, target) || changesExpiries,
-      leftAlone,
-      createsOverrides: undoesPromotion && keepsNewerBase && changesContent,
-    };
+    const createsOverrides = undoesPromotion && keepsNewerBase && target.content !== current.content;
+    return { change, hasEffect, leftAlone, createsOverrides };
   }
 
   /**
-   * A takeover records that the change overwrote a temporary value. If that temporary change is still `running`, the
-   * undo restores the value with its expiry. If it is `overdue`, the undo restores the original value instead.
+   * Groups takeovers by the temporary change that lost the value. If it is still `running`, the undo returns
+   * the value to it (`restores`). If it is `overdue`, the undo writes the value that the expiry would have written.
    */
   #groupTakeovers(takeovers: readonly TakeoverEntity[]) {
     const { state, now } = this.consensus;
@@ -317,13 +320,14 @@ export class UndoPlans {
 
   async #loadChangeset(id: string, context: RequestContext): Promise<PastChange> {
     const { state } = this.consensus;
-    const { index, items, isPartial } = await this.changesets.find(id, context);
+    // `find` hides the items of projects that the caller cannot see. That is acceptable only for deleted projects.
+    const { index, items, isPartial: hidesItems } = await this.changesets.find(id, context);
     const exists = ({ projectId }: ConfigName): boolean => state.of(projects).get(projectId) !== undefined;
     const existing = items.filter(exists);
-    const allItems = isPartial ? (await this.changesets.findUnfiltered(id, context.deadline)).items : items;
+    const allItems = hidesItems ? (await this.changesets.findUnfiltered(id, context.deadline)).items : items;
     if (allItems.filter(exists).length > existing.length)
       reject('forbidden', 'This change also affects projects that you do not have access to.');
-    return { index, changesetId: id, items: existing, hasDeletedProject: isPartial || existing.length < items.length };
+    return { index, changesetId: id, items: existing, hasDeletedProject: hidesItems || existing.length < items.length };
   }
 
   async #loadItem(

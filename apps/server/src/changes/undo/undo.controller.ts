@@ -54,12 +54,13 @@ export class UndoController {
     const { after }: ProposeUndoDto = dto;
     const change = await this.plans.load(index, context);
     const { items, leftAlone, newOverrides } = await this.plans.plan(change, context);
-    const last = items.findIndex(({ projectId, key }) => `${projectId}/${key}` === after);
-    if (after !== undefined && last === -1)
+    const previousPageEnd = items.findIndex(({ projectId, key }) => `${projectId}/${key}` === after);
+    if (after !== undefined && previousPageEnd === -1)
       reject('version-conflict', 'The config named by `after` is not part of the undo now. Preview the undo again.');
+    // Older nodes do not support `reverts`, which marks the submitted items as an undo.
     const reverts = this.consensus.state.clusterVersion >= valueChanges.since ? index : null;
     return {
-      ...(await this.proposals.propose(items.slice(last + 1), context)),
+      ...(await this.proposals.propose(items.slice(previousPageEnd + 1), context)),
       reverts,
       leftAlone,
       ...(newOverrides.length > 0 && { newOverrides }),

@@ -8,10 +8,7 @@ import { configs } from '../../content/configs/tables/configs.table';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { UndoDto } from './undo.dto';
 
-/**
- * Describes how the caller can undo these items, or returns null if the caller lacks the required roles. `now` is the
- * current time of the replicated log.
- */
+/** Describes how the caller can undo these items at the log's time `now`. Returns null without the required roles. */
 export function describeUndo(
   state: StateView,
   caller: Caller,
@@ -28,7 +25,7 @@ export function describeUndo(
     const [version, before] = [lastVersionOf(state, { projectId, key }) + 1, state.of(configs).get(projectId, key)];
     const write = { projectId, key, version, before, isExactUndo: true };
     const decision = decideWrite(state, write, { ...caller, atMs: Date.parse(now), isUndo: true });
-    // The undo window covers only the last change, so it does not apply if any config has changed since.
+    // The decision `undo` waives approval, but only for the last change, so no config may have changed since.
     return decision instanceof Rejected || (decision === 'undo' && !isExact);
   });
   return { isExact, needsApproval };

@@ -15,22 +15,17 @@ import type { TemporaryContent } from '../../../content/configs/permanent-conten
 export interface MergeRequest {
   /** The common ancestor. An override is a value in which `current` differs from it. */
   readonly base: string | null;
-  /**
-   * The base project's new content. If undefined, nothing is merged and only the overrides of `current` relative to
-   * `base` are listed.
-   */
+  /** The base project's new content. Omit it to list the overrides without merging. */
   readonly parent?: string | null;
+  /** The environment's content. */
   readonly current: string | null;
-  /** The config to be written, if it has temporary values. Its permanent values decide what is an override. */
+  /** The stored config, if some of its values will expire. The values after the expiry decide what is an override. */
   readonly stored?: TemporaryContent;
-  /** Merges the edits of a text by lines. A promotion does not, because it keeps an overridden text whole. */
+  /** Merges multiline strings line by line, as Git does. By default, an overridden string is kept whole. */
   readonly byLines?: boolean;
   /** If set, the result is `base` with the overrides of `current` at or below these pointers. */
   readonly take?: readonly string[];
-  /**
-   * The size limit of each override list, excluding values. Defaults to 64 KiB, for callers that do not return the
-   * lists.
-   */
+  /** The size limit of each override list, excluding values. */
   readonly maxBytes?: number;
 }
 
@@ -39,10 +34,7 @@ export interface OverrideText {
   readonly pointer: string;
   readonly value?: string;
   readonly parentValue?: string;
-  /**
-   * Set to the number of overrides if they exceed `maxBytes` and were collapsed into this one entry for the whole
-   * content.
-   */
+  /** If the list exceeds `maxBytes`, one entry for the whole content replaces it. This is the original count. */
   readonly combines?: number;
 }
 
@@ -59,55 +51,54 @@ const overheadBytes = 50;
 
 /** Copies selected overrides into `base` (with `take`), merges (with `parent`), or else only lists the overrides. */
 export function mergeTexts(request: MergeRequest): MergedTexts {
-  const { base, parent, current, stored, take, byLines, maxBytes = 64 * 1024 } = request;
-  const limitOverrides = (overrides: readonly Override[], parentValue: string | null): readonly OverrideText[] =>
-    serializeIfFits(overrides, maxBytes) ?? [
-      {
-        pointer: '',
-        ...(current !== null && { value: current }),
-        ...(parentValue !== null && { parentValue }),
-        combines: overrides.length,
-      },
-    ];
-  if (take) {
-    const baseValue = parseContent(base);
-    const taken = overridesIn(baseValue, parseContent(current)).filter(({ pointer }) =>
-      take.some((path) => isAtOrBelow(pointer, path)),
-    );
-    const keptOverrides = limitOverrides(taken, base);
-    const patch = taken.map(({ pointer: path, value }): PatchStep =>
-      value === undefined ? { op: 'remove', path } : { op: 'add', path, value },
-    );
-    return { content: jsonText(applyPatch(baseValue ?? null, patch).document), keptOverrides, removedOverrides: [] };
-  }
-  if (parent === undefined)
-    return {
-      content: current,
-      keptOverrides: limitOverrides(overridesIn(parseContent(base), parseContent(current)), base),
-      removedOverrides: [],
-    };
+  const { base, parent, current, take } = request;
+  if (take) return copyOverridesToBase(request, take);
+  if (parent !== undefined) return mergeWithParent(request, parent);
+  const overrides = overridesIn(parseContent(base), parseContent(current));
+  return { content: current, keptOverrides: serializeOrCollapse(overrides, base, request), removedOverrides: [] };
+}
+
+function copyOverridesToBase(request: MergeRequest, paths: readonly string[]): MergedTexts {
+  const baseValue = parseContent(request.base);
+  const overrides = overridesIn(baseValue, parseContent(request.current));
+  const selected = overrides.filter(({ pointer }) => paths.some((path) => isAtOrBelow(pointer, path)));
+  const keptOverrides = serializeOrCollapse(selected, request.base, request);
+  const patch = selected.map(({ pointer: path, value }): PatchStep =>
+    value === undefined ? { op: 'remove', path } : { op: 'add', path, value },
+  );
+  return { content: jsonText(applyPatch(baseValue ?? null, patch).document), keptOverrides, removedOverrides: [] };
+}
+
+function mergeWithParent(request: MergeRequest, parent: string | null): MergedTexts {
+  const { base, current, stored, byLines } = request;
   const [baseValue, parentValue, value] = [base, parent, current].map(parseContent);
-  const text = byLines ? mergeTextContents(baseValue, value, parentValue) : undefined;
-  if (text?.conflicts.length === 0) return { content: jsonText(text.content), keptOverrides: [], removedOverrides: [] };
+  const lineMerge = byLines ? mergeTextContents(baseValue, value, parentValue) : undefined;
+  if (lineMerge?.conflicts.length === 0)
+    return { content: jsonText(lineMerge.content), keptOverrides: [], removedOverrides: [] };
+  // If lines conflict, this merge reports the whole string as an override.
   const permanent = stored ? parseContent(permanentContentOf(stored)) : value;
   const { content, kept, ended } = mergeDocuments(baseValue, parentValue, value, permanent);
   return {
     content: content === undefined ? null : jsonText(content),
-    keptOverrides: limitOverrides(kept, parent),
-    removedOverrides: limitOverrides(ended, parent),
+    keptOverrides: serializeOrCollapse(kept, parent, request),
+    removedOverrides: serializeOrCollapse(ended, parent, request),
   };
 }
 
 /**
- * Returns undefined if the list is too large. Every pointer repeats the names of all its ancestors, so the list can be
- * thousands of times larger than the contents. Values are not counted, because together they are no larger than the
- * contents.
+ * Collapses a list that is too large into one entry. Only pointers count toward the size: each repeats the names of its
+ * ancestors, so together they can be thousands of times larger than the contents, which the values cannot.
  */
-function serializeIfFits(overrides: readonly Override[], maxBytes: number): readonly OverrideText[] | undefined {
+function serializeOrCollapse(
+  overrides: readonly Override[],
+  parentValue: string | null,
+  { current, maxBytes = 64 * 1024 }: MergeRequest,
+): readonly OverrideText[] {
+  const wholeContents = { ...(current !== null && { value: current }), ...(parentValue !== null && { parentValue }) };
   let bytes = 0;
   for (const { pointer } of overrides) {
     bytes += overheadBytes + Buffer.byteLength(JSON.stringify(pointer));
-    if (bytes > maxBytes) return undefined;
+    if (bytes > maxBytes) return [{ pointer: '', ...wholeContents, combines: overrides.length }];
   }
   return overrides.map(toText);
 }

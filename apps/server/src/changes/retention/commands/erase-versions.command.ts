@@ -22,7 +22,7 @@ import { toRanges } from '../version-ranges';
 
 export interface EraseVersions extends CheckedRemoval {
   readonly versions: readonly number[];
-  /** The dependencies on these versions that the proposer found. With any, the erasure is audited as rejected. */
+  /** The uses of these versions that the proposing node found. `apply` rejects them, so that the attempt is audited. */
   readonly dependencies: readonly Dependency[];
 }
 
@@ -55,14 +55,14 @@ export const eraseVersions = defineCommand<EraseVersions, null>({
     const { projectId, key, versions } = payload;
     requireVersions(state, payload, versions);
     requireUnused(versions, [...payload.dependencies, ...dependenciesInState(state, payload, at)]);
-    // This code makes the proposer repeat its checks and try again.
+    // No schema is involved: `schema-changed` is the code that makes the proposing node check again and retry.
     if (isCheckOutdated(state, payload)) reject('schema-changed');
     removeContents(state, payload, toRanges(versions), 'erased', index);
-    // A hash could confirm a guess of the erased value. `removeContents` clears only those of closed change requests.
+    // A change request's hash could confirm a guess of the erased value. `removeContents` covers only closed ones.
     for (const request of activeRequestsOf(state, projectId))
       if (payload.itemIndexes.includes(request.contentIndex) && state.of(changeRequests).get(request.id))
         state.of(changeRequests).put({ ...request, hash: redactedHash, modIndex: index });
-    // The row outlives its undo window, and holds an unsalted hash of the replaced content.
+    // The row that allows an undo without approval also has a hash of the old content, and outlives its use.
     const undoable = state.of(undoableChanges).find('config', projectId, key);
     if (undoable && !undoWindowOf(state, payload, at)) state.of(undoableChanges).delete(undoable.until, projectId, key);
     state.emit(versionsErased({ projectId, key, versions }));

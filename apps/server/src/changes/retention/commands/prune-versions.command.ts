@@ -14,10 +14,11 @@ export interface PruneVersions extends CheckedRemoval {
   readonly range: VersionRange;
 }
 
-/** Returns the newest version that is not among the last `versions`. A final deletion does not count as one of them. */
-export function lastPrunableVersion(state: StateView, config: ConfigName, versions: number): number {
+/** Returns the newest version that is not among the last `keptCount`. A final deletion does not count. */
+export function lastPrunableVersion(state: StateView, config: ConfigName, keptCount: number): number {
   const current = state.of(configs).get(config.projectId, config.key);
-  return (current?.version ?? lastVersionOf(state, config) - 1) - versions;
+  const lastWithContent = current ? current.version : lastVersionOf(state, config) - 1;
+  return lastWithContent - keptCount;
 }
 
 /**
