@@ -30,14 +30,14 @@ import { SeriesCommands } from './series-commands';
 export interface SeriesInput extends ChangeIntent, Pick<ChangesetInput, 'title' | 'reads'> {
   /** Any number of items, at most one per config. Iterated twice; both passes must yield the same items. */
   readonly items: ChangeInputs;
-  /** The leading items, if some of them create the base versions of others. They must fit in one changeset. */
+  /**
+   * Repeats the leading items if they depend on each other: one writes a new version in the base project, and another
+   * bases an environment's config on that version. Validation needs to see both, and they must fit in one changeset.
+   */
   readonly linkedItems?: readonly ChangeInput[];
   /** Returns the JSON Pointer of an item in the request body. Defaults to `/items/N`. */
   readonly pointerOf?: (item: ChangeInput, position: number) => string;
-  /**
-   * Replaces the default validation for an item that depends on something that `prepare` has not created yet. Returns
-   * undefined for all other items.
-   */
+  /** Validates an item that needs something from `prepare`, such as a new schema. Returns undefined for other items. */
   readonly simulate?: (item: ChangeInput) => Promise<SimulatedItem> | undefined;
   /** Called after all items pass validation and before the first one is written. */
   readonly prepare?: () => Promise<void>;
@@ -67,27 +67,29 @@ export class ChangesetSeries {
   }
 
   /**
-   * Writes all changesets. If one fails, the error lists the IDs of those already written, and a retry resumes with the
-   * remaining items.
+   * Writes all changesets. If one fails, the error lists the IDs of those already written. On a retry, the caller
+   * computes `items` from the new state, so only the unwritten ones arrive here. The result covers all attempts.
    */
   async write(input: SeriesInput, context: RequestContext): Promise<readonly ChangesetResponse[]> {
     this.consensus.requireSupported(applyChangeset);
     const commands = new SeriesCommands(this.consensus, context);
-    const responses = [...(await this.#loadResponses(commands.writtenIds, context))];
+    const responses = await this.#loadResponses(commands.writtenIds, context);
     if (commands.isFinished) return responses;
     const lengths = batchLengths(await this.#validateAll(input, context, { isChangeRequest: false }));
     await input.prepare?.();
     let [batchCount, offset] = [0, 0];
     for await (const items of inBatches(input.items, lengths)) {
       batchCount += 1;
-      const identity = commands.next(batchCount === lengths.length);
+      const commandIdentity = commands.nextIdentity({ isLast: batchCount === lengths.length });
       try {
         // Unflushed changes are held in memory, so wait for the database to catch up.
         if (batchCount > 1) await this.consensus.waitForFlush(this.#newDeadline());
+        // From here on, an aborted request must report that it may have written something.
         context.deadline.markProposed();
-        responses.push(await this.#writeOne({ ...input, items }, { ...this.#withFreshDeadline(context), ...identity }));
+        const batchContext = { ...this.#withFreshDeadline(context), ...commandIdentity };
+        responses.push(await this.#writeBatch(input, items, batchContext));
       } catch (error) {
-        throw toSeriesError(error, responses, toSeriesPointer(input, items, offset));
+        throw toSeriesError(error, responses, (itemError) => withSeriesPointer(itemError, input, items, offset));
       }
       offset += items.length;
     }
@@ -109,8 +111,8 @@ export class ChangesetSeries {
     for await (const [item, pointer] of withPointers(input)) {
       const simulation = this.#simulate(input, item, context);
       const result = await this.writer.dryRunOne(item, pointer, budget, this.#withFreshDeadline(context), simulation);
-      const hasNoChanges = result.item.changes.text === '[]';
-      results.push(hasNoChanges || budget.trySpend(result.item.changes) ? result.item : withoutValues(result.item));
+      const diffFits = result.item.changes.text === '[]' || budget.trySpend(result.item.changes);
+      results.push(diffFits ? result.item : withoutValues(result.item));
       sizes.push(result.bytes);
     }
     const { title, note } = input;
@@ -125,10 +127,7 @@ export class ChangesetSeries {
     });
   }
 
-  /**
-   * Validates the changes and splits them into batches that each fit in one change request. Items that need approval
-   * are not errors here.
-   */
+  /** Validates the changes and splits them into batches that each fit in one change request. */
   async *toBatches(input: SeriesInput, context: RequestContext): AsyncGenerator<readonly ChangeInput[], void> {
     const lengths = batchLengths(await this.#validateAll(input, context, { isChangeRequest: true }));
     yield* inBatches(input.items, lengths);
@@ -143,17 +142,18 @@ export class ChangesetSeries {
     const sizes: number[] = [];
     const errors = new ErrorList();
     let firstRejection: Rejected | undefined;
-    const projectIds = new Set<string>();
+    const isEmergencyWrite = bypassesApproval(input) && !isChangeRequest;
+    const seenProjectIds = new Set<string>();
     for await (const [item, pointer] of withPointers(input)) {
-      // Checked up front, so that the limit never interrupts a series halfway.
-      if (bypassesApproval(input) && !isChangeRequest && !projectIds.has(item.projectId))
+      // A user may have only so many unreviewed emergency changes. Check now, so that a series never stops halfway.
+      if (isEmergencyWrite && !seenProjectIds.has(item.projectId))
         enforceEmergencyLimit(this.consensus.state, context, item.projectId);
-      projectIds.add(item.projectId);
+      seenProjectIds.add(item.projectId);
       try {
-        const simulation = await this.#simulate(input, item, context);
-        if (simulation.sizeRejection) throw simulation.sizeRejection;
-        if (simulation.rejection && !isChangeRequest) throw simulation.rejection;
-        sizes.push(simulation.bytes);
+        const { bytes, sizeRejection, rejection: changeRequestRequired } = await this.#simulate(input, item, context);
+        if (sizeRejection) throw sizeRejection;
+        if (changeRequestRequired && !isChangeRequest) throw changeRequestRequired;
+        sizes.push(bytes);
       } catch (error) {
         const rejection = asItemRejection(error);
         firstRejection ??= rejection;
@@ -166,26 +166,24 @@ export class ChangesetSeries {
   }
 
   #simulate(input: SeriesInput, item: ChangeInput, context: RequestContext): Promise<SimulatedItem> {
-    return (
-      input.simulate?.(item) ?? this.writer.simulate(item, this.#withFreshDeadline(context), input, input.linkedItems)
-    );
+    const customSimulation = input.simulate?.(item);
+    return customSimulation ?? this.writer.simulate(item, this.#withFreshDeadline(context), input, input.linkedItems);
   }
 
-  async #writeOne(
-    input: SeriesInput & { readonly items: readonly ChangeInput[] },
+  async #writeBatch(
+    input: SeriesInput,
+    items: readonly ChangeInput[],
     context: RequestContext,
   ): Promise<ChangesetResponse> {
-    const { title, reads, items } = input;
-    const { result, repeated } = await this.writer.write(
-      { title, ...intentOf(input), ...(reads && { reads }), items },
-      context,
-    );
+    const changeset = { title: input.title, ...intentOf(input), reads: input.reads, items };
+    const { result, repeated } = await this.writer.write(changeset, context);
+    // This command ID was unused when the attempt began, so `repeated` means that a concurrent attempt used it.
     const response = repeated ? undefined : toChangesetResponse(this.consensus.state, input, result, context);
     const detail = 'The same request is already in progress. Retry it to get the result.';
     return response ?? reject('outcome-unknown', { detail, retryAfterSeconds: 1 });
   }
 
-  async #loadResponses(ids: readonly string[], context: RequestContext): Promise<readonly ChangesetResponse[]> {
+  async #loadResponses(ids: readonly string[], context: RequestContext): Promise<ChangesetResponse[]> {
     const responses: ChangesetResponse[] = [];
     for (const id of ids) responses.push(await this.history.findOutcome(id, this.#withFreshDeadline(context)));
     return responses;
@@ -203,30 +201,31 @@ export class ChangesetSeries {
 
 const defaultPointer = (_item: ChangeInput, position: number): string => `/items/${position}`;
 
-/** Pairs each item with its JSON Pointer. */
-async function* withPointers({
-  items,
-  pointerOf = defaultPointer,
-}: SeriesInput): AsyncGenerator<readonly [ChangeInput, string], void> {
+async function* withPointers(input: SeriesInput): AsyncGenerator<readonly [ChangeInput, string], void> {
+  const { items, pointerOf = defaultPointer } = input;
   let position = 0;
   for await (const item of withEventLoopBreaks(items)) yield [item, pointerOf(item, position++)];
 }
 
 const changeKindByOperation = { create: 'added', update: 'changed', rollback: 'changed', delete: 'removed' } as const;
 
+/** Replaces the diff with one entry for the whole config, marked as truncated (`isCut`). */
 const withoutValues = (item: DryRunItem): DryRunItem => ({
   ...item,
   changes: new JsonText(JSON.stringify([{ pointer: '', kind: changeKindByOperation[item.operation], isCut: true }])),
 });
 
-/** Rewrites error pointers from positions in one changeset to positions in the whole series. */
-const toSeriesPointer =
-  ({ pointerOf = defaultPointer }: SeriesInput, items: readonly ChangeInput[], offset: number) =>
-  ({ pointer, ...error }: InputError): InputError => {
-    const [, position, rest = ''] = /^\/items\/(\d+)(.*)$/s.exec(pointer ?? '') ?? [];
-    const item = items[Number(position)];
-    return item ? { pointer: `${pointerOf(item, offset + Number(position))}${rest}`, ...error } : error;
-  };
+/** Rewrites an error's `/items/N/...` pointer from its batch to the whole request. Drops any other pointer. */
+function withSeriesPointer(
+  { pointer = '', ...error }: InputError,
+  { pointerOf = defaultPointer }: SeriesInput,
+  batch: readonly ChangeInput[],
+  offset: number,
+): InputError {
+  const [, position, rest] = /^\/items\/(\d+)(.*)$/s.exec(pointer) ?? [];
+  const item = batch[Number(position)];
+  return item ? { pointer: `${pointerOf(item, offset + Number(position))}${rest}`, ...error } : error;
+}
 
 function toSeriesError(
   error: unknown,
@@ -235,11 +234,10 @@ function toSeriesError(
 ): unknown {
   if (!(error instanceof Rejected)) return error;
   const errors = error.detail.errors?.map(mapError);
-  const errorDetail = { ...error.detail, ...(errors && { errors }) };
-  if (written.length === 0) return new Rejected(error.code, errorDetail);
+  const problem = { ...error.detail, ...(errors && { errors }) };
+  if (written.length === 0) return new Rejected(error.code, problem);
   const progressHint = `Changesets applied before the failure: ${written.length}. Retry the request to resume.`;
-  const detail = [errorDetail.detail ?? describeErrors(errors), progressHint]
-    .filter((part) => part !== undefined)
-    .join(' ');
-  return new Rejected(error.code, { ...errorDetail, detail, changesets: written.map(({ id }) => id) });
+  const cause = problem.detail ?? describeErrors(errors);
+  const detail = cause === undefined ? progressHint : `${cause} ${progressHint}`;
+  return new Rejected(error.code, { ...problem, detail, changesets: written.map(({ id }) => id) });
 }

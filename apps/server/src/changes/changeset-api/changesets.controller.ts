@@ -22,6 +22,7 @@ import { ChangesetsService } from './changesets.service';
 import type { DryRunResponse } from './changesets.service';
 import { applyChangeset } from '../changesets/commands/apply-changeset.command';
 
+/** A dry run creates nothing, so it has no Location header. */
 const locationOf = (changeset: ChangesetResponse | DryRunResponse): string | null =>
   'id' in changeset ? `/v1/changesets/${changeset.id}` : null;
 

@@ -20,6 +20,7 @@ import { UndoPlans } from '../undo/undo-plans';
 
 /** The result of a dry run. It has no ID or index because nothing was written. */
 export type DryRunResponse = Omit<ChangesetResponse<DryRunItem>, 'id' | 'index'> & { readonly valid: boolean };
+type WriteResponse = ChangesetResponse | DryRunResponse;
 
 const maxTitleLength = 200;
 const nothingToRevertMessage =
@@ -46,43 +47,38 @@ export class ChangesetsService {
     return this.history.get(id, context);
   }
 
-  async create(dto: CreateChangesetDto, context: RequestContext): Promise<ChangesetResponse | DryRunResponse> {
+  async create(dto: CreateChangesetDto, context: RequestContext): Promise<WriteResponse> {
     this.consensus.requireSupported(applyChangeset);
     const items = await parseChangeInputs(dto.items);
-    // A retry must not be verified again, because the first attempt has changed the plan.
-    const isUndo = dto.reverts !== undefined && !this.consensus.findRepeated(context);
-    const changes = isUndo ? await this.undoPlans.verify(dto.reverts, items, context) : { items };
+    // Items that claim to undo a change must match the server's plan. A retry is exempt: its undo is already applied.
+    const mustVerifyUndo = dto.reverts !== undefined && !this.consensus.findRepeated(context);
+    const changes = mustVerifyUndo ? await this.undoPlans.verify(dto.reverts, items, context) : { items };
     return this.applyOrDryRun({ title: dto.title, ...intentOf(dto), ...changes }, dto, context);
   }
 
   /** Applies the inverse of a changeset, provided that none of its configs has changed since. */
-  async revert(
-    id: string,
-    dto: RevertChangesetDto,
-    context: RequestContext,
-  ): Promise<ChangesetResponse | DryRunResponse> {
+  async revert(id: string, dto: RevertChangesetDto, context: RequestContext): Promise<WriteResponse> {
     this.consensus.requireSupported(applyChangeset);
     const repeated = this.consensus.findRepeated<{ readonly id: string }>(context);
     if (repeated) return this.history.findOutcome(repeated.result.id, context);
     const changeset = await this.history.find(id, context);
-    const { title, items, isPartial } = changeset;
-    if (isPartial) reject('forbidden', 'This changeset also affects projects that you do not have access to.');
+    const { title, items, isPartial: hasHiddenItems } = changeset;
+    if (hasHiddenItems) reject('forbidden', 'This changeset also affects projects that you do not have access to.');
     const metadata = { title: shorten(`Revert: ${title}`, maxTitleLength), ...intentOf(dto) };
     const plan = await this.undoPlans.planRevert({ index: changeset.index, changesetId: id, items }, context);
-    const isEmpty = plan.items.length === 0;
-    if (isEmpty && !dto.dryRun) reject('version-conflict', nothingToRevertMessage);
-    // A dry run reports errors per item. The skipped items fail it, because their configs do not exist.
-    const input = { ...metadata, items: isEmpty ? plan.skipped : plan.items, undo: plan.undo };
-    const explain = (errors: readonly InputError[]) => explainAlreadyReverted(errors, changeset.revertedBy, plan.items);
+    if (plan.items.length === 0) {
+      if (!dto.dryRun) reject('version-conflict', nothingToRevertMessage);
+      // A dry run reports errors per item, so run the deletions that the plan skipped. They fail: the configs are gone.
+      const response = await this.applyOrDryRun({ ...metadata, items: plan.skipped, undo: plan.undo }, dto, context);
+      return mapDryRunErrors(response, (error) => ({ ...error, message: nothingToRevertMessage }));
+    }
+    const input = { ...metadata, items: plan.items, undo: plan.undo };
+    const explain = (error: InputError) => explainAlreadyReverted(error, changeset.revertedBy, plan.items);
     try {
-      const response = await this.applyOrDryRun(input, dto, context);
-      if (!('valid' in response)) return response;
-      const errorsOf = ({ errors }: DryRunItem) =>
-        isEmpty ? errors.map((error) => ({ ...error, message: nothingToRevertMessage })) : explain(errors);
-      return { ...response, items: response.items.map((item) => ({ ...item, errors: errorsOf(item) })) };
+      return mapDryRunErrors(await this.applyOrDryRun(input, dto, context), explain);
     } catch (error) {
       if (!(error instanceof Rejected) || !error.detail.errors) throw error;
-      throw new Rejected(error.code, { ...error.detail, errors: explain(error.detail.errors) });
+      throw new Rejected(error.code, { ...error.detail, errors: error.detail.errors.map(explain) });
     }
   }
 
@@ -90,33 +86,41 @@ export class ChangesetsService {
     input: ChangesetInput,
     { dryRun = false }: { readonly dryRun?: boolean },
     context: RequestContext,
-  ): Promise<ChangesetResponse | DryRunResponse> {
+  ): Promise<WriteResponse> {
     const { title, note } = input;
     const metadata = { title, note, revertedBy: null, createdBy: context.actorId };
     enforceIntentLimits(this.consensus, input, projectsOf(input.items), context);
     if (dryRun) {
       const results = await this.writer.dryRun(input, context);
+      // Except in an emergency, warn about items that would undo only part of an approved changeset.
       const items = bypassesApproval(input) ? results : await this.partialUndos.addWarnings(results, context);
       const valid = items.every(({ errors }) => errors.length === 0);
       const createdAt = new Date(this.consensus.now).toISOString();
       return withAuthor(this.consensus.state, context, { valid, ...metadata, createdAt, items });
     }
     const { result, repeated } = await this.writer.write(input, context);
+    // The stored result of a retried request has no items, so its response comes from the history.
     const written = repeated ? undefined : toChangesetResponse(this.consensus.state, input, result, context);
     return written ?? this.history.findOutcome(result.id, context);
   }
 }
 
-/** Rewords version conflicts that were caused by an earlier revert, so that they name that revert. */
+function mapDryRunErrors(response: WriteResponse, map: (error: InputError) => InputError): WriteResponse {
+  const isDryRun = 'valid' in response;
+  if (!isDryRun) return response;
+  return { ...response, items: response.items.map((item) => ({ ...item, errors: item.errors.map(map) })) };
+}
+
+/** Rewords a version conflict that was caused by an earlier revert, so that it names that revert. */
 function explainAlreadyReverted(
-  errors: readonly InputError[],
-  revertedBy: string | null,
+  error: InputError,
+  revertId: string | null,
   items: ChangesetInput['items'],
-): readonly InputError[] {
-  if (revertedBy === null) return errors;
-  const message = `The changeset was reverted already, by ${revertedBy}.`;
-  return errors.map((error) => {
-    const item = items[Number(error.pointer?.split('/')[2])];
-    return item && error.currentVersion === (item.expectedVersion ?? 0) + 1 ? { ...error, message } : error;
-  });
+): InputError {
+  const position = Number(error.pointer?.split('/')[2]); // The pointer starts with /items/N.
+  const item = items[position];
+  if (revertId === null || !item) return error;
+  // The earlier revert added exactly one version. A larger gap means that other writes also conflict.
+  const isOneVersionAhead = error.currentVersion === (item.expectedVersion ?? 0) + 1;
+  return isOneVersionAhead ? { ...error, message: `The changeset was reverted already, by ${revertId}.` } : error;
 }

@@ -20,10 +20,11 @@ export class SeriesCommands {
     let isFinished = false;
     // Without an Idempotency-Key the request ID is unique, so there are no earlier attempts.
     while (request.idempotencyKey !== null && !isFinished) {
-      const finalCommand = consensus.findStoredOutcome(this.#identity(true));
-      const stored = finalCommand ?? consensus.findStoredOutcome(this.#identity(false));
+      const finalCommand = consensus.findStoredOutcome(this.#identity({ isLast: true }));
+      const stored = finalCommand ?? consensus.findStoredOutcome(this.#identity({ isLast: false }));
       if (!stored) break;
       this.#commandCount += 1;
+      // A rejected command wrote nothing, but its ID is used up.
       if (stored.outcome.status === 'rejected') continue;
       written.push((stored.outcome.result as { readonly id: string }).id);
       isFinished = finalCommand !== undefined;
@@ -32,16 +33,17 @@ export class SeriesCommands {
     this.isFinished = isFinished;
   }
 
-  next(isLast: boolean): RequestIdentity {
-    const identity = this.#identity(isLast);
+  nextIdentity({ isLast }: { readonly isLast: boolean }): RequestIdentity {
+    const identity = this.#identity({ isLast });
     this.#commandCount += 1;
     return identity;
   }
 
   /** The last command gets a distinct ID, which marks the series as complete. */
-  #identity(isLast: boolean): RequestIdentity {
+  #identity({ isLast }: { readonly isLast: boolean }): RequestIdentity {
     const { commandId: requestCommandId, idempotencyKey, fingerprint, plainHash, matchesStored } = this.#request;
     const commandId = hash('sha256', JSON.stringify([requestCommandId, this.#commandCount, isLast]), 'base64url');
+    // The other fields detect an Idempotency-Key that is reused for a different request.
     if (idempotencyKey === null) return { commandId, fingerprint: commandId };
     return { commandId, fingerprint, ...(matchesStored && { plainHash, matchesStored }) };
   }

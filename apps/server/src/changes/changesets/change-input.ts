@@ -15,7 +15,7 @@ import type { PatchInput } from './patches/patch-content';
 /** Content from the database or a file stays canonical JSON text and is parsed only during validation. */
 export type ContentInput = JsonValue | JsonText;
 
-/** Only the undo planner sets these fields. Requests that contain them are rejected. */
+/** Set only by the server, when it computes ("plans") the items of an undo. Requests that contain them are rejected. */
 export interface PlannedFields {
   readonly planned?: Pick<WriteOptions, 'isExactUndo' | 'releases' | 'restores'> & {
     /** The version that the undone change created. Only previews use it. */
@@ -41,14 +41,14 @@ export type ChangeInput = ConfigName &
         readonly schemaId?: string;
         readonly content: ContentInput;
         readonly expectedVersion: number;
-        /** The base project's ID. `parseChangeInputs` replaces it with a `baseVersion`, or drops it. */
+        /** In an environment, the ID of its base project. See `resolveFollows`. */
         readonly follows?: string;
       }
     | {
         readonly operation: 'patch';
         readonly patch: ContentInput;
         readonly expectedVersion?: number;
-        /** Set by the server for the items of a change request. */
+        /** In a change request, checks that the patched values are still those that the reviewers saw. */
         readonly guards?: PatchInput['guards'];
       }
     | { readonly operation: 'rollback'; readonly targetVersion: number; readonly expectedVersion: number }
@@ -86,7 +86,7 @@ const pipe = new StrictValidationPipe();
 
 /** Parses the items of a request. Rejects with all errors, including duplicate configs. */
 export async function parseChangeInputs(items: readonly unknown[]): Promise<readonly ChangeInput[]> {
-  enforceChangesetLimits(items.length, 0);
+  enforceChangesetLimits(items.length);
   const errors: InputError[] = [];
   const positionByConfig = new Map<string, number>();
   const slicer = new TimeSlicer();
@@ -103,15 +103,15 @@ export async function parseChangeInputs(items: readonly unknown[]): Promise<read
     }
     await slicer.next();
   }
-  const isVersionMissing = errors.every(
+  const lacksOnlyVersions = errors.every(
     ({ pointer, keyword }) => keyword === 'required' && pointer?.endsWith('/expectedVersion'),
   );
-  if (errors.length > 0) reject(isVersionMissing ? 'version-required' : 'validation-failed', { errors });
+  if (errors.length > 0) reject(lacksOnlyVersions ? 'version-required' : 'validation-failed', { errors });
   const inputs = items as readonly ChangeInput[];
   return inputs.map((item) => resolveFollows(item, inputs));
 }
 
-/** Bases an environment's item on the version that the changeset creates in the base project, if it creates one. */
+/** If the changeset also updates this key in the base project, that new version becomes the item's `baseVersion`. */
 function resolveFollows(input: ChangeInput, items: readonly ChangeInput[]): ChangeInput {
   if (input.operation !== 'update' || input.follows === undefined) return input;
   const { follows, ...item } = input;
@@ -121,24 +121,18 @@ function resolveFollows(input: ChangeInput, items: readonly ChangeInput[]): Chan
 
 function validateItem(item: unknown): readonly InputError[] {
   try {
-    const { operation, ...fields } = pipe.transform(item, {
-      type: 'body',
-      metatype: ChangesetItemRequestDto,
-    }) as ChangesetItemRequestDto;
+    const dto = pipe.transform(item, { type: 'body', metatype: ChangesetItemRequestDto });
+    const { operation, ...fields } = dto as ChangesetItemRequestDto;
     const { required, optional } = fieldsByOperation[operation];
+    // Null counts as absent, except for `content`, where it is a valid JSON value.
     const isPresent = (name: ItemField): boolean =>
       fields[name] !== undefined && (name === 'content' || fields[name] !== null);
+    const missing = required.filter((name) => !isPresent(name));
+    const unexpected = allFields.filter((name) => isPresent(name) && ![...required, ...optional].includes(name));
+    const errorAt = (name: ItemField, keyword: string, message: string) => ({ pointer: `/${name}`, keyword, message });
     return [
-      ...required
-        .filter((name) => !isPresent(name))
-        .map((name) => ({ pointer: `/${name}`, keyword: 'required', message: `is required to ${operation} a config` })),
-      ...allFields
-        .filter((name) => isPresent(name) && !required.includes(name) && !optional.includes(name))
-        .map((name) => ({
-          pointer: `/${name}`,
-          keyword: 'unknown',
-          message: `is not allowed for the ${operation} operation`,
-        })),
+      ...missing.map((name) => errorAt(name, 'required', `is required to ${operation} a config`)),
+      ...unexpected.map((name) => errorAt(name, 'unknown', `is not allowed for the ${operation} operation`)),
     ];
   } catch (error) {
     if (error instanceof Rejected && error.detail.errors) return error.detail.errors;

@@ -1,4 +1,3 @@
-import type { EntityManager } from 'typeorm';
 import { In } from 'typeorm';
 import type { IndexBounds } from '../../storage/consensus/record-lists';
 import type { HashedHistory } from '../../storage/consensus/hashes/hashed-history';
@@ -8,32 +7,18 @@ import { hashProjectIds, hashChangeset, projectsOf } from './changeset.rules';
 import { extractSummaryHash } from '../../common/problems/released-messages';
 import { applyChangeset } from './commands/apply-changeset.command';
 import { RejectedChangesetEntity } from './tables/rejected-changeset.entity';
-import { projectsVisibleTo } from './visible-projects';
+import { isVisible, projectsVisibleTo } from './visible-projects';
 
 /** Changesets hashed per batch, so that other requests are not blocked. */
 const batchSize = 20;
 
+/** `index` is the log index. `refused_changesets` has one row for each project of a rejected changeset. */
 const indexesSql = `SELECT index FROM changesets WHERE index > $1 AND index < $2
   UNION SELECT index FROM changeset_items WHERE index > $1 AND index < $2
   UNION SELECT index FROM refused_changesets WHERE index > $1 AND index < $2 ORDER BY index`;
 
 const projectsByIndexSql = `SELECT DISTINCT index, project_id AS "projectId" FROM changeset_items WHERE index = ANY ($1)
   UNION SELECT index, project_id FROM refused_changesets WHERE index = ANY ($1) ORDER BY index, "projectId"`;
-
-async function addHashes(
-  transaction: EntityManager,
-  indexes: readonly number[],
-  hashes: Map<number, string>,
-): Promise<void> {
-  const where = { index: In(indexes) };
-  const changesets = await transaction.findBy(ChangesetEntity, where);
-  const items = await transaction.find(ChangesetItemEntity, { where, order: { place: 'ASC' } });
-  const rejected = await transaction.findBy(RejectedChangesetEntity, where);
-  for (const index of indexes) {
-    const hasIndex = (row: { readonly index: number }): boolean => row.index === index;
-    hashes.set(index, hashOf(changesets.find(hasIndex), items.filter(hasIndex), rejected.filter(hasIndex)));
-  }
-}
 
 /** Inconsistent rows yield a description instead of a hash, so that the verification fails. */
 function hashOf(
@@ -47,6 +32,7 @@ function hashOf(
 
 /** Links changesets to the audit log. One audit record holds the hash of all items, across projects. */
 export const changesetAuditHashes: HashedHistory = {
+  // Every changeset's record must have a hash. 'none' matches no rows, so a missing hash fails the verification.
   embeddedHashOf: ({ command, summary }) =>
     command.startsWith(`${applyChangeset.type}@`) ? (extractSummaryHash(summary) ?? 'none') : undefined,
 
@@ -54,8 +40,17 @@ export const changesetAuditHashes: HashedHistory = {
     const rows = await transaction.query<{ index: string }[]>(indexesSql, [after, below]);
     const indexes = rows.map(({ index }) => Number(index));
     const hashes = new Map<number, string>();
-    for (let offset = 0; offset < indexes.length; offset += batchSize)
-      await addHashes(transaction, indexes.slice(offset, offset + batchSize), hashes);
+    for (let offset = 0; offset < indexes.length; offset += batchSize) {
+      const batch = indexes.slice(offset, offset + batchSize);
+      const where = { index: In(batch) };
+      const changesets = await transaction.findBy(ChangesetEntity, where);
+      const items = await transaction.find(ChangesetItemEntity, { where, order: { place: 'ASC' } });
+      const rejected = await transaction.findBy(RejectedChangesetEntity, where);
+      for (const index of batch) {
+        const hasIndex = (row: { readonly index: number }): boolean => row.index === index;
+        hashes.set(index, hashOf(changesets.find(hasIndex), items.filter(hasIndex), rejected.filter(hasIndex)));
+      }
+    }
     return hashes;
   },
 
@@ -64,11 +59,12 @@ export const changesetAuditHashes: HashedHistory = {
     const projectsByIndex = new Map<number, readonly string[]>();
     const rows = await transaction.query<{ index: string; projectId: string }[]>(projectsByIndexSql, [indexes]);
     for (const { index, projectId } of rows)
-      if (visibleProjects?.has(projectId) ?? true)
+      if (isVisible(visibleProjects, projectId))
         projectsByIndex.set(Number(index), [...(projectsByIndex.get(Number(index)) ?? []), projectId]);
     return projectsByIndex;
   },
 
+  /** Selects the log indexes of the changesets that belong in a project's audit log. */
   recordListsFor(state, { projectId, actorId }) {
     const visibleProjects = projectsVisibleTo(state, { actorId });
     return [
@@ -80,7 +76,7 @@ export const changesetAuditHashes: HashedHistory = {
         column: 'index',
         where: (bind) => {
           const inProject = `project_id = ${bind(projectId)}`;
-          if (!visibleProjects) return inProject;
+          if (visibleProjects === null) return inProject; // The caller sees all projects.
           return `${inProject} AND NOT EXISTS (SELECT FROM refused_changesets other
             WHERE other.index = rejected.index AND other.project_id <> ALL (${bind([...visibleProjects])}))`;
         },

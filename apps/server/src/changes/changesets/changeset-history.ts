@@ -29,13 +29,14 @@ import { ChangesetEntity } from './tables/changeset.entity';
 import { projectsOf } from './changeset.rules';
 import type { ListChangesetsQuery } from './changesets.dto';
 import { loadUndoStatus } from './undo-status';
-import { projectsVisibleTo } from './visible-projects';
+import { isVisible, projectsVisibleTo } from './visible-projects';
 import type { VisibleProjects } from './visible-projects';
 import { removalMarkOf } from '../../content/configs/removed-versions.rules';
 import type { Removable } from '../../content/configs/removed-versions.rules';
 
 type StoredChangeset<Item = AppliedItem> = Omit<ChangesetEntity, 'reverts' | 'undoesIndex' | 'completesUndo'> & {
   readonly items: readonly Item[];
+  /** The ID of the changeset that reverted this one. */
   readonly revertedBy: string | null;
 };
 
@@ -57,7 +58,7 @@ export function withAuthor<Changeset extends AuthoredChangeset>(
   return { ...changeset, createdByName };
 }
 
-/** Builds the response for a newly applied changeset. Returns undefined if the result contains only the ID. */
+/** Builds the response for a newly applied changeset. Returns undefined for a retry, whose result has no items. */
 export function toChangesetResponse(
   state: StateView,
   { title, note }: Pick<ChangesetEntity, 'title' | 'note'>,
@@ -69,18 +70,17 @@ export function toChangesetResponse(
   return withAuthor(state, context, { id, index, title, note, revertedBy: null, createdBy, createdAt, items });
 }
 
-/** An item with its diff. */
 interface ItemWithDiff extends AppliedItem, Removable, PlainDataMark {
   readonly previousSchema: NamedSchemaDto | null;
   readonly schema: NamedSchemaDto | null;
   readonly changes: JsonText;
 }
 
-/** An item with the revisions before and after it. */
+/** A revision is one stored version of a config. `before` is null if the item created the config. */
 export interface ItemWithRevisions extends AppliedItem {
   readonly before: ConfigRevisionEntity | null;
   readonly after: ConfigRevisionEntity | null;
-  /** In an environment, the base version that the key had before this item, even if the key was deleted. */
+  /** In an environment, the version in the base project that the key (even if deleted) was based on before. */
   readonly baseBefore: number | null;
 }
 
@@ -89,7 +89,9 @@ export interface ChangesetWithRevisions extends StoredChangeset<ItemWithRevision
   readonly isPartial: boolean;
 }
 
-/** Finds the newest changesets in the given projects, with one index scan per project. */
+const allProjects = null satisfies VisibleProjects;
+
+/** Finds the newest $3 changesets below log index $2 in the projects $1, with one scan per project. */
 const newestByProjectSql = `SELECT DISTINCT newest.index FROM unnest($1::text[]) AS project(id), LATERAL (
     SELECT index FROM changeset_items WHERE project_id = project.id AND index < $2 GROUP BY index ORDER BY index DESC LIMIT $3
   ) AS newest ORDER BY newest.index DESC LIMIT $3`;
@@ -97,7 +99,7 @@ const newestOverallSql = 'SELECT index FROM changesets WHERE index < $1 ORDER BY
 
 /**
  * Selects the items as raw rows. A page can have over ten thousand items, and building entities for them would block
- * the event loop.
+ * the event loop. `place` is an item's position in its changeset. $2 lists the visible projects, or is NULL for all.
  */
 const itemsSql = `SELECT index, place, project_id AS "projectId", key, operation, version, previous_version AS "previousVersion"
   FROM changeset_items WHERE index = ANY ($1) AND ($2::text[] IS NULL OR project_id = ANY ($2))`;
@@ -112,9 +114,7 @@ export class ChangesetHistory {
     @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
-  /**
-   * Lists changesets, newest first. Changesets applied after the first page was fetched do not appear on later pages.
-   */
+  /** Lists changesets, newest first. Those applied after the first page was fetched do not appear on later pages. */
   async list(query: ListChangesetsQuery, context: RequestContext): Promise<Page<ChangesetResponse>> {
     const { limit, cursor, projectId } = query;
     const visibleProjects = projectsVisibleTo(this.consensus.state, context);
@@ -123,19 +123,15 @@ export class ChangesetHistory {
     const { appliedIndex } = this.consensus;
     const beforeIndex = Math.min(cursor === undefined ? Infinity : parseCursorIndex(cursor), appliedIndex + 1);
     const changesets = await this.history.at(beforeIndex - 1, context.deadline, async (transaction) => {
-      const rows = await (projectIds === null
+      const rows = await (projectIds === allProjects
         ? transaction.query<{ index: string }[]>(newestOverallSql, [beforeIndex, limit + 1])
         : transaction.query<{ index: string }[]>(newestByProjectSql, [[...projectIds], beforeIndex, limit + 1]));
       const indexes = rows.map(({ index }) => Number(index));
       return withUndoStatus(transaction, await loadChangesets(transaction, indexes, visibleProjects));
     });
     const limits = { limit, maxBytes: this.settings.maxResponseBytes };
-    return toPage(
-      changesets,
-      limits,
-      (changeset) => withAuthor(this.consensus.state, context, changeset),
-      ({ index }) => [index],
-    );
+    const toResponse = (changeset: StoredChangeset) => withAuthor(this.consensus.state, context, changeset);
+    return toPage(changesets, limits, toResponse, ({ index }) => [index]);
   }
 
   /** Returns a changeset with the diff of each item. */
@@ -144,15 +140,16 @@ export class ChangesetHistory {
     const items: ItemWithDiff[] = [];
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     for (const { before, after, baseBefore: _baseBefore, ...item } of changeset.items) {
-      const mark = removalMarkOf(after, before);
-      const changes = mark.contentRemoved
+      // A content that was pruned or erased from the history cannot be diffed.
+      const removal = removalMarkOf(after, before);
+      const changes = removal.contentRemoved
         ? new JsonText('[]')
         : await diffContents(before?.content ?? null, after?.content ?? null, budget.remaining);
       budget.spend(changes);
       const { state } = this.consensus;
       const previousSchema = before && namedSchema(state, before);
       const schema = after && after.operation !== 'delete' ? namedSchema(state, after) : null;
-      items.push({ ...item, previousSchema, schema, changes, ...mark, ...plainDataMarkOf(after, before) });
+      items.push({ ...item, previousSchema, schema, changes, ...removal, ...plainDataMarkOf(after, before) });
       // Small contents are diffed on the main thread, so yield to other requests between items.
       await setImmediate();
     }
@@ -163,8 +160,12 @@ export class ChangesetHistory {
   }
 
   /** Reports the changeset as not found if the caller cannot see any of its projects. */
-  find(id: string, context: RequestContext): Promise<ChangesetWithRevisions> {
-    return this.#find(id, projectsVisibleTo(this.consensus.state, context), context);
+  async find(id: string, context: RequestContext): Promise<ChangesetWithRevisions> {
+    const visibleProjects = projectsVisibleTo(this.consensus.state, context);
+    const changeset = await this.findUnfiltered(id, context.deadline);
+    const items = changeset.items.filter(({ projectId }) => isVisible(visibleProjects, projectId));
+    if (items.length === 0) reject('changeset-not-found');
+    return { ...changeset, items, isPartial: items.length < changeset.items.length };
   }
 
   /**
@@ -172,33 +173,24 @@ export class ChangesetHistory {
    * check, because the caller may have lost access since the first attempt.
    */
   async findOutcome(id: string, context: RequestContext): Promise<ChangesetResponse> {
-    const { isPartial: _isPartial, items, ...changeset } = await this.#find(id, null, context);
+    const { isPartial: _isPartial, items, ...changeset } = await this.findUnfiltered(id, context.deadline);
     return withAuthor(this.consensus.state, context, {
       ...changeset,
       items: items.map(({ before: _before, after: _after, baseBefore: _baseBefore, ...item }) => item),
     });
   }
 
-  /** Skips the access check, so the result must never be returned to a user. */
-  findUnfiltered(id: string, deadline: Deadline): Promise<ChangesetWithRevisions> {
-    return this.#find(id, null, { deadline });
-  }
-
-  async #find(
-    id: string,
-    visibleProjects: VisibleProjects,
-    { deadline }: Pick<RequestContext, 'deadline'>,
-  ): Promise<ChangesetWithRevisions> {
-    const storedChangeset = await this.history.at(this.consensus.appliedIndex, deadline, async (transaction) => {
+  /** Returns the items of all projects, without any access check. */
+  async findUnfiltered(id: string, deadline: Deadline): Promise<ChangesetWithRevisions> {
+    const stored = await this.history.at(this.consensus.appliedIndex, deadline, async (transaction) => {
       const row = await transaction.findOneBy(ChangesetEntity, { id });
       if (!row) return undefined;
-      const [changeset] = await loadChangesets(transaction, [row.index], null);
+      const [changeset] = await loadChangesets(transaction, [row.index], allProjects);
       const revisions = await loadRevisions(transaction, row.index);
-      return changeset && { ...changeset, items: changeset.items.map(withRevisions(revisions)) };
+      return changeset && { ...changeset, items: changeset.items.map((item) => withRevisions(item, revisions)) };
     });
-    const items = storedChangeset?.items.filter(({ projectId }) => visibleProjects?.has(projectId) ?? true) ?? [];
-    if (!storedChangeset || items.length === 0) return reject('changeset-not-found');
-    return { ...storedChangeset, items, isPartial: items.length < storedChangeset.items.length };
+    if (!stored || stored.items.length === 0) return reject('changeset-not-found');
+    return { ...stored, isPartial: false };
   }
 }
 
@@ -256,15 +248,10 @@ async function loadRevisions(transaction: EntityManager, index: number): Promise
   return new Map(rows.map((row) => [revisionKey(row.projectId, row.key, row.version), row]));
 }
 
-const withRevisions =
-  (revisions: Revisions) =>
-  (item: AppliedItem): ItemWithRevisions => ({
-    ...item,
-    before: revisions.get(revisionKey(item.projectId, item.key, item.previousVersion)) ?? null,
-    after: revisions.get(revisionKey(item.projectId, item.key, item.version)) ?? null,
-    baseBefore: revisions.get(revisionKey(item.projectId, item.key, versionBefore(item)))?.baseVersion ?? null,
-  });
-
-/** Unlike `previousVersion`, this counts a deletion as a version. A no-op item does not create a version. */
-const versionBefore = ({ version, previousVersion }: AppliedItem): number =>
-  previousVersion === version ? version : version - 1;
+function withRevisions(item: AppliedItem, revisions: Revisions): ItemWithRevisions {
+  const revisionAt = (version: number | null) => revisions.get(revisionKey(item.projectId, item.key, version)) ?? null;
+  const isNoOp = item.previousVersion === item.version;
+  // `previousVersion` is null for a recreated config, but the revision of its deletion still has a base version.
+  const baseBefore = revisionAt(isNoOp ? item.version : item.version - 1)?.baseVersion ?? null;
+  return { ...item, before: revisionAt(item.previousVersion), after: revisionAt(item.version), baseBefore };
+}

@@ -5,7 +5,7 @@ import type { ChangesetItem } from './changeset.rules';
 export interface ApplyChangeset extends ChangeIntent {
   readonly changesetId: string;
   readonly title: string;
-  /** The ID of the changeset that this one reverts. */
+  /** The ID of the changeset that this one reverts completely. */
   readonly reverts: string | null;
   /** The IDs of other projects that the items were derived from. The caller needs the `viewer` role in each. */
   readonly reads?: readonly string[];
@@ -16,7 +16,7 @@ export interface ApplyChangeset extends ChangeIntent {
    * `due` that the scheduler did.
    */
   readonly request?: 'now' | 'due';
-  /** Set if the items come from the undo planner. */
+  /** The change that the items undo. Unlike `reverts`, it also covers partial undos and single-config changes. */
   readonly undo?: UndoneChange;
 }
 

@@ -16,10 +16,9 @@ const itemOverheadBytes = 1_500;
 export function itemSizeBytes(state: StateView, item: ConfigName & { readonly content?: string }): number {
   const current = state.of(configs).get(item.projectId, item.key)?.content;
   const { content, ...metadata } = item;
-  const itemBytes =
-    Buffer.byteLength(JSON.stringify(metadata)) +
-    (content === undefined ? 0 : contentKeyBytes + jsonStringBytes(content));
-  return Math.max(itemBytes, current === undefined ? 0 : jsonStringBytes(current) + itemOverheadBytes);
+  const contentBytes = content === undefined ? 0 : contentKeyBytes + jsonStringBytes(content);
+  const undoBytes = current === undefined ? 0 : jsonStringBytes(current) + itemOverheadBytes;
+  return Math.max(Buffer.byteLength(JSON.stringify(metadata)) + contentBytes, undoBytes);
 }
 
 const contentKeyBytes = Buffer.byteLength(',"content":');
@@ -37,8 +36,8 @@ function jsonStringBytes(text: string): number {
   return bytes;
 }
 
-/** Rejects a changeset if it, or its undo, does not fit in one log entry. */
-export function enforceChangesetLimits(items: number, bytes: number): void {
+/** Rejects a changeset if it, or its undo, does not fit in one log entry. Omit `bytes` to check only the item count. */
+export function enforceChangesetLimits(items: number, bytes = 0): void {
   if (items <= changesetLimits.items && bytes <= changesetLimits.bytes) return;
   const sizeText = bytes > 0 ? ` and ${bytes} bytes (including the data needed to undo it)` : '';
   const limitText = `A changeset is limited to ${changesetLimits.items} items and ${changesetLimits.bytes} bytes`;

@@ -12,7 +12,6 @@ import { limitErrors } from '../../common/problems/input-errors';
 import { Rejected, reject } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
-import type { SerializedContent } from '../../content/configs/change-validator';
 import { configs } from '../../content/configs/tables/configs.table';
 import { plainDataMarkOf } from '../../content/configs/plain-data-mark';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -29,9 +28,9 @@ import {
   commandByOperation,
   lastVersionOf,
   qualifiedKeyOf,
-  requirePinnedBaseVersion,
+  requireBaseItemWrites,
 } from './changeset.rules';
-import type { ChangesetItem, PinnedItem } from './changeset.rules';
+import type { ChangesetItem, SiblingItem } from './changeset.rules';
 import { applyChangeset, applyChangesetV2 } from './commands/apply-changeset.command';
 import { contentJobs } from './content-jobs';
 import { targetSchema } from './dry-run-item';
@@ -42,7 +41,7 @@ import { baseVersionField, ItemValidator } from './item-validator';
 import { mapItems, asItemRejection } from './map-items';
 import { PatchQueue } from './patches/patch-queue';
 import { PendingChanges } from './warnings/pending-changes';
-import { hasFlatNames } from './warnings/spring-warnings';
+import { mayHaveDuplicateProperties } from './warnings/spring-warnings';
 
 export interface ChangesetInput extends ChangeIntent {
   readonly title: string;
@@ -52,16 +51,23 @@ export interface ChangesetInput extends ChangeIntent {
   readonly items: readonly ChangeInput[];
   /** The change that the items undo, as verified by `UndoPlans`. */
   readonly undo?: UndoneChange | undefined;
-  /** The change request that this changeset publishes. `verify` runs after each validation of the items, and may reject. */
-  readonly request?: { readonly id: string; readonly isDue: boolean; readonly verify: () => Promise<void> };
+  /** The change request that this changeset publishes. */
+  readonly request?: {
+    readonly id: string;
+    /** True if the scheduler publishes it, and false if a user does. */
+    readonly isDue: boolean;
+    /** Runs after each validation of the items, and may reject. */
+    readonly verify: () => Promise<void>;
+  };
 }
 
-/** A schema can change between validation and the dry run, in which case the item is retried. */
+/** Limits how often `simulate` starts over because the schema or the patched config changed during validation. */
 const maxAttempts = 20;
 
 /**
  * Validates changes to multiple configs and writes them as one log entry. Used by every feature that changes more than
  * one config. Rejects with a single problem that lists all errors, each with a pointer such as `/items/3/content/port`.
+ * A dry run has two steps per item: `simulate` computes the new content, and `dryRunOne` adds the diff and warnings.
  */
 @Injectable()
 export class ChangesetWriter {
@@ -79,30 +85,32 @@ export class ChangesetWriter {
     const prepare = await this.preparePayload(input, context);
     const patchedConfigs = input.items.filter(({ operation }) => operation === 'patch').map(qualifiedKeyOf);
     if (patchedConfigs.length === 0) return validateAndPropose(this.consensus, applyChangeset, prepare, context);
+    // A patch is computed from the current content, so it is rejected if another write gets in first. It then retries
+    // until the request times out, and "claims" the config, which makes newer patches wait for it.
     const prepareInTurn = () => this.patches.waitForEarlierClaims(context.commandId, patchedConfigs).then(prepare);
-    // A patch that loses the race against a write through another node is retried until the request times out.
     return this.patches.inTurn(patchedConfigs, () =>
       validateAndPropose(this.consensus, applyChangeset, prepareInTurn, context, { maxAttempts: Infinity }),
     );
   }
 
-  /** Like `prepare`, but the function returns the whole payload of the command. */
+  /** Returns a function that validates the items and builds the command's payload. It is called for each attempt. */
   async preparePayload(input: ChangesetInput, context: RequestContext): Promise<() => Promise<ApplyChangeset>> {
-    const { items, request, undo, title, note, reads } = input;
+    const { items, request: changeRequest, undo, title, note, reads } = input;
     const validateItems = await this.prepare(items, context);
     const metadata = {
-      changesetId: request?.id ?? randomUUID(),
+      changesetId: changeRequest?.id ?? randomUUID(),
       title,
       note,
+      // A partial undo does not mark the earlier changeset as reverted.
       reverts: undo?.isComplete ? undo.changesetId : null,
       ...(reads && { reads }),
       ...(undo && { undo }),
       ...toChangesetFields(this.consensus.state, input, items),
-      ...(request && { request: request.isDue ? ('due' as const) : ('now' as const) }),
+      ...(changeRequest && { request: changeRequest.isDue ? ('due' as const) : ('now' as const) }),
     };
     return async () => {
       const validated = await validateItems();
-      await request?.verify();
+      await changeRequest?.verify();
       return { ...metadata, items: validated };
     };
   }
@@ -113,13 +121,22 @@ export class ChangesetWriter {
     context: RequestContext,
   ): Promise<() => Promise<readonly ChangesetItem[]>> {
     this.consensus.requireSupported(applyChangeset);
-    enforceChangesetLimits(items.length, 0);
+    enforceChangesetLimits(items.length);
     // Serialize once, even if validation is repeated.
     const contents = await mapItems(items, context, (item) => this.validator.serializeContent(item));
     return async () => {
-      this.#requireRoles(items, context);
+      tryEach(items, (item) => this.#requireRole(item, context));
       tryEach(items, (item) => this.validator.requireExpectedVersion(item));
-      return this.#validateAll(items, contents, context);
+      let bytes = 0;
+      const validated = await mapItems(items, context, async (item, position) => {
+        const result = await this.validator.validate(item, contents[position], context, items);
+        bytes += itemSizeBytes(this.consensus.state, result);
+        return result;
+      });
+      enforceChangesetLimits(items.length, bytes);
+      // An environment's item may refer to the version that another item is about to create in the base project.
+      tryEach(validated, (item) => requireBaseItemWrites(this.consensus.state, item, validated));
+      return validated;
     };
   }
 
@@ -130,8 +147,8 @@ export class ChangesetWriter {
   ): Promise<readonly DryRunItem[]> {
     const { items } = input;
     this.consensus.requireSupported(applyChangeset);
-    enforceChangesetLimits(items.length, 0);
-    this.#requireRoles(items, context);
+    enforceChangesetLimits(items.length);
+    tryEach(items, (item) => this.#requireRole(item, context));
     const results: DryRunItem[] = [];
     let bytes = 0;
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
@@ -148,75 +165,55 @@ export class ChangesetWriter {
     return results;
   }
 
-  #requireRoles(items: readonly ChangeInput[], context: RequestContext): void {
-    tryEach(items, (item) =>
-      this.consensus.checkPermission(commandByOperation[storedOperationOf(item)].requires, context, {
-        projectId: item.projectId,
-      }),
-    );
-  }
-
-  async #validateAll(
-    items: readonly ChangeInput[],
-    contents: readonly (SerializedContent | undefined)[],
-    context: RequestContext,
-  ): Promise<readonly ChangesetItem[]> {
-    let bytes = 0;
-    const validated = await mapItems(items, context, async (item, position) => {
-      const result = await this.validator.validate(item, contents[position], context, items);
-      bytes += itemSizeBytes(this.consensus.state, result);
-      return result;
-    });
-    enforceChangesetLimits(items.length, bytes);
-    tryEach(validated, (item) => requirePinnedBaseVersion(this.consensus.state, item, validated));
-    return validated;
+  #requireRole(item: ChangeInput, context: RequestContext): void {
+    const { requires } = commandByOperation[storedOperationOf(item)];
+    this.consensus.checkPermission(requires, context, { projectId: item.projectId });
   }
 
   /**
    * Simulates the item against the current state. Rejects with its errors, or with `schema-changed` if its schema keeps
-   * changing. `items` are those of the same changeset, one of which may create the item's base version.
+   * changing. `siblings` are all items of its changeset: an environment's item may depend on the base project's.
    */
   async simulate(
     item: ChangeInput,
     context: RequestContext,
     intent: IntentInput = {},
-    items: readonly PinnedItem[] = [],
+    siblings: readonly SiblingItem[] = [],
   ): Promise<SimulatedItem> {
     const { projectId, key } = item;
     const operation = storedOperationOf(item);
     // Check the role first. Validation sees resolved secrets, so its errors would let a viewer guess their values.
-    this.consensus.checkPermission(commandByOperation[operation].requires, context, { projectId });
+    this.#requireRole(item, context);
     for (let attemptCount = 1; ; attemptCount++) {
       const { state } = this.consensus;
       const current = state.of(configs).get(projectId, key);
       try {
         this.validator.requireExpectedVersion(item);
-        const validated = await this.validator.validate(item, this.validator.serializeContent(item), context, items);
-        // This code triggers a retry, which a patch also needs if the config changed during validation.
+        const validated = await this.validator.validate(item, this.validator.serializeContent(item), context, siblings);
+        // `schema-changed` means "validate again", which a patch also needs if its config has changed meanwhile.
         if (current !== state.of(configs).get(projectId, key) && item.operation === 'patch') reject('schema-changed');
-        // The command runs the write policy, so the preview cannot disagree with the write.
-        const policy = previewPolicy(intent, (attempted) => {
-          const isUndoPreview = item.planned !== undefined;
-          const payload = Object.assign({ isUndoPreview }, validated, toCommandFields(state, attempted, item));
+        // Dry-run the real command to learn whether the write would need a change request or a size confirmation.
+        const policyRejections = previewPolicy(intent, (triedIntent) => {
+          const isUndoPreview = item.planned !== undefined; // Only the items of an undo have `planned`.
+          const payload = Object.assign({ isUndoPreview }, validated, toCommandFields(state, triedIntent, item));
           const outcome = this.consensus.dryRun(commandByOperation[operation] as never, payload, context);
           return outcome.status === 'rejected' ? new Rejected(outcome.code, outcome.detail) : undefined;
         });
-        const isNoOp = state.clusterVersion >= (applyChangesetV2.since ?? 1) && isNoOpItem(state, validated);
-        const version = isNoOp && current ? current.version : lastVersionOf(state, item) + 1;
-        const content = 'content' in validated ? validated.content : null;
-        const bytes = itemSizeBytes(this.consensus.state, validated);
+        const clusterSkipsNoOps = state.clusterVersion >= (applyChangesetV2.since ?? 1);
+        const isNoOp = clusterSkipsNoOps && isNoOpItem(state, validated);
         return {
-          content,
+          content: 'content' in validated ? validated.content : null,
           hasTemplates: 'content' in validated && hasTemplates(validated),
-          version,
+          version: isNoOp && current ? current.version : lastVersionOf(state, item) + 1,
           currentContent: current?.content ?? null,
           writtenPaths: validated.operation === 'update' ? validated.writtenPaths : undefined,
-          bytes,
-          ...(!isNoOp && policy),
+          bytes: itemSizeBytes(this.consensus.state, validated),
+          // A no-op writes nothing, so it needs no approval or confirmation.
+          ...(isNoOp ? {} : policyRejections),
         };
       } catch (error) {
-        if (!(error instanceof Rejected) || error.code !== 'schema-changed' || attemptCount === maxAttempts)
-          throw error;
+        const isRetryable = error instanceof Rejected && error.code === 'schema-changed';
+        if (!isRetryable || attemptCount === maxAttempts) throw error;
       }
     }
   }
@@ -242,19 +239,23 @@ export class ChangesetWriter {
     const metadata = { projectId, key, operation, previousVersion, ...baseVersionField(item), previousSchema, schema };
     try {
       const simulated = await (simulation ?? this.simulate(item, context));
-      const { content, version, currentContent, bytes, newSchema = schema, sizeRejection, rejection } = simulated;
+      const { content, version, currentContent, bytes, newSchema } = simulated;
       const changes = await diffContents(currentContent, content, budget.remaining);
-      const errors = [sizeRejection, rejection].flatMap((each) => (each ? errorsAt(pointer, each) : []));
-      const createsVersion = version !== previousVersion;
-      const warnings = createsVersion && {
-        ...(await this.pending.affectedBy(item, currentContent, content, context)),
-        ...(await this.expiryWarnings.find(item, simulated, context)),
-        ...(await this.#findSpringWarnings(key, content, budget)),
-      };
-      const mark = plainDataMarkOf(simulated, current);
-      return { bytes, item: { ...metadata, schema: newSchema, version, changes, errors, ...mark, ...warnings } };
+      // A valid item can still need a size confirmation or a change request. Those errors accompany its diff.
+      const policyRejections = [simulated.sizeRejection, simulated.rejection].filter((each) => each !== undefined);
+      const errors = policyRejections.flatMap((rejection) => errorsAt(pointer, rejection));
+      // Tells clients if a `$template` in the diff is plain data instead of a template.
+      const plainDataMark = plainDataMarkOf(simulated, current);
+      const result = { ...metadata, schema: newSchema ?? schema, version, changes, errors, ...plainDataMark };
+      const isNoOp = version === previousVersion;
+      if (isNoOp) return { bytes, item: result };
+      const affectedRequests = await this.pending.affectedBy(item, currentContent, content, context);
+      const expiryWarnings = await this.expiryWarnings.find(item, simulated, context);
+      const springWarnings = await this.#findSpringWarnings(key, content, budget);
+      return { bytes, item: { ...result, ...affectedRequests, ...expiryWarnings, ...springWarnings } };
     } catch (error) {
       const rejection = asItemRejection(error);
+      // The simulation ran out of attempts, which is not an error of the item.
       if (rejection.code === 'schema-changed') throw rejection;
       const errors = budget.fitErrors(pointer, limitErrors(errorsAt(pointer, rejection)));
       return { bytes: 0, item: { ...metadata, version: null, changes: new JsonText('[]'), errors } };
@@ -266,7 +267,7 @@ export class ChangesetWriter {
     content: string | null,
     budget: ResponseBudget,
   ): Promise<Pick<DryRunItem, 'springWarnings'>> {
-    if (content === null || !hasFlatNames(content)) return {};
+    if (content === null || !mayHaveDuplicateProperties(content)) return {};
     const warnings = await contentJobs.findSpringWarnings({ key, content });
     if (warnings.length === 0) return {};
     return { springWarnings: budget.trySpend(warnings) ? warnings : [`${key} has duplicate Spring properties.`] };

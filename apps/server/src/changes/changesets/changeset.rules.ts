@@ -1,3 +1,5 @@
+// Rules for the items of a changeset. In an environment, an item's `baseVersion` is the version of the same key in the
+// base project (`parentId`) that its content derives from.
 import { hash } from 'node:crypto';
 import { valueChanges } from '../../content/write-gate/temporary-values.rules';
 import { reject } from '../../common/problems/rejected';
@@ -34,7 +36,7 @@ export type ChangesetItem =
 /** Present on an update whose content is the result of a patch. */
 export interface PatchFields {
   readonly isPatch?: true;
-  /** In a change request, the approval covers the patch and its guards instead of the content. Both are JSON text. */
+  /** A change request's approval covers the patch and its guards (hashes of the replaced values), as JSON text. */
   readonly patch?: string;
   readonly guards?: string;
 }
@@ -53,25 +55,17 @@ export const qualifiedKeyOf = ({ projectId, key }: ConfigName): string => `${pro
 export const lastVersionOf = (state: StateView, { projectId, key }: ConfigName): number =>
   state.of(configs).get(projectId, key)?.version ?? state.of(configTombstones).get(projectId, key)?.lastVersion ?? 0;
 
-/**
- * Returns whether the item is a no-op: the config already has this content and schema. An item with the same content
- * still needs a new version if it changes `baseVersion` in an environment, takes over a temporary value, or activates a
- * secret reference that was stored as plain JSON because the project had no secrets at the time, or turns a
- * `$template` from plain data into a template or back.
- */
+/** Returns whether the item would change nothing, and so needs no new version. */
 export function isNoOpItem(state: StateView, item: ChangesetItem): boolean {
   if (item.operation !== 'update' && item.operation !== 'rollback') return false;
   const current = state.of(configs).get(item.projectId, item.key);
+  if (current?.content !== item.content || current.schemaId !== item.schemaId) return false;
   const changesBaseVersion = item.baseVersion !== undefined && item.baseVersion !== baseVersionOf(state, item);
-  const activatesSecretRefs = item.secrets !== undefined && item.secrets !== '{}' && !current?.secrets;
-  return (
-    current?.content === item.content &&
-    current.schemaId === item.schemaId &&
-    !changesBaseVersion &&
-    !activatesSecretRefs &&
-    hasTemplates(item) === hasTemplates(current) &&
-    !changesOwnership(state, item)
-  );
+  // The same `$secret` or `$template` may have been stored as plain data. `secrets` lists the references, as JSON text.
+  const activatesSecretRefs = item.secrets !== undefined && item.secrets !== '{}' && !current.secrets;
+  if (changesBaseVersion || activatesSecretRefs || hasTemplates(item) !== hasTemplates(current)) return false;
+  // Writing the same value can still cancel or restore the expiry of a temporary change.
+  return !changesOwnership(state, item);
 }
 
 /** Returns whether the config is unchanged since the given version. Version 0 means that the key never existed. */
@@ -80,14 +74,14 @@ export function isUnchangedSince(state: StateView, item: ConfigName, version: nu
   return current ? hasSameContentAs(current, version) : lastVersionOf(state, item) === version;
 }
 
-/** The fields that tell which version an item creates. */
-export type PinnedItem = ConfigName & { readonly operation: string; readonly expectedVersion?: number | null };
+/** Another item of the same changeset. It is expected to create version `expectedVersion + 1`. */
+export type SiblingItem = ConfigName & { readonly operation: string; readonly expectedVersion?: number | null };
 
 /**
  * A changeset can write a config in a base project, and base the same key in an environment on that new version. Given
  * the environment's item, this returns the base project's item.
  */
-export function findBaseItem<Item extends PinnedItem>(
+export function findBaseItem<Item extends SiblingItem>(
   state: StateView,
   { projectId, key, baseVersion }: ConfigName & BaseVersionField,
   items: readonly Item[],
@@ -110,7 +104,7 @@ export function findBaseItem<Item extends PinnedItem>(
 export function requireValidBaseVersion(
   state: StateView,
   item: ConfigName & BaseVersionField,
-  items: readonly PinnedItem[],
+  items: readonly SiblingItem[],
 ): void {
   const { projectId, key, baseVersion } = item;
   if (baseVersion === undefined || baseVersion === null) return;
@@ -119,19 +113,18 @@ export function requireValidBaseVersion(
     reject('validation-failed', { errors: [{ pointer: '/baseVersion', message }] });
   if (parentId === undefined) return fail('is only taken in an environment');
   const lastVersion = lastVersionOf(state, { projectId: parentId, key });
-  if (baseVersion > lastVersion + (findBaseItem(state, item, items) ? 1 : 0))
-    fail("is no version of the parent's config");
+  const maxBaseVersion = findBaseItem(state, item, items) ? lastVersion + 1 : lastVersion;
+  if (baseVersion > maxBaseVersion) fail("is no version of the parent's config");
 }
 
-/**
- * Rejects if the item that should create `baseVersion` would create none. Below cluster version 4, it must also create
- * exactly that number, because the older commands do not call `renumberBaseVersion`.
- */
-export function requirePinnedBaseVersion(state: StateView, item: ChangesetItem, items: readonly ChangesetItem[]): void {
+/** Rejects an environment's item if its base item (see `findBaseItem`) would not write the version that it needs. */
+export function requireBaseItemWrites(state: StateView, item: ChangesetItem, items: readonly ChangesetItem[]): void {
   const baseItem = findBaseItem(state, item, items);
   if (baseItem?.operation !== 'update') return;
-  const isRenumbered = lastVersionOf(state, baseItem) !== baseItem.expectedVersion;
-  if ((isRenumbered && state.clusterVersion < valueChanges.since) || isNoOpItem(state, baseItem))
+  // See `renumberBaseVersion`, which the commands of older cluster versions do not call.
+  const needsRenumbering = lastVersionOf(state, baseItem) !== baseItem.expectedVersion;
+  const canRenumber = state.clusterVersion >= valueChanges.since;
+  if ((needsRenumbering && !canRenumber) || isNoOpItem(state, baseItem))
     reject(
       'version-conflict',
       `This change would not create version ${item.baseVersion} of ${item.key} in the base project. Prepare it again.`,
@@ -155,9 +148,10 @@ export function requireExpectedVersion(
 ): void {
   const { expectedVersion, operation, key } = item;
   if (expectedVersion === null || isUnchangedSince(state, item, expectedVersion)) return;
-  // This code makes the proposer apply the patch to the new content and try again.
+  // `schema-changed` is the general retry signal: the proposing node then applies the patch to the new content.
   if (item.isPatch) reject('schema-changed');
   const currentVersion = lastVersionOf(state, item);
+  // The key never existed, which is reported later as `config-not-found`.
   if (currentVersion === 0 && operation !== 'create') return;
   const detail = `Expected version ${expectedVersion} of ${key}, but the current version is ${currentVersion}.`;
   reject('version-conflict', { detail, currentVersion });
@@ -168,13 +162,7 @@ export function hashChangeset(
   { id, title, note, reverts }: Pick<ChangesetEntity, 'id' | 'title' | 'note' | 'reverts'>,
   items: readonly Omit<ChangesetItemEntity, 'index' | 'place'>[],
 ): string {
-  const rows = items.map(({ projectId, key, operation, version, previousVersion }) => [
-    projectId,
-    key,
-    operation,
-    version,
-    previousVersion,
-  ]);
+  const rows = items.map((item) => [item.projectId, item.key, item.operation, item.version, item.previousVersion]);
   return hash('sha256', JSON.stringify([id, title, note, reverts, rows]), 'hex');
 }
 

@@ -5,7 +5,7 @@ import { findOverlaps, patchContent } from './patches/patch-content';
 import { findSpringWarnings } from './warnings/spring-warnings';
 import { findRevivedPath, findTakenPath } from './temporary-paths';
 
-/** Patches contents, and plans undos and expiries. */
+/** Pure computations on config contents, which run in a worker thread if the input is large. */
 export const contentJobs = defineJobs(
   __filename,
   {

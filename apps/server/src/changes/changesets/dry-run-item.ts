@@ -11,7 +11,9 @@ import type { AppliedItem } from './changeset-payload';
 import type { AffectedRequestDto, PartlyUndoneDto } from './changesets.dto';
 import type { ExpiryWarningDto } from './warnings/expiry-warning.dto';
 
+/** An item in the response to a dry run. */
 export interface DryRunItem extends Omit<AppliedItem, 'version'>, PlainDataMark {
+  /** Null if the item is invalid. */
   readonly version: number | null;
   /** Present only if the change sets a base version. */
   readonly baseVersion?: number | null;
@@ -25,6 +27,7 @@ export interface DryRunItem extends Omit<AppliedItem, 'version'>, PlainDataMark 
   readonly partlyUndoes?: PartlyUndoneDto;
 }
 
+/** The internal result of validating an item, from which its `DryRunItem` is built. */
 export interface SimulatedItem extends PolicyPreview {
   /** The new content as canonical JSON, or null for a deletion. */
   readonly content: string | null;
@@ -33,7 +36,7 @@ export interface SimulatedItem extends PolicyPreview {
   readonly version: number;
   /** The current content as canonical JSON. */
   readonly currentContent: string | null;
-  /** The paths that a patch names, if the config holds temporary values. */
+  /** The paths that a patch names, if temporary or scheduled changes could be affected by them. */
   readonly writtenPaths?: readonly string[] | undefined;
   /** How much the item counts toward `changesetLimits.bytes`. */
   readonly bytes: number;

@@ -1,7 +1,6 @@
 import { Rejected } from '../../common/problems/rejected';
 import type { InputError, RejectionCode } from '../../common/problems/rejected';
 
-/** A rejected item and its position in the changeset. */
 export interface RejectedItem {
   readonly position: number;
   readonly rejection: Rejected;
@@ -19,29 +18,13 @@ const defaultMessages: Partial<Record<RejectionCode, string>> = {
   'key-taken': 'the project already has a config with this key',
 };
 
-/** Returns an item's errors, with pointers relative to the item. */
-function errorsOf({ code, detail }: Rejected): readonly InputError[] {
-  const { errors = [{ message: detail.detail ?? defaultMessages[code] ?? code }], currentVersion } = detail;
-  return errors.map((error) => ({ ...error, ...(currentVersion !== undefined && { currentVersion }) }));
-}
-
 /** Returns an item's errors, with pointers prefixed by the item's pointer in the request. */
-export function errorsAt(itemPointer: string, rejection: Rejected): readonly InputError[] {
-  return errorsOf(rejection).map(({ pointer = '', ...error }) => ({ pointer: `${itemPointer}${pointer}`, ...error }));
-}
-
-/**
- * Merges the rejections into one, which has the code of the first. `schema-changed` takes precedence, because it
- * triggers revalidation of all items.
- */
-export function mergeRejections(rejected: readonly [RejectedItem, ...RejectedItem[]]): Rejected {
-  const [first] = rejected;
-  const { rejection } = rejected.find((item) => item.rejection.code === 'schema-changed') ?? first;
-  const errors = rejected.flatMap(({ position, rejection: itemRejection }) =>
-    errorsAt(`/items/${position}`, itemRejection),
-  );
-  const { retryAfterSeconds } = rejection.detail;
-  return new Rejected(rejection.code, { errors, ...(retryAfterSeconds !== undefined && { retryAfterSeconds }) });
+export function errorsAt(itemPointer: string, { code, detail: problem }: Rejected): readonly InputError[] {
+  const errors: readonly InputError[] = problem.errors ?? [
+    { message: problem.detail ?? defaultMessages[code] ?? code },
+  ];
+  const versionField = problem.currentVersion === undefined ? {} : { currentVersion: problem.currentVersion };
+  return errors.map(({ pointer = '', ...error }) => ({ pointer: itemPointer + pointer, ...error, ...versionField }));
 }
 
 /** Runs `action` on every item, even after a failure, so that all errors are reported together. */
@@ -58,7 +41,12 @@ export function tryEach<Item>(items: readonly Item[], action: (item: Item, posit
   throwIfAnyRejected(rejected);
 }
 
+/** Throws one rejection with the errors of all items. */
 export function throwIfAnyRejected(rejected: readonly RejectedItem[]): void {
-  const [first, ...others] = rejected;
-  if (first) throw mergeRejections([first, ...others]);
+  // The first item determines the code, but `schema-changed` takes precedence: it triggers revalidation of all items.
+  const primary = rejected.find(({ rejection }) => rejection.code === 'schema-changed') ?? rejected[0];
+  if (!primary) return;
+  const errors = rejected.flatMap(({ position, rejection }) => errorsAt(`/items/${position}`, rejection));
+  const { retryAfterSeconds } = primary.rejection.detail;
+  throw new Rejected(primary.rejection.code, { errors, ...(retryAfterSeconds !== undefined && { retryAfterSeconds }) });
 }

@@ -14,7 +14,7 @@ import { requireConfig } from '../../content/configs/config.rules';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { ChangeInput } from './change-input';
 import { requireExpectedVersion, requireValidBaseVersion } from './changeset.rules';
-import type { ChangesetItem, PinnedItem } from './changeset.rules';
+import type { ChangesetItem, SiblingItem } from './changeset.rules';
 import { contentJobs } from './content-jobs';
 
 /** Validates one requested change against the current state, and turns it into an item of a command. */
@@ -41,45 +41,41 @@ export class ItemValidator {
     item: ChangeInput,
     content: SerializedContent | undefined,
     context: RequestContext,
-    items: readonly PinnedItem[],
+    items: readonly SiblingItem[],
   ): Promise<ChangesetItem> {
     const { operation } = item;
-    const planned = plannedWriteOptions(item);
+    const undoOptions = undoOptionsOf(item);
     requireValidBaseVersion(this.consensus.state, item, items);
     const precondition = { expectedVersion: item.expectedVersion ?? null, ifMatch: null };
-    const options = { ...baseVersionField(item), ...planned };
+    const options = { ...baseVersionField(item), ...undoOptions };
     switch (operation) {
       case 'create': {
-        const creation = await this.validator.prepareCreate(item, item.schemaId, content ?? throwMissingContent());
+        const creation = await this.validator.prepareCreate(item, item.schemaId, requireContent(content));
         return { operation, ...creation, expectedVersion: precondition.expectedVersion, ...options };
       }
       case 'update': {
-        const update = await this.validator.prepareUpdate(
-          item,
-          content ?? throwMissingContent(),
-          item.schemaId,
-          context,
-        );
+        const update = await this.validator.prepareUpdate(item, requireContent(content), item.schemaId, context);
         return { operation, ...update, ...precondition, ...options };
       }
       case 'patch':
         return this.#validatePatch(item, context);
       case 'rollback': {
         const rollback = await this.validator.prepareRollback(item, item.targetVersion, context);
-        return { operation, ...rollback, ...precondition, ...planned };
+        return { operation, ...rollback, ...precondition, ...undoOptions };
       }
       case 'delete':
         return { operation, projectId: item.projectId, key: item.key, ...precondition, ...options };
     }
   }
 
-  /** Validates a change of the undo planner without checking any role. */
+  /** Validates a create, update or delete that the server makes itself, for an expiry or a rollout. Checks no role. */
   async validateAsSystem(item: ChangeInput): Promise<ChangesetItem> {
     const { projectId, key, expectedVersion = null } = item;
-    const common = { projectId, key, expectedVersion, ...baseVersionField(item), ...plannedWriteOptions(item) };
+    const common = { projectId, key, expectedVersion, ...baseVersionField(item), ...undoOptionsOf(item) };
     if (item.operation !== 'create' && item.operation !== 'update')
       return { operation: 'delete', ...common, ifMatch: null };
     const schemaId = item.schemaId ?? requireConfig(this.consensus.state, projectId, key).schemaId;
+    // `prepareCreate` also serves updates here: it validates a content against a given schema, and needs no caller.
     const validated = await this.validator.prepareCreate(item, schemaId, this.validator.serialize(item.content));
     if (item.operation === 'create') return { operation: 'create', ...validated, ...common };
     return { operation: 'update', ...validated, ...common, ifMatch: null, namesSchema: true };
@@ -98,11 +94,13 @@ export class ItemValidator {
     const input = { content: current.content, patch, maxDepth: this.settings.maxDepth, guards: item.guards };
     const result = await contentJobs.patchContent(input);
     if ('error' in result) return reject(result.code, { errors: [result.error] });
-    const wholeConfigOwner = state.of(temporaryChanges).get(item.projectId, item.key);
-    if (wholeConfigOwner && result.content === current.content && !item.guards?.isScheduled)
+    // Patching a temporary value to itself normally cancels its expiry. A temporary change from an older release
+    // expires as a whole config and cannot do that. A scheduled patch is exempt, because it runs later.
+    const legacyChange = state.of(temporaryChanges).get(item.projectId, item.key);
+    if (legacyChange && result.content === current.content && !item.guards?.isScheduled)
       reject(
         'request-not-ready',
-        `${item.key} holds the temporary change ${wholeConfigOwner.requestId} from before the upgrade, whose values cannot be taken over. Expire it, then make this change.`,
+        `${item.key} holds the temporary change ${legacyChange.requestId} from before the upgrade, whose values cannot be taken over. Expire it, then make this change.`,
       );
     const content = this.validator.serialize(new JsonText(result.content));
     const update = await this.validator.prepareUpdate(item, content, undefined, context);
@@ -115,6 +113,7 @@ export class ItemValidator {
       ifMatch: null,
       isPatch: true,
       ...(needsPaths && { writtenPaths: result.writtenPaths }),
+      // A change request stores the patch and its guards (hashes of the replaced values), to apply it when published.
       ...(item.guards && { patch, guards: result.guards }),
     };
   }
@@ -124,11 +123,13 @@ export class ItemValidator {
 export const baseVersionField = ({ baseVersion }: BaseVersionField): BaseVersionField =>
   baseVersion === undefined ? {} : { baseVersion };
 
-const throwMissingContent = (): never => {
-  throw new Error('a create or update item has no content');
-};
+function requireContent(content: SerializedContent | undefined): SerializedContent {
+  if (content === undefined) throw new Error('a create or update item has no content');
+  return content;
+}
 
-function plannedWriteOptions({ planned = {} }: ChangeInput) {
+/** `planned` is set on the items of an undo. Its `undoneVersion` is only for previews, and stays out of the log. */
+function undoOptionsOf({ planned = {} }: ChangeInput) {
   const { undoneVersion: _undoneVersion, ...options } = planned;
   return options;
 }

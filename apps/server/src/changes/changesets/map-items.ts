@@ -30,6 +30,7 @@ export async function mapItems<Result>(
 
 /** Returns the error if an item caused it. Rethrows other errors, such as an overloaded node. */
 export function asItemRejection(error: unknown): Rejected {
+  // `schema-changed` is an internal signal to validate again, so it has no HTTP status.
   const isItemError =
     error instanceof Rejected && (error.code === 'schema-changed' || problems[error.code].status < 500);
   if (!isItemError) throw error;

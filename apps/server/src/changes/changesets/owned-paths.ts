@@ -1,4 +1,5 @@
-// A temporary change "owns" the values that it will restore on expiry. A patch that names their paths takes them over.
+// A temporary change "owns" the values that it will restore on expiry. A patch that names their paths "takes them
+// over", which makes them permanent. Paths are JSON Pointers, so '' is the whole value.
 import {
   applyInverse,
   diffJson,
@@ -26,10 +27,10 @@ export interface OwnedPathsInput {
 /** Every path repeats the names of its parents, so the list could be far larger than the config. */
 const maxCharacters = 256 * 1024;
 
-/** Returns the paths that a patch must name to take over all values of a temporary change, or null if there are too many. */
+/** Returns the paths that a patch must name to take over all values of a temporary change, or null if no patch can. */
 export function findOwnedPaths(input: OwnedPathsInput): readonly string[] | null {
   const [inverse, current] = [parseInverse(input.inverse), parseContent(input.content)];
-  // A patch can name only a whole text, which would also take over the lines of the other changes.
+  // Multi-line strings are owned line by line, but a patch would also take over the lines of the other changes.
   if (input.isShared && inverse && 'lines' in inverse) return null;
   const original = applyInverse(inverse, current);
   const paths: string[] = [];
@@ -55,10 +56,8 @@ function findOwnedEntries(original: readonly JsonValue[], list: readonly JsonVal
     // A removed entry has no path, so it is represented by its list.
     return op === 'remove' && isJsonArray(valueAt(list, parent)) ? pointerOf(parent) : path;
   });
-  // Name the whole list if these paths are too many, or would leave a part of it temporary.
-  const isWholeList =
-    paths.includes('') ||
-    paths.length > maxPatchOperations ||
-    rebaseInverse({ value: original }, list, list, paths).remaining !== undefined;
-  return isWholeList ? [''] : [...new Set(paths)];
+  if (paths.includes('') || paths.length > maxPatchOperations) return [''];
+  // Simulate a patch that names these paths and changes nothing. If a part stays temporary, name the whole list.
+  const { remaining: stillTemporary } = rebaseInverse({ value: original }, list, list, paths);
+  return stillTemporary === undefined ? [...new Set(paths)] : [''];
 }

@@ -1,4 +1,6 @@
 // The effects of a changeset on its change request: authorizing it, publishing it, and ending a temporary change.
+// A temporary change is a change request with an expiry time (`until`). It "owns" the values that it will restore then.
+// Messages are stored in the replicated state, so their wording is frozen.
 import { createHash } from 'node:crypto';
 import { optionsOf, optionsToHash, type RequestOptions } from '../../content/write-gate/change-intent.rules';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
@@ -29,13 +31,10 @@ import { projectsOf } from './changeset.rules';
 import type { ChangesetItem } from './changeset.rules';
 import { releaseOwnership } from '../../content/write-gate/value-ownership.rules';
 
-/**
- * If the scheduler is more than this late for a scheduled change, it does not publish the change, and the author must
- * reschedule it.
- */
+/** A scheduled change that is later than this is not published, and its author must reschedule it. */
 export const maxPublishDelayMs = 15 * 60_000;
 
-/** An item without its schema versions, which may change while the change request is open. */
+/** Each kind of item without `closure`, its schema versions, which may change while the change request is open. */
 type RequestedItem<Item = ChangesetItem> = Item extends unknown ? Omit<Item, 'closure'> : never;
 
 export interface RequestedChange extends Pick<ApplyChangeset, 'title' | 'note'>, RequestOptions {
@@ -53,6 +52,7 @@ export function hashChangeRequest({ title, note, publishAt, until, items, ...opt
       hasher.update(JSON.stringify([item.projectId, item.key, 'patch', item.schemaId, item.patch, item.guards]));
       continue;
     }
+    // An omitted `baseVersion` keeps the current one, so it must hash differently from null.
     const { projectId, key, operation, expectedVersion, baseVersion = 'kept' } = item;
     const { schemaId = null, content = null } = 'content' in item ? item : {};
     const targetVersion = ('targetVersion' in item && item.targetVersion) || null;
@@ -78,9 +78,10 @@ export function authorizeChangeset(
   context: ApplyContext,
   { ownsValues }: { readonly ownsValues: boolean },
 ): Authorization {
-  const { changesetId: id, title, items, request, emergency: reason } = changeset;
+  const { changesetId: id, title, items, emergency: reason } = changeset;
   const isUndo = changeset.undo !== undefined;
-  if (request) {
+  const publishesChangeRequest = Boolean(changeset.request);
+  if (publishesChangeRequest) {
     const changeRequest = requirePublishable(state, changeset, context);
     if (changeRequest.stages)
       reject('request-not-ready', 'It has stages. Start its rollout with POST /v1/rollouts (cg rollout start).');
@@ -96,8 +97,9 @@ export function authorizeChangeset(
     };
   }
   const protections = projectsOf(items).flatMap((projectId) => writeRulesOf(state, projectId) ?? []);
-  if (reason === undefined || protections.length === 0)
-    return { context: { ...context, isUndo, isUrgent: reason !== undefined } };
+  if (reason === undefined) return { context: { ...context, isUndo, isUrgent: false } };
+  // An emergency needs no authorization in unprotected projects, but is still urgent: it may interrupt a rollout.
+  if (protections.length === 0) return { context: { ...context, isUndo, isUrgent: true } };
   for (const protection of protections) {
     const rejection = findEmergencyRejection(state, protection, context);
     if (rejection) throw rejection;
@@ -109,6 +111,7 @@ export function authorizeChangeset(
   };
 }
 
+/** `request` is 'due' if the scheduler publishes the change request, and 'now' if a user does. */
 export const isDueSchedule = ({ publishAt }: ChangeRequestEntity, { request }: ApplyChangeset): boolean =>
   request === 'due' && publishAt !== null;
 
@@ -128,20 +131,17 @@ export function requirePublishable(
     reject('request-changed');
   if (publishAt !== null && publishAt > context.at)
     reject('request-not-ready', { detail: `It waits until ${publishAt}.`, retryAfterSeconds: 1 });
-  // A scheduled patch replaces whatever it finds, so its approval holds only around its time.
+  // A user may publish late, but not a scheduled patch, which would overwrite any values that were written since.
   const mustBeOnTime = request === 'due' || items.some((item) => item.operation === 'update' && item.isPatch);
   if (mustBeOnTime && publishAt !== null && context.atMs - Date.parse(publishAt) > maxPublishDelayMs)
     reject('request-not-ready', `It was to be published at ${publishAt}, and nothing could be done then.`);
   if (until !== null && until <= context.at) reject('request-not-ready', `Its end, ${until}, has passed.`);
   requireAuthorAndApprovals(state, changeRequest);
-  if (until !== null) for (const item of items) requireNoTemporaryChange(state, item);
+  if (until !== null) for (const item of items) requireNoWholeConfigExpiry(state, item);
   return changeRequest;
 }
 
-/**
- * Returns why the author can no longer make the change, which blocks publishing regardless of approvals. Returns
- * undefined if the author still can.
- */
+/** Returns the reason, if any, why the author can no longer make the change. It blocks even an approved one. */
 export function findAuthorProblem(state: StateView, changeRequest: ChangeRequestEntity): string | undefined {
   const { tokenId, createdBy } = changeRequest;
   if (tokenId !== null && !state.of(tokens).get(tokenId)) return 'The token that left it was revoked.';
@@ -160,12 +160,13 @@ function requireAuthorAndApprovals(state: StateView, changeRequest: ChangeReques
   if (shortfall) reject('approval-required', `It has ${shortfall.approvers.length} of ${shortfall.needed} approvals.`);
 }
 
-function requireNoTemporaryChange(state: StateView, { projectId, key }: ChangesetItem): void {
+function requireNoWholeConfigExpiry(state: StateView, { projectId, key }: ChangesetItem): void {
   const temporaryChange = state.of(temporaryChanges).get(projectId, key);
   if (temporaryChange)
     reject('request-not-ready', `${key} has a value that ends already, by request ${temporaryChange.requestId}.`);
 }
 
+/** Closes the change request, or starts its expiry timer. Only older commands pass `wholeConfigs` to restore. */
 export function recordPublished(
   state: WritableState,
   changeRequest: ChangeRequestEntity,
@@ -190,7 +191,7 @@ export function requireExpired(state: StateView, id: string, { at }: ApplyContex
   return changeRequest;
 }
 
-/** If a temporary change is reverted early, closes its change request: nothing is left to expire. */
+/** Closes a temporary change that is reverted before it expires. Newer commands use `closeIfUndone`. */
 export function closeIfReverted(state: WritableState, reverts: string | null, context: ApplyContext): void {
   const changeRequest = reverts === null ? undefined : state.of(changeRequests).get(reverts);
   if (changeRequest?.until && changeRequest.state === 'published') closeExpired(state, changeRequest, [], context);
@@ -208,13 +209,11 @@ export function closeExpired(
 }
 
 /** Closes a temporary change that an undo has left with nothing to expire. */
-export function closeIfUndone(
-  state: WritableState,
-  { changesetId, isComplete }: UndoneChange,
-  context: ApplyContext,
-): void {
+export function closeIfUndone(state: WritableState, undone: UndoneChange, context: ApplyContext): void {
+  const { changesetId, isComplete } = undone;
   const changeRequest = changesetId === null ? undefined : state.of(changeRequests).get(changesetId);
   if (!changeRequest?.until || changeRequest.state !== 'published') return;
+  // The undo's writes have released single values. Configs that are owned as a whole are released here.
   if (isComplete)
     for (const config of [...state.of(temporaryChanges).list('byRequest', [changeRequest.id])])
       releaseOwnership(state, config, changeRequest.id);
@@ -229,11 +228,11 @@ export function closeIfUndone(
 export function recordExpiry(
   state: WritableState,
   changeRequest: ChangeRequestEntity,
-  { kept, failure }: { readonly kept: readonly string[]; readonly failure: string | null },
+  { kept: unrevertedKeys, failure }: { readonly kept: readonly string[]; readonly failure: string | null },
   context: ApplyContext,
 ): void {
   if (configsOwnedBy(state, changeRequest.id, { withDeleted: true }).length === 0)
-    return closeExpired(state, changeRequest, kept, context);
+    return closeExpired(state, changeRequest, unrevertedKeys, context);
   const event = failure === null ? ({ type: 'ended' } as const) : ({ type: 'failed', note: failure } as const);
   recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), event, context);
   state.of(changeRequests).put({ ...changeRequest, problem: failure, modIndex: context.index });

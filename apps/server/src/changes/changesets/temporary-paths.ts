@@ -23,6 +23,7 @@ export interface TakeoverInput extends WriteContents {
 
 /** Returns the first path at which the write cancels an expiry without restoring the original value, or null. */
 export function findTakenPath({ inverse, before, after, writtenPaths }: TakeoverInput): string | null {
+  // `rebaseInverse` splits an inverse at a write: `conflicts` got new values, and `remaining` is still temporary.
   const { conflicts } = rebaseInverse(parseInverse(inverse), parseContent(before), parseContent(after), writtenPaths);
   const [path] = conflicts;
   return path === undefined ? null : shorten(path, maxQuotedLength);
@@ -31,7 +32,7 @@ export function findTakenPath({ inverse, before, after, writtenPaths }: Takeover
 export interface RevivalInput extends WriteContents {
   /** The last content that held the temporary values. */
   readonly temporary: string | null;
-  /** How the values ended: their inverse if a write replaced them, or else the content that their expiry wrote. */
+  /** The source of the original values: the inverse saved when they were overwritten, or the content after expiry. */
   readonly end: { readonly inverse: string | null } | { readonly content: string | null };
 }
 

@@ -1,5 +1,7 @@
-// Computes whether past changes are undone now. A change can be reversed by an undo, which refers to it, or by any next
-// write that restores the previous content, such as a rollback. Both can be undone in turn.
+// Computes whether past changes are undone now. Changes are identified by log index, and are reversed in two ways:
+// - An "undo" is a changeset that names the change that it reverses.
+// - A "restoration" is a config's next write, if that happens to restore the previous content, as a rollback does.
+// Both can be undone in turn, which "redoes" the change.
 import type { EntityManager } from 'typeorm';
 
 export const joinAdjacentRevisions = `LEFT JOIN config_revisions AS before
@@ -7,17 +9,17 @@ export const joinAdjacentRevisions = `LEFT JOIN config_revisions AS before
   LEFT JOIN config_revisions AS next
     ON next.project_id = revision.project_id AND next.key = revision.key AND next.version = revision.version + 1`;
 
-/**
- * The log index of the version after `revision` if that is known to equal the version before it, and otherwise NULL. A
- * deleted or missing config has NULL content, and so has a version that was pruned or erased.
- */
+/** The log index of the restoration of `revision`, or NULL. A deleted or missing config has NULL content. */
 export const restoredBySql = `to_json(CASE WHEN next.version IS NOT NULL
+      /* None of the three contents was pruned or erased. */
       AND coalesce(before.content_removed, revision.content_removed, next.content_removed) IS NULL
+      /* The next version equals the previous one, and has its schema unless it is a deletion. */
       AND next.content IS NOT DISTINCT FROM before.content AND (next.content IS NULL OR next.schema_id = before.schema_id)
+      /* The revision itself changed the content or the schema. */
       AND (revision.content IS DISTINCT FROM before.content OR revision.schema_id <> before.schema_id)
     THEN next.mod_index END)`;
 
-/** Lists for each changeset the change that restored each of the configs that it changed. */
+/** Lists each changeset's restorations: one entry per changed config, which is null if it was not restored. */
 const restorationsSql = `SELECT items.index, json_agg(${restoredBySql}) AS "restoredBy"
   FROM changeset_items AS items JOIN config_revisions AS revision USING (project_id, key, version)
   ${joinAdjacentRevisions}
@@ -64,7 +66,7 @@ async function loadUndoEffects(
 
 interface PastChange {
   readonly index: number;
-  /** For a changeset. It stays set when the undo is undone, so the effects of undos take precedence. */
+  /** The ID of the changeset that reverted it. It stays set after a redo, so it counts only if no undo is recorded. */
   readonly revertedBy?: string | null;
   /** For a single-config change, the index of the next change if that restored the previous content. */
   readonly restoredBy?: number | null;
@@ -78,15 +80,18 @@ export async function loadUndoStatus(transaction: EntityManager, changes: readon
   for (const { index, restoredBy } of rows) restorations.set(Number(index), restoredBy);
   const restoringIndexes = [...restorations.values()].flat().filter((index) => index !== null);
   const effectsByChange = await loadUndoEffects(transaction, [...new Set([...indexes, ...restoringIndexes])]);
-  // A rollback or a temporary undo does not name the change, and no longer counts once it is undone or has expired.
+  // A restoration no longer counts once it is undone itself, which includes its expiry.
   const stillRestores = (index: number | null): boolean => index !== null && !effectsByChange.get(index)?.has('undone');
   return ({ index, revertedBy = null }: PastChange) => {
-    const effects = effectsByChange.get(index);
+    const undoEffects = effectsByChange.get(index);
     const restoredBy = restorations.get(index) ?? [null];
-    // After a redo, the change is in effect again, whatever the next versions of its configs restored.
-    const isRestored = !effects?.has('redone') && restoredBy.every(stillRestores);
-    const isUndone = isRestored || (effects ? effects.has('undone') : revertedBy !== null);
-    const hasUndonePart = effects ? effects.has('partly') : restoredBy.some(stillRestores);
-    return { isUndone, isPartlyUndone: !isUndone && hasUndonePart };
+    const isRestored = restoredBy.every(stillRestores);
+    if (!undoEffects) {
+      const isUndone = isRestored || revertedBy !== null;
+      return { isUndone, isPartlyUndone: !isUndone && restoredBy.some(stillRestores) };
+    }
+    // After a redo, the change is in effect again, despite its restorations.
+    const isUndone = undoEffects.has('undone') || (isRestored && !undoEffects.has('redone'));
+    return { isUndone, isPartlyUndone: !isUndone && undoEffects.has('partly') };
   };
 }

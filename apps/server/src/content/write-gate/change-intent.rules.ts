@@ -23,10 +23,10 @@ export interface PolicyFields extends Omit<ChangeIntent, 'note' | 'emergency'> {
 /** The intent in the payload of a single-config command. */
 export interface IntentFields extends OptionalNote, PolicyFields {}
 
-/** Returns the fields that a changeset passes to each item. An emergency authorizes the changeset as a whole instead. */
+/** Returns the fields that a changeset passes to each item. `emergency` is checked once for the whole changeset. */
 export const itemFieldsOf = ({ note, confirm }: ChangeIntent): IntentFields => ({ note, confirm });
 
-/** Adds the intent to the audit summary of a single-config command. `withNote` appends the note. */
+/** Adds the emergency reason, if there is one, to the audit summary of a single-config command. */
 export const withIntent = (summary: string, { emergency }: IntentFields): string =>
   emergency ? `${summary} in an emergency (${emergency.reason})` : summary;
 

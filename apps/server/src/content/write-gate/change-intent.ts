@@ -33,6 +33,7 @@ export const confirmationOf = (state: StateView, { confirm }: IntentInput): { re
 /** Returns the intent's fields for a changeset's payload. Fields that would have no effect are omitted. */
 export function toChangesetFields(state: StateView, intent: IntentInput, targets: readonly Target[]): IntentInput {
   const { emergency } = intent;
+  // An emergency bypasses protection, halts rollouts, and keeps scheduled changes from overwriting the fix.
   const emergencyHasEffect = ({ projectId }: Target): boolean =>
     writeRulesOf(state, projectId) !== undefined ||
     activeRolloutsIn(state, projectId).length > 0 ||
@@ -44,7 +45,7 @@ export function toChangesetFields(state: StateView, intent: IntentInput, targets
   };
 }
 
-/** Like `toChangesetFields`, for a single-config command, which has no ID that could identify the emergency. */
+/** Like `toChangesetFields`, for a single-config command. It has no changeset ID, so an emergency gets its own ID. */
 export function toCommandFields(state: StateView, intent: IntentInput, target: Target): IntentFields {
   const { emergency: reason, ...fields } = toChangesetFields(state, intent, [target]);
   return reason ? { ...fields, emergency: { id: randomUUID(), reason } } : fields;
@@ -72,8 +73,8 @@ export interface PolicyPreview {
 }
 
 /**
- * Previews the write policy. Returns the rejections that a confirmation or a change request would solve, and throws any
- * other. The size guard would hide later checks, so the policy runs again as if the size were confirmed.
+ * Tries a write through `findRejection`. Returns the rejections that a confirmation or a change request would solve,
+ * and throws any other. The size guard would hide later checks, so the write is tried again as if it were confirmed.
  */
 export function previewPolicy(
   intent: IntentInput,

@@ -1,3 +1,5 @@
+// Roles, approvals, events and timers of change requests. An emergency change, which bypasses approval, is also kept as
+// a change request (with its reason in `emergency`) until another user acknowledges it.
 import { hasRestrictedToken } from '../../common/caller';
 import type { Caller } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
@@ -32,7 +34,7 @@ export const maxChangeRequests = 500;
 /** Stored in `apply`, so the text never changes. It does not name the project, which some readers may not see. */
 export const deletedProjectProblem = 'It changes a project that was deleted. Edit the change request, or withdraw it.';
 
-/** Such a change request stays failed until it is edited, even if the project is restored. */
+/** A change request whose project was deleted stays failed until it is edited, even if the project is restored. */
 export const hasLostProject = ({ state, problem }: ChangeRequestEntity): boolean =>
   state === 'failed' && problem === deletedProjectProblem;
 
@@ -52,12 +54,10 @@ export const approversOf = ({ approvals }: Pick<ChangeRequestEntity, 'approvals'
 export const authorsOf = ({ createdBy, authors }: Pick<ChangeRequestEntity, 'createdBy' | 'authors'>) =>
   new Set([...(createdBy === null ? [] : [createdBy]), ...splitIds(authors)]);
 
-export function requiredRolesOf(
-  state: StateView,
-  { id, projectId, role }: ChangeRequestEntity,
-): readonly RequiredRole[] {
-  const others = Array.from(state.of(changeRequestProjects).list('byRequest', [id]), (row): RequiredRole => row);
-  return [{ projectId, role }, ...others];
+/** The first project is stored in the change request's own row, and any others in `changeRequestProjects`. */
+export function requiredRolesOf(state: StateView, changeRequest: ChangeRequestEntity): readonly RequiredRole[] {
+  const { id, projectId, role } = changeRequest;
+  return [{ projectId, role }, ...state.of(changeRequestProjects).list('byRequest', [id])];
 }
 
 /** Yields the project's change requests that are not closed, in no particular order. */
@@ -69,18 +69,13 @@ export function* changeRequestsOf(state: StateView, projectId: string): Generato
   }
 }
 
-/**
- * The limit on unacknowledged emergency changes. It applies per user and project, so that one runaway script cannot
- * block other users.
- */
+/** Bounds memory use. It applies per user and project, so that one runaway script cannot block other users. */
 const maxUnacknowledgedEmergencies = 500;
 
-/**
- * Bounds the unacknowledged emergencies held in memory. Runs before proposing, because the released commands have no
- * such limit.
- */
+/** Runs before a command is proposed, because the `apply` of a released command must not gain new rejections. */
 export function enforceEmergencyLimit(state: StateView, { actorId }: Caller, projectId: string): void {
-  if (!writeRulesOf(state, projectId)) return;
+  const recordsEmergencies = writeRulesOf(state, projectId) !== undefined;
+  if (!recordsEmergencies) return;
   let count = 0;
   for (const { emergency, createdBy } of changeRequestsOf(state, projectId))
     if (emergency !== null && createdBy === actorId) count += 1;
@@ -94,12 +89,9 @@ export function enforceEmergencyLimit(state: StateView, { actorId }: Caller, pro
 /** Loads a change request. Reports it as not found if the caller has no role in any of its projects. */
 export function requireChangeRequest(state: StateView, caller: Caller, id: string): ChangeRequestEntity {
   const changeRequest = state.of(changeRequests).get(id) ?? reject('request-not-found');
-  if (
-    !isSystemAdmin(state, caller) &&
-    !requiredRolesOf(state, changeRequest).some(({ projectId }) => roleOf(state, caller, projectId) !== null)
-  )
-    reject('request-not-found');
-  return changeRequest;
+  const isMember = ({ projectId }: RequiredRole): boolean => roleOf(state, caller, projectId) !== null;
+  const isVisible = isSystemAdmin(state, caller) || requiredRolesOf(state, changeRequest).some(isMember);
+  return isVisible ? changeRequest : reject('request-not-found');
 }
 
 /** Always false for an API token that is restricted to a project or role. */
@@ -119,7 +111,6 @@ export function hasRequiredRoles(state: StateView, caller: Caller, requiredRoles
   });
 }
 
-/** Rejects callers who lack any of the roles that the change requires. */
 export function requireRoles(state: StateView, caller: Caller, requiredRoles: readonly RequiredRole[]): void {
   if (!hasRequiredRoles(state, caller, requiredRoles))
     reject('forbidden', 'This needs the role in every project of the request that its changes need there.');
@@ -143,9 +134,8 @@ export function reviewableProjectsOf(
 ): readonly string[] {
   const callerRoles = requiredRoles.filter((requiredRole) => hasRequiredRoles(state, caller, [requiredRole]));
   const mayReviewPart = state.clusterVersion >= approvalsByProject.since && approvalsNeeded(state, callerRoles) > 0;
-  return mayReviewPart || callerRoles.length === requiredRoles.length
-    ? callerRoles.map(({ projectId }) => projectId)
-    : [];
+  const hasAllRoles = callerRoles.length === requiredRoles.length;
+  return hasAllRoles || mayReviewPart ? callerRoles.map(({ projectId }) => projectId) : [];
 }
 
 /** Returns the projects for which the caller may approve or reject, and rejects if there are none. */
@@ -156,6 +146,7 @@ export function requireReviewer(
 ): readonly string[] {
   const projectIds = reviewableProjectsOf(state, caller, requiredRoles);
   if (projectIds.length > 0) return projectIds;
+  // Both paths reject. While older nodes may be present, the message must be the one that they produce.
   if (state.clusterVersion < approvalsByProject.since) requireRoles(state, caller, requiredRoles);
   const role = requiredRoles.every((required) => required.role === 'admin')
     ? 'the admin role'
@@ -180,7 +171,8 @@ export interface ProjectApprovals {
  */
 export function projectApprovalsOf(state: StateView, changeRequest: ChangeRequestEntity): readonly ProjectApprovals[] {
   const requiredRoles = requiredRolesOf(state, changeRequest);
-  const [authors, scopes] = [authorsOf(changeRequest), new Map(Object.entries(approvalScopesOf(changeRequest)))];
+  const authors = authorsOf(changeRequest);
+  const scopes = new Map(Object.entries(approvalScopesOf(changeRequest)));
   const countsFor = (actorId: string, requiredRole: RequiredRole): boolean => {
     const scope = scopes.get(actorId);
     if (authors.has(actorId) || (scope && !scope.includes(requiredRole.projectId))) return false;
@@ -213,7 +205,7 @@ export const hasApproved = (
 ): boolean =>
   approvals.every(({ projectId, approvers }) => approvers.includes(actorId) || !projectIds.includes(projectId));
 
-/** Returns whether the change request asks to be published as soon as it is approved, and now is. A rollout starts this way only once. */
+/** Returns whether approval now triggers publishing. It never restarts a rollout, such as one that has halted. */
 export const isDueOnApproval = (state: StateView, changeRequest: ChangeRequestEntity): boolean =>
   changeRequest.publishOnApproval === true &&
   changeRequest.publishAt === null &&
@@ -235,10 +227,13 @@ export function recordEvent(
     state.append(changeRequestEvents, { index, projectId, ...event, at, actorId });
 }
 
+/** Returns the state that an event reports. `seen` is the acknowledgement of an emergency change. */
 function stateAfter(state: StateView, changeRequest: ChangeRequestEntity, type: RequestEventType): string {
   if (type === 'emergency' || type === 'seen') return 'published';
-  if (type !== 'opened' && type !== 'edited' && type !== 'approved') return type;
-  return approvalShortfallOf(state, changeRequest) ? 'open' : 'approved';
+  if (type === 'opened' || type === 'edited' || type === 'approved')
+    return approvalShortfallOf(state, changeRequest) ? 'open' : 'approved';
+  // The other events, such as `rejected`, are named after the state that they lead to.
+  return type;
 }
 
 /** Sets the time at which the leader next processes the change request. Null cancels the timer. */
@@ -248,7 +243,7 @@ export function setTimer(state: WritableState, requestId: string, at: string | n
   if (at !== null) state.of(changeRequestTimers).put({ at, requestId, modIndex: index });
 }
 
-/** Returns how long the request's rollout has been due to start. Starting removes the timer, so a halted one is not due. */
+/** Returns how long the start of the rollout is overdue. It is 0 once it has started, which removes the timer. */
 export function rolloutStartDelayMs(state: StateView, requestId: string, nowMs: number): number {
   if (!state.of(changeRequests).get(requestId)?.stages) return 0;
   const [timer] = state.of(changeRequestTimers).list('byRequest', [requestId]);
@@ -262,15 +257,9 @@ export function closeChangeRequest(
   finalState: ClosedState,
   context: ApplyContext,
 ): void {
-  const {
-    projectId: _id,
-    role: _role,
-    tokenId: _token,
-    source: _source,
-    approvalScopes: _scopes,
-    ...changeRequest
-  } = row;
-  removeRollout(state, changeRequest.id, 'The change request was withdrawn.', context);
-  state.append(closedChangeRequests, { ...changeRequest, state: finalState, modIndex: context.index });
-  state.of(changeRequests).delete(changeRequest.id);
+  const { projectId: _id, role: _role, tokenId: _token, source: _source, approvalScopes: _scopes, ...archived } = row;
+  // The reason is recorded only if the rollout is still active and has to be halted.
+  removeRollout(state, row.id, 'The change request was withdrawn.', context);
+  state.append(closedChangeRequests, { ...archived, state: finalState, modIndex: context.index });
+  state.of(changeRequests).delete(row.id);
 }

@@ -17,7 +17,7 @@ export function hasSchedules(state: StateView, projectId: string): boolean {
   return false;
 }
 
-/** `apply` cannot read the scheduled patches, so `OutdatedItems` compares them with this record later. */
+/** Scheduled patches are stored in PostgreSQL, which `apply` cannot read, so the paths are compared at publishing. */
 export function recordEmergencyWrite(
   state: WritableState,
   { projectId, key, writtenPaths = [] }: ConfigName & OwnershipFields,

@@ -15,22 +15,29 @@ import { decideWrite, hashValue, hourMs, writeRulesOf } from './write-policy.rul
 import type { ChangeAuthorization, ChangesetCircumstances, WriteRules } from './write-policy.rules';
 
 export interface AuthorizedContext extends OwnershipContext, ChangesetCircumstances {
+  /** Set if the write is already authorized, for example by an approved change request. */
   readonly authorization?: ChangeAuthorization;
 }
 
 /**
- * Every config write goes through this gate. It updates the owners of temporary values, applies the write policy, and
- * keeps the records that the policy needs.
+ * Every config write goes through this gate. It rejects what protection or safeguards forbid, and keeps three records:
+ * - takeovers: the write replaces values of a temporary change, which cancels their expiry;
+ * - emergencies: the write bypasses approval;
+ * - undo records (`undoableChanges`): a config's last change may be reversed once without approval, for a limited time.
  */
 export function enforceProtection(state: WritableState, change: ConfigWrite, context: AuthorizedContext): void {
   const { authorization } = context;
-  const { projectId, key, releases, emergency } = change;
-  if (authorization === 'secret') return advanceUndoVersion(state, change, context);
+  const { projectId, key, releases: endedRequestId, emergency } = change;
+  const isSecretRotation = authorization === 'secret';
+  if (isSecretRotation) return advanceUndoVersion(state, change, context);
   const endsTemporaryChange =
-    authorization === 'expiry' || temporaryValuesOf(state, change).some(({ requestId }) => requestId === releases);
+    authorization === 'expiry' ||
+    temporaryValuesOf(state, change).some(({ requestId }) => requestId === endedRequestId);
   const takeovers = transferOwnership(state, change, context);
+  // This record keeps scheduled changes from overwriting the fix, even in an unprotected project.
   if (emergency) recordEmergencyWrite(state, change, context);
 
+  // A project has write rules if it requires approvals or rollout stages.
   const rules = writeRulesOf(state, projectId);
   const rollout = rolloutOfConfig(state, projectId, key);
   if (!rules && !rollout && !safeguardsOf(state, projectId)) return;
@@ -43,12 +50,14 @@ export function enforceProtection(state: WritableState, change: ConfigWrite, con
     haltRollout(state, rollout.requestId, `${key} was changed by ${describeCause(change, context)}.`, context);
   if (!rules) return;
   if (decision === 'undo') return consumeUndo(state, change);
+  // A changeset has an `authorization`, and records one emergency for all of its items.
   if (emergency && !authorization)
     recordEmergency(state, { ...emergency, title: key, projectIds: [projectId] }, context);
   // Undoing the end of a temporary change would restore its values without an expiry.
-  if (!endsTemporaryChange) recordUndoable(state, rules, change, takeovers.length > 0, context);
+  if (!endsTemporaryChange) recordUndoable(state, rules, change, { isTakeover: takeovers.length > 0 }, context);
 }
 
+/** Only these four kinds of write are allowed during a rollout. `isUrgent` marks scheduled and emergency changesets. */
 function describeCause({ emergency }: ConfigWrite, { authorization, isUrgent }: AuthorizedContext): string {
   if (authorization === 'expiry') return 'the expiry of a temporary change';
   if (isUrgent && authorization === 'request') return 'a scheduled change';
@@ -62,26 +71,34 @@ export function recordEmergency(
   context: ApplyContext,
 ): void {
   const { id, reason, title, projectIds } = emergencyChange;
-  const { index, at: createdAt, actorId: createdBy } = context;
-  const [projectId = ''] = projectIds;
-  const identity = {
+  const { index } = context;
+  const [firstProjectId = '', ...otherProjectIds] = projectIds; // There is always at least one.
+  const changeRequest = state.of(changeRequests).put({
     id,
-    projectId,
+    projectId: firstProjectId,
     role: 'editor',
     title,
     hash: hash('sha256', id, 'hex'),
     state: 'published',
-  } as const;
-  const emptyFields = { approvals: '', authors: '', tokenId: null, source: null, problem: null } as const;
-  const times = { publishAt: null, until: null, timeZone: null } as const;
-  const stamp = { openedIndex: index, contentIndex: index, createdAt, createdBy, modIndex: index };
-  const changeRequest = state
-    .of(changeRequests)
-    .put({ ...identity, ...emptyFields, ...times, ...stamp, emergency: reason });
-  const targets = projectIds.map((id) => ({ projectId: id }));
-  for (const target of targets.slice(1))
-    state.of(changeRequestProjects).put({ ...target, requestId: id, role: 'editor', modIndex: index });
-  recordEvent(state, changeRequest, targets, { type: 'emergency', note: reason }, context);
+    approvals: '',
+    authors: '',
+    tokenId: null,
+    source: null,
+    problem: null,
+    publishAt: null,
+    until: null,
+    timeZone: null,
+    openedIndex: index,
+    contentIndex: index,
+    createdAt: context.at,
+    createdBy: context.actorId,
+    modIndex: index,
+    emergency: reason,
+  });
+  for (const projectId of otherProjectIds)
+    state.of(changeRequestProjects).put({ projectId, requestId: id, role: 'editor', modIndex: index });
+  const projects = projectIds.map((projectId) => ({ projectId }));
+  recordEvent(state, changeRequest, projects, { type: 'emergency', note: reason }, context);
 }
 
 /** The number of expired undo records deleted per write. It is more than one, so that a backlog shrinks. */
@@ -93,8 +110,7 @@ function consumeUndo(state: WritableState, { projectId, key }: ConfigWrite): voi
   if (undoable) state.of(undoableChanges).delete(undoable.until, projectId, key);
 }
 
-/** Before this cluster version, rotations do not save `changedAt` and skip the undo records of unprotected projects. */
-const keepsUndoWindowSince = 4;
+const changedAtSinceClusterVersion = 4;
 
 /**
  * A secret rotation bumps the version without changing the content, so the undo record stays valid. The first rotation
@@ -107,10 +123,13 @@ function advanceUndoVersion(
 ): void {
   const undoable = state.of(undoableChanges).find('config', projectId, key);
   if (!before || undoable?.version !== version - 1) return;
-  const keepsUndoWindow = state.clusterVersion >= keepsUndoWindowSince;
-  if (!keepsUndoWindow && !writeRulesOf(state, projectId)) return;
-  const changeTime = keepsUndoWindow && { changedAt: undoable.changedAt ?? before.updatedAt };
-  state.of(undoableChanges).put({ ...undoable, ...changeTime, version, modIndex });
+  if (state.clusterVersion >= changedAtSinceClusterVersion) {
+    const changedAt = undoable.changedAt ?? before.updatedAt;
+    state.of(undoableChanges).put({ ...undoable, changedAt, version, modIndex });
+  } else if (writeRulesOf(state, projectId)) {
+    // Match older nodes, which do not save the time, and skip unprotected projects.
+    state.of(undoableChanges).put({ ...undoable, version, modIndex });
+  }
 }
 
 /** Opens the undo window: for `undoHours`, the write can be reversed without approval. */
@@ -118,10 +137,11 @@ function recordUndoable(
   state: WritableState,
   { undoHours }: WriteRules,
   { projectId, key, version, before }: ConfigWrite,
-  isTakeover: boolean,
+  { isTakeover }: { readonly isTakeover: boolean },
   { index, at, atMs }: ApplyContext,
 ): void {
   const table = state.of(undoableChanges);
+  // Delete the config's previous record, and a few expired ones. The walk is in order of expiry.
   const obsolete = [table.find('config', projectId, key)];
   for (const { row } of table.walk('byProject', [projectId])) {
     if (row.until > at || obsolete.length > maxPrunedPerWrite) break;
@@ -130,8 +150,8 @@ function recordUndoable(
   for (const row of new Set(obsolete)) if (row) table.delete(row.until, row.projectId, row.key);
   if (undoHours === 0) return;
   const until = new Date(atMs + undoHours * hourMs).toISOString();
-  // Writing the old content again would make a temporary value permanent, so a takeover gets a hash that nothing matches.
-  // The undo planner can still undo it, because it restores the expiry too.
+  // A write counts as the undo if its hash equals `replaced`. After a takeover no hash may match, because the old
+  // content would return without its expiry. An undo that the server computes restores both, and needs no hash.
   const replaced = isTakeover ? 'takeover' : hashValue(before);
   table.put({ until, projectId, key, version, replaced, modIndex: index });
 }

@@ -9,6 +9,7 @@ import { candidates, rolloutEvents, rollouts } from './tables/rollouts.table';
 
 export const isActive = ({ state }: Pick<Rollout, 'state'>): boolean => state !== 'halted' && state !== 'finished';
 
+/** `finishing` is internal: the rollout is about to be published, but can still be halted. */
 export const publicStateOf = ({ state }: Pick<Rollout, 'state'>): Exclude<RolloutState, 'finishing'> =>
   state === 'finishing' ? 'running' : state;
 
@@ -37,7 +38,7 @@ export function rolloutRunningError({ requestId, title }: Rollout, key: string):
   );
 }
 
-/** Stores the next state of a rollout, and records the step if it has a type. A rollout that ends loses its candidates. */
+/** Stores the next state of a rollout, and an event unless `type` is null. A rollout that ends loses its candidates. */
 export function saveRollout(
   state: WritableState,
   next: RolloutEntity,

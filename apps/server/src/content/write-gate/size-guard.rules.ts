@@ -8,8 +8,10 @@ type Container = Readonly<Record<string, unknown>>;
 
 const isContainer = (value: unknown): value is Container => typeof value === 'object' && value !== null;
 
-const countEntries = (value: unknown): number =>
-  Array.isArray(value) ? value.length : isContainer(value) ? Object.keys(value).length : 0;
+function countEntries(value: unknown): number {
+  if (Array.isArray(value)) return value.length;
+  return isContainer(value) ? Object.keys(value).length : 0;
+}
 
 interface SizeChange {
   readonly path: readonly string[];
@@ -21,7 +23,7 @@ function findSizeChange(oldValue: unknown, newValue: unknown): SizeChange | unde
   if (!isContainer(oldValue)) return undefined;
   const [before, after] = [countEntries(oldValue), countEntries(newValue)];
   if (before >= minEntries && (after * 2 < before || after >= before * 2)) return { path: [], before, after };
-  // After an insertion or removal, the same position of a list holds another entry.
+  // Entries of a resized list have moved, and cannot be compared by position. If it was emptied, each one is lost.
   if (Array.isArray(oldValue) && after !== before && after !== 0) return undefined;
   for (const [name, entry] of Object.entries(oldValue)) {
     const newEntry = isContainer(newValue) && Object.hasOwn(newValue, name) ? newValue[name] : null;

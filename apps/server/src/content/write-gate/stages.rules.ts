@@ -31,7 +31,7 @@ export const formatStages = (stages: readonly Stage[]): string =>
 
 /**
  * Returns whether the stages are at least as cautious as the required ones: each required stage has its own match, in
- * order, that is no larger and no shorter. The last stages must match each other, because they are the bake time.
+ * order, that is no larger and no shorter. The last stages must match each other, as the final wait at 100%.
  */
 export function satisfiesStages(stages: readonly Stage[], required: readonly Stage[]): boolean {
   let matched = 0;

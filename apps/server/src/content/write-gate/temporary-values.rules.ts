@@ -1,5 +1,6 @@
 // Reads temporary values. A temporary change "owns" the values that it wrote, and restores their originals when it
 // expires. It stores the originals as an "inverse": the edits that turn the current content back.
+// Those rows are in `temporaryValues`. Changes from before cluster version 4 own whole configs, in `temporaryChanges`.
 import { parseStored, findSecretReferences } from '@config-guardian/values';
 import type { ConfigName } from '../../common/config-name';
 import type { VersionChain } from '../../storage/consensus/command';
@@ -7,7 +8,7 @@ import type { StateView } from '../../storage/consensus/state/state';
 import { changeRequests, temporaryChanges, temporaryValues } from './tables/change-request.table';
 import type { TemporaryValuesEntity } from './tables/temporary-values.entity';
 
-/** Patches, `reverts` and the ownership of values need this cluster version. */
+/** Patches, undos and the ownership of values need this cluster version. */
 export const valueChanges = { since: 4 } as const satisfies VersionChain;
 
 export const temporaryValuesOf = (
@@ -18,6 +19,7 @@ export const temporaryValuesOf = (
 /** Returns a config's temporary values in the order in which the scheduler expires them, even in a deleted project. */
 export function inExpiryOrder(state: StateView, { projectId, key }: ConfigName): readonly TemporaryValuesEntity[] {
   const expiries = Array.from(state.withDeleted(temporaryValues).list('byConfig', [projectId, key]), (row) => {
+    // Every row has a change request with an expiry time. The defaults only satisfy the types.
     const { until, openedIndex = 0 } = state.withDeleted(changeRequests).get(row.requestId) ?? {};
     return { row, untilMs: Date.parse(until ?? ''), openedIndex };
   });
@@ -48,7 +50,7 @@ export interface ExpiryFields {
   readonly untilBy?: string;
 }
 
-/** Returns a config's next expiry. `temporaryChanges` holds those from before cluster version 4. */
+/** Returns a config's next expiry, or no fields if it has no temporary values. */
 export function expiryOf(state: StateView, config: ConfigName): ExpiryFields {
   let next: ExpiryFields = {};
   const wholeConfig = state.of(temporaryChanges).get(config.projectId, config.key);
@@ -74,8 +76,8 @@ export function expiriesIn(state: StateView, projectId: string): ReadonlyMap<str
 }
 
 /**
- * Returns the temporary values of a project whose expiry would restore a reference to the secret, or a placeholder.
- * Values that arrived by a promotion are not in memory, so `FutureUsage` checks those.
+ * Returns the temporary values whose expiry would restore a use of the secret, as a reference or in a template.
+ * Values that an expiry would take from a promotion are not in memory, so `FutureUsage` checks those in PostgreSQL.
  */
 export function expiriesUsingSecret(
   state: StateView,

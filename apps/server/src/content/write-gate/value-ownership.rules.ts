@@ -1,6 +1,7 @@
 // Tracks which temporary change "owns" each value of a config, and so restores it on expiry. The original values are
 // stored as an "inverse": the edits that turn the current content back. A later write to an owned value "takes it over",
-// which cancels the expiry of that value only.
+// which cancels the expiry of that value only. `rebaseInverse` splits an inverse at such a write: into the part that is
+// still owned (`remaining`) and the part taken over (`overwritten`). `conflicts` are taken paths left at a new value.
 import {
   parseContent,
   parseInverse,
@@ -70,7 +71,7 @@ interface Takeover {
 interface ParsedContents {
   readonly before: MaybeJson;
   readonly after: MaybeJson;
-  /** The line diff, if both contents are texts. */
+  /** The line diff, if the content is a multi-line string. Such a content is owned line by line. */
   readonly textWrite: ReturnType<typeof textWriteOf>;
 }
 
@@ -80,10 +81,10 @@ export function transferOwnership(
   write: ConfigWrite,
   context: OwnershipContext,
 ): readonly Takeover[] {
-  const { releases, restores } = write;
+  const { releases: endedRequestId, restores } = write;
   const { index, temporaryRequestId } = context;
-  const released = temporaryValuesOf(state, write).find(({ requestId }) => requestId === releases);
-  if (releases !== undefined) releaseOwnership(state, write, releases);
+  const released = temporaryValuesOf(state, write).find(({ requestId }) => requestId === endedRequestId);
+  if (endedRequestId !== undefined) releaseOwnership(state, write, endedRequestId);
   const owners = temporaryValuesOf(state, write);
   if (owners.length === 0 && temporaryRequestId === undefined && !restores) return [];
 
@@ -91,7 +92,7 @@ export function transferOwnership(
   const after = parseContent(write.after?.content);
   const inverses = owners.map(({ inverse }) => parseInverse(inverse));
   const textWrite = textWriteOf(before, after, inverses, parseInverse(released?.inverse ?? null));
-  // Equal list entries need a single owner. Otherwise one expiry would look like the removal of both.
+  // If two temporary changes add equal list entries, the newer owns both, because an expiry could not tell them apart.
   const options = { textWrite, takesEqualEntries: temporaryRequestId !== undefined };
   const taken: Takeover[] = [];
   for (const [position, owner] of owners.entries()) {
@@ -99,7 +100,10 @@ export function transferOwnership(
       const rebased = rebaseInverse(inverses[position], before, after, write.writtenPaths, options);
       const takeover = takeOverFrom(state, owner, write, rebased, index);
       if (takeover) taken.push(takeover);
-    } else if (!write.after || changesBase(write)) releaseOwnership(state, owner, owner.requestId);
+    } else if (!write.after || changesBase(write)) {
+      // This owner would only restore the base version, which a deletion or a promotion makes obsolete.
+      releaseOwnership(state, owner, owner.requestId);
+    }
   }
   for (const values of restores ?? []) returnToOwner(state, write, values, context);
   if (temporaryRequestId !== undefined) {
@@ -120,9 +124,15 @@ function takeOverFrom(
   index: number,
 ): Takeover | undefined {
   const { projectId, key, requestId, baseVersion, promotedVersion } = owner;
+  // An owner's `schemaId` is the schema that it will restore, or null if it did not change the schema.
   const takesSchema = owner.schemaId !== null && before?.schemaId !== after?.schemaId;
   const remainingSchemaId = takesSchema ? null : owner.schemaId;
-  saveOwner(state, { ...owner, inverse: serializeOrNull(remaining), schemaId: remainingSchemaId, modIndex: index });
+  saveOrReleaseOwner(state, {
+    ...owner,
+    inverse: serializeOrNull(remaining),
+    schemaId: remainingSchemaId,
+    modIndex: index,
+  });
   if (!overwritten && !takesSchema) return undefined;
 
   const schemaId = takesSchema ? owner.schemaId : null;
@@ -139,13 +149,15 @@ function findOriginals(write: ConfigWrite, contents: ParsedContents, taken: read
   const inverses = inherited.map(({ inverse }) => parseInverse(inverse));
   const original = applyInverses(inverses, before);
   const schemaId = inherited.find((values) => values.schemaId !== null)?.schemaId ?? write.before?.schemaId ?? null;
-  const [extended] = inherited;
-  // Extending a temporary promotion must still undo that promotion.
-  const isPromotion = changesBase(write) || extended?.promotedVersion === write.baseVersions.after;
+  const restoresSchema = original !== undefined && schemaId !== write.after?.schemaId;
+  // A change that takes over from a temporary promotion must also undo that promotion when it expires.
+  const [predecessor] = inherited;
+  const isPromotion = changesBase(write) || predecessor?.promotedVersion === write.baseVersions.after;
+  const canReuseLineDiff = textWrite !== undefined && original === before;
   return {
-    inverse: serializeOrNull(textWrite && original === before ? textWrite.inverse : inverseOf(original, after)),
-    schemaId: original === undefined || schemaId === write.after?.schemaId ? null : schemaId,
-    baseVersion: extended ? extended.baseVersion : write.baseVersions.before,
+    inverse: serializeOrNull(canReuseLineDiff ? textWrite.inverse : inverseOf(original, after)),
+    schemaId: restoresSchema ? schemaId : null,
+    baseVersion: predecessor ? predecessor.baseVersion : write.baseVersions.before,
     promotedVersion: isPromotion ? write.baseVersions.after : null,
   };
 }
@@ -153,7 +165,7 @@ function findOriginals(write: ConfigWrite, contents: ParsedContents, taken: read
 function addOwner(state: WritableState, write: ConfigWrite, values: OwnedValues, modIndex: number): void {
   const { projectId, key, version } = write;
   const table = state.of(temporaryValues);
-  // An environment must not stay based on a temporary version, even if its own content did not change.
+  // If the same change is temporary in the base project, the expiry must reset the base version, even with no values.
   const parentId = environmentOf(state, projectId)?.parentId;
   const hasTemporaryBase = changesBase(write) && parentId !== undefined && table.get(parentId, key, values.requestId);
   if (ownsValues(values) || hasTemporaryBase) table.put({ projectId, key, ...values, version, modIndex });
@@ -182,14 +194,13 @@ function returnToOwner(
   if (!until || until <= at)
     reject('version-conflict', `A temporary change of ${key} expired while the undo was prepared. Undo it again.`);
   const current = state.of(temporaryValues).get(projectId, key, values.requestId);
-  // Version 0 means that the temporary change is not the config's last change.
-  saveOwner(state, { version: 0, ...current, projectId, key, ...values, modIndex });
+  // `version` is the config version that the owner wrote. If its row is gone, use 0, which matches no version.
+  saveOrReleaseOwner(state, { version: 0, ...current, projectId, key, ...values, modIndex });
 }
 
-/** A row without values only restores the base version. */
 const ownsValues = ({ inverse, schemaId }: OriginalValues): boolean => inverse !== null || schemaId !== null;
 
-function saveOwner(state: WritableState, row: TemporaryValuesEntity): void {
+function saveOrReleaseOwner(state: WritableState, row: TemporaryValuesEntity): void {
   const current = state.of(temporaryValues).get(row.projectId, row.key, row.requestId);
   if (!ownsValues(row)) releaseOwnership(state, row, row.requestId);
   else if (current?.inverse !== row.inverse || current.schemaId !== row.schemaId) state.of(temporaryValues).put(row);

@@ -1,3 +1,5 @@
+// Decides whether protection and safeguards allow a config write. There are two ways around approval: an emergency,
+// and the "undo window", the `undoHours` in which a config's last change (see `undoableChanges`) can be reversed once.
 import { hash } from 'node:crypto';
 import type { ConfigName } from '../../common/config-name';
 import type { Caller } from '../../common/caller';
@@ -23,9 +25,9 @@ export type ChangeAuthorization = 'request' | 'emergency' | 'expiry' | 'secret' 
 type ConfigValue = { readonly schemaId: string; readonly content: string } | undefined;
 
 export interface UndoFields {
-  /** Set by the undo planner if the write reverses the config's last change. */
+  /** Set if the server computed this write as the exact reverse of the config's last change. */
   readonly isExactUndo?: boolean;
-  /** Stands in for `isUndo` in a dry run, which simulates each item without its changeset. It is never in the log. */
+  /** Replaces `ChangesetCircumstances.isUndo` in a dry run, which simulates each item without its changeset. */
   readonly isUndoPreview?: boolean;
 }
 
@@ -50,7 +52,7 @@ export interface WriteCircumstances extends Caller, ChangesetCircumstances {
   readonly atMs: number;
   /** Set if the changeset as a whole is already authorized. */
   readonly authorization?: ChangeAuthorization;
-  /** Whether the caller gave a reason to bypass approval. */
+  /** Whether a single-config write asks to bypass approval. A changeset has the `emergency` authorization instead. */
   readonly isEmergency?: boolean;
   /** Whether the write cancels the expiry of a temporary value without restoring its original. */
   readonly keepsTemporaryValue?: boolean;
@@ -64,10 +66,10 @@ export const writePolicyProblems = [
   'suspicious-change',
 ] as const;
 
-/** The settings for undo and emergencies. `approvals` is 0 if only the safeguards restrict writes. */
+/** `emergency` is the role that may bypass approval. `modIndex` is the log index of the last change to these rules. */
 export type WriteRules = Pick<ProtectionEntity, 'projectId' | 'approvals' | 'undoHours' | 'emergency' | 'modIndex'>;
 
-/** Returns undefined if every editor may write immediately. Required stages imply the defaults of protection. */
+/** Returns undefined if every editor may write immediately. Required stages act as protection with 0 approvals. */
 export function writeRulesOf(state: StateView, projectId: string): WriteRules | undefined {
   const protection = protectionOf(state, projectId);
   if (protection) return protection;
@@ -92,10 +94,7 @@ const checksByKind = {
 
 type WriteKind = keyof typeof checksByKind;
 
-/**
- * Decides whether a write may happen now, for the write gate and all previews. `undo` means that it is allowed as the
- * one undo that needs no approval.
- */
+/** Both 'allowed' and 'undo' permit the write. 'undo' means that it uses up the undo window. */
 export function decideWrite(
   state: StateView,
   write: ProposedWrite,
@@ -113,6 +112,7 @@ function classifyWrite(state: StateView, write: ProposedWrite, circumstances: Wr
   const { authorization, keepsTemporaryValue } = circumstances;
   if (authorization === 'expiry' || authorization === 'secret' || authorization === 'rollout') return 'automatic';
   const rules = writeRulesOf(state, write.projectId);
+  // The undo window must not be a way to make a temporary value permanent without approval.
   if (rules && !keepsTemporaryValue && isUndoInWindow(state, rules, write, circumstances.atMs)) return 'undoInWindow';
   const isEmergency = circumstances.isEmergency || authorization === 'emergency';
   if (circumstances.isUndo || write.isUndoPreview) return isEmergency ? 'emergencyUndo' : 'undo';
@@ -132,9 +132,9 @@ function runCheck(
   const isUpdate = before !== undefined && after !== undefined && before.content !== after.content;
   switch (check) {
     case 'sizeGuard':
-      return safeguards?.sizeGuard && isUpdate && !confirm
-        ? findSuspiciousChange(key, before.content, after.content)
-        : undefined;
+      if (safeguards?.sizeGuard && isUpdate && !confirm)
+        return findSuspiciousChange(key, before.content, after.content);
+      return undefined;
     case 'noRollout': {
       const rollout = rolloutOfConfig(state, projectId, key);
       return rollout && rolloutRunningError(rollout, key);
@@ -145,11 +145,11 @@ function runCheck(
     case 'approval':
       return rules && rules.approvals > 0 && !authorization ? approvalRequiredError(rules) : undefined;
     case 'emergencyRole':
+      // For a changeset, the role was checked when it got its authorization.
       return rules && authorization !== 'emergency' ? findEmergencyRejection(state, rules, circumstances) : undefined;
   }
 }
 
-/** Builds a rejection that explains how to open a change request. */
 function approvalRequiredError({ approvals, emergency }: WriteRules): Rejected {
   const reviewers = approvals === 1 ? 'one other person' : `${approvals} other people`;
   const emergencyHint = emergency === 'nobody' ? '' : ' In an emergency, say why in "emergency".';
@@ -185,20 +185,18 @@ export const hourMs = 3_600_000;
 export const hashValue = (value: ConfigValue): string =>
   value ? hash('sha256', `${value.schemaId}\n${value.content}`, 'hex') : '';
 
-/**
- * Returns whether the write exactly reverses the config's last change within the undo window. The current `undoHours`
- * applies, so shortening the window also affects earlier changes. Deletion times are not stored, so a deletion can only
- * be undone if the protection settings have not changed since.
- */
+/** Returns whether the write exactly reverses the config's last change within the undo window. */
 function isUndoInWindow(
   state: StateView,
-  { undoHours, modIndex }: WriteRules,
+  { undoHours, modIndex: rulesChangedIndex }: WriteRules,
   { projectId, key, version, before, after, isExactUndo }: ProposedWrite,
   atMs: number,
 ): boolean {
   const undoable = state.of(undoableChanges).find('config', projectId, key);
   if (undoable?.version !== version - 1 || Date.parse(undoable.until) <= atMs) return false;
   if (!isExactUndo && undoable.replaced !== hashValue(after)) return false;
-  if (!before) return modIndex < undoable.modIndex;
+  // The window may have been shortened since the change, so check the current `undoHours` too. A deleted config has no
+  // time to check, so the rules must be older than its deletion.
+  if (!before) return rulesChangedIndex < undoable.modIndex;
   return Date.parse(undoable.changedAt ?? before.updatedAt) + undoHours * hourMs > atMs;
 }

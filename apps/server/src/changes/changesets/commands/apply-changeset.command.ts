@@ -1,5 +1,6 @@
 // All versions of `changeset.apply`. Versions 1, 2 and 4 apply a changeset, and 3 and 5 expire a temporary change. Old
-// versions stay, because logs contain them and a cluster uses them (`before`) until all nodes are upgraded.
+// versions stay, because logs contain them. `since` is a different number: the cluster version that a command needs.
+// Until the cluster reaches it, the command in `before` is proposed instead.
 import { itemFieldsOf } from '../../../content/write-gate/change-intent.rules';
 import type { IntentFields } from '../../../content/write-gate/change-intent.rules';
 import { recordEmergencyWrite } from '../../../content/write-gate/emergency-writes.rules';
@@ -19,7 +20,7 @@ import {
   hashChangeset,
   renumberBaseVersion,
   requireExpectedVersion,
-  requirePinnedBaseVersion,
+  requireBaseItemWrites,
   lastVersionOf,
   projectsOf,
   qualifiedKeyOf,
@@ -64,9 +65,7 @@ export const applyChangesetV1 = defineCommand<ApplyChangeset, AppliedChangeset>(
   trimResult: ({ id, index }) => ({ id, index }),
 });
 
-/**
- * Like version 1, but no-op items keep their version. Also supports publishing change requests and emergency changes.
- */
+/** Like version 1, but no-op items keep their version. Also publishes change requests and emergency changes. */
 export const applyChangesetV2 = defineCommand<ApplyChangeset, AppliedChangeset>({
   ...applyChangesetV1,
   version: 2,
@@ -87,29 +86,31 @@ export const applyChangesetV2 = defineCommand<ApplyChangeset, AppliedChangeset>(
   },
 });
 
-/** Nodes below cluster version 4 would ignore the planner's fields, and so compute another state. */
-const withoutPlannedFields = <Payload extends ApplyChangeset>({ undo: _undo, items, ...payload }: Payload) => ({
+/** Nodes below cluster version 4 would ignore the undo fields, so their state would diverge from newer nodes. */
+const withoutUndoFields = <Payload extends ApplyChangeset>({ undo: _undo, items, ...payload }: Payload) => ({
   ...payload,
   items: items.map(({ isExactUndo: _isExact, releases: _releases, ...item }) => item),
 });
 
-/** Like version 2, but with patches and undos, and a temporary change owns values instead of whole configs. */
+/** Like version 2, but with patches and undos, and a temporary change expires value by value, not as whole configs. */
 export const applyChangeset = defineCommand<ApplyChangeset, AppliedChangeset>({
   ...applyChangesetV2,
   version: 4,
-  ...valueChanges,
-  before: { command: applyChangesetV2, payload: withoutPlannedFields },
+  since: valueChanges.since,
+  before: { command: applyChangesetV2, payload: withoutUndoFields },
   apply(state, payload, context) {
     const authorization = authorizeChangeset(state, payload, context, { ownsValues: true });
-    tryEach(payload.items, (item) => requirePinnedBaseVersion(state, item, payload.items));
+    // An environment's item may refer to the version that another item is about to create in the base project.
+    tryEach(payload.items, (item) => requireBaseItemWrites(state, item, payload.items));
     const items = payload.items.map((item) => renumberBaseVersion(state, item, payload.items));
     const applied = applyAll(state, { ...payload, items }, authorization.context, applyUnlessNoOp);
     authorization.afterWrite?.(applied.items ?? []);
-    // This includes no-op items, which do not pass the write gate.
+    // Keeps scheduled changes from overwriting the fix. It is done here because no-op items skip the write gate.
     if (payload.emergency !== undefined) for (const item of payload.items) recordEmergencyWrite(state, item, context);
     if (payload.undo) closeIfUndone(state, payload.undo, context);
     return applied;
   },
+  /** If a patch loses a race against another write, its retry gets priority on these configs. */
   contendsFor: ({ items }) => items.filter((item) => item.operation === 'update' && item.isPatch).map(qualifiedKeyOf),
 });
 
@@ -137,7 +138,7 @@ export const expireChangesV3 = defineCommand<ExpireChanges, AppliedChangeset>({
 export interface ExpireValues extends ExpireChanges {
   /** Why some values could not be restored. */
   readonly failure: string | null;
-  /** Configs that the change holds as a whole, and in which nothing is left to restore. */
+  /** Configs that stop being temporary without a write, because nothing in them is left to restore. */
   readonly released: readonly { readonly projectId: string; readonly key: string }[];
 }
 
@@ -145,8 +146,8 @@ export interface ExpireValues extends ExpireChanges {
 export const expireChanges = defineCommand<ExpireValues, AppliedChangeset>({
   ...applyChangesetV1,
   version: 5,
-  ...valueChanges,
-  before: { command: expireChangesV3, payload: withoutPlannedFields },
+  since: valueChanges.since,
+  before: { command: expireChangesV3, payload: withoutUndoFields },
   requires: theSystem,
   apply(state, payload, context) {
     const changeRequest = requireExpired(state, payload.ends, context);
@@ -157,7 +158,9 @@ export const expireChanges = defineCommand<ExpireValues, AppliedChangeset>({
   },
 });
 
-export const applyUnlessNoOp: typeof applyItem = (state, item, intent, context) => {
+type ItemApplier = typeof applyItem;
+
+export const applyUnlessNoOp: ItemApplier = (state, item, intent, context) => {
   if (!isNoOpItem(state, item)) return applyItem(state, item, intent, context);
   const { projectId, key, operation } = item;
   const version = lastVersionOf(state, item);
@@ -168,16 +171,18 @@ export function applyAll(
   state: WritableState,
   changeset: ApplyChangeset,
   context: AuthorizedContext,
-  apply: typeof applyItem,
+  apply: ItemApplier,
 ): AppliedChangeset {
-  const { changesetId, title, note, reverts, reads = [], items, undo } = changeset;
+  const { changesetId: id, title, note, reverts, reads: sourceProjectIds = [], items, undo } = changeset;
   const { index, at, actorId } = context;
   const intent = itemFieldsOf(changeset);
-  for (const projectId of reads) checkProjectRole(state, context, { projectId }, 'viewer');
+  for (const projectId of sourceProjectIds) checkProjectRole(state, context, { projectId }, 'viewer');
+  // For an expiry or a rollout, the roles were checked when the change was published or the rollout started.
   if (context.authorization !== 'expiry' && context.authorization !== 'rollout')
-    tryEach(items, (item) =>
-      checkProjectRole(state, context, { ...item }, commandByOperation[item.operation].requires.argument),
-    );
+    tryEach(items, (item) => {
+      const requiredRole = commandByOperation[item.operation].requires.argument;
+      checkProjectRole(state, context, { ...item }, requiredRole);
+    });
   tryEach(items, (item) => requireExpectedVersion(state, item));
   const eventsByProject = new Map<string, ConfigEvent[]>();
   const applied: AppliedItem[] = [];
@@ -189,19 +194,10 @@ export function applyAll(
     state.append(changesetItems, { index, place: position, ...appliedItem });
   });
   const undone = undo && { undoesIndex: undo.index, completesUndo: undo.isComplete };
-  state.append(changesets, {
-    index,
-    id: changesetId,
-    title,
-    note,
-    reverts,
-    ...undone,
-    createdAt: at,
-    createdBy: actorId,
-  });
+  state.append(changesets, { index, id, title, note, reverts, ...undone, createdAt: at, createdBy: actorId });
   for (const [projectId, events] of eventsByProject)
     if (events.length > 0) state.emit(configsChanged({ projectId, changes: events }));
-  return { id: changesetId, index, at, items: applied };
+  return { id, index, at, items: applied };
 }
 
 function applyItem(
@@ -212,7 +208,7 @@ function applyItem(
 ): AppliedItem {
   const { projectId, key, operation } = item;
   const lastVersion = lastVersionOf(state, item);
-  // With a spread followed by a property, V8 would create a new hidden class for every item.
+  // `Object.assign` avoids the new V8 hidden class that a spread would create for every item.
   const command = Object.assign({}, item, intent);
   const { version } = commandByOperation[operation].apply(state, command as never, context);
   return { projectId, key, operation, version, previousVersion: operation === 'create' ? null : lastVersion };

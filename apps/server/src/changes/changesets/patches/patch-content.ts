@@ -1,6 +1,8 @@
 // Applies JSON Patches to stored contents. When a change request is opened, each operation gets a "guard": a
 // fingerprint of the value that it replaces. Publishing fails if a guard no longer matches, because the reviewers saw
 // another value. The functions are pure, and run on a worker thread if the input is large.
+// A "text edit" replaces a content that is one multi-line string. It is merged line by line with later edits, so its
+// guard is the original string, stored as `{"text":...}`. All other guards are stored as a JSON array.
 import { hash } from 'node:crypto';
 import {
   applyPatch,
@@ -29,33 +31,35 @@ export interface PatchInput {
   /** The patch as JSON text, not yet validated. */
   readonly patch: string;
   readonly maxDepth: number;
-  /** Set for a change request. `expected` holds the guards that were recorded when it was opened. */
+  /** Set for a change request. Opening it computes the guards, and later calls pass them back as `expected`. */
   readonly guards?: { readonly isScheduled: boolean; readonly expected?: string };
 }
 
+/** `writtenPaths` are the paths that the patch sets, even to the same value. `guards` is JSON text. */
 export type PatchResult =
   | { readonly content: string; readonly writtenPaths: readonly string[]; readonly guards: string }
   | { readonly code: 'validation-failed' | 'version-conflict' | 'value-not-representable'; readonly error: InputError };
 
-export function patchContent({ content, patch, maxDepth, guards: request }: PatchInput): PatchResult {
+export function patchContent({ content, patch, maxDepth, guards: guardOptions }: PatchInput): PatchResult {
   const parsed = parseStored(patch);
   const error = findPatchError(parsed);
   if (error) return { code: 'validation-failed', error };
   const steps = parsed as unknown as readonly PatchStep[];
-  if (isTextGuard(request?.expected)) return applyTextEdit(content, steps, request.expected, request.isScheduled);
-  const expected = request?.expected === undefined ? undefined : (JSON.parse(request.expected) as readonly string[]);
+  const { expected: storedGuards, isScheduled = false } = guardOptions ?? {};
+  if (isTextGuard(storedGuards)) return applyTextEdit(content, steps, storedGuards, isScheduled);
+  const expected = storedGuards === undefined ? undefined : (JSON.parse(storedGuards) as readonly string[]);
   const guards: string[] = [];
-  const checkGuard = (document: JsonValue, step: PatchStep): void => {
+  const recordAndCheckGuard = (document: JsonValue, step: PatchStep): void => {
     const position = guards.length;
-    guards.push(guardOf(document, step, request?.isScheduled ?? false));
+    guards.push(guardOf(document, step, isScheduled));
     if (expected && expected[position] !== guards[position])
       throw new PatchMismatch(position, 'has changed since the change request was opened');
   };
   try {
-    const { document, writtenPaths } = applyPatch(parseStored(content), steps, request && checkGuard);
+    const { document, writtenPaths } = applyPatch(parseStored(content), steps, guardOptions && recordAndCheckGuard);
     // A text edit affects only the lines that it changes, so it does not report the whole text as written.
     if (steps.length === 1 && isTextEdit(content, document))
-      return { content: jsonText(document), writtenPaths: [], guards: `${textGuardStart}${content}}` };
+      return { content: jsonText(document), writtenPaths: [], guards: toTextGuard(content) };
     if (!isDeeperThan(document, maxDepth))
       return { content: jsonText(document), writtenPaths, guards: JSON.stringify(guards) };
     const message = `would nest the content more than ${maxDepth} levels deep`;
@@ -63,15 +67,14 @@ export function patchContent({ content, patch, maxDepth, guards: request }: Patc
   } catch (mismatch) {
     if (!(mismatch instanceof PatchMismatch)) throw mismatch;
     const path = shorten(steps[mismatch.position]?.path || 'The content', maxQuotedLength);
-    return {
-      code: 'version-conflict',
-      error: { pointer: `/patch/${mismatch.position}/path`, message: `${path} ${mismatch.reason}` },
-    };
+    const pointer = `/patch/${mismatch.position}/path`;
+    return { code: 'version-conflict', error: { pointer, message: `${path} ${mismatch.reason}` } };
   }
 }
 
-/** The guard of an edit of a text is the text that was edited, so that it can be merged with later edits. */
 const textGuardStart = '{"text":';
+const toTextGuard = (original: string): string => `${textGuardStart}${original}}`;
+const fromTextGuard = (guard: string): JsonValue => parseStored(guard.slice(textGuardStart.length, -1));
 
 export const isTextGuard = (guards: string | null | undefined): guards is string =>
   guards?.startsWith(textGuardStart) ?? false;
@@ -85,24 +88,22 @@ function isTextEdit(content: string, edited: JsonValue): boolean {
   return mergesByLines(original, edited) && !isSameJsonValue(original, edited);
 }
 
-/** Merges an edit into the content. The edit's lines win a conflict. Undefined if the content is another kind of value. */
-function mergeEdit(content: string, steps: readonly PatchStep[], guards: string, overwrites = false) {
-  const base = guards.slice(textGuardStart.length, -1);
-  return mergeTextContents(parseStored(base), applyPatch(parseStored(base), steps).document, parseStored(content), {
-    overwrites,
-  });
+/** Three-way merges a text edit into the current content. Returns undefined if that is now another kind of value. */
+function mergeEdit(content: string, steps: readonly PatchStep[], guard: string, { overwrites = false } = {}) {
+  const edited = applyPatch(fromTextGuard(guard), steps).document;
+  return mergeTextContents(fromTextGuard(guard), edited, parseStored(content), { overwrites });
 }
 
-/** A scheduled edit replaces whatever its lines hold by then, as it does with a scalar. */
+/** Fails if the edited lines have changed since, unless the edit is scheduled: then it overwrites them. */
 function applyTextEdit(
   content: string,
   steps: readonly PatchStep[],
   guards: string,
   isScheduled: boolean,
 ): PatchResult {
-  const merged = mergeEdit(content, steps, guards, isScheduled);
+  const merged = mergeEdit(content, steps, guards, { overwrites: isScheduled });
   const conflict = isScheduled ? undefined : merged?.conflicts[0];
-  // Lines that a temporary change has already set in the same way must be taken over, or its expiry would revert them.
+  // Lines that already match the edit (`agreedPaths`) count as written, so that no temporary change reverts them later.
   if (merged && !conflict)
     return { content: jsonText(merged.content), writtenPaths: merged.agreedPaths.slice(0, maxPatchOperations), guards };
   const message = `${conflict ? `Line ${conflict.line}` : 'The content'} has changed since the change request was opened`;
@@ -113,10 +114,7 @@ function findPatchError(patch: JsonValue): InputError | undefined {
   if (!isJsonArray(patch) || patch.length === 0 || patch.length > maxPatchOperations)
     return { pointer: '/patch', message: `must be a list of 1 to ${maxPatchOperations} JSON Patch operations` };
   for (const [position, step] of patch.entries()) {
-    const errorAt = (field: string, message: string): InputError => ({
-      pointer: `/patch/${position}${field}`,
-      message,
-    });
+    const errorAt = (field: string, message: string) => ({ pointer: `/patch/${position}${field}`, message });
     if (!isJsonObject(step)) return errorAt('', 'must be an object with op and path');
     const { op, path } = step;
     if (op !== 'add' && op !== 'replace' && op !== 'remove' && op !== 'test')
@@ -137,8 +135,9 @@ const isDeeperThan = (value: JsonValue, depth: number): boolean =>
   (depth === 0 || Object.values(value).some((child: JsonValue) => isDeeperThan(child, depth - 1)));
 
 /**
- * Describes what an operation must find for an approval to hold. A list position is guarded by its whole entry, because
- * entries move. A scheduled change replaces any scalar, so that several schedules can follow each other.
+ * Returns an operation's guard. A path into a list is guarded by the whole entry, because entries move. The constants
+ * are looser guards: an append (`-`) accepts any 'list', a scheduled change any 'scalar' (so that schedules can follow
+ * each other), and a `test`, which replaces nothing, anything.
  */
 function guardOf(document: JsonValue, { op, path }: PatchStep, isScheduled: boolean): string {
   if (op === 'test') return '';
@@ -174,7 +173,7 @@ export interface OverlapInput {
 
 const isWithin = (path: string, parent: string): boolean => path === parent || path.startsWith(`${parent}/`);
 
-/** Returns for each patch the first path whose guarded value the write changes or names, or null. */
+/** Returns for each patch the first path whose guarded value the write changes or names ('' for a text), or null. */
 export function findOverlaps({ before, after, namedPaths = [], patches }: OverlapInput): readonly (string | null)[] {
   const [oldDocument, newDocument] = [parseStored(before), parseStored(after)];
   return patches.map(({ patch, guards }) => {
@@ -183,11 +182,14 @@ export function findOverlaps({ before, after, namedPaths = [], patches }: Overla
       const [conflictsBefore, conflictsAfter] = [before, after].map((content) =>
         mergeEdit(content, steps, guards)?.conflicts.map(({ theirs }) => theirs),
       );
-      return namedPaths.length > 0 || JSON.stringify(conflictsBefore) !== JSON.stringify(conflictsAfter) ? '' : null;
+      const changesEditedLines = JSON.stringify(conflictsBefore) !== JSON.stringify(conflictsAfter);
+      return namedPaths.length > 0 || changesEditedLines ? '' : null;
     }
     const step = steps.find(({ op, path }) => {
       const isNamed = namedPaths.some((named) => isWithin(path, named) || isWithin(named, path));
-      if (isNamed && op !== 'test' && !path.endsWith('/-')) return true;
+      const replacesValue = op !== 'test' && !path.endsWith('/-');
+      if (isNamed && replacesValue) return true;
+      // Treat every operation as an unscheduled `remove`, so that tested values and scalars are compared too.
       const guardIn = (document: JsonValue): string => guardOf(document, { op: 'remove', path }, false);
       return guardIn(oldDocument) !== guardIn(newDocument);
     });

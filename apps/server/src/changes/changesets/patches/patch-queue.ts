@@ -25,6 +25,7 @@ export class PatchQueue {
   constructor(@Inject(ConsensusNode) node: Pick<ConsensusNode, 'onApplied'>) {
     node.onApplied(({ commandId, contendedFor }) => {
       if (commandId === null) return;
+      // `contendedFor` lists the configs of a patch that lost a race. Any other outcome of its retry ends the claim.
       if (contendedFor) this.#claim(commandId, contendedFor);
       else this.#claims.get(commandId)?.end();
     });

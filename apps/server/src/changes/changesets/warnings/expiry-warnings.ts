@@ -1,3 +1,6 @@
+// Warns when a write makes a temporary value permanent. A "takeover" overwrites a value of a running temporary change,
+// and so cancels its expiry. A "revival" restores a temporary value that has ended, for example by a rollback.
+// An "inverse" holds the edits that restore the original values. `item.planned` is set if the write is an undo.
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
@@ -18,14 +21,16 @@ const firstRevivingVersion = 3;
 /** Bounds the history that one dry run reads. */
 const maxVersionsBack = 1_000;
 
-/** Selects the writes that ended temporary values of a config: takeovers, expiries and undos whose contents are kept. */
+/** Selects the writes after version $3 that ended temporary values. In all queries, $1 is the project and $2 the key. */
 const endingWritesSql = `SELECT revision.version, revision.mod_index AS index, ended.id AS "requestId", ended.title,
     ended.index AS "publishedIndex", ended.is_takeover AS "isTakeover"
   FROM config_revisions AS revision, LATERAL (
+    /* A takeover. A published change request has the same ID as its changeset. */
     SELECT published.id, published.title, published.index, true AS is_takeover
       FROM takeovers JOIN changesets AS published ON published.id = takeovers.request_id
       WHERE takeovers.index = revision.mod_index AND takeovers.project_id = $1 AND takeovers.key = $2
     UNION ALL
+    /* An undo or expiry of a temporary change, whose change request may be closed by now. */
     SELECT published.id, published.title, published.index, false
       FROM changesets AS undo JOIN changesets AS published ON published.index = undo.undoes_index
       WHERE undo.index = revision.mod_index AND (
@@ -33,6 +38,7 @@ const endingWritesSql = `SELECT revision.version, revision.mod_index AS index, e
         OR EXISTS (SELECT FROM closed_requests WHERE id = published.id AND until IS NOT NULL))
   ) AS ended
   WHERE revision.project_id = $1 AND revision.key = $2 AND revision.version > $3
+    /* Contents that were pruned or erased cannot be compared. */
     AND NOT EXISTS (SELECT FROM config_revisions WHERE project_id = $1 AND key = $2
       AND version IN (revision.version - 1, revision.version) AND content_removed IS NOT NULL)
   ORDER BY revision.version DESC LIMIT 100`;
@@ -44,6 +50,7 @@ const contentSql = 'SELECT content FROM config_revisions WHERE project_id = $1 A
 const takeoverSql = `SELECT inverse FROM takeovers
   WHERE project_id = $1 AND key = $2 AND request_id = $3 AND index = $4 AND content_removed IS NULL`;
 
+/** `index` is the log index of the write, a bigint that the driver returns as a string. */
 interface Revision {
   readonly version: number;
   readonly index: string;
@@ -59,18 +66,6 @@ interface EndingWrite extends Revision {
 const describeValue = ({ key }: ConfigName, path: string): string => (path === '' ? key : `${key}#${path}`);
 const describeChange = (id: string, title: string): string => `the temporary change ${id.slice(0, 8)} (${title})`;
 
-function describeTakeover(config: ConfigName, change: string, path: string | null, isDeletion: boolean): string {
-  if (isDeletion)
-    return `Deleting ${config.key} ends ${change}. Restoring the config makes the temporary value permanent; undoing the deletion keeps its expiry.`;
-  if (path === null)
-    return `This also promotes the values that ${change} promoted to ${config.key}, so they will no longer expire.`;
-  return `This ends the expiry of ${describeValue(config, path)}: ${change} will not restore it.`;
-}
-
-/**
- * Warns when a write makes a temporary value permanent. A "takeover" overwrites a value of a running temporary change,
- * and so cancels its expiry. A "revival" restores a temporary value that has ended, for example by a rollback.
- */
 @Injectable()
 export class ExpiryWarnings {
   constructor(
@@ -84,6 +79,7 @@ export class ExpiryWarnings {
     { deadline }: RequestContext,
   ): Promise<{ readonly expiryWarnings?: readonly ExpiryWarningDto[] }> {
     const expiryWarnings = await this.#findTakeovers(item, simulated);
+    // Only a write of a whole content is checked for revivals, so patches and deletions are skipped.
     if (item.operation !== 'patch' && simulated.content !== null && simulated.version >= firstRevivingVersion) {
       const index = lastChangeIndexOf(this.consensus.state, item.projectId, item.key);
       const findRevivals = (transaction: EntityManager) => this.#findRevivals(transaction, item, simulated);
@@ -99,13 +95,21 @@ export class ExpiryWarnings {
     const baseVersion = baseVersionOf(state, item);
     const isPromotion = !item.planned && item.baseVersion !== undefined && item.baseVersion !== baseVersion;
     for (const { requestId, inverse, promotedVersion } of temporaryValuesOf(state, item)) {
-      if (requestId === item.planned?.releases) continue;
+      const undoesThisChange = requestId === item.planned?.releases;
+      if (undoesThisChange) continue;
       const path = await contentJobs.findTakenPath({ inverse, before, after, writtenPaths });
+      // Promoting on top of a temporary promotion makes its values permanent, even without overwriting any of them.
       const replacesPromotion = isPromotion && promotedVersion !== null && promotedVersion === baseVersion;
       if (path === null && !replacesPromotion) continue;
       const change = describeChange(requestId, state.of(changeRequests).get(requestId)?.title ?? '');
-      const message = describeTakeover(item, change, path, after === null);
-      warnings.push({ requestId, kind: 'takes-over', message });
+      const warn = (message: string) => warnings.push({ requestId, kind: 'takes-over', message });
+      if (after === null)
+        warn(
+          `Deleting ${item.key} ends ${change}. Restoring the config makes the temporary value permanent; undoing the deletion keeps its expiry.`,
+        );
+      else if (path !== null)
+        warn(`This ends the expiry of ${describeValue(item, path)}: ${change} will not restore it.`);
+      else warn(`This also promotes the values that ${change} promoted to ${item.key}, so they will no longer expire.`);
     }
     return warnings;
   }
@@ -120,8 +124,8 @@ export class ExpiryWarnings {
       transaction.query<Row[]>(sql, [item.projectId, item.key, ...parameters]);
     const contentAt = async (at: number): Promise<string | null> =>
       (await query<{ content: string | null }>(contentSql, at))[0]?.content ?? null;
-    const ends = await query<EndingWrite>(endingWritesSql, version - maxVersionsBack);
-    if (ends.length === 0) return [];
+    const endingWrites = await query<EndingWrite>(endingWritesSql, version - maxVersionsBack);
+    if (endingWrites.length === 0) return [];
     // An undo keeps later changes, so its content need not equal any earlier version.
     const undoneVersion = item.planned?.undoneVersion;
     const [target] = undoneVersion
@@ -129,29 +133,25 @@ export class ExpiryWarnings {
       : await query<Revision>(sameContentSql, version - maxVersionsBack, after);
     if (!target) return [];
     const warnings = new Map<string, ExpiryWarningDto>();
-    for (const { requestId, title, index, isTakeover, ...ended } of ends) {
-      const wasRunning = Number(ended.publishedIndex) <= Number(target.index) && ended.version > target.version;
-      const regainsExpiry = item.planned?.restores?.some((restored) => restored.requestId === requestId);
-      if (!wasRunning || regainsExpiry || warnings.has(requestId)) continue;
-      const [taken] = isTakeover ? await query<{ inverse: string | null }>(takeoverSql, requestId, index) : [];
-      const end = taken ?? { content: await contentAt(ended.version) };
-      const temporary = await contentAt(ended.version - 1);
-      const path = await contentJobs.findRevivedPath({ end, temporary, before, after });
+    for (const { requestId, title, index, isTakeover, publishedIndex, version: endVersion } of endingWrites) {
+      const wasRunningAtTarget = Number(publishedIndex) <= Number(target.index) && endVersion > target.version;
+      const writeRestoresExpiry = item.planned?.restores?.some((restored) => restored.requestId === requestId);
+      if (!wasRunningAtTarget || writeRestoresExpiry || warnings.has(requestId)) continue;
+      const [takeover] = isTakeover ? await query<{ inverse: string | null }>(takeoverSql, requestId, index) : [];
+      const originals = takeover ?? { content: await contentAt(endVersion) };
+      const temporary = await contentAt(endVersion - 1);
+      const path = await contentJobs.findRevivedPath({ end: originals, temporary, before, after });
       if (path === null) continue;
-      const until = this.consensus.state.of(changeRequests).get(requestId)?.until;
-      const canRegainExpiry = taken !== undefined && Date.parse(until ?? '') > this.consensus.now;
-      // An erasure clears the record of a takeover, so any value that the write replaced may have been the temporary one.
-      const effect =
-        isTakeover && !taken
-          ? `may bring back a value of ${item.key}`
-          : `brings back the value of ${describeValue(item, path)}`;
+      // If the takeover's record was erased, it is unknown which of the replaced values was the temporary one.
+      const isErased = isTakeover && !takeover;
+      const effect = isErased
+        ? `may bring back a value of ${item.key}`
+        : `brings back the value of ${describeValue(item, path)}`;
       const message = `This ${effect} from ${describeChange(requestId, title)}, without its expiry.`;
-      warnings.set(requestId, {
-        requestId,
-        kind: 'brings-back',
-        message,
-        ...(canRegainExpiry && { undoIndex: Number(index) }),
-      });
+      // Until the change expires, suggest undoing the takeover instead, which also restores the expiry.
+      const until = this.consensus.state.of(changeRequests).get(requestId)?.until;
+      const undoHint = takeover && until && Date.parse(until) > this.consensus.now ? { undoIndex: Number(index) } : {};
+      warnings.set(requestId, { requestId, kind: 'brings-back', message, ...undoHint });
     }
     return [...warnings.values()];
   }

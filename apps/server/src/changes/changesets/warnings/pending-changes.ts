@@ -8,6 +8,7 @@ import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
 import type { AffectedRequestDto } from '../changesets.dto';
 import { contentJobs } from '../content-jobs';
 
+/** A change request's items are stored under its `contentIndex`, the log index of its last edit. */
 const itemsSql =
   'SELECT index, patch, guards FROM request_items WHERE index = ANY ($1) AND project_id = $2 AND key = $3 ORDER BY index';
 const maxAffectedRequests = 20;
@@ -47,9 +48,11 @@ export class PendingChanges {
       const changeRequest = byIndex.get(Number(item.index));
       if (!changeRequest) return [];
       const { id, title, publishAt } = changeRequest;
-      // A patch is affected only where it overlaps the write. Rollouts and other items are affected as a whole.
-      if (activeRolloutOf(this.consensus.state, id)) return { id, title, publishAt, pointer: '', isRollingOut: true };
-      const pointer = overlapByIndex.has(item.index) ? overlapByIndex.get(item.index) : '';
+      const wholeConfig = { id, title, publishAt, pointer: '' };
+      if (activeRolloutOf(this.consensus.state, id)) return { ...wholeConfig, isRollingOut: true };
+      if (item.patch === null || !canCompare) return wholeConfig;
+      // A patch is affected only if it overlaps the write.
+      const pointer = overlapByIndex.get(item.index);
       return typeof pointer === 'string' ? { id, title, publishAt, pointer } : [];
     });
     return affected.length === 0 ? {} : { affectedRequests: affected.slice(0, maxAffectedRequests) };

@@ -1,3 +1,5 @@
+// `defineTable` is for in-memory state, and `defineHistory` for rows that are kept only in PostgreSQL.
+// `originalColumns` are those of a table's first release. Columns that were added later are optional, and not listed.
 import { defineHistory, defineTable } from '../../../storage/consensus/state/table-definition';
 import { ChangeRequestEntity } from './change-request.entity';
 import { ClosedRequestEntity } from './closed-request.entity';
@@ -12,10 +14,10 @@ import { UndoableChangeEntity } from './undoable-change.entity';
 export const changeRequests = defineTable<ChangeRequestEntity>()({
   name: 'change_requests',
   entity: ChangeRequestEntity,
+  // prettier-ignore
   originalColumns: [
-    ...(['id', 'projectId', 'role', 'title', 'hash', 'state', 'openedIndex', 'contentIndex'] as const),
-    ...(['approvals', 'authors', 'tokenId', 'source', 'publishAt', 'until', 'timeZone'] as const),
-    ...(['emergency', 'problem', 'createdAt', 'createdBy', 'modIndex'] as const),
+    'id', 'projectId', 'role', 'title', 'hash', 'state', 'openedIndex', 'contentIndex', 'approvals', 'authors',
+    'tokenId', 'source', 'publishAt', 'until', 'timeZone', 'emergency', 'problem', 'createdAt', 'createdBy', 'modIndex',
   ],
   key: ['id'],
   indexes: { byProject: ['projectId'] },
@@ -37,7 +39,7 @@ export const changeRequestTimers = defineTable<RequestTimerEntity>()({
   indexes: { byRequest: ['requestId'] },
 });
 
-/** Temporary changes that were published below cluster version 4. Each holds a whole config. Later ones use `temporaryValues`. */
+/** Configs that are restored as a whole when a change expires. From cluster version 4, `temporaryValues` is used. */
 export const temporaryChanges = defineTable<TemporaryChangeEntity>()({
   name: 'ending_changes',
   entity: TemporaryChangeEntity,
@@ -46,29 +48,33 @@ export const temporaryChanges = defineTable<TemporaryChangeEntity>()({
   indexes: { byProject: ['projectId'], byRequest: ['requestId'] },
 });
 
+/** The edits (`inverse`) that restore a config's original values when a temporary change expires. */
 export const temporaryValues = defineTable<TemporaryValuesEntity>()({
   name: 'temporary_values',
   entity: TemporaryValuesEntity,
+  // prettier-ignore
   originalColumns: [
-    ...(['projectId', 'key', 'requestId', 'inverse', 'schemaId'] as const),
-    ...(['baseVersion', 'promotedVersion', 'version', 'modIndex'] as const),
+    'projectId', 'key', 'requestId', 'inverse', 'schemaId', 'baseVersion', 'promotedVersion', 'version', 'modIndex',
   ],
   key: ['projectId', 'key', 'requestId'],
   indexes: { byProject: ['projectId'], byConfig: ['projectId', 'key'], byRequest: ['requestId'] },
 });
 
+/** Writes that replaced a temporary value, and so cancelled its expiry. */
 export const takeovers = defineHistory<TakeoverEntity>({
   name: 'takeovers',
   entity: TakeoverEntity,
   key: ['projectId', 'key', 'requestId', 'index'],
 });
 
+/** Emergency fixes, which scheduled changes must not overwrite. */
 export const emergencyWrites = defineHistory<EmergencyWriteEntity>({
   name: 'emergency_writes',
   entity: EmergencyWriteEntity,
   key: ['projectId', 'key', 'index'],
 });
 
+/** The last change to each protected config, while it can be undone without approval. */
 export const undoableChanges = defineTable<UndoableChangeEntity>()({
   name: 'undoable_changes',
   entity: UndoableChangeEntity,

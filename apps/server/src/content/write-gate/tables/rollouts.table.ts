@@ -4,10 +4,11 @@ import { CandidateEntity, RolloutEntity, RolloutEventEntity, SafeguardsEntity } 
 export const rollouts = defineTable<RolloutEntity>()({
   name: 'rollouts',
   entity: RolloutEntity,
+  // The columns of the table's first release. Columns that are added later are optional, and not listed.
+  // prettier-ignore
   originalColumns: [
-    ...(['requestId', 'projectId', 'attempt', 'title', 'state', 'keys', 'stages', 'checks', 'stage', 'apps'] as const),
-    ...(['reason', 'isUnstaged', 'startedAt', 'startedBy', 'stageStartedAt', 'stateChangedAt'] as const),
-    ...(['changeset', 'modIndex'] as const),
+    'requestId', 'projectId', 'attempt', 'title', 'state', 'keys', 'stages', 'checks', 'stage', 'apps', 'reason',
+    'isUnstaged', 'startedAt', 'startedBy', 'stageStartedAt', 'stateChangedAt', 'changeset', 'modIndex',
   ],
   key: ['requestId'],
   indexes: { byProject: ['projectId'] },
