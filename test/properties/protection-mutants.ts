@@ -18,8 +18,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'keeps approvals after an edit',
     file: writeRules,
-    find: "approvals: '', authors",
-    replace: "approvals: current?.approvals ?? '', authors",
+    find: "approvals: '',",
+    replace: "approvals: current?.approvals ?? '',",
   },
   {
     name: 'publishes content other than what was approved',

@@ -19,7 +19,7 @@ import { queryRequestProjects } from './request-projects';
 import { highestRoles, roleForOperation } from './write-change-request.rules';
 import { parseField } from './body-fields';
 
-/** API tokens cannot list the members of a project, so they cannot use these routes either. */
+/** These routes reveal the members of a project, which API tokens may not list, so they require a session. */
 @ApiTags('Requests')
 @ApiBearerAuth()
 @Controller('v1')
@@ -69,8 +69,9 @@ export class ApproversController {
   @Reads(ApproversDto, { problems: ['forbidden', 'request-not-found'] })
   async get(@Param('requestId') id: string, @Ctx() context: RequestContext): Promise<ApproversDto> {
     const { state, appliedIndex } = this.consensus;
-    const requireVisible = queryRequestProjects(state, id, projectsVisibleTo(state, context));
-    await this.history.at(appliedIndex, context.deadline, requireVisible);
+    const visibleProjects = projectsVisibleTo(state, context);
+    // Rejects with `request-not-found` unless the caller can see one of its projects.
+    await this.history.at(appliedIndex, context.deadline, queryRequestProjects(state, id, visibleProjects));
     const changeRequest = state.of(changeRequests).get(id);
     if (changeRequest?.state !== 'open' && changeRequest?.state !== 'failed') return { projects: [] };
     return findApprovers(state, context, {

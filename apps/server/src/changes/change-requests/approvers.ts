@@ -31,31 +31,33 @@ function* memberIdsOf(state: StateView, projectId: string): Generator<string> {
     for (const { userId } of state.of(userGroups).list('byGroup', [group])) yield userId;
 }
 
+/** A user is a system administrator either directly or through an SSO group. */
 function* administratorIdsOf(state: StateView): Generator<string> {
   for (const { id } of state.of(users).list('byAdmin', ['true'])) yield id;
   for (const { userId, isAdmin } of state.of(userGroups).all()) if (isAdmin) yield userId;
 }
 
-/** Returns whether only its author has the roles to review this emergency change, so that it cannot be acknowledged. */
+/** Returns whether this is an emergency change that nobody can acknowledge, because only its author has the roles. */
 export function isUnreviewableEmergency(state: StateView, changeRequest: ChangeRequestEntity): boolean {
   const { emergency, projectId, createdBy } = changeRequest;
   if (emergency === null) return false;
   const requiredRoles = requiredRolesOf(state, changeRequest);
   const hasRoles = (actorId: string | null): boolean => hasRequiredRoles(state, { actorId }, requiredRoles);
-  // In a deleted project even the author has no roles, but its reviewers return if it is restored.
+  // If even the author lacks the roles, the project may be deleted, and restoring it would restore its reviewers.
   if (!hasRoles(createdBy)) return false;
   return ![...memberIdsOf(state, projectId), ...administratorIdsOf(state)].some(
     (userId) => userId !== createdBy && hasRoles(userId),
   );
 }
 
-/** Finds the users whose approval would count, by applying the rule of the approve command to each candidate. */
+/** Finds the users who could approve, for each project that still needs approvals and that the caller can see. */
 export async function findApprovers(
   state: StateView,
   caller: Caller,
   { requiredRoles, authors, approvals }: Review,
 ): Promise<ApproversDto> {
   const visible = projectsVisibleTo(state, caller);
+  const isVisible = (projectId: string): boolean => visible === null || visible.has(projectId);
   const administratorIds = [...administratorIdsOf(state)];
   const reviewableByUser = new Map<string, readonly string[]>();
   const slicer = new TimeSlicer();
@@ -63,7 +65,7 @@ export async function findApprovers(
   for (const { projectId, role } of requiredRoles) {
     const received = approvals.find((entry) => entry.projectId === projectId);
     const missing = received ? missingApprovalsOf(received) : approvalsNeeded(state, [{ projectId }]);
-    if (missing === 0 || visible?.has(projectId) === false) continue;
+    if (missing === 0 || !isVisible(projectId)) continue;
     const memberIds = new Set(memberIdsOf(state, projectId));
     const eligibleIds: string[] = [];
     for (const actorId of new Set([...memberIds, ...administratorIds])) {

@@ -5,36 +5,34 @@ import { reject } from '../../common/problems/rejected';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
 import {
-  authorsOf,
   hasRequiredRoles,
   requiredRolesOf,
   changeRequestsOf,
   requireChangeRequest,
   requireRoles,
 } from '../../content/write-gate/change-request.rules';
-import { requireAuthor, requireUnchangedHash } from './write-change-request.rules';
+import { isAuthor, requireAuthor, requireUnchangedHash } from './write-change-request.rules';
 
 // An API token may have less access than its user, so being the author of a change request is not enough to edit or
 // withdraw it. The released commands check only authorship and must not change, so the service applies these
 // additional rules before it proposes a command.
 
-const isAuthor = (changeRequest: ChangeRequestEntity, { actorId }: Caller): boolean =>
-  actorId !== null && authorsOf(changeRequest).has(actorId);
-
-/** An edit replaces all items, so it requires the roles for both the current and the new items. */
+/** An edit discards the current items, so it needs their roles. The command checks the roles for the new items. */
 export const mayEdit = (state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): boolean =>
   isAuthor(changeRequest, caller) && hasRequiredRoles(state, caller, requiredRolesOf(state, changeRequest));
 
-/** Authors can withdraw even after losing their role, unless they use a restricted API token. */
-export function mayWithdraw(state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): boolean {
-  if (isAuthor(changeRequest, caller)) return !hasRestrictedToken(caller) || mayEdit(state, caller, changeRequest);
-  const adminRoles = requiredRolesOf(state, changeRequest).map(
-    ({ projectId }) => ({ projectId, role: 'admin' }) as const,
-  );
+export function isAdminOfAllProjects(state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): boolean {
+  const adminRoles = requiredRolesOf(state, changeRequest).map((entry) => ({ ...entry, role: 'admin' as const }));
   return hasRequiredRoles(state, caller, adminRoles);
 }
 
-/** A change request is published with its author's roles, so one whose author lacks them needs a new author. */
+/** Authors can withdraw even after losing their role, unless they use a restricted API token. */
+export function mayWithdraw(state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): boolean {
+  if (!isAuthor(changeRequest, caller)) return isAdminOfAllProjects(state, caller, changeRequest);
+  return !hasRestrictedToken(caller) || mayEdit(state, caller, changeRequest);
+}
+
+/** Reopening copies a change request for a new author. It is allowed once its author can no longer publish it. */
 export const mayReopen = (state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): boolean =>
   findAuthorProblem(state, changeRequest) !== undefined &&
   hasRequiredRoles(state, caller, requiredRolesOf(state, changeRequest));
@@ -54,10 +52,7 @@ export function requireMayEdit(state: StateView, caller: Caller, changeRequest: 
     reject('forbidden', 'Editing a change request needs the roles to make all of its changes, in all of its projects.');
 }
 
-/**
- * Rejects an author whose restricted API token may not withdraw the change request. Callers who are not authors are
- * checked by the command itself.
- */
+/** Rejects an author whose restricted API token may not withdraw it. The command itself checks all other callers. */
 export function requireTokenMayWithdraw(state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): void {
   if (isAuthor(changeRequest, caller) && !mayWithdraw(state, caller, changeRequest))
     reject(
@@ -66,7 +61,7 @@ export function requireTokenMayWithdraw(state: StateView, caller: Caller, change
     );
 }
 
-/** Returns the caller's unpublished change requests from the same source, which a new one with these items withdraws. */
+/** A new change request supersedes the caller's unpublished ones from the same `source`, such as a Git branch. */
 export function findSuperseded(
   state: StateView,
   caller: Caller,

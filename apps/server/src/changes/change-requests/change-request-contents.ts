@@ -2,7 +2,6 @@ import { Injectable } from '@nestjs/common';
 import { JsonText } from '@config-guardian/values';
 import type { ChangeInput } from '../changesets/change-input';
 import { findBaseItem, lastVersionOf, qualifiedKeyOf } from '../changesets/changeset.rules';
-import type { PatchInput } from '../changesets/patches/patch-content';
 import type { Deadline } from '../../common/deadline';
 import type { BaseVersionField } from '../../content/configs/config-base.rules';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -11,7 +10,7 @@ import type { StateView } from '../../storage/consensus/state/state';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
 import { RequestEventEntity } from '../../content/write-gate/tables/request-event.entity';
 import { RequestItemEntity } from '../../content/write-gate/tables/request-item.entity';
-import { OutdatedItems, type OutdatedReason } from './outdated-items';
+import { guardsOf, OutdatedItems, type OutdatedReason } from './outdated-items';
 
 export interface ChangeRequestContent {
   readonly note: string | null;
@@ -40,21 +39,16 @@ export class ChangeRequestContents {
     });
   }
 
-  /** Returns for each item why it is outdated, or undefined */
+  /** Returns for each item why it is outdated, or undefined if it is not. `check` names the method that decides. */
   findOutdated(
     changeRequest: ChangeRequestEntity,
     items: readonly RequestItemEntity[],
     deadline: Deadline,
-    { skipGuards = false } = {},
+    check: 'findReason' | 'findInvalidatingWrite' = 'findReason',
   ): Promise<readonly (OutdatedReason | undefined)[]> {
     return this.history.at(this.consensus.appliedIndex, deadline, async (transaction) => {
       const reasons: (OutdatedReason | undefined)[] = [];
-      for (const item of items)
-        reasons.push(
-          skipGuards
-            ? await this.outdated.findInvalidatingWrite(transaction, changeRequest, item)
-            : await this.outdated.findReason(transaction, changeRequest, item),
-        );
+      for (const item of items) reasons.push(await this.outdated[check](transaction, changeRequest, item));
       return reasons;
     });
   }
@@ -67,14 +61,14 @@ export class ChangeRequestContents {
   }
 }
 
-/** Converts a stored base version to a payload field: null in the row keeps the current one, and 0 clears it. */
-export const baseVersionField = ({ baseVersion }: Pick<RequestItemEntity, 'baseVersion'>): BaseVersionField =>
-  baseVersion === null ? {} : { baseVersion: baseVersion || null };
-
 /**
- * Gives edited items their previous base versions, so that an edited promotion is still a promotion. A base version is
- * the version in the base project that an environment's config derives from.
+ * A base version is the version in the base project that an environment's config derives from. To keep it, a row stores
+ * null and a payload omits the field. To clear it, a row stores 0 and a payload has null.
  */
+export const baseVersionField = ({ baseVersion }: Pick<RequestItemEntity, 'baseVersion'>): BaseVersionField =>
+  baseVersion === null ? {} : { baseVersion: baseVersion === 0 ? null : baseVersion };
+
+/** Defaults the base version of each edited item to its previous one, so that an edited promotion is still a promotion. */
 export function carryOverBaseVersions(
   state: StateView,
   previousItems: readonly RequestItemEntity[],
@@ -83,40 +77,30 @@ export function carryOverBaseVersions(
   return items.map((item) => {
     const previous = previousItems.find((other) => qualifiedKeyOf(other) === qualifiedKeyOf(item));
     if (!previous || item.operation === 'patch') return item;
-    const previousBase = findBaseItem(state, previous, previousItems);
-    if (!previousBase) return { ...baseVersionField(previous), ...item };
-    // The change request itself creates the base version, and the edit may have changed its number or removed it.
-    const base = items.find((other) => qualifiedKeyOf(other) === qualifiedKeyOf(previousBase));
-    if (base?.operation !== 'update' && base?.operation !== 'create') return item;
-    return { baseVersion: (base.expectedVersion ?? lastVersionOf(state, base)) + 1, ...item };
+    const previousBaseItem = findBaseItem(state, previous, previousItems);
+    if (!previousBaseItem) return { ...baseVersionField(previous), ...item };
+    // Another item wrote the same key in the base project. If it still does, derive from the version that it will create.
+    const baseItem = items.find((other) => qualifiedKeyOf(other) === qualifiedKeyOf(previousBaseItem));
+    if (baseItem?.operation !== 'update' && baseItem?.operation !== 'create') return item;
+    return { baseVersion: (baseItem.expectedVersion ?? lastVersionOf(state, baseItem)) + 1, ...item };
   });
 }
-
-/** Returns the guards of a stored patch, which make it fail if someone else has changed the values at its paths. */
-export const guardsOf = (
-  { guards }: Pick<RequestItemEntity, 'guards'>,
-  { publishAt }: Pick<ChangeRequestEntity, 'publishAt'>,
-): PatchInput['guards'] => (guards ? { isScheduled: publishAt !== null, expected: guards } : undefined);
 
 /** Converts a stored item to a changeset item. */
 export function toChangeInput(
   item: RequestItemEntity,
   changeRequest: Pick<ChangeRequestEntity, 'publishAt'>,
 ): ChangeInput {
-  const { projectId, key, operation, expectedVersion, patch, guards } = item;
-  if (patch && guards)
-    return {
-      projectId,
-      key,
-      operation: 'patch',
-      patch: new JsonText(patch),
-      guards: guardsOf(item, changeRequest),
-    };
+  const { projectId, key, operation, expectedVersion, patch } = item;
+  const guards = guardsOf(item, changeRequest);
+  if (patch && guards) return { projectId, key, operation: 'patch', patch: new JsonText(patch), guards };
+  // Each operation stores the columns that it needs, so the `??` fallbacks below only satisfy the nullable types.
   const content = new JsonText(item.content ?? 'null');
   const schemaId = item.schemaId ?? '';
   const target = { projectId, key, ...baseVersionField(item), hasTemplates: item.hasTemplates === true };
   switch (operation) {
     case 'create':
+      // The expected version is 0 for a new key, and that of the deletion for a recreated one.
       return { ...target, operation, schemaId, content, ...(expectedVersion > 0 && { expectedVersion }) };
     case 'update':
       return { ...target, operation, schemaId, content, expectedVersion };

@@ -10,10 +10,10 @@ import { RequestItemEntity } from '../../content/write-gate/tables/request-item.
 import { filterEventNote, withVisibleProblem } from './event-notes';
 import { removalMarkOf } from '../../content/configs/removed-versions.rules';
 
-/** The stored history of a change request. */
 export interface StoredHistory {
   readonly items: readonly RequestItemEntity[];
   readonly events: readonly RequestEventEntity[];
+  /** Null while the change request is active. */
   readonly closed: ClosedRequestEntity | null;
   /** The revisions that the items replace. */
   readonly replacedRevisions: readonly ConfigRevisionEntity[];
@@ -38,7 +38,7 @@ export async function loadHistory(
   return { items, events, closed, replacedRevisions };
 }
 
-/** A patch is stored with a preview of its result. Once it is published, this returns the content that it really wrote. */
+/** The stored `content` of a patch item is only a preview. After publishing, this returns the content actually written. */
 async function loadItems(
   transaction: EntityManager,
   contentIndex: number,
@@ -58,6 +58,7 @@ async function loadItems(
     const expectedVersion = applied[position]?.previousVersion;
     if (!item.patch || !revision || !expectedVersion) return item;
     const { content, hasTemplates = null } = revision;
+    // The removal mark is set if retention or an erasure has removed the revision's content.
     return { ...item, expectedVersion, content, hasTemplates, ...removalMarkOf(revision) };
   });
 }
@@ -86,11 +87,12 @@ async function loadEmergencyItems(
   index: number,
   events: readonly RequestEventEntity[],
 ): Promise<readonly RequestItemEntity[]> {
-  const projectId = In([...new Set(events.map((event) => event.projectId))]);
-  const revisions = await transaction.findBy(ConfigRevisionEntity, { projectId, modIndex: index });
-  return revisions.map(({ version, ...row }, position) => {
-    const { key, operation, content, schemaId, targetVersion, baseVersion = null, hasTemplates = null } = row;
-    const fields = { index, place: position, projectId: row.projectId, key, operation, content, schemaId };
-    return { ...fields, expectedVersion: version - 1, targetVersion, baseVersion, hasTemplates, ...removalMarkOf(row) };
+  const projectIds = [...new Set(events.map((event) => event.projectId))];
+  const revisions = await transaction.findBy(ConfigRevisionEntity, { projectId: In(projectIds), modIndex: index });
+  return revisions.map((revision, place) => {
+    const { projectId, key, operation, content, schemaId, targetVersion } = revision;
+    const { version, baseVersion = null, hasTemplates = null } = revision;
+    const copied = { projectId, key, operation, content, schemaId, targetVersion, baseVersion, hasTemplates };
+    return { index, place, ...copied, expectedVersion: version - 1, ...removalMarkOf(revision) };
   });
 }

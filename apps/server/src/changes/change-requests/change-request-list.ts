@@ -1,6 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { EntityManager } from 'typeorm';
-import { In } from 'typeorm';
+import { In, type EntityManager } from 'typeorm';
 import { projectsVisibleTo, requireVisibleFamily } from '../changesets/visible-projects';
 import type { VisibleProjects } from '../changesets/visible-projects';
 import { parseCursorIndex, toPage } from '../../common/http/pagination/page';
@@ -15,7 +14,7 @@ import { History } from '../../storage/consensus/history';
 import { requireMember } from '../../access/roles/roles.permissions';
 import type { ListRequestsQuery } from './change-request-input.dto';
 import { toClosedView, toActiveView, needsActionFrom } from './change-request-view';
-import type { PublicChangeRequestState, RequestDto } from './change-request.dto';
+import type { RequestDto } from './change-request.dto';
 import { openChangeRequest } from './commands/open-change-request.command';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
 import { changeRequestsOf } from '../../content/write-gate/change-request.rules';
@@ -25,32 +24,34 @@ import { RequestEventEntity } from '../../content/write-gate/tables/request-even
 import type { RequestItemEntity } from '../../content/write-gate/tables/request-item.entity';
 import { withVisibleProblem } from './event-notes';
 import { InvalidItems } from './invalid-items';
-import { isLate, OutdatedItems, type OutdatedReason } from './outdated-items';
+import { hasMissedSchedule, OutdatedItems, type OutdatedReason } from './outdated-items';
 import { loadReviewSummaries, withReviewSummary } from './review-summaries';
 
-/** Finds the newest closed change requests of the given projects, with one index scan per project. */
+/** Selects the newest $3 closed change requests of the projects $1 that were opened before $2, optionally in state $4. */
 const closedByProjectSql = `SELECT DISTINCT newest.opened_index FROM unnest($1::text[]) AS project(id), LATERAL (
+    -- one index scan per project
     SELECT e.opened_index FROM request_events e JOIN closed_requests c ON c.opened_index = e.opened_index
-    WHERE e.project_id = project.id AND e.opened_index < $2 AND e.index >= c.content_index
-      AND ($4::text IS NULL OR c.state = $4)
+    WHERE e.project_id = project.id AND e.opened_index < $2 AND ($4::text IS NULL OR c.state = $4)
+      AND e.index >= c.content_index -- ignores projects that an edit removed
     GROUP BY e.opened_index ORDER BY e.opened_index DESC LIMIT $3
   ) AS newest ORDER BY newest.opened_index DESC LIMIT $3`;
 const closedOverallSql = `SELECT opened_index FROM closed_requests
   WHERE opened_index < $1 AND ($3::text IS NULL OR state = $3) ORDER BY opened_index DESC LIMIT $2`;
 
-/**
- * Selects the items that may be outdated, without their contents. $1 has the pending change requests and $2 the late
- * ones. It finds late patches, and items whose config has since had an emergency write or a change other than a rotation.
- */
+/** Selects the items that may be outdated. $1 and $2 identify change requests by `contentIndex`. */
 const changedItemsSql = `SELECT i.index, i.project_id AS "projectId", i.key, i.schema_id AS "schemaId", i.patch, i.guards,
     i.expected_version AS "expectedVersion"
   FROM request_items i
   LEFT JOIN configs c ON c.project_id = i.project_id AND c.key = i.key
   LEFT JOIN config_tombstones t ON t.project_id = i.project_id AND t.key = i.key
-  WHERE i.index = ANY ($1) AND (i.index = ANY ($2) AND i.patch IS NOT NULL
+  WHERE i.index = ANY ($1) AND (
+    -- a patch whose change request has missed its scheduled time
+    (i.index = ANY ($2) AND i.patch IS NOT NULL)
+    -- the config has since had an emergency change
     OR EXISTS (SELECT FROM emergency_writes e WHERE e.project_id = i.project_id AND e.key = i.key AND e.index > i.index)
-    OR COALESCE(c.version, t.last_version, 0) <> i.expected_version
-      AND COALESCE(i.expected_version NOT BETWEEN c.same_since AND c.version, true))
+    -- the config has another version, not counting those after same_since, which only rotated secrets
+    OR (COALESCE(c.version, t.last_version, 0) <> i.expected_version
+      AND COALESCE(i.expected_version NOT BETWEEN c.same_since AND c.version, true)))
   ORDER BY i.index, i.place`;
 
 const itemsOfConfigSql = 'SELECT index FROM request_items WHERE index = ANY ($1) AND project_id = $2 AND key = $3';
@@ -60,19 +61,17 @@ interface ListEntry {
   readonly view: RequestDto;
 }
 
-/** Upper limit per batch. Batches start at the page size and double until the page is full. */
 const maxBatchSize = 1_000;
 
 const newestFirst = (one: Pick<ListEntry, 'openedIndex'>, other: Pick<ListEntry, 'openedIndex'>): number =>
   other.openedIndex - one.openedIndex;
 
+/** Items are stored under their change request's `contentIndex`, the log index at which it was opened or last edited. */
 const contentIndexesOf = (list: readonly ChangeRequestEntity[]): readonly number[] =>
   list.map(({ contentIndex }) => contentIndex);
 const closedStates: ReadonlySet<string> = new Set(['published', 'ended', 'withdrawn']);
 
-/**
- * Lists change requests, newest first, merging active ones from the in-memory state with closed ones from PostgreSQL.
- */
+/** Lists change requests, newest first. Active ones come from the in-memory state, and closed ones from PostgreSQL. */
 @Injectable()
 export class ChangeRequestList {
   constructor(
@@ -85,29 +84,17 @@ export class ChangeRequestList {
 
   async list(query: ListRequestsQuery, context: RequestContext): Promise<Page<RequestDto>> {
     this.consensus.requireSupported(openChangeRequest);
-    const { projectId, cursor, limit, waitingFor, state: requestedState } = query;
+    const { projectId, cursor, limit } = query;
     const { state, appliedIndex } = this.consensus;
     if (query.key !== undefined && projectId === undefined)
       reject('validation-failed', { errors: [{ parameter: 'key', message: 'requires projectId' }] });
     if (query.key !== undefined && query.environments === 'true')
       reject('validation-failed', { errors: [{ parameter: 'key', message: 'cannot be combined with environments' }] });
-    const familyIds =
-      projectId !== undefined && query.environments === 'true'
-        ? requireVisibleFamily(state, context, projectId)
-        : undefined;
-    if (projectId !== undefined && !familyIds) requireMember(state, context, projectId);
+    const projectFilter = this.#requireProjectFilter(query, context);
     const visibleProjects = projectsVisibleTo(state, context);
-    const projectFilter = projectId === undefined ? visibleProjects : new Set(familyIds ?? [projectId]);
     const before = Math.min(cursor === undefined ? Infinity : parseCursorIndex(cursor), appliedIndex + 1);
-    const active = (await this.#findActive(projectFilter, before, requestedState)).filter(
-      ({ createdBy }) => query.createdBy === undefined || createdBy === query.createdBy,
-    );
-    const includesClosed =
-      !waitingFor &&
-      !query.only &&
-      query.createdBy === undefined &&
-      query.key === undefined &&
-      (requestedState === undefined || closedStates.has(requestedState));
+    const active = await this.#findActive(projectFilter, before, query);
+    const includesClosed = canMatchClosed(query);
     // Clients list the active change requests before a write, which must not wait for an unavailable database.
     if (active.length === 0 && !includesClosed) return { items: [], nextCursor: null };
     const { rows, summaries } = await this.history.at(appliedIndex, context.deadline, async (transaction) => {
@@ -133,20 +120,29 @@ export class ChangeRequestList {
     );
   }
 
-  /** Returns the active change requests that could match the requested state, newest first. */
+  /** Returns the projects to search, or null for all. Rejects if the caller cannot see the requested project. */
+  #requireProjectFilter({ projectId, environments }: ListRequestsQuery, context: RequestContext): VisibleProjects {
+    const { state } = this.consensus;
+    if (projectId === undefined) return projectsVisibleTo(state, context);
+    if (environments === 'true') return new Set(requireVisibleFamily(state, context, projectId));
+    requireMember(state, context, projectId);
+    return new Set([projectId]);
+  }
+
+  /** Preselects active change requests by their stored fields, newest first. `matchesQuery` later checks their views. */
   async #findActive(
     projectFilter: VisibleProjects,
     before: number,
-    requestedState: PublicChangeRequestState | undefined,
+    { state: requestedState, createdBy }: ListRequestsQuery,
   ): Promise<readonly ChangeRequestEntity[]> {
     const { state } = this.consensus;
+    const storedState = requestedState === 'approved' ? 'open' : requestedState;
     const candidates = new Map<string, ChangeRequestEntity>();
     const add = (changeRequest: ChangeRequestEntity): void => {
-      // `approved` is stored as `open`. A published temporary change may be shown as `failed` or `ended`.
-      const couldMatch =
-        requestedState === undefined ||
-        (changeRequest.state === 'published' && changeRequest.until !== null) ||
-        changeRequest.state === (requestedState === 'approved' ? 'open' : requestedState);
+      if (createdBy !== undefined && changeRequest.createdBy !== createdBy) return;
+      // The view of a published temporary change may have another state: `failed` or `ended`.
+      const isPublishedTemporary = changeRequest.state === 'published' && changeRequest.until !== null;
+      const couldMatch = storedState === undefined || changeRequest.state === storedState || isPublishedTemporary;
       if (couldMatch && changeRequest.openedIndex < before) candidates.set(changeRequest.id, changeRequest);
     };
     const slicer = new TimeSlicer();
@@ -159,10 +155,7 @@ export class ChangeRequestList {
     return [...candidates.values()].sort(newestFirst);
   }
 
-  /**
-   * Builds the list entries that match the query. Works in growing batches and stops once it has more entries than fit
-   * on the page.
-   */
+  /** Builds the entries that match the query, in batches that double in size, until it has more than fit on the page. */
   async #toActiveEntries(
     transaction: EntityManager,
     active: readonly ChangeRequestEntity[],
@@ -175,18 +168,13 @@ export class ChangeRequestList {
     const entries: ListEntry[] = [];
     const slicer = new TimeSlicer();
     const remaining = [...active];
-    for (
-      let size = limit + 1;
-      remaining.length > 0 && entries.length <= limit;
-      size = Math.min(2 * size, maxBatchSize)
-    ) {
-      let batch = remaining.splice(0, size);
+    let batchSize = limit + 1;
+    while (remaining.length > 0 && entries.length <= limit) {
+      let batch = remaining.splice(0, batchSize);
+      batchSize = Math.min(2 * batchSize, maxBatchSize);
       if (key !== undefined) {
-        const rows = await transaction.query<{ index: string }[]>(itemsOfConfigSql, [
-          contentIndexesOf(batch),
-          projectId,
-          key,
-        ]);
+        const parameters = [contentIndexesOf(batch), projectId, key];
+        const rows = await transaction.query<{ index: string }[]>(itemsOfConfigSql, parameters);
         batch = batch.filter(({ contentIndex }) => rows.some(({ index }) => Number(index) === contentIndex));
       }
       const changedItems = await readChangedItems(transaction, batch, this.consensus.now);
@@ -194,12 +182,8 @@ export class ChangeRequestList {
         const items = changedItems.get(changeRequest.contentIndex) ?? [];
         const outdatedReason = await this.#findOutdatedReason(transaction, changeRequest, items, visible);
         const isInvalid = outdatedReason === undefined && (await this.invalid.hasAny(transaction, changeRequest));
-        const view = toActiveView(this.consensus.state, context, changeRequest, {
-          now,
-          outdatedReason,
-          isInvalid,
-          visible,
-        });
+        const viewContext = { now, outdatedReason, isInvalid, visible };
+        const view = toActiveView(this.consensus.state, context, changeRequest, viewContext);
         if (matchesQuery(view, query, context)) entries.push({ openedIndex: changeRequest.openedIndex, view });
         await slicer.next();
       }
@@ -222,9 +206,16 @@ export class ChangeRequestList {
   }
 }
 
+function canMatchClosed({ waitingFor, only, createdBy, key, state }: ListRequestsQuery): boolean {
+  // The API defines each of these filters as returning only active change requests.
+  if (waitingFor || only || createdBy !== undefined || key !== undefined) return false;
+  return state === undefined || closedStates.has(state);
+}
+
 function matchesQuery(view: RequestDto, query: ListRequestsQuery, context: RequestContext): boolean {
-  const isActiveOnly = query.only === 'active' || query.key !== undefined;
-  if (isActiveOnly && view.state === 'ended') return false;
+  // A temporary change whose values were all overwritten has ended, although it stays in memory until it expires.
+  const hidesEnded = query.only === 'active' || query.key !== undefined;
+  if (hidesEnded && view.state === 'ended') return false;
   if (query.state !== undefined && view.state !== query.state) return false;
   return !query.waitingFor || needsActionFrom(context, view);
 }
@@ -236,8 +227,8 @@ async function readChangedItems(
   now: number,
 ): Promise<ReadonlyMap<number, readonly RequestItemEntity[]>> {
   const pending = batch.filter(({ state }) => state !== 'published');
-  const late = pending.filter((changeRequest) => isLate(changeRequest, now));
-  const rows = await transaction.query<RequestItemEntity[]>(changedItemsSql, [pending, late].map(contentIndexesOf));
+  const missed = pending.filter((changeRequest) => hasMissedSchedule(changeRequest, now));
+  const rows = await transaction.query<RequestItemEntity[]>(changedItemsSql, [pending, missed].map(contentIndexesOf));
   const itemsByIndex = new Map<number, RequestItemEntity[]>(pending.map(({ contentIndex }) => [contentIndex, []]));
   for (const row of rows) itemsByIndex.get(Number(row.index))?.push({ ...row, index: Number(row.index) });
   return itemsByIndex;
@@ -256,6 +247,7 @@ async function readClosed(
   const openedIndex = In(rows.map((row) => Number(row.opened_index)));
   const closed = await transaction.findBy(ClosedRequestEntity, { openedIndex });
   const events = await transaction.findBy(RequestEventEntity, { openedIndex });
+  // A closed change request does not store its projects, but each of its events is stored once per project.
   return closed.map((changeRequest) => {
     const sinceLastEdit = events.filter(
       ({ requestId, index }) => requestId === changeRequest.id && index >= changeRequest.contentIndex,

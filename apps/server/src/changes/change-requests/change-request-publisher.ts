@@ -36,7 +36,7 @@ export class ChangeRequestPublisher {
     private readonly reader: ChangeRequestReader,
   ) {}
 
-  /** Rollouts depend on change requests, so they register the function that starts one. */
+  /** The rollouts module calls this at startup. It imports this module, so injecting it here would create a cycle. */
   useRolloutStarter(start: RolloutStarter): void {
     this.#startRollout = start;
   }
@@ -44,7 +44,8 @@ export class ChangeRequestPublisher {
   /** Publishes on behalf of the caller. The command rejects a change request with stages, which needs a rollout. */
   async publish(id: string, hash: string, context: RequestContext): Promise<ChangeRequestResponse> {
     this.consensus.requireSupported(openChangeRequest);
-    if (!this.consensus.findRepeated(context)) {
+    const isAlreadyApplied = this.consensus.findRepeated(context) !== undefined;
+    if (!isAlreadyApplied) {
       const changeRequest = requireChangeRequest(this.consensus.state, context, id);
       if (changeRequest.hash !== hash) reject('request-changed');
       await this.writer.write(await this.toChangeset(changeRequest, context), context);
@@ -52,7 +53,10 @@ export class ChangeRequestPublisher {
     return this.reader.get(id, context);
   }
 
-  /** Publishes a scheduled change on behalf of its author, with the author's current roles. */
+  /**
+   * Publishes a change request that is due: its scheduled time has come, or it publishes on approval and is approved.
+   * There is no HTTP request, so this builds a context that acts as the author, with the author's current roles.
+   */
   async publishDue(changeRequest: ChangeRequestEntity): Promise<void> {
     const commandId = randomUUID();
     const context: RequestContext = {
@@ -82,7 +86,6 @@ export class ChangeRequestPublisher {
     else await this.writer.write(changeset, context);
   }
 
-  /** `isDue` means that the server publishes it automatically, at its scheduled time or after its last approval. */
   async toChangeset(
     changeRequest: ChangeRequestEntity,
     context: RequestContext,
@@ -91,11 +94,12 @@ export class ChangeRequestPublisher {
     const { id, title, reverts, confirm } = changeRequest;
     const { note, items } = await this.contents.read(changeRequest, context.deadline);
     const inputs = items.map((item) => toChangeInput(item, changeRequest));
+    // `reverts` is the log index of a change to undo. Check that the items still undo it.
     const changes = reverts ? await this.undoPlans.verify(reverts, inputs, context) : { items: inputs };
     const verify = async (): Promise<void> => {
       if (!items.some(({ patch }) => patch)) return;
-      // The writer checks the guards itself when it applies the patches.
-      const reasons = await this.contents.findOutdated(changeRequest, items, context.deadline, { skipGuards: true });
+      // The writer detects conflicting values when it applies a patch, but not, for example, a recreated config.
+      const reasons = await this.contents.findOutdated(changeRequest, items, context.deadline, 'findInvalidatingWrite');
       tryEach(reasons, (reason) => reason && reject('version-conflict', reason.message));
     };
     return { title, note, confirm: confirm === true, ...changes, request: { id, isDue, verify } };

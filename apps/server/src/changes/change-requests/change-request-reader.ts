@@ -28,7 +28,7 @@ import { activeRolloutOf } from '../../content/write-gate/rollout.rules';
 import { allowsStages, safeguardsOf } from '../../content/write-gate/safeguards.rules';
 import { namedSchema } from '../../content/schemas/named-schema';
 import { schemas } from '../../content/schemas/schemas.table';
-import { guardsOf, toChangeInput, ChangeRequestContents } from './change-request-contents';
+import { toChangeInput, ChangeRequestContents } from './change-request-contents';
 import { toClosedView, toActiveView } from './change-request-view';
 import type { OwnedValuesDto, RequestItemDto, RequestDto } from './change-request.dto';
 import { openChangeRequest } from './commands/open-change-request.command';
@@ -43,11 +43,13 @@ import { RequestEventEntity } from '../../content/write-gate/tables/request-even
 import { RequestItemEntity } from '../../content/write-gate/tables/request-item.entity';
 import { temporaryValuesOf } from '../../content/write-gate/temporary-values.rules';
 import { rewordEventNote } from './event-notes';
-import type { OutdatedReason } from './outdated-items';
+import { guardsOf, type OutdatedReason } from './outdated-items';
 import { loadReviewSummaries, withReviewSummary } from './review-summaries';
 import { removalMarkOf } from '../../content/configs/removed-versions.rules';
 import type { Removable } from '../../content/configs/removed-versions.rules';
 import { loadHistory, withVisibleHistory, type StoredHistory } from './change-request-history';
+
+const rootPointer = '';
 
 /** The large fields stay JSON text, so that they are not parsed. */
 interface ItemView extends Omit<RequestItemDto, 'content' | 'patch' | 'changes' | 'contentRemoved'>, Removable {
@@ -65,7 +67,10 @@ export interface ChangeRequestResponse extends RequestDto {
   readonly skipped?: readonly SkippedConfigDto[];
 }
 
-/** Loads one change request with its items and events, filtered to the projects that the caller can see. */
+/**
+ * Loads one change request with its items and events, filtered to the projects that the caller can see. It is active
+ * (in memory) until it is closed (only in PostgreSQL). An active one that is not published yet is pending.
+ */
 @Injectable()
 export class ChangeRequestReader {
   constructor(
@@ -81,81 +86,76 @@ export class ChangeRequestReader {
     this.consensus.requireSupported(openChangeRequest);
     const { appliedIndex } = this.consensus;
     const active = this.consensus.state.of(changeRequests).get(id);
-    if (active) requireChangeRequest(this.consensus.state, context, id);
+    if (active) requireChangeRequest(this.consensus.state, context, id); // Checks that the caller can see it.
     const visibleProjects = projectsVisibleTo(this.consensus.state, context);
     const { stored, summaries } = await this.history.at(appliedIndex, context.deadline, async (transaction) => ({
       stored: await withVisibleHistory(transaction, await loadHistory(transaction, id, active), visibleProjects),
       summaries: await loadReviewSummaries(transaction, [id], visibleProjects),
     }));
     const { state } = this.consensus;
-    const contentIndex = (stored.closed ?? active)?.contentIndex ?? 0;
-    const isVisible = ({ projectId }: { readonly projectId: string }): boolean =>
-      visibleProjects?.has(projectId) ?? true;
+    // `contentIndex` is the log index at which it was opened or last edited.
+    const { contentIndex } = stored.closed ?? active ?? reject('request-not-found');
     // An edit may have removed projects from the change request. Their members must not see later activity.
     const sinceLastEdit = stored.events.filter(({ index }) => index >= contentIndex);
     const projectIds = [...new Set(sinceLastEdit.map(({ projectId }) => projectId))];
     if (projectIds.length === 0) return reject('request-not-found');
     const pending = active?.state === 'published' ? undefined : active;
-    const visibleItems = stored.items.filter(
-      (item) => isVisible(item) && (!active || state.of(projects).get(item.projectId)),
-    );
+    const visibleItems = stored.items
+      .filter(({ projectId }) => visibleProjects === null || visibleProjects.has(projectId))
+      // Items in deleted projects are shown only once the change request is closed.
+      .filter(({ projectId }) => stored.closed !== null || state.of(projects).get(projectId) !== undefined);
     const reasons = pending ? await this.contents.findOutdated(pending, visibleItems, context.deadline) : [];
     const items = await this.#toItemViews(id, stored, visibleItems, pending, reasons, context);
     const now = new Date(this.consensus.now).toISOString();
+    const viewContext = { now, outdatedReason: reasons.find(Boolean), visible: visibleProjects };
     const view = stored.closed
       ? toClosedView(state, context, stored.closed, projectIds)
-      : toActiveView(state, context, active ?? reject('request-not-found'), {
-          now,
-          outdatedReason: reasons.find(Boolean),
-          visible: visibleProjects,
-        });
+      : toActiveView(state, context, active ?? reject('request-not-found'), viewContext);
     const note = stored.events.find(({ index }) => index === contentIndex)?.note ?? null;
-    // A safeguard error blocks publishing. An undo is exempt, although its dry run as a direct write reports the error.
+    // A safeguard error blocks publishing, unless the change request is an undo (`reverts`).
     const isBlocked = view.reverts === null && items.some(({ errors }) => errors.some(isSafeguardError));
-    const actions = view.actions.filter((action) => action !== 'publish' || !isBlocked);
-    return {
-      ...withReviewSummary(state, context, view, summaries),
-      actions,
-      note,
-      items,
-      events: this.#toEventViews(stored.events, projectIds, context),
-    };
+    const actions = isBlocked ? view.actions.filter((action) => action !== 'publish') : view.actions;
+    const events = this.#toEventViews(stored.events, projectIds, context);
+    return { ...withReviewSummary(state, context, view, summaries), actions, note, items, events };
   }
 
   async #toItemViews(
     requestId: string,
     { replacedRevisions, items: allItems }: StoredHistory,
-    items: readonly RequestItemEntity[],
+    visibleItems: readonly RequestItemEntity[],
     pending: ChangeRequestEntity | undefined,
     outdatedReasons: readonly (OutdatedReason | undefined)[],
     context: RequestContext,
   ): Promise<readonly ItemView[]> {
     const views: ItemView[] = [];
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
-    for (const [position, item] of items.entries()) {
+    for (const [position, item] of visibleItems.entries()) {
       const { projectId, key, operation, schemaId, patch } = item;
       const { state } = this.consensus;
       const errors = pending ? await this.#findErrors(pending, item, position, { allItems, budget }, context) : [];
       // A pending patch that is not outdated is shown against the current version, and any other item as it was stored.
       const current = state.of(configs).get(projectId, key);
-      const isApplicablePatch = pending && patch && current && outdatedReasons[position] === undefined;
-      const preview = isApplicablePatch ? await this.#previewPatch(item, pending, current) : undefined;
-      const replaced = replacedRevisions.find((row) => row.projectId === projectId && row.key === key);
+      const canPreview = pending && patch && current && outdatedReasons[position] === undefined;
+      const preview = canPreview ? await this.#previewPatch({ ...item, patch }, pending, current) : undefined;
+      // The revision that the stored item was written for, which a preview does not use.
+      const replaced = preview
+        ? undefined
+        : replacedRevisions.find((row) => row.projectId === projectId && row.key === key);
       const before = preview ? current : replaced;
       const after = preview ?? item;
       const { expectedVersion } = after;
-      const wasDeleted = !preview && replaced?.operation === 'delete';
-      // Retention or an erasure may have removed either content.
-      const removal = removalMarkOf(item, preview ? undefined : replaced);
+      const existedBefore = before !== undefined && replaced?.operation !== 'delete';
+      // Retention or an erasure may have removed the old or the new content. Neither is shown then.
+      const removal = removalMarkOf(item, replaced);
       const content = removal.contentRemoved ? null : after.content;
-      // The patch of a text holds the whole text. Return the merged one, so that resending it reverts no later edit.
+      // A patch of a text config holds the whole text. Show it merged with later edits, so that resending it keeps them.
       const shownPatch = preview && isTextGuard(item.guards) ? replacementPatch(preview.content) : patch;
       const changes = removal.contentRemoved
         ? new JsonText('[]')
         : await diffContents(before?.content ?? null, content, budget.remaining);
       budget.spend([changes, new JsonText(content ?? 'null'), new JsonText(shownPatch ?? 'null')]);
       const schema = schemaId === null ? undefined : state.of(schemas).get(schemaId);
-      // A secret rotation does not make the item outdated.
+      // Ignore versions that only rotated a secret, because they do not make the item outdated.
       const currentVersion = isUnchangedSince(state, item, expectedVersion)
         ? expectedVersion
         : lastVersionOf(state, item);
@@ -167,10 +167,11 @@ export class ChangeRequestReader {
         operation,
         expectedVersion,
         currentVersion,
-        previousSchema: before && !wasDeleted ? namedSchema(state, before) : null,
+        previousSchema: existedBefore ? namedSchema(state, before) : null,
         schema: schema ? { id: schema.id, name: schema.name, version: schema.version } : null,
         content: new JsonText(content ?? 'null'),
         ...(shownPatch && !removal.contentRemoved && { patch: new JsonText(shownPatch) }),
+        // Flags `$template` fields that are plain data rather than templates.
         ...(!removal.contentRemoved && plainDataMarkOf(after, before)),
         changes,
         errors,
@@ -196,13 +197,14 @@ export class ChangeRequestReader {
     return dryRun.item.errors.filter((error) => !isExempt(this.consensus.state, changeRequest, item.projectId, error));
   }
 
-  /** Returns the parts of the item's config that the change request will restore when it expires, if any. */
+  /** Returns what a temporary change owns in the item's config: the paths and schema that its expiry will restore. */
   async #findTemporaryValues(
     requestId: string,
     { projectId, key }: RequestItemEntity,
   ): Promise<OwnedValuesDto | undefined> {
     const { state } = this.consensus;
-    if (state.of(temporaryChanges).get(projectId, key)?.requestId === requestId) return { paths: [''], schema: false };
+    const ownsWholeConfig = state.of(temporaryChanges).get(projectId, key)?.requestId === requestId;
+    if (ownsWholeConfig) return { paths: [rootPointer], schema: false };
     const row = state.of(temporaryValues).get(projectId, key, requestId);
     if (!row) return undefined;
     const content = state.of(configs).get(projectId, key)?.content ?? null;
@@ -212,19 +214,19 @@ export class ChangeRequestReader {
   }
 
   /** Returns undefined if the patch does not fit the current content. */
-  async #previewPatch(item: RequestItemEntity, changeRequest: ChangeRequestEntity, { content, version }: ConfigEntity) {
-    const result = await contentJobs.patchContent({
-      content,
-      patch: item.patch ?? '',
-      maxDepth: this.settings.maxDepth,
-      guards: guardsOf(item, changeRequest),
-    });
+  async #previewPatch(
+    item: RequestItemEntity & { readonly patch: string },
+    changeRequest: ChangeRequestEntity,
+    { content, version }: ConfigEntity,
+  ) {
+    const options = { maxDepth: this.settings.maxDepth, guards: guardsOf(item, changeRequest) };
+    const result = await contentJobs.patchContent({ content, patch: item.patch, ...options });
     if ('error' in result) return undefined;
-    // The stored `hasTemplates` may be outdated, because publishing computes it again from the patched content.
+    // Compute `hasTemplates` from the patched content, as publishing will.
     const name = { projectId: item.projectId, key: item.key };
     const hasTemplates = await decideTemplates(this.consensus.state, this.configHistory, name, result.content).catch(
       (error: unknown) => {
-        // The item's dry run reports why it cannot have the templates that it asks for.
+        // A rejection means that it has templates but may not use them, which `#findErrors` reports.
         if (error instanceof Rejected) return true;
         throw error;
       },
@@ -234,7 +236,7 @@ export class ChangeRequestReader {
 
   #toEventViews(events: readonly RequestEventEntity[], projectIds: readonly string[], context: RequestContext) {
     const { state } = this.consensus;
-    // An event is stored once for each project.
+    // An event is stored once for each project, so keep one copy per log index.
     const byIndex = new Map(events.map((event) => [event.index, event]));
     return Array.from(byIndex.values(), (event) => {
       const { index, type, at, actorId } = event;

@@ -18,12 +18,12 @@ import type { ChangeRequestEntity } from '../../content/write-gate/tables/change
 import type { RequestItemEntity } from '../../content/write-gate/tables/request-item.entity';
 import { inversesOf } from '../../content/write-gate/temporary-values.rules';
 
-/** Has neither field if the config already contains the item's change. */
-interface RebaseResult {
-  readonly change?: ChangeInput;
-  readonly conflicts?: readonly string[];
-}
+type RebaseResult =
+  | { readonly kind: 'rebased'; readonly change: ChangeInput }
+  | { readonly kind: 'already-applied' }
+  | { readonly kind: 'conflict'; readonly messages: readonly string[] };
 
+const conflict = (message: string): RebaseResult => ({ kind: 'conflict', messages: [message] });
 const conflictAdvice = 'withdraw the change request and open a new one';
 
 /** Rebases the items of a change request onto the current versions of their configs. */
@@ -43,20 +43,22 @@ export class ChangeRequestRebaser {
   ): Promise<readonly ChangeInput[]> {
     const errors = new ErrorList();
     const rebasedItems: ChangeInput[] = [];
-    // Items in environments may derive from these items in the base project, whose content must therefore not change.
+    // A change request can write a config in a base project (a base item) and promote that new version to environments.
+    // A base item cannot be merged, because the environments' items were computed from its exact content.
     const baseItems = new Set(items.map((item) => findBaseItem(this.consensus.state, item, items)));
     const rebaseItem = async (item: RequestItemEntity): Promise<RebaseResult> => {
       if (item.patch) return this.#rebasePatch(item, changeRequest, context);
       if (isUnchangedSince(this.consensus.state, item, item.expectedVersion))
-        return { change: toChangeInput(item, changeRequest) };
-      if (baseItems.has(item)) return { conflicts: [`${item.key} has changed in the base project`] };
+        return { kind: 'rebased', change: toChangeInput(item, changeRequest) };
+      if (baseItems.has(item)) return conflict(`${item.key} has changed in the base project`);
       return this.#rebaseContent(item, context);
     };
     for (const [position, item] of items.entries()) {
-      const { change, conflicts = [] } = await rebaseItem(item);
-      if (change) rebasedItems.push(change);
-      for (const conflict of conflicts)
-        errors.add({ pointer: `/items/${position}`, message: `${conflict}; ${conflictAdvice}` });
+      const result = await rebaseItem(item);
+      if (result.kind === 'rebased') rebasedItems.push(result.change);
+      if (result.kind === 'conflict')
+        for (const message of result.messages)
+          errors.add({ pointer: `/items/${position}`, message: `${message}; ${conflictAdvice}` });
     }
     if (!errors.isEmpty) reject('version-conflict', { errors: errors.toArray() });
     if (rebasedItems.length === 0)
@@ -65,8 +67,8 @@ export class ChangeRequestRebaser {
   }
 
   /**
-   * A patch needs no rewriting: it applies to any version, unless its guards detect a conflicting change. The exception
-   * is the patch of a text config, which holds the whole text and is replaced by the merged one.
+   * A patch needs no rewriting: validation applies it to the current version, and rejects it if the values that it expects
+   * (its guards) have changed. Only a patch of a text config, which holds the whole text, is replaced by the merged text.
    */
   async #rebasePatch(
     item: RequestItemEntity,
@@ -76,17 +78,19 @@ export class ChangeRequestRebaser {
     const change = toChangeInput(item, changeRequest);
     try {
       const merged = await this.validator.validate(change, undefined, context, []);
-      if (!isTextGuard(item.guards) || merged.operation !== 'update') return { change };
+      if (!isTextGuard(item.guards) || merged.operation !== 'update') return { kind: 'rebased', change };
       const { projectId, key, content, expectedVersion } = merged;
       const isAlreadyApplied = content === this.consensus.state.of(configs).get(projectId, key)?.content;
-      if (isAlreadyApplied && changeRequest.publishAt === null) return {};
+      // Keep a scheduled patch, because the config may change again before its time.
+      if (isAlreadyApplied && changeRequest.publishAt === null) return { kind: 'already-applied' };
       const patch = new JsonText(replacementPatch(content));
-      return { change: { projectId, key, operation: 'patch', patch, ...(expectedVersion && { expectedVersion }) } };
+      const precondition = expectedVersion ? { expectedVersion } : {};
+      return { kind: 'rebased', change: { projectId, key, operation: 'patch', patch, ...precondition } };
     } catch (error) {
       if (!(error instanceof Rejected) || error.code !== 'version-conflict') throw error;
-      const conflict = error.detail.errors?.[0]?.message;
-      if (conflict === undefined) throw error;
-      return { conflicts: [`${item.key}: ${conflict}`] };
+      const message = error.detail.errors?.[0]?.message;
+      if (message === undefined) throw error;
+      return conflict(`${item.key}: ${message}`);
     }
   }
 
@@ -94,29 +98,33 @@ export class ChangeRequestRebaser {
   async #rebaseContent(item: RequestItemEntity, context: RequestContext): Promise<RebaseResult> {
     const { projectId, key, content, expectedVersion } = item;
     const current = this.consensus.state.of(configs).get(projectId, key);
-    if (!current) return content === null ? {} : { conflicts: [`${key} has been deleted since`] };
-    if (content === null) return { conflicts: [`${key} has changed since, and this change request would delete it`] };
-    // These patches lead from the config's temporary values back to its permanent ones.
+    const isDeletion = content === null;
+    if (!current) return isDeletion ? { kind: 'already-applied' } : conflict(`${key} has been deleted since`);
+    if (isDeletion) return conflict(`${key} has changed since, and this change request would delete it`);
+    // Inverses undo the config's temporary changes, so that the merge can tell temporary values from permanent ones.
     const inverses = inversesOf(this.consensus.state, item);
     const revision =
       expectedVersion === 0 ? undefined : await this.history.revision(projectId, key, expectedVersion, context);
-    // An item that recreates a deleted config has no merge base.
-    const base = revision?.content === null ? undefined : revision;
+    // There is no common ancestor if the item creates the config (version 0) or recreates a deleted one (no content).
+    const ancestor = revision?.content === null ? undefined : revision;
+    // This reuses the merge of promotions: the item acts as the environment (`current`), and the live config as its base
+    // project (`parent`). Values that both sides changed are returned as `keptOverrides`.
     const { content: mergedContent, keptOverrides: conflicting } = await runMerge({
-      base: base?.content ?? null,
+      base: ancestor?.content ?? null,
       parent: current.content,
       current: content,
       ...(inverses.length > 0 && { stored: { content: current.content, inverses } }),
       byLines: true,
     });
-    const conflictIn = (subject: string): string => `${subject} was also changed by someone else`;
+    const alsoChanged = (subject: string): string => `${subject} was also changed by someone else`;
     if (conflicting.length > 0)
-      return { conflicts: conflicting.map(({ pointer }) => conflictIn(shorten(key + pointer, 180))) };
+      return { kind: 'conflict', messages: conflicting.map(({ pointer }) => alsoChanged(shorten(key + pointer, 180))) };
     const { schemaId } = item;
-    const changesSchema = schemaId !== null && schemaId !== base?.schemaId && schemaId !== current.schemaId;
-    if (changesSchema && base && current.schemaId !== base.schemaId)
-      return { conflicts: [conflictIn(`the schema of ${key}`)] };
-    if (mergedContent === null || (mergedContent === current.content && !changesSchema)) return {};
+    const changesSchema = schemaId !== null && schemaId !== ancestor?.schemaId && schemaId !== current.schemaId;
+    const hasSchemaChangedSince = ancestor !== undefined && current.schemaId !== ancestor.schemaId;
+    if (changesSchema && hasSchemaChangedSince) return conflict(alsoChanged(`the schema of ${key}`));
+    if (mergedContent === null || (mergedContent === current.content && !changesSchema))
+      return { kind: 'already-applied' };
     // An update turns new `$template` fields into templates by default, but this item holds them as plain data.
     const isPlainData = !item.hasTemplates && !hasTemplates(current) && templatesIn(content).length > 0;
     const change: ChangeInput = {
@@ -129,6 +137,6 @@ export class ChangeRequestRebaser {
       ...(changesSchema && { schemaId }),
       ...(isPlainData && { hasTemplates: false }),
     };
-    return { change };
+    return { kind: 'rebased', change };
   }
 }

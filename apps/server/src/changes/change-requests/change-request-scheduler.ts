@@ -20,11 +20,11 @@ import { TemporaryChangeExpiry } from './temporary-change-expiry';
 const tokenCheckIntervalMs = 60_000;
 /** How often an expiry that failed is tried again, in case its schema or secret has been repaired. */
 const expiryRetryMs = 10_000;
-/** Long enough for a node to restart. A rollout that waits holds back the later schedules of its configs. */
+/** How long a due rollout may fail to start before it is marked as failed. This is enough for a node to restart. */
 const maxRolloutDelayMs = 5 * 60_000;
 const itemsTimeoutMs = 30_000;
 
-/** A due step either publishes a change request or, if that is already published, expires it. */
+/** When its timer is due, a change request takes one step: it is published or, if it already is, it expires. */
 const isExpiry = ({ state }: ChangeRequestEntity): boolean => state === 'published';
 
 /**
@@ -36,9 +36,9 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
   readonly name = 'publish and expire change requests';
   #pass: Promise<void> | undefined;
   #nextTokenCheckAt = 0;
-  /** When to retry each failed expiry. Rows are immutable, so a changed row has no entry and is retried immediately. */
-  readonly #retryTimes = new WeakMap<ChangeRequestEntity, number>();
-  /** Since when each due step has been failing, and its last error. */
+  /** When to retry an expiry that left values unrestored. A changed row is a new key, so it is retried immediately. */
+  readonly #expiryRetryTimes = new WeakMap<ChangeRequestEntity, number>();
+  /** Since when each step has been throwing, and its last error. */
   readonly #failures = new WeakMap<ChangeRequestEntity, { readonly sinceMs: number; readonly message: string }>();
 
   constructor(
@@ -68,19 +68,19 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
   }
 
   async #processDue(): Promise<void> {
-    // A step that must be retried holds back the later steps of its configs, and only those.
-    const heldBack = { schedules: new Set<string>(), expiries: new Set<string>() };
+    // The steps of a config run in order. These sets hold the configs whose later steps must wait for an unfinished one.
+    const blockedForPublishing = new Set<string>();
+    const blockedForExpiry = new Set<string>();
     for (const changeRequest of this.#findDue()) {
       const { items } = await this.contents.read(changeRequest, Deadline.after(itemsTimeoutMs));
       const configNames = items.map(({ projectId, key }) => `${projectId} ${key}`);
-      const blocked = isExpiry(changeRequest) ? heldBack.expiries : heldBack.schedules;
+      const blocked = isExpiry(changeRequest) ? blockedForExpiry : blockedForPublishing;
       const isBlocked = configNames.some((name) => blocked.has(name));
-      const isDone = !isBlocked && (await this.#process(changeRequest));
-      if (isDone) continue;
+      if (!isBlocked && (await this.#runStep(changeRequest)) === 'done') continue;
       for (const name of configNames) {
-        heldBack.schedules.add(name);
-        // An expiry would halt a running rollout, so it does not wait for one that cannot start.
-        if (!changeRequest.stages) heldBack.expiries.add(name);
+        blockedForPublishing.add(name);
+        // Expiries never wait for a rollout (`stages`), because they would halt it anyway once it had started.
+        if (!changeRequest.stages) blockedForExpiry.add(name);
       }
     }
     await this.#withdrawRevoked();
@@ -93,8 +93,9 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
     for (const { at, requestId } of state.of(changeRequestTimers).all()) {
       if (Date.parse(at) > now) break;
       const changeRequest = state.of(changeRequests).get(requestId);
+      // An expiry cannot write to a deleted project, so it waits until the project is restored.
       if (!changeRequest || this.expiry.isWaitingForRestore(changeRequest)) continue;
-      const retryAt = this.#retryTimes.get(changeRequest) ?? 0;
+      const retryAt = this.#expiryRetryTimes.get(changeRequest) ?? 0;
       if (retryAt <= now) due.push({ atMs: Date.parse(at), changeRequest });
     }
     const rank = ({ changeRequest }: (typeof due)[number]): number => (isExpiry(changeRequest) ? 0 : 1);
@@ -103,15 +104,16 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
       .map(({ changeRequest }) => changeRequest);
   }
 
-  /** Returns false if the step has to be retried. */
-  async #process(changeRequest: ChangeRequestEntity): Promise<boolean> {
-    // An earlier step may have taken a while. The next pass picks up whatever has changed.
-    if (this.consensus.state.of(changeRequests).get(changeRequest.id) !== changeRequest) return false;
+  async #runStep(changeRequest: ChangeRequestEntity): Promise<'done' | 'retry'> {
+    // The row may have been replaced while earlier steps ran. The next pass reads the new one.
+    if (this.consensus.state.of(changeRequests).get(changeRequest.id) !== changeRequest) return 'retry';
     try {
-      if (!isExpiry(changeRequest)) await this.#publish(changeRequest);
-      else if (!(await this.expiry.expire(changeRequest)))
-        this.#retryTimes.set(changeRequest, this.consensus.now + expiryRetryMs);
-      return true;
+      if (isExpiry(changeRequest)) {
+        const isFullyRestored = await this.expiry.expire(changeRequest);
+        // The remaining values may stay invalid indefinitely, so their retries must not block later steps.
+        if (!isFullyRestored) this.#expiryRetryTimes.set(changeRequest, this.consensus.now + expiryRetryMs);
+      } else await this.#publish(changeRequest);
+      return 'done';
     } catch (error) {
       const earlier = this.#failures.get(changeRequest);
       const message = String(error);
@@ -121,7 +123,7 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
           { err: error, request: changeRequest.id },
           'failed to process a due change request; will retry',
         );
-      return false;
+      return 'retry';
     }
   }
 
@@ -167,10 +169,7 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
   }
 }
 
-/**
- * Returns the message of a permanent failure, or undefined if a retry may succeed, for example if the cluster is busy
- * or its clock is behind.
- */
+/** Returns undefined if a retry may succeed: after a concurrent schema change, a server error or a `Retry-After`. */
 export function describePermanentFailure(error: unknown): string | undefined {
   if (!(error instanceof Rejected) || error.code === 'schema-changed') return undefined;
   const { detail, errors, retryAfterSeconds } = error.detail;

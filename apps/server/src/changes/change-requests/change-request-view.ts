@@ -33,6 +33,8 @@ import { rewordProblem } from './event-notes';
 import type { OutdatedReason } from './outdated-items';
 
 type StoredChangeRequest = ChangeRequestEntity | ClosedRequestEntity;
+/** `isLive` marks a published temporary change that still has values to restore when it expires. */
+type Status = Pick<RequestDto, 'state' | 'isLive' | 'problem'>;
 
 function commonFields(
   state: StateView,
@@ -73,7 +75,9 @@ export function toClosedView(
   projectIds: readonly string[],
 ): RequestDto {
   const problem = rewordProblem(changeRequest);
-  const reopenedAs = changeRequest.state === 'withdrawn' && problem !== null && parseReopenedNote(problem);
+  // Reopening withdraws the original, with a note that names the ID of its copy.
+  const reopenedAs = changeRequest.state === 'withdrawn' && problem !== null ? parseReopenedNote(problem) : undefined;
+  // Deleted projects are listed only if no other is left.
   const existingIds = projectIds.filter((projectId) => state.of(projects).get(projectId));
   return {
     ...commonFields(state, caller, changeRequest, existingIds.length > 0 ? existingIds : projectIds),
@@ -93,9 +97,9 @@ export interface ViewContext {
   readonly now: string;
   /** Why an item is outdated, if any is. */
   readonly outdatedReason: OutdatedReason | undefined;
-  /** Whether an item fails validation. A single change request reports that in the `errors` of its items instead. */
+  /** Whether an item fails validation. Only lists set it, because the detail view has the `errors` of each item. */
   readonly isInvalid?: boolean;
-  /** The projects that the caller can see. */
+  /** The projects that the caller can see, or null for all. */
   readonly visible: VisibleProjects;
 }
 
@@ -113,13 +117,22 @@ export function toActiveView(
   const approvers = approversOf(changeRequest).filter((id) => byProject.some((entry) => entry.approvers.includes(id)));
   const missingApprovals = Math.max(...byProject.map(missingApprovalsOf));
   const isApproved = changeRequest.state === 'open' && missingApprovals === 0;
-  const isBehind = outdatedReason !== undefined;
+  const isOutdated = outdatedReason !== undefined;
   const blocker = findBlocker(state, changeRequest, { now, outdatedReason, isInvalid }, missingApprovals);
-  const status = {
-    state: isApproved ? ('approved' as const) : changeRequest.state,
-    isLive: false,
-    problem: blocker === null ? describeOverdueRollout(state, changeRequest, now) : inCurrentWording(blocker),
-    // Released clients subtract the approvals from this number to tell whether any are missing.
+  const isReady = blocker === null;
+  const isPublishedTemporary = changeRequest.state === 'published' && changeRequest.until !== null;
+  const status: Status = isPublishedTemporary
+    ? temporaryChangeStatus(state, changeRequest, seesAllProjects)
+    : {
+        state: isApproved ? 'approved' : changeRequest.state,
+        isLive: false,
+        problem: isReady ? describeOverdueRollout(state, changeRequest, now) : inCurrentWording(blocker),
+      };
+  const needsAuthor = changeRequest.state !== 'published' && findAuthorProblem(state, changeRequest) !== undefined;
+  return {
+    ...commonFields(state, caller, { ...changeRequest, approvals: joinIds(approvers) }, projectIds),
+    ...status,
+    // Released clients subtract the number of approvers from this to get the number of missing approvals.
     approvalsNeeded: missingApprovals > 0 ? approvers.length + missingApprovals : approvalsNeeded(state, requiredRoles),
     projectApprovals: byProject
       .filter(({ projectId }) => projectIds.includes(projectId))
@@ -129,23 +142,14 @@ export function toActiveView(
         missing: missingApprovalsOf(entry),
         approvals: entry.approvers.map((id) => ({ id, name: actorName(state, caller, id, projectIds) })),
       })),
-    ...temporaryChangeStatus(state, changeRequest, seesAllProjects),
-  };
-  const needsAuthor = changeRequest.state !== 'published' && findAuthorProblem(state, changeRequest) !== undefined;
-  const actions = availableActions(state, caller, changeRequest, {
-    isBehind,
-    isReady: blocker === null,
-    isLive: status.isLive,
-  });
-  return {
-    ...commonFields(state, caller, { ...changeRequest, approvals: joinIds(approvers) }, projectIds),
-    ...status,
-    isBehind,
+    // `isBehind` is the API's name for outdated.
+    isBehind: isOutdated,
     ...(outdatedReason?.isConflict && { hasConflict: true }),
     ...(isInvalid && { isInvalid }),
     ...(needsAuthor && { needsAuthor }),
+    // False for an unacknowledged emergency change. Acknowledging one closes it, so every active one is unacknowledged.
     isSeen: changeRequest.emergency === null,
-    actions,
+    actions: availableActions(state, caller, changeRequest, { isOutdated, isReady, isLive: status.isLive }),
   };
 }
 
@@ -158,38 +162,35 @@ const describeOverdueRollout = (state: StateView, { id }: ChangeRequestEntity, n
     : null;
 
 /**
- * Overrides the status of a published temporary change. If later writes have replaced all of its values, it is shown as
+ * Returns the status of a published temporary change. If later writes have replaced all of its values, it is shown as
  * ended. It stays stored until it expires, because undoing such a write makes it live again.
  */
 function temporaryChangeStatus(
   state: StateView,
-  { id, state: storedState, until, problem }: ChangeRequestEntity,
+  { id, problem }: ChangeRequestEntity,
   seesAllProjects: boolean,
-): Partial<Pick<RequestDto, 'state' | 'isLive' | 'problem'>> {
-  if (storedState !== 'published' || until === null) return {};
+): Status {
   if (configsOwnedBy(state, id).length === 0)
-    return { state: 'ended', problem: 'None of its values is left to expire.' };
-  if (problem === null) return { isLive: true };
-  return {
-    state: 'failed',
-    isLive: true,
-    problem: seesAllProjects ? problem : 'Some of its values could not be restored.',
-  };
+    return { state: 'ended', isLive: false, problem: 'None of its values is left to expire.' };
+  if (problem === null) return { state: 'published', isLive: true, problem: null };
+  const visibleProblem = seesAllProjects ? problem : 'Some of its values could not be restored.';
+  return { state: 'failed', isLive: true, problem: visibleProblem };
 }
 
 /** Returns the reason why the change request cannot be published now, or null. */
 function findBlocker(
-  stateView: StateView,
+  state: StateView,
   changeRequest: ChangeRequestEntity,
   { now, outdatedReason, isInvalid }: Omit<ViewContext, 'visible'>,
   missingApprovals: number,
 ): string | null {
-  const { state, problem, publishAt, until } = changeRequest;
-  if (state === 'published') return null;
-  if (state === 'rejected') return problem === null ? 'This change request was rejected.' : `Rejected: ${problem}`;
+  const { state: storedState, problem, publishAt, until } = changeRequest;
+  if (storedState === 'published') return null;
+  if (storedState === 'rejected')
+    return problem === null ? 'This change request was rejected.' : `Rejected: ${problem}`;
   if (hasLostProject(changeRequest)) return problem;
-  if (activeRolloutOf(stateView, changeRequest.id)) return 'Its rollout is in progress.';
-  const authorProblem = findAuthorProblem(stateView, changeRequest);
+  if (activeRolloutOf(state, changeRequest.id)) return 'Its rollout is in progress.';
+  const authorProblem = findAuthorProblem(state, changeRequest);
   if (authorProblem !== undefined) return authorProblem;
   if (outdatedReason !== undefined) return outdatedReason.message;
   if (isInvalid) return 'It no longer passes validation, because a schema or secret has changed.';
@@ -203,7 +204,7 @@ function availableActions(
   state: StateView,
   caller: Caller,
   changeRequest: ChangeRequestEntity,
-  { isBehind, isReady, isLive }: Readonly<Record<'isBehind' | 'isReady' | 'isLive', boolean>>,
+  { isOutdated, isReady, isLive }: Readonly<Record<'isOutdated' | 'isReady' | 'isLive', boolean>>,
 ): readonly ChangeRequestAction[] {
   const { actorId, token } = caller;
   if (actorId === null) return [];
@@ -211,17 +212,18 @@ function availableActions(
   const hasRoles = hasRequiredRoles(state, caller, requiredRoles);
   const isAuthor = authorsOf(changeRequest).has(actorId);
   if (isLive) return hasRoles ? ['expire'] : [];
-  if (changeRequest.state === 'published')
-    return changeRequest.emergency !== null && hasRoles && !isAuthor && !token ? ['seen'] : [];
+  // API tokens cannot acknowledge, approve or reject.
+  const mayAcknowledge = changeRequest.emergency !== null && hasRoles && !isAuthor && !token;
+  if (changeRequest.state === 'published') return mayAcknowledge ? ['seen'] : [];
   const isEditable = mayEdit(state, caller, changeRequest);
   const reviewable = reviewableProjectsOf(state, caller, requiredRoles);
-  const mayReject = reviewable.length > 0 && !token && changeRequest.state !== 'rejected';
-  const mayApprove = mayReject && !isAuthor && !isBehind && !hasLostProject(changeRequest);
+  const mayReview = reviewable.length > 0 && !token && changeRequest.state !== 'rejected';
+  const mayApprove = mayReview && !isAuthor && !isOutdated && !hasLostProject(changeRequest);
   const actions: readonly (readonly [ChangeRequestAction, boolean])[] = [
     ['approve', mayApprove && !hasApproved(projectApprovalsOf(state, changeRequest), actorId, reviewable)],
-    ['reject', mayReject],
+    ['reject', mayReview],
     ['edit', isEditable],
-    ['update', isEditable && isBehind],
+    ['update', isEditable && isOutdated],
     ['withdraw', mayWithdraw(state, caller, changeRequest)],
     [changeRequest.stages ? 'start' : 'publish', hasRoles && isReady],
     ['reopen', mayReopen(state, caller, changeRequest)],

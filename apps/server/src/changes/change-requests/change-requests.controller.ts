@@ -65,6 +65,7 @@ const changeRequestProblems: readonly ProblemCode[] = [
   'request-closed',
   'request-not-ready',
 ];
+/** The problems of routes that validate or write configs. */
 const writeProblems: readonly ProblemCode[] = [
   'cluster-upgrading',
   'request-not-ready',
@@ -89,6 +90,10 @@ const writeProblems: readonly ProblemCode[] = [
 const WritesChangeRequest = (...problems: readonly ProblemCode[]) =>
   Writes(RequestWithChangesDto, { takesIfMatch: false, problems: [...changeRequestProblems, ...problems] });
 
+/**
+ * `@Executes` gives a route the permission of a command. Publishing and expiring write a changeset, whose roles depend on
+ * its items, so those routes borrow the permission of opening a change request.
+ */
 @ApiTags('Requests')
 @ApiBearerAuth()
 @Controller('v1/requests')

@@ -39,9 +39,10 @@ import {
 import { changeRequests } from '../../content/write-gate/tables/change-request.table';
 import { parseMetadata, parsePromotion } from './parse-change-request';
 import type { ChangeRequestMetadata } from './parse-change-request';
+import { rejectField } from './body-fields';
 import { precheckAccess } from './precheck-access';
 import { requireUnchangedHash } from './write-change-request.rules';
-import type { ChangeRequestResult, ChangeRequestInput } from './write-change-request.rules';
+import type { ChangeRequestResult } from './write-change-request.rules';
 
 const maxEdits = 100;
 
@@ -49,7 +50,7 @@ function ignoreRejection(error: unknown): void {
   if (!(error instanceof Rejected)) throw error;
 }
 
-/** Opens, edits, rebases, reviews and withdraws change requests. */
+/** Opens, edits and reviews change requests. `findRepeated` detects a retried HTTP request that was already applied. */
 @Injectable()
 export class ChangeRequestsService {
   constructor(
@@ -74,6 +75,7 @@ export class ChangeRequestsService {
       const undo = await this.#verifyUndo(dto.reverts, items, context);
       return this.#toResponse(await this.openAll({ ...metadata, ...undo }, [items], context), context);
     }
+    // A body without items asks for a promotion to an environment, whose items the server computes.
     const promotion = parsePromotion(dto);
     const { skipped, ...changes } = await this.promotions.plannedChanges(promotion.projectId, promotion, context);
     const batches = this.series.toBatches({ title: dto.title, ...intentOf(dto), ...changes }, context);
@@ -86,18 +88,18 @@ export class ChangeRequestsService {
     return { ...(await this.#toResponse(ids, context)), ...(skipped.length > 0 && { skipped }) };
   }
 
-  /** Checks that the items undo the referenced change, and returns its log index. Publishing checks them again. */
+  /** If `reference` names a change, checks that the items undo it, and returns its log index as `reverts`. */
   async #verifyUndo(
     reference: number | string | undefined,
     items: readonly ChangeInput[],
     context: RequestContext,
   ): Promise<Pick<ChangeRequestMetadata, 'reverts'>> {
-    return reference === undefined
-      ? {}
-      : { reverts: (await this.undoPlans.verify(reference, items, context)).undo.index };
+    if (reference === undefined) return {};
+    const { undo } = await this.undoPlans.verify(reference, items, context);
+    return { reverts: undo.index };
   }
 
-  /** Opens one change request per batch, because each is limited to the size of a changeset. Returns their IDs. */
+  /** Opens one change request per changeset-sized batch, and publishes each that need not wait. Returns their IDs. */
   async openAll(
     metadata: ChangeRequestMetadata,
     batches: Iterable<readonly ChangeInput[]> | AsyncIterable<readonly ChangeInput[]>,
@@ -105,9 +107,9 @@ export class ChangeRequestsService {
   ): Promise<readonly string[]> {
     const ids: string[] = [];
     for await (const items of metadata.stages ? await requireOneBatch(batches) : batches) {
-      const commandContext = deriveContext(context, ids.length);
+      const commandContext = ids.length === 0 ? context : deriveContext(context, ids.length);
       const requestId = randomUUID();
-      const { result } = await this.#propose(openChangeRequest, { requestId, ...metadata }, items, commandContext);
+      const { result } = await this.#propose('open', { requestId, ...metadata }, items, commandContext);
       ids.push(result.id);
       const publishContext = deriveContext(context, `publish ${ids.length}`);
       await this.#publishIfReady(result.id, publishContext).catch(async (error: unknown) => {
@@ -125,37 +127,34 @@ export class ChangeRequestsService {
   }
 
   async edit(id: string, dto: CreateRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
-    if (!this.#isRepeated(context)) {
-      const changeRequest = requireChangeRequest(this.consensus.state, context, id);
-      requireMayEdit(this.consensus.state, context, changeRequest);
-      await this.#enforceEditLimit(id, context);
-      const metadata = parseMetadata(this.consensus.state, { source: changeRequest.source ?? undefined, ...dto });
-      if (!dto.items)
-        reject('validation-failed', {
-          errors: [{ pointer: '/items', message: 'is required to edit a change request' }],
-        });
-      const { items: previousItems } = await this.contents.read(changeRequest, context.deadline);
-      const items = carryOverBaseVersions(this.consensus.state, previousItems, await parseChangeInputs(dto.items));
-      const undo = await this.#verifyUndo(dto.reverts, items, context);
-      await this.#propose(editChangeRequest, { requestId: id, ...metadata, ...undo }, items, context);
-    }
+    this.consensus.requireSupported(openChangeRequest);
+    if (this.consensus.findRepeated(context)) return this.reader.get(id, context);
+    const changeRequest = requireChangeRequest(this.consensus.state, context, id);
+    requireMayEdit(this.consensus.state, context, changeRequest);
+    await this.#enforceEditLimit(id, context);
+    const metadata = parseMetadata(this.consensus.state, { source: changeRequest.source ?? undefined, ...dto });
+    if (!dto.items) return rejectField('/items', 'is required to edit a change request');
+    const { items: previousItems } = await this.contents.read(changeRequest, context.deadline);
+    const items = carryOverBaseVersions(this.consensus.state, previousItems, await parseChangeInputs(dto.items));
+    const undo = await this.#verifyUndo(dto.reverts, items, context);
+    await this.#propose('edit', { requestId: id, ...metadata, ...undo }, items, context);
     return this.reader.get(id, context);
   }
 
   /** Rebases the change request onto the current versions of its configs. */
   async rebase(id: string, dto: DecideRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
-    if (!this.#isRepeated(context)) {
-      const changeRequest = requireChangeRequest(this.consensus.state, context, id);
-      requireMayEdit(this.consensus.state, context, changeRequest);
-      requireUnchangedHash(changeRequest, dto.hash);
-      const content = await this.contents.read(changeRequest, context.deadline);
-      const reasons = await this.contents.findOutdated(changeRequest, content.items, context.deadline);
-      // Nothing to rebase, so keep the approvals.
-      if (!reasons.some(Boolean)) return this.reader.get(id, context);
-      await this.#enforceEditLimit(id, context);
-      const { metadata, items } = await this.#toRebased(changeRequest, content, context);
-      await this.#propose(editChangeRequest, { requestId: id, ...metadata }, items, context);
-    }
+    this.consensus.requireSupported(openChangeRequest);
+    if (this.consensus.findRepeated(context)) return this.reader.get(id, context);
+    const changeRequest = requireChangeRequest(this.consensus.state, context, id);
+    requireMayEdit(this.consensus.state, context, changeRequest);
+    requireUnchangedHash(changeRequest, dto.hash);
+    const content = await this.contents.read(changeRequest, context.deadline);
+    const reasons = await this.contents.findOutdated(changeRequest, content.items, context.deadline);
+    // Nothing to rebase, so keep the approvals.
+    if (!reasons.some(Boolean)) return this.reader.get(id, context);
+    await this.#enforceEditLimit(id, context);
+    const { metadata, items } = await this.#toRebased(changeRequest, content, context);
+    await this.#propose('edit', { requestId: id, ...metadata }, items, context);
     return this.reader.get(id, context);
   }
 
@@ -170,9 +169,9 @@ export class ChangeRequestsService {
     // The earlier authors stay co-authors, so that they cannot approve their own change if they return.
     const copy = { requestId: randomUUID(), ...metadata, source: null, authors: [...authorsOf(original)] };
     const reopens = { requestId: id, hash: dto.hash };
-    const { result } = await this.#propose(openChangeRequest, { ...copy, reopens }, items, context);
-    // A change that has missed its time must be published by hand. A copy that cannot be published yet stays open,
-    // because the original is already withdrawn.
+    const { result } = await this.#propose('open', { ...copy, reopens }, items, context);
+    // The copy of a scheduled change is never published here, even if its time has passed. If publishing is rejected, the
+    // copy stays open, because the original is already withdrawn.
     if (original.publishAt === null)
       await this.#publishIfReady(result.id, deriveContext(context, 'publish')).catch(ignoreRejection);
     return this.reader.get(result.id, context);
@@ -185,20 +184,20 @@ export class ChangeRequestsService {
   ): Promise<{ readonly metadata: ChangeRequestMetadata; readonly items: readonly ChangeInput[] }> {
     const { title, until, timeZone, source, authors, reverts } = changeRequest;
     // If the scheduled time has passed, drop it: the change must then be published manually.
-    const isLate =
+    const hasTimePassed =
       changeRequest.publishAt !== null && changeRequest.publishAt <= new Date(this.consensus.now).toISOString();
-    const publishAt = isLate ? null : changeRequest.publishAt;
-    const origin = { source, authors: authors === '' ? [] : authors.split(',') };
-    const options = optionsOf(isLate ? { ...changeRequest, publishOnApproval: false } : changeRequest);
+    const publishAt = hasTimePassed ? null : changeRequest.publishAt;
+    const coAuthors = authors === '' ? [] : authors.split(',');
+    const options = optionsOf(hasTimePassed ? { ...changeRequest, publishOnApproval: false } : changeRequest);
     return {
-      metadata: { title, note, publishAt, until, timeZone, ...origin, ...options },
+      metadata: { title, note, publishAt, until, timeZone, source, authors: coAuthors, ...options },
       items: reverts
         ? await this.#replanUndo(reverts, items, context)
         : await this.rebaser.rebase(changeRequest, items, context),
     };
   }
 
-  /** Plans an undo again, for the same configs. */
+  /** An undo is rebased by planning it again from the current state, limited to the configs of its items. */
   async #replanUndo(
     reverts: number,
     items: readonly ConfigName[],
@@ -213,7 +212,7 @@ export class ChangeRequestsService {
     return changes.map(({ planned: _planned, ...item }) => item);
   }
 
-  /** Approves a change request, and publishes it if it asks for that and has all of its approvals. */
+  /** Approves a change request, and publishes it if it has `publishOnApproval` and this was the last approval. */
   async approve(id: string, dto: DecideRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
     const response = await this.review(approveChangeRequest, id, dto, context);
     const changeRequest = this.consensus.state.of(changeRequests).get(id);
@@ -227,7 +226,9 @@ export class ChangeRequestsService {
 
   async withdraw(id: string, dto: Partial<DecideRequestDto>, context: RequestContext): Promise<ChangeRequestResponse> {
     const { state } = this.consensus;
-    if (!this.#isRepeated(context)) requireTokenMayWithdraw(state, context, requireChangeRequest(state, context, id));
+    this.consensus.requireSupported(openChangeRequest);
+    if (!this.consensus.findRepeated(context))
+      requireTokenMayWithdraw(state, context, requireChangeRequest(state, context, id));
     return this.review(withdrawChangeRequest, id, dto, context);
   }
 
@@ -238,6 +239,7 @@ export class ChangeRequestsService {
     { note, ...dto }: Partial<DecideRequestDto>,
     context: RequestContext,
   ): Promise<ChangeRequestResponse> {
+    // The route has validated `dto` for its command, which the generic `Payload` cannot express.
     const payload = { requestId, ...dto, note: note || null } as never;
     precheckAccess(this.consensus, command, payload, context);
     await this.consensus.execute(command, payload, context);
@@ -253,17 +255,14 @@ export class ChangeRequestsService {
       );
   }
 
-  #isRepeated(context: RequestContext): boolean {
-    this.consensus.requireSupported(openChangeRequest);
-    return this.consensus.findRepeated(context) !== undefined;
-  }
-
+  /** Validates the items, and proposes the command that opens or edits the change request. */
   async #propose(
-    command: CommandDefinition<ChangeRequestInput, ChangeRequestResult>,
+    action: 'open' | 'edit',
     metadata: ChangeRequestMetadata & Reopening & { readonly requestId: string },
     items: readonly ChangeInput[],
     context: RequestContext,
   ) {
+    // Validation records each patch's guards: what it expects to find at its paths when it is published.
     const guards = { isScheduled: metadata.publishAt !== null };
     const validateItems = await this.writer.prepare(
       items.map((item) => (item.operation === 'patch' ? { ...item, guards } : this.#pinVersion(item))),
@@ -271,13 +270,13 @@ export class ChangeRequestsService {
     );
     const prepare = async () => {
       const validated = await validateItems();
-      // Checked last, because the change requests may have been edited while the contents were validated.
+      // Check access after validation, because the affected change requests may have been edited in the meantime.
       const { state } = this.consensus;
-      if (command === openChangeRequest)
+      if (action === 'open')
         for (const superseded of findSuperseded(state, context, metadata.source, items))
           requireTokenMayWithdraw(state, context, superseded);
       else requireMayEdit(state, context, requireChangeRequest(state, context, metadata.requestId));
-      // `closure` holds the schema versions used for validation, which may change before the items are published.
+      // Drop `closure`, the schema versions used for validation, because they may change before publishing.
       return { ...metadata, items: validated.map((item) => Object.assign({}, item, { closure: undefined })) };
     };
     // Version 1 is preferred, because it also works while the cluster has older nodes.
@@ -285,14 +284,12 @@ export class ChangeRequestsService {
       Object.keys(optionsOf(metadata)).length > 0 ||
       metadata.reopens ||
       items.some(({ operation }) => operation === 'patch');
-    const v2 = command === openChangeRequest ? openChangeRequestV2 : editChangeRequestV2;
-    return validateAndPropose(this.consensus, needsV2 ? v2 : command, prepare, context);
+    const [v1, v2] =
+      action === 'open' ? [openChangeRequest, openChangeRequestV2] : [editChangeRequest, editChangeRequestV2];
+    return validateAndPropose(this.consensus, needsV2 ? v2 : v1, prepare, context);
   }
 
-  /**
-   * `expectedVersion` is optional when deleting or recreating a config, but an approval must refer to a specific
-   * version.
-   */
+  /** Fills in `expectedVersion` where it is optional (deleting or recreating), because an approval is for one version. */
   #pinVersion(item: ChangeInput): ChangeInput {
     const expectedVersion = lastVersionOf(this.consensus.state, item);
     const isVersionOptional = item.operation === 'delete' || (item.operation === 'create' && expectedVersion > 0);
@@ -315,7 +312,7 @@ export class ChangeRequestsService {
   }
 }
 
-/** Separate rollouts would try the parts of one change on different instances. */
+/** A rollout must fit in one change request. Several would try the parts of one change on different instances. */
 async function requireOneBatch<Batch>(batches: Iterable<Batch> | AsyncIterable<Batch>): Promise<readonly Batch[]> {
   const all: Batch[] = [];
   for await (const batch of batches) {
@@ -326,8 +323,7 @@ async function requireOneBatch<Batch>(batches: Iterable<Batch> | AsyncIterable<B
   return all;
 }
 
-/** Gives each further command of an HTTP request its own ID, which is the same when the request is retried. */
+/** Gives a further command of an HTTP request its own ID, which is stable across retries. `step` is any unique label. */
 function deriveContext(context: RequestContext, step: number | string): RequestContext {
-  if (step === 0) return context;
   return { ...context, commandId: hash('sha256', JSON.stringify([context.commandId, step]), 'base64url') };
 }

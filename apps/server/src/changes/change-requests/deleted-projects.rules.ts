@@ -15,7 +15,7 @@ import { changeRequestProjects, changeRequests } from '../../content/write-gate/
 
 /**
  * Keeps a change request in its other projects after one was deleted, and fails it if it was waiting to be published.
- * `requiredRoles` are those from before the deletion. Without another project, it is hidden and restored as a whole.
+ * `requiredRoles` are those from before the deletion. If no project remains, it stays hidden until one is restored.
  */
 export function keepInRemainingProjects(
   state: WritableState,
@@ -33,7 +33,7 @@ export function keepInRemainingProjects(
   recordEvent(state, failed, requiredRolesOf(state, failed), { type: 'failed', note: failed.problem }, context);
 }
 
-/** Makes a restored project's change requests visible again, if their first project is still deleted. */
+/** If a restored project's change request is hidden because its first project is still deleted, moves it to this one. */
 export function keepInRestoredProject(state: WritableState, projectId: string, context: ApplyContext): void {
   for (const row of [...state.withDeleted(changeRequestProjects).list('byProject', [projectId])]) {
     const changeRequest = state.withDeleted(changeRequests).get(row.requestId);

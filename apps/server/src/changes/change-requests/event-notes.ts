@@ -21,7 +21,7 @@ const itemsAtIndexSql = `SELECT project_id AS "projectId", key FROM request_item
 const redactedNote = 'The reason concerns a project that you cannot see.';
 
 /**
- * Filters an event's note for a caller who can see only some projects. When a change request fails or expires, the
+ * Filters an event's note for a caller who can see only some projects. When a change request fails or ends (expires), the
  * server stores one note for all of its projects, which may quote keys and values from any of them. Stored notes are
  * immutable, so they are filtered on read.
  */
@@ -32,12 +32,10 @@ export async function filterEventNote(
 ): Promise<string | null> {
   const { requestId, index, type, note } = event;
   if (note === null || visibleProjects === null) return note;
-  // A change request that could not be published immediately is withdrawn with the error as its note.
-  const isGenerated =
-    type === 'failed' ||
-    type === 'ended' ||
-    (type === 'withdrawn' && parseEventNote(note).kind === 'already-temporary');
-  if (!isGenerated) return note;
+  // Users write most withdrawal notes. The exception is the error that a config already has a temporary change.
+  const isWithdrawalError = type === 'withdrawn' && parseEventNote(note).kind === 'already-temporary';
+  const mayQuoteConfigs = type === 'failed' || type === 'ended' || isWithdrawalError;
+  if (!mayQuoteConfigs) return note;
   return filterNote(note, await transaction.query<ConfigName[]>(itemsAtIndexSql, [requestId, index]), visibleProjects);
 }
 
@@ -57,11 +55,13 @@ export function filterNote(
       const keys = parsed.keys.filter(isVisibleKey);
       return keys.length === 0 ? null : unrevertedKeysPrefix + keys.join(', ');
     }
-    case 'item-error':
-      return visibleProjects.has(items[parsed.position]?.projectId ?? '') ? note : redactedNote;
+    case 'item-error': {
+      const item = items[parsed.position];
+      return item && visibleProjects.has(item.projectId) ? note : redactedNote;
+    }
     case 'already-temporary':
       return isVisibleKey(parsed.key) ? note : redactedNote;
-    case 'request-failure':
+    case 'request-failure': // Concerns the change request as a whole, and quotes no config.
       return note;
     case 'unknown':
       return redactedNote;
@@ -69,14 +69,11 @@ export function filterNote(
 }
 
 /**
- * Returns an event's note in the current wording if the server wrote it. Call this after filtering, because
- * `filterNote` matches the stored text.
+ * The server stores its notes in the frozen wording of earlier releases. This translates them to the current wording, and
+ * leaves users' notes alone. Call it after filtering, because `filterNote` matches the stored text.
  */
-export function rewordEventNote({
-  type,
-  actorId,
-  note,
-}: Pick<RequestEventEntity, 'type' | 'actorId' | 'note'>): string | null {
+export function rewordEventNote(event: Pick<RequestEventEntity, 'type' | 'actorId' | 'note'>): string | null {
+  const { type, actorId, note } = event;
   // If a withdrawal has an actor, that user may have typed the note.
   const isGenerated = type === 'failed' || type === 'ended' || (type === 'withdrawn' && actorId === null);
   return note !== null && isGenerated ? noteInCurrentWording(note) : note;
@@ -89,17 +86,14 @@ export function rewordProblem({ state, problem }: Pick<ClosedRequestEntity, 'sta
   return state === 'withdrawn' ? problem : inCurrentWording(problem);
 }
 
-/** Filters the `problem` of a closed change request, which is a copy of an event's note. */
+/** Filters the `problem` of a closed change request like the note of its closing event, of which it is a copy. */
 export async function withVisibleProblem(
   transaction: EntityManager,
   changeRequest: ClosedRequestEntity,
   visibleProjects: VisibleProjects,
 ): Promise<ClosedRequestEntity> {
-  const { id: requestId, modIndex: index, state: type, problem: note } = changeRequest;
-  // A published change request shows no problem, so there is nothing to filter.
-  if (type === 'published') return { ...changeRequest, problem: null };
-  return {
-    ...changeRequest,
-    problem: await filterEventNote(transaction, { requestId, index, type, note }, visibleProjects),
-  };
+  const { id, modIndex, state, problem } = changeRequest;
+  if (state === 'published') return { ...changeRequest, problem: null };
+  const closingEvent = { requestId: id, index: modIndex, type: state, note: problem };
+  return { ...changeRequest, problem: await filterEventNote(transaction, closingEvent, visibleProjects) };
 }

@@ -10,7 +10,7 @@ import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { schemas } from '../../content/schemas/schemas.table';
 import { secrets } from '../../content/secret-values/secrets.table';
-import { guardsOf } from './change-request-contents';
+import { guardsOf } from './outdated-items';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
 import { requiredRolesOf } from '../../content/write-gate/change-request.rules';
 import { RequestItemEntity } from '../../content/write-gate/tables/request-item.entity';
@@ -23,7 +23,7 @@ const itemsSql = `SELECT place FROM request_items
 @Injectable()
 export class InvalidItems {
   /** Lists are polled, so a valid change request is checked again only after a schema or secret has changed. */
-  readonly #validatedVersions = new WeakMap<ChangeRequestEntity, string>();
+  readonly #validFingerprints = new WeakMap<ChangeRequestEntity, string>();
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -38,16 +38,17 @@ export class InvalidItems {
     const allSecrets = requiredRolesOf(state, changeRequest).flatMap(({ projectId }) => [
       ...state.of(secrets).list('byProject', [projectId]),
     ]);
-    const schemaIndex = maxModIndex(state.of(schemas).all());
-    const versions = [schemaIndex, maxModIndex(allSecrets), allSecrets.length].join();
-    if (this.#validatedVersions.get(changeRequest) === versions) return false;
-    const hasSchemaChanged = schemaIndex > index;
+    const lastSchemaChangeIndex = maxModIndex(state.of(schemas).all());
+    // Changes whenever a schema or secret is written. The count detects a deleted secret.
+    const fingerprint = [lastSchemaChangeIndex, maxModIndex(allSecrets), allSecrets.length].join();
+    if (this.#validFingerprints.get(changeRequest) === fingerprint) return false;
+    const hasSchemaChanged = lastSchemaChangeIndex > index;
     // Load one item at a time, because the contents can be large.
     for (const { place } of await transaction.query<{ place: number }[]>(itemsSql, [index, hasSchemaChanged])) {
       const item = await transaction.findOneByOrFail(RequestItemEntity, { index, place });
       if (await this.#isInvalid(item, changeRequest)) return true;
     }
-    this.#validatedVersions.set(changeRequest, versions);
+    this.#validFingerprints.set(changeRequest, fingerprint);
     return false;
   }
 
@@ -57,13 +58,15 @@ export class InvalidItems {
     const options = { maxDepth: this.settings.maxDepth, guards: guardsOf(item, changeRequest) };
     const result =
       patch && current ? await contentJobs.patchContent({ content: current.content, patch, ...options }) : item;
-    // A patch that does not fit is reported as outdated.
+    // A patch that does not apply is outdated rather than invalid. A deletion has no content or schema to validate.
     if ('error' in result || result.content === null || schemaId === null) return false;
     try {
+      // This only validates the content, as if for a new config, and writes nothing.
       await this.validator.prepareCreate(item, schemaId, { value: new JsonText(result.content), text: result.content });
       return false;
     } catch (error) {
       if (!(error instanceof Rejected)) throw error;
+      // Other rejections say nothing about the content.
       return error.detail.errors !== undefined || error.code === 'schema-not-found';
     }
   }

@@ -2,6 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { isUnchangedSince } from '../changesets/changeset.rules';
 import { contentJobs } from '../changesets/content-jobs';
+import type { PatchInput } from '../changesets/patches/patch-content';
 import { maxPublishDelayMs } from '../changesets/publication.rules';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
@@ -14,7 +15,7 @@ import type { RequestItemEntity } from '../../content/write-gate/tables/request-
 const deletionSql = `SELECT 1 FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND mod_index > $3 AND operation = 'delete' LIMIT 1`;
 
-/** Selects one of the emergency writes to a config since a log index. The contents are null if it created no version. */
+/** Selects the emergency write at offset $4 among those to a config since the log index $3. */
 const emergencyWritesSql = `SELECT previous.content AS before, revision.content AS after, emergency.paths
   FROM emergency_writes AS emergency
   LEFT JOIN config_revisions AS revision ON revision.project_id = $1 AND revision.key = $2 AND revision.mod_index = emergency.index
@@ -23,8 +24,10 @@ const emergencyWritesSql = `SELECT previous.content AS before, revision.content 
   ORDER BY emergency.index LIMIT 1 OFFSET $4`;
 
 interface EmergencyWrite {
+  /** Both contents are null if the write created no version, because it set values that the config already had. */
   readonly before: string | null;
   readonly after: string | null;
+  /** A JSON list of the paths that the write set, even to the same value. */
   readonly paths: string;
 }
 
@@ -58,23 +61,20 @@ export class OutdatedItems {
     // The item was checked when the rollout started, and any write since then would have halted it.
     if (activeRolloutOf(state, changeRequest.id)) return undefined;
     const isUnchanged = isUnchangedSince(state, item, item.expectedVersion);
-    if (!patch || !guards)
-      return isUnchanged
-        ? undefined
-        : { message: `A config has changed since this change request was written. ${updateHint}` };
-    if (isLate(changeRequest, now))
+    const isWholeContent = !patch || !guards;
+    if (isWholeContent && isUnchanged) return undefined;
+    if (isWholeContent) return { message: `A config has changed since this change request was written. ${updateHint}` };
+    // A scheduled patch overwrites whatever values it finds, so its approval holds only around its time.
+    if (hasMissedSchedule(changeRequest, now))
       return { message: 'Its scheduled time passed more than 15 minutes ago. It needs a new time and a new approval.' };
-    // A scheduled patch can be outdated without a new version: an emergency write may have set the same value again.
+    // Without a new version, only a scheduled patch can be outdated: by an emergency write that set the same value again.
     if (isUnchanged && changeRequest.publishAt === null) return undefined;
     const reason = await this.findInvalidatingWrite(transaction, changeRequest, item);
+    if (reason) return reason;
     const current = state.of(configs).get(projectId, key);
-    if (reason !== undefined || !current || isUnchanged) return reason;
-    const result = await contentJobs.patchContent({
-      content: current.content,
-      patch,
-      maxDepth: this.settings.maxDepth,
-      guards: { isScheduled: changeRequest.publishAt !== null, expected: guards },
-    });
+    if (!current || isUnchanged) return undefined;
+    const options = { maxDepth: this.settings.maxDepth, guards: guardsOf(item, changeRequest) };
+    const result = await contentJobs.patchContent({ content: current.content, patch, ...options });
     if (!('error' in result)) return undefined;
     const message = `${key}: ${result.error.message}. Withdraw the change request and open a new one.`;
     return { message, isConflict: true };
@@ -102,11 +102,18 @@ export class OutdatedItems {
         namedPaths: JSON.parse(write.paths) as readonly string[],
         patches: [{ patch, guards }],
       });
+      // The path is null if the write and the patch do not overlap, and empty for the whole content.
       if (typeof path === 'string')
         return { message: `${key}: ${path || 'The content'} was set in an emergency. ${updateHint}` };
     }
   }
 }
 
-export const isLate = ({ publishAt }: ChangeRequestEntity, now: number): boolean =>
+/** Returns the guards of a stored patch, which make it fail if someone else has changed the values at its paths. */
+export const guardsOf = (
+  { guards }: Pick<RequestItemEntity, 'guards'>,
+  { publishAt }: Pick<ChangeRequestEntity, 'publishAt'>,
+): PatchInput['guards'] => (guards ? { isScheduled: publishAt !== null, expected: guards } : undefined);
+
+export const hasMissedSchedule = ({ publishAt }: ChangeRequestEntity, now: number): boolean =>
   publishAt !== null && now - Date.parse(publishAt) > maxPublishDelayMs;

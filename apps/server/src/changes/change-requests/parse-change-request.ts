@@ -24,7 +24,7 @@ export function parseMetadata(state: StateView, dto: CreateRequestDto): ChangeRe
   const [stages, checks] = [serializeStages(dto.stages), serializeChecks(dto.checks)];
   if (stages && until) rejectField('/until', 'cannot be combined with stages');
   if (checks && !stages) rejectField('/checks', 'requires stages');
-  // Ignore addresses without an account, which cannot approve anyway.
+  // Co-authors are recorded so that they cannot approve. An address without an account cannot anyway, so it is ignored.
   const authorIds = authors.flatMap((email) => state.of(users).find('email', email.toLowerCase())?.id ?? []);
   return {
     title,

@@ -13,19 +13,19 @@ export interface ReviewSummary {
   readonly replacedBy: ReplacingChangeDto | null;
 }
 
-/**
- * Selects the last write that replaced values of a temporary change (a takeover). It is skipped if it was undone, or if
- * the temporary change itself has since expired or been undone. `$2` has the visible projects, or null for all.
- */
+/** A subquery of `summariesSql`. Selects the last takeover: a write that replaced values of the temporary change. */
 const replacingChangeSql = `SELECT json_build_object('index', takeover.index, 'at', record.at, 'title', changeset.title,
     'requestId', (SELECT request_id FROM request_events WHERE index = takeover.index AND type = 'published' LIMIT 1))
   FROM takeovers AS takeover JOIN audit_records AS record USING (index) LEFT JOIN changesets AS changeset USING (index)
   WHERE takeover.request_id = request.id AND ($2::text[] IS NULL OR takeover.project_id = ANY ($2))
+    -- the takeover has not been undone
     AND NOT EXISTS (SELECT FROM changesets WHERE undoes_index = takeover.index AND completes_undo)
+    -- the temporary change, whose changeset has the ID of its change request, has not since expired or been undone
     AND NOT EXISTS (SELECT FROM changesets AS published JOIN changesets AS undo ON undo.undoes_index = published.index
       WHERE published.id = request.id AND undo.index >= takeover.index)
   ORDER BY takeover.index DESC LIMIT 1`;
 
+/** $1 has the IDs of the change requests, and $2 the visible projects, or null for all. Deleted comments have no text. */
 const summariesSql = `SELECT id, (
     SELECT count(*)::integer FROM request_comments WHERE request_id = request.id AND text IS NOT NULL
       AND ($2::text[] IS NULL OR string_to_array(project_ids, ',') && $2)

@@ -7,7 +7,7 @@ import type { StateView } from '../../storage/consensus/state/state';
 import { decideWrite } from '../../content/write-gate/write-policy.rules';
 import type { ChangesetCircumstances } from '../../content/write-gate/write-policy.rules';
 
-/** Rejects items that a rollout cannot try on some instances. */
+/** A rollout can only change existing configs, all in one project. */
 export function requireStageable(items: RequestedChange['items']): void {
   tryEach(items, ({ projectId, key, operation }) => {
     if (projectId !== items[0]?.projectId)
@@ -29,7 +29,8 @@ export function requireSafeguards(
   tryEach(items, (item) => {
     const { projectId, key } = item;
     const before = state.of(configs).get(projectId, key);
-    if (!before || !('content' in item)) return;
+    const isUpdate = before !== undefined && 'content' in item;
+    if (!isUpdate) return;
     const write = { projectId, key, version: before.version + 1, before, after: item, confirm: confirm === true };
     const decision = decideWrite(state, write, { ...context, authorization: 'request', stages, isUndo, isUrgent });
     if (decision instanceof Rejected) throw decision;

@@ -11,11 +11,11 @@ import { OutdatedItems } from './outdated-items';
 interface Write {
   readonly index: number;
   readonly projectId: string;
-  /** Empty for an emergency change that created no version, which may have stopped any schedule of the project. */
+  /** The configs written. If empty (an emergency change that created no version), all configs of the project are checked. */
   readonly keys: readonly string[];
 }
 
-/** Finds scheduled changes that a write has outdated. No event records that until they fail at their scheduled time. */
+/** Finds scheduled changes that a write has stopped by outdating them. They stay `open` until they fail when due. */
 @Injectable()
 export class StoppedSchedules {
   constructor(

@@ -54,6 +54,11 @@ interface RestoreStep {
   readonly ownedValues?: TemporaryValuesEntity;
 }
 
+interface RestoreFailure {
+  readonly key: string;
+  readonly rejection: Rejected;
+}
+
 interface ExpiryPlan {
   readonly undo: UndoneChange;
   readonly steps: readonly RestoreStep[];
@@ -80,18 +85,16 @@ export class TemporaryChangeExpiry {
     const { id, title } = changeRequest;
     const { undo, steps, released, overwrittenKeys } = await this.#plan(changeRequest, Deadline.after(timeoutMs));
     const items: ChangesetItem[] = [];
-    const failures: { readonly key: string; readonly reason: string }[] = [];
+    const failures: RestoreFailure[] = [];
     for (const { change, ownedValues } of steps) {
       const result = await this.#validate(change);
       if (result instanceof Rejected) {
-        failures.push({ key: change.key, reason: describeRejection(result) });
+        failures.push({ key: change.key, rejection: result });
         const partialRestore = ownedValues && (await this.#restoreValidValues(ownedValues));
         if (partialRestore) items.push(partialRestore);
       } else items.push(result);
     }
-    const [first, ...others] = failures;
-    const more = others.length === 0 ? '' : ` ${others.length} more configs also keep their temporary values.`;
-    const failure = first ? `Could not restore ${first.key}. ${first.reason}${more}` : null;
+    const failure = describeFailures(failures);
     // A retry that changes nothing must not add to the log, or notify again.
     if (failure !== null && failure === changeRequest.problem && items.length === 0) return false;
     // The change counts as undone only if it had something to restore, and all of that was restored.
@@ -103,15 +106,15 @@ export class TemporaryChangeExpiry {
       reverts: isComplete ? id : null,
       ...(items.length > 0 && { undo: { ...undo, isComplete } }),
       items,
-      ends: id,
-      kept: [...new Set([...overwrittenKeys, ...failures.map(({ key }) => key)])],
+      ends: id, // The change request that expires.
+      kept: [...new Set([...overwrittenKeys, ...failures.map(({ key }) => key)])], // The configs not fully restored.
       failure,
       released,
     });
     return failure === null;
   }
 
-  /** Expires a change early, as the caller and under the rules of undo. */
+  /** Expires a change early. It counts as an undo by the caller, so it needs the same roles and approvals as one. */
   async expireNow(id: string, dto: ExpireRequestDto, context: RequestContext): Promise<void> {
     this.consensus.requireSupported(valueChanges);
     if (this.consensus.findRepeated(context)) return;
@@ -131,7 +134,7 @@ export class TemporaryChangeExpiry {
     await this.changesets.applyOrDryRun({ title, ...intentOf(dto), undo, items }, {}, context);
   }
 
-  /** Returns whether all that the change still owns is in deleted projects, which may be restored. */
+  /** Returns whether the change owns values only in deleted projects, so that it cannot expire until one is restored. */
   isWaitingForRestore({ id }: ChangeRequestEntity): boolean {
     const { state } = this.consensus;
     return configsOwnedBy(state, id).length === 0 && configsOwnedBy(state, id, { withDeleted: true }).length > 0;
@@ -140,6 +143,7 @@ export class TemporaryChangeExpiry {
   async #plan({ id }: ChangeRequestEntity, deadline: Deadline): Promise<ExpiryPlan> {
     const { state } = this.consensus;
     const { index, items } = await this.changesetHistory.findUnfiltered(id, deadline);
+    // A wholly owned config (`temporaryChanges`) gets an ordinary undo. Owned values (`temporaryValues`) follow below.
     const wholeConfigs = items.filter(
       ({ projectId, key }) => state.of(temporaryChanges).get(projectId, key)?.requestId === id,
     );
@@ -149,43 +153,43 @@ export class TemporaryChangeExpiry {
       .map(({ projectId, key }) => ({ projectId, key }))
       .filter(({ projectId, key }) => !plan.items.some((item) => item.projectId === projectId && item.key === key));
     for (const { projectId, key } of items) {
-      // Read each row just before planning, because a write in the meantime rebases it.
+      // Read each row just before planning, because every write to the config updates it.
       const owned = state.of(temporaryValues).get(projectId, key, id);
       if (owned) steps.push({ ownedValues: owned, change: (await this.plans.planExpiry(owned)).change });
     }
     const takeovers = await this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
       transaction.query<TakeoverRow[]>(takeoversSql, [id]),
     );
-    // Undoing a takeover returns the values to the change, except in a config that it created and others have edited.
     const existsUnowned = ({ projectId, key }: ConfigName): boolean =>
       state.of(configs).get(projectId, key) !== undefined && !state.of(temporaryValues).get(projectId, key, id);
+    // Undoing a takeover normally returns ownership to the temporary change. But a config that the change created can
+    // stay unowned after others have edited it, and then still counts as taken over.
     const takenOver = takeovers.filter((row) => !row.isUndone || (row.isCreation && existsUnowned(row)));
-    const keys = new Set([...plan.leftAlone, ...takenOver].map(({ key }) => key));
-    const overwrittenKeys = items.map(({ key }) => key).filter((key) => keys.has(key));
-    return {
-      undo: { index, changesetId: id, isComplete: overwrittenKeys.length === 0 },
-      steps,
-      released,
-      overwrittenKeys,
-    };
+    // `leftAlone` has the overwritten values of the wholly owned configs.
+    const overwritten = new Set([...plan.leftAlone, ...takenOver].map(({ key }) => key));
+    const overwrittenKeys = items.map(({ key }) => key).filter((key) => overwritten.has(key));
+    const undo = { index, changesetId: id, isComplete: overwrittenKeys.length === 0 };
+    return { undo, steps, released, overwrittenKeys };
   }
 
-  /** Returns the item that restores as many of the values as are still valid, or undefined if none is. */
+  /** Adds the original values one by one, skipping invalid ones. Returns the write that restores the rest, if any. */
   async #restoreValidValues(owned: TemporaryValuesEntity): Promise<ChangesetItem | undefined> {
-    if (owned.inverse === null) return undefined;
+    if (owned.inverse === null) return undefined; // The change owns only the schema.
     const restorable: number[] = [];
     let item: ChangesetItem | undefined;
     // Only a plan reveals the number of values, so the first iteration corrects this count.
     let count = 1;
     for (let position = 0; position < Math.min(count, maxSingleValues); position++) {
-      // After a concurrent write, this code makes the scheduler start over.
+      // A concurrent write has replaced the row. `schema-changed` is the internal code for "validate again".
       if (this.consensus.state.of(temporaryValues).get(owned.projectId, owned.key, owned.requestId) !== owned)
         reject('schema-changed');
       const { change, valueCount } = await this.plans.planExpiry(owned, [...restorable, position]);
       count = valueCount;
       const result = await this.#validate(change);
       const current = this.consensus.state.of(configs).get(owned.projectId, owned.key);
-      if (result instanceof Rejected || ('content' in result && result.content === current?.content)) continue;
+      if (result instanceof Rejected) continue;
+      const hasNoEffect = 'content' in result && result.content === current?.content;
+      if (hasNoEffect) continue;
       restorable.push(position);
       item = result;
     }
@@ -204,8 +208,13 @@ export class TemporaryChangeExpiry {
   }
 }
 
-/** Describes a rejection in one or two sentences. */
-function describeRejection({ code, detail: { detail, errors } }: Rejected): string {
-  const text = describeErrors(errors) ?? detail ?? (code === 'schema-changed' ? code : problems[code].title);
-  return inCurrentWording(text).replace(/\.?$/, '.');
+/** Describes the first failure and counts the others. Returns null if there are none. */
+function describeFailures([first, ...others]: readonly RestoreFailure[]): string | null {
+  if (!first) return null;
+  const { code, detail } = first.rejection;
+  const text =
+    describeErrors(detail.errors) ?? detail.detail ?? (code === 'schema-changed' ? code : problems[code].title);
+  const sentence = inCurrentWording(text).replace(/\.?$/, '.');
+  const more = others.length === 0 ? '' : ` ${others.length} more configs also keep their temporary values.`;
+  return `Could not restore ${first.key}. ${sentence}${more}`;
 }

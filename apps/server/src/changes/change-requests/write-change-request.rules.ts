@@ -56,6 +56,7 @@ function roleFor(state: StateView, item: RequestedItem): RoleName {
   return roleForOperation(item.operation, changesSchema);
 }
 
+/** `requires.argument` is the project role that the operation's own command requires. */
 export const roleForOperation = (operation: RequestedItem['operation'], changesSchema: boolean): RoleName =>
   changesSchema || commandByOperation[operation].requires.argument === 'admin' ? 'admin' : 'editor';
 
@@ -69,17 +70,7 @@ export function highestRoles(requiredRoles: readonly RequiredRole[]): readonly R
   return Array.from(roles, ([projectId, role]) => ({ projectId, role }));
 }
 
-function requiredRolesFor(
-  state: StateView,
-  items: readonly RequestedItem[],
-): readonly [RequiredRole, ...RequiredRole[]] {
-  const [first, ...otherProjects] = highestRoles(
-    items.map((item) => ({ projectId: item.projectId, role: roleFor(state, item) })),
-  );
-  return first ? [first, ...otherProjects] : reject('validation-failed', 'A request changes at least one config.');
-}
-
-/** Validates and stores a change request. Shared by opening and editing. */
+/** Validates and stores a change request. `current` is its row when editing, and undefined when opening. */
 export function writeChangeRequest(
   state: WritableState,
   { requestId: id, authors, source, ...input }: ChangeRequestInput,
@@ -98,9 +89,12 @@ export function writeChangeRequest(
   // `isUrgent` skips the check for a running rollout, which may be over when the change is published.
   requireSafeguards(state, { ...options, items, isUndo: Boolean(reverts), isUrgent: true }, context);
   removeRollout(state, id, 'The change request was edited.', context);
-  const [{ projectId, role }, ...otherProjects] = requiredRolesFor(state, items);
+  const requiredRoles = highestRoles(items.map((item) => ({ projectId: item.projectId, role: roleFor(state, item) })));
+  // The change request's row holds its first project. The others are rows of `changeRequestProjects`.
+  const [firstProject, ...otherProjects] = requiredRoles;
+  const { projectId, role } = firstProject ?? reject('validation-failed', 'A request changes at least one config.');
   const previousProjectIds = new Set(current && requiredRolesOf(state, current).map((entry) => entry.projectId));
-  for (const entry of [{ projectId }, ...otherProjects])
+  for (const entry of requiredRoles)
     if (!previousProjectIds.has(entry.projectId)) enforceChangeRequestLimit(state, entry.projectId);
   const { openedIndex, createdAt, createdBy, tokenId } = current ?? {
     openedIndex: index,
@@ -108,16 +102,34 @@ export function writeChangeRequest(
     createdBy: context.actorId,
     tokenId: context.token?.tokenId ?? null,
   };
-  const identity = { id, projectId, role, title, hash: hashChangeRequest(input), state: 'open' } as const;
   // Authors are never removed. Otherwise one of them could edit themselves out and then approve their own change.
   const coAuthors = new Set([...authors, ...(current ? authorsOf(current) : [])]);
-  coAuthors.delete(createdBy ?? '');
-  const people = { approvals: '', authors: joinIds(coAuthors), tokenId, source, emergency: null, problem: null };
-  const stamp = { openedIndex, contentIndex: index, createdAt, createdBy, modIndex: index };
-  const changeRequest = state
-    .of(changeRequests)
-    .put({ ...identity, ...people, publishAt, until, timeZone, ...options, ...stamp });
-  // Replace the rows of the other projects. Include deleted projects, or restoring one would add it again.
+  if (createdBy !== null) coAuthors.delete(createdBy);
+  const changeRequest = state.of(changeRequests).put({
+    id,
+    projectId,
+    role,
+    title,
+    hash: hashChangeRequest(input),
+    state: 'open',
+    approvals: '', // A comma-separated list, which every edit clears.
+    authors: joinIds(coAuthors),
+    tokenId,
+    source,
+    emergency: null,
+    problem: null,
+    publishAt,
+    until,
+    timeZone,
+    ...options,
+    openedIndex,
+    contentIndex: index,
+    createdAt,
+    createdBy,
+    modIndex: index,
+  });
+  // Replace the rows of the other projects. Newer cluster versions also remove the rows of deleted projects, so that
+  // restoring a project does not add it to the change request again.
   const projectRows =
     state.clusterVersion >= approvalsByProject.since
       ? state.withDeleted(changeRequestProjects)
@@ -135,8 +147,8 @@ function toItemRow({ projectId, key, operation, expectedVersion, baseVersion, ..
     projectId,
     key,
     operation,
-    expectedVersion: expectedVersion ?? 0,
-    // In the row, null keeps the current base version and 0 clears it.
+    expectedVersion: expectedVersion ?? 0, // 0 means that the key never existed.
+    // An omitted base version (keep the config's) is stored as null, and a null one (clear it) as 0.
     baseVersion: baseVersion === undefined ? null : (baseVersion ?? 0),
     content: 'content' in item ? item.content : null,
     schemaId: 'schemaId' in item ? item.schemaId : null,
@@ -147,9 +159,9 @@ function toItemRow({ projectId, key, operation, expectedVersion, baseVersion, ..
 }
 
 function enforceChangeRequestLimit(state: StateView, projectId: string): void {
-  let pendingCount = 0;
-  for (const { emergency } of changeRequestsOf(state, projectId)) if (emergency === null) pendingCount += 1;
-  if (pendingCount >= maxChangeRequests)
+  // Emergency changes have a separate limit.
+  const pending = [...changeRequestsOf(state, projectId)].filter(({ emergency }) => emergency === null);
+  if (pending.length >= maxChangeRequests)
     reject('too-many-requests', `At most ${maxChangeRequests} requests wait in a project.`);
 }
 
@@ -159,9 +171,11 @@ export function requireUnchangedHash(changeRequest: ChangeRequestEntity, hash: s
   if (changeRequest.hash !== hash) reject('request-changed');
 }
 
-export function requireAuthor(changeRequest: ChangeRequestEntity, { actorId }: Caller): void {
-  if (actorId === null || !authorsOf(changeRequest).has(actorId))
-    reject('forbidden', 'Only its author edits a request.');
+export const isAuthor = (changeRequest: ChangeRequestEntity, { actorId }: Caller): boolean =>
+  actorId !== null && authorsOf(changeRequest).has(actorId);
+
+export function requireAuthor(changeRequest: ChangeRequestEntity, caller: Caller): void {
+  if (!isAuthor(changeRequest, caller)) reject('forbidden', 'Only its author edits a request.');
 }
 
 export const resultOf = (state: StateView, changeRequest: ChangeRequestEntity): ChangeRequestResult => ({

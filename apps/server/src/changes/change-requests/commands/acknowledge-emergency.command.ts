@@ -10,10 +10,14 @@ import { defineCommand } from '../../../storage/consensus/command';
 import { anyUser } from '../../../access/users/users.permissions';
 import type { ChangeRequestResult } from '../write-change-request.rules';
 import { changeRequestAuditNote, resultOf } from '../write-change-request.rules';
-import type { WithdrawChangeRequest } from './withdraw-change-request.command';
+
+interface Acknowledgement {
+  readonly requestId: string;
+  readonly note: string | null;
+}
 
 /** Records that another user has reviewed an emergency change, and closes its change request. */
-export const acknowledgeEmergency = defineCommand<Omit<WithdrawChangeRequest, 'hash'>, ChangeRequestResult>({
+export const acknowledgeEmergency = defineCommand<Acknowledgement, ChangeRequestResult>({
   type: 'request.confirm',
   version: 1,
   since: 3,

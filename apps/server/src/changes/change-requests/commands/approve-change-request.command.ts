@@ -47,12 +47,11 @@ export const approveChangeRequest = defineCommand<ReviewChangeRequest, ChangeReq
       return resultOf(state, changeRequest);
     const approvals = joinIds([...approversOf(changeRequest), actorId]);
     // Newer cluster versions also record the projects that each approval counts for.
-    const scopes = state.clusterVersion >= approvalsByProject.since && {
-      approvalScopes: JSON.stringify({ ...approvalScopesOf(changeRequest), [actorId]: projectIds }),
-    };
+    const approvalScopes = JSON.stringify({ ...approvalScopesOf(changeRequest), [actorId]: projectIds });
+    const scopes = state.clusterVersion >= approvalsByProject.since ? { approvalScopes } : {};
     const approved = state.of(changeRequests).put({ ...changeRequest, approvals, ...scopes, modIndex });
     recordEvent(state, approved, requiredRoles, { type: 'approved', note }, context);
-    // The leader publishes it even if the approver's node stops before doing so.
+    // With `publishOnApproval`, the approver's node publishes next. If that node stops, this timer makes the leader do it.
     if (isDueOnApproval(state, approved)) setTimer(state, requestId, context.at, context);
     return resultOf(state, approved);
   },

@@ -9,7 +9,7 @@ import { commentRemovals } from '../comments/comments.table';
 export interface DeleteComment extends CommentScope {
   readonly commentIndex: number;
   readonly authorId: string;
-  /** Also purges the Raft log. That limits how a node can recover, so only system administrators may do it. */
+  /** Also purges the text from the Raft log. Nodes recover from that log, so only system administrators may do this. */
   readonly erase: boolean;
 }
 

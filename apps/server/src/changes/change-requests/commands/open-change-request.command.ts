@@ -17,7 +17,7 @@ export const openChangeRequest = defineCommand<ChangeRequestInput, ChangeRequest
   requires: anyUser,
   allowsApiTokens: true,
   apply(state, payload, context) {
-    // A change request from a source such as a Git branch includes the changes of the earlier ones.
+    // A source, such as a Git branch, sends all of its changes each time, so its earlier change requests are obsolete.
     for (const superseded of findSuperseded(state, context, payload.source, payload.items))
       withdraw(state, superseded, 'A newer request from the same source takes its place.', context);
     const changeRequest = writeChangeRequest(state, payload, undefined, context);

@@ -3,7 +3,7 @@ import { restoreProject } from '../../../access/projects/commands/restore-projec
 import { environmentsOf } from '../../../access/projects/environment.rules';
 import { keepInRestoredProject } from '../deleted-projects.rules';
 
-/** Like version 1, but also restores the change requests that it shares with a project that is still deleted. */
+/** Extends `restoreProject`: also restores change requests that the project shares with one that is still deleted. */
 export const restoreProjectV2: typeof restoreProject = defineCommand({
   ...restoreProject,
   version: 2,
@@ -11,8 +11,8 @@ export const restoreProjectV2: typeof restoreProject = defineCommand({
   before: { command: restoreProject, payload: (payload) => payload },
   apply(state, payload, context) {
     const result = restoreProject.apply(state, payload, context);
-    for (const { projectId } of [payload, ...environmentsOf(state, payload.projectId)])
-      keepInRestoredProject(state, projectId, context);
+    const environmentIds = Array.from(environmentsOf(state, payload.projectId), ({ projectId }) => projectId);
+    for (const projectId of [payload.projectId, ...environmentIds]) keepInRestoredProject(state, projectId, context);
     return result;
   },
 });

@@ -12,10 +12,7 @@ export interface SetProtection extends Protection {
   readonly projectId: string;
 }
 
-/**
- * Project admins can add or tighten protection. Weakening it requires a system administrator, or a project admin could
- * bypass it.
- */
+/** Project admins can add or tighten protection. So that they cannot bypass it, only system administrators weaken it. */
 export const setProtection = defineCommand<SetProtection, ProtectionEntity>({
   type: 'protection.set',
   version: 1,

@@ -1,7 +1,5 @@
 import {
-  authorsOf,
   closeChangeRequest,
-  hasRequiredRoles,
   recordEvent,
   requiredRolesOf,
   requireChangeRequest,
@@ -9,8 +7,9 @@ import {
 import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
 import { anyUser } from '../../../access/users/users.permissions';
+import { isAdminOfAllProjects } from '../author-access.rules';
 import type { ChangeRequestResult } from '../write-change-request.rules';
-import { changeRequestAuditNote, requireUnchangedHash, resultOf } from '../write-change-request.rules';
+import { changeRequestAuditNote, isAuthor, requireUnchangedHash, resultOf } from '../write-change-request.rules';
 
 export interface WithdrawChangeRequest {
   readonly requestId: string;
@@ -29,13 +28,10 @@ export const withdrawChangeRequest = defineCommand<WithdrawChangeRequest, Change
   apply(state, { requestId, hash, note }, context) {
     const changeRequest = requireChangeRequest(state, context, requestId);
     requireUnchangedHash(changeRequest, hash ?? changeRequest.hash);
-    const requiredRoles = requiredRolesOf(state, changeRequest);
-    const isAuthor = context.actorId !== null && authorsOf(changeRequest).has(context.actorId);
-    const adminRoles = requiredRoles.map(({ projectId }) => ({ projectId, role: 'admin' }) as const);
-    if (!isAuthor && !hasRequiredRoles(state, context, adminRoles))
+    if (!isAuthor(changeRequest, context) && !isAdminOfAllProjects(state, context, changeRequest))
       reject('forbidden', 'This needs its author, or the role admin in all of its projects.');
     const result = resultOf(state, changeRequest);
-    recordEvent(state, changeRequest, requiredRoles, { type: 'withdrawn', note }, context);
+    recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), { type: 'withdrawn', note }, context);
     closeChangeRequest(state, { ...changeRequest, problem: note }, 'withdrawn', context);
     return result;
   },

@@ -5,13 +5,13 @@ import type { StateView } from '../../../storage/consensus/state/state';
 import { roleOf } from '../../../access/roles/roles.permissions';
 import { requireActor } from '../../../access/users/users.permissions';
 
-/** Closed change requests and comments are not in the state, so the proposer looks up their projects. */
+/** The payload names the projects, because `apply` cannot look up comments or closed change requests in PostgreSQL. */
 export interface CommentScope {
   readonly requestId: string;
   readonly projectIds: readonly string[];
 }
 
-/** Viewers can comment, but a token that is restricted to reading must not speak for its user. */
+/** Viewers can comment, but a token that is restricted to reading cannot. */
 const hasReadOnlyToken = ({ token }: Caller): boolean => token?.role === 'viewer';
 
 /** Rejects unless the caller may comment, and returns the user's ID. */

@@ -52,6 +52,7 @@ export class CommentsService {
     this.consensus.requireSupported(addComment);
     const actorId = requireActor(this.consensus.state, context).id;
     const { projectIds, rows } = await this.#find(requestId, { actorId }, context, { select: { index: true } });
+    // A retry of a comment that was already added must still succeed.
     if (rows.length >= maxCommentsPerUser && !this.consensus.findRepeated(context))
       reject('too-many-comments', `You can add at most ${maxCommentsPerUser} comments to a change request.`);
     const payload = { requestId, projectIds, text };
@@ -60,7 +61,7 @@ export class CommentsService {
     return this.#toDto({ index, requestId, projectIds: joinIds(projectIds), text, at: result.at, actorId }, context);
   }
 
-  /** Returns once the text is gone from this node's database. */
+  /** A comment's ID is its log index. Returns once the text is gone from this node's database. */
   async delete(
     requestId: string,
     commentId: string,
@@ -88,6 +89,7 @@ export class CommentsService {
     const { state, appliedIndex } = this.consensus;
     const visible = projectsVisibleTo(state, context);
     const findProjects = queryRequestProjects(state, requestId, visible);
+    // `projectIds` is comma-separated, and must overlap (SQL's `&&`) the visible projects. Null means all are visible.
     const visibility = visible && {
       projectIds: Raw((column) => `string_to_array(${column}, ',') && :visible`, { visible: [...visible] }),
     };
