@@ -4,7 +4,19 @@ import { join } from 'node:path';
 import type { Socket } from 'node:net';
 import { sampleUnlessNightly } from '../support/cases';
 
-const entry = join(__dirname, '..', '..', 'dist', 'apps', 'server', 'src', 'read', 'workers', 'read-worker.js');
+const entry = join(
+  __dirname,
+  '..',
+  '..',
+  'dist',
+  'apps',
+  'server',
+  'src',
+  'delivery',
+  'read',
+  'workers',
+  'read-worker.js',
+);
 /** Sends the signal when the worker first requires a Node module, before most of its code has loaded. */
 const signalWhileLoading = join(__dirname, '..', 'support', 'signal-while-loading.cjs');
 

@@ -6,7 +6,9 @@ const { join } = require('node:path');
 const { Client } = require('pg');
 
 const built = join(__dirname, '..', '..', 'dist', 'apps', 'server', 'src');
-const { startEmbeddedPostgres } = require(join(built, 'database', 'embedded-postgres', 'embedded-postgres.js'));
+const { startEmbeddedPostgres } = require(
+  join(built, 'storage', 'database', 'embedded-postgres', 'embedded-postgres.js'),
+);
 
 function report(hostReport) {
   process.stdout.write(`${JSON.stringify(hostReport)}\n`);

@@ -27,7 +27,7 @@ const groups = {
     [null, /\/watched-projects\.spec/],
     ['components', /\.tsx$/],
     ['console', /^apps\/console\//],
-    ['configs', /^apps\/server\/src\/(cluster|configs|consensus|read|schemas)\//],
+    ['configs', /^apps\/server\/src\/\w+\/(cluster|configs|consensus|read|schemas)\//],
     ['server', /^(apps\/server|test\/properties)\//],
     // The golden log's tests add columns to TypeORM's global metadata, which the server's tests read.
     ['raft', /^(libs\/raft|test\/(golden|sim))/],

@@ -121,7 +121,9 @@ function describeApproval(request: ChangeRequestDetails): string {
   if (block) abortCommand('differs', `Approved, but it cannot be published. ${block}`);
   const rolloutStep = describeRolloutStep(request, shortId(request))?.join(' ');
   if (rolloutStep && (request.rollout || !publishOnApproval)) return `Approved. ${rolloutStep}`;
-  if (state === 'approved' && publishAt !== null && !request.isBehind && !request.needsAuthor)
+  const isInFuture = publishAt !== null && Date.parse(publishAt) > Date.now();
+  const waitsOnlyForSchedule = problem === null || (isInFuture && !request.isBehind && !request.needsAuthor);
+  if (state === 'approved' && publishAt !== null && waitsOnlyForSchedule)
     return `Approved. ${request.stages ? 'Its rollout starts' : 'It will be published'} on ${formatTime(publishAt, timeZone)}.`;
   if (problem !== null) abortCommand('differs', `Approved, but it cannot be published. ${problem}`);
   if (publishOnApproval)

@@ -20,8 +20,8 @@ import { listPendingIfPossible, reportRunningChanges } from '../change-requests/
 import type { CreatedSchema } from '../configs/inferred-schema';
 import { warnAboutExposedValues, warnAboutPlainReplacements } from '../secrets/reference-changes';
 import { type Part, requireOnePart, sendParts, splitIntoParts, validateParts } from './changeset-parts';
-import { formatCommitNote, formatRangeNote } from './commit-notes';
-import { applyTitlePrefix, findRequestOrigin, reuseEarlierRequest, withdrawEarlierRequest } from './commit-requests';
+import { applyTitlePrefix, formatCommitNote, formatRangeNote } from './commit-notes';
+import { findRequestOrigin, reuseEarlierRequest, withdrawEarlierRequest } from './commit-requests';
 import { type Comparison, compareDirectory, convertUntypedValues, warnAboutFiles } from './compare-directory';
 import { requireNoConflict } from './conflicts';
 import { type Difference, describeDifferences, listDifferences } from './differences';

@@ -1,6 +1,9 @@
-// `cg apply --base` records its commits in the notes of changesets and change requests, where later runs read them.
-// Stored notes have this wording, so it must not change.
+// The titles and notes that `cg apply` reads back from changesets and change requests, such as the commit that it applied.
+// Releases have stored this wording, so it must not change.
 import { shorten } from '@config-guardian/values';
+
+/** The title prefix of changesets and change requests from `cg apply`. */
+export const applyTitlePrefix = 'Apply ';
 
 /** The server's limit on the length of a note. */
 const maxNoteLength = 500;
@@ -29,3 +32,7 @@ export function formatRangeNote(base: string, head: string, note = ''): string {
 /** Returns the abbreviated base commit from a note of `formatRangeNote`. */
 export const parseRangeBase = (note: string | null): string | undefined =>
   /(?:^Since|, since) ([0-9a-f]{12}) \(commit \w+\)$/.exec(note ?? '')?.[1];
+
+/** Returns the ID of a reopened change request's copy. A 0.4.0 node has no `reopenedAs`, and names it only in this note. */
+export const parseReopenedNote = (note: string | null): string | undefined =>
+  /^Reopened as the change request ([0-9a-f-]{36})\.$/.exec(note ?? '')?.[1];

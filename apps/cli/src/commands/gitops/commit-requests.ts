@@ -10,12 +10,9 @@ import type { ChangeOptions } from '../change-requests/change-options';
 import { type ChangeRequestDetails, shortId, showItems } from '../change-requests/change-request';
 import { hasRequestedStages, rollOut } from '../change-requests/stages/start-rollout';
 import { isNullCommit } from './commit-merge-base';
-import { parseCommitNote, parseRangeBase } from './commit-notes';
+import { applyTitlePrefix, parseCommitNote, parseRangeBase } from './commit-notes';
 import { type GitFolder, shortHash } from './git-folder';
 import { awaitsPublication, wasPublished } from './published-requests';
-
-/** The title prefix of changesets and change requests from `cg apply`. */
-export const applyTitlePrefix = 'Apply ';
 
 /** The commits that a CI run applies: everything after `base`. */
 export interface CommitRange {

@@ -1,7 +1,7 @@
 import { type ChangeRequest, type ChangeRequestDetails, shortId } from '../change-requests/change-request';
 import { describeTiming, nameRequest } from '../change-requests/remaining-requests';
 import type { Context } from '../shared/command';
-import { applyTitlePrefix } from './commit-requests';
+import { applyTitlePrefix } from './commit-notes';
 import { awaitsPublication } from './published-requests';
 
 /** Selects the unpublished change requests that earlier runs of `cg apply` have opened. */

@@ -9,7 +9,7 @@ import { type StoredConfig, configUrlPath } from '../shared/stored-config';
 import type { Project } from '../../api/find-project';
 import { AppliedCommits } from './applied-commits';
 import { committedValue } from './commit-merge-base';
-import { applyTitlePrefix } from './commit-requests';
+import { applyTitlePrefix } from './commit-notes';
 import type { GitFolder } from './git-folder';
 import type { LocalConfig } from './local-configs';
 import { type MergeBase, BaseGoneError } from './plan';

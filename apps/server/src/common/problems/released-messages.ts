@@ -1,4 +1,4 @@
-// The only module that parses the server's own sentences. Commands up to cluster version 4 stored some facts only as
+// The only module that parses the server's stored sentences. Commands up to cluster version 4 stored some facts only as
 // text, in outcomes, event notes and audit summaries. That text is frozen: existing rows contain it, and the state hash
 // covers the summaries and some notes. A new command stores what programs need in fields, and adds nothing here.
 

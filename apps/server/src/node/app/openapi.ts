@@ -131,6 +131,6 @@ export function serveOpenApi(app: NestExpressApplication): void {
     swaggerOptions: pageOptions(),
   });
   http.get('/', (request, response) =>
-    response.vary('Accept').redirect(request.headers.accept?.includes('text/html') ? '../../access/console' : './docs'),
+    response.vary('Accept').redirect(request.headers.accept?.includes('text/html') ? './console' : './docs'),
   );
 }
