@@ -1,3 +1,5 @@
+// Links changesets to the audit log. A changeset's audit record names no project, and embeds a hash: of the items if
+// applied, or of the project IDs if rejected. This file recomputes the hashes and finds each record's projects.
 import { In } from 'typeorm';
 import type { IndexBounds } from '../../storage/consensus/record-lists';
 import type { HashedHistory } from '../../storage/consensus/hashes/hashed-history';
@@ -12,7 +14,7 @@ import { isVisible, projectsVisibleTo } from './visible-projects';
 /** Changesets hashed per batch, so that other requests are not blocked. */
 const batchSize = 20;
 
-/** `index` is the log index. `refused_changesets` has one row for each project of a rejected changeset. */
+/** Selects the log indexes between $1 and $2. `refused_changesets` has one row per project of a rejected changeset. */
 const indexesSql = `SELECT index FROM changesets WHERE index > $1 AND index < $2
   UNION SELECT index FROM changeset_items WHERE index > $1 AND index < $2
   UNION SELECT index FROM refused_changesets WHERE index > $1 AND index < $2 ORDER BY index`;
@@ -30,7 +32,6 @@ function hashOf(
   return changeset || items.length > 0 ? 'both applied and refused' : hashProjectIds(projectsOf(rejected));
 }
 
-/** Links changesets to the audit log. One audit record holds the hash of all items, across projects. */
 export const changesetAuditHashes: HashedHistory = {
   // Every changeset's record must have a hash. 'none' matches no rows, so a missing hash fails the verification.
   embeddedHashOf: ({ command, summary }) =>

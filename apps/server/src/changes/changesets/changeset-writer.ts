@@ -61,13 +61,13 @@ export interface ChangesetInput extends ChangeIntent {
   };
 }
 
-/** Limits how often `simulate` starts over because the schema or the patched config changed during validation. */
-const maxAttempts = 20;
+const maxSimulationAttempts = 20;
 
 /**
- * Validates changes to multiple configs and writes them as one log entry. Used by every feature that changes more than
- * one config. Rejects with a single problem that lists all errors, each with a pointer such as `/items/3/content/port`.
- * A dry run has two steps per item: `simulate` computes the new content, and `dryRunOne` adds the diff and warnings.
+ * Writes or previews a changeset. One rejection lists all errors, with pointers such as `/items/3/content/port`.
+ * - `write` validates the items (`prepare`), adds the metadata (`preparePayload`) and proposes one log entry.
+ * - `dryRun` computes each item's new content (`simulate`), then adds the diff and warnings (`dryRunOne`).
+ * Both start over on `schema-changed`, which means that a schema or a patched config changed during validation.
  */
 @Injectable()
 export class ChangesetWriter {
@@ -85,8 +85,8 @@ export class ChangesetWriter {
     const prepare = await this.preparePayload(input, context);
     const patchedConfigs = input.items.filter(({ operation }) => operation === 'patch').map(qualifiedKeyOf);
     if (patchedConfigs.length === 0) return validateAndPropose(this.consensus, applyChangeset, prepare, context);
-    // A patch is computed from the current content, so it is rejected if another write gets in first. It then retries
-    // until the request times out, and "claims" the config, which makes newer patches wait for it.
+    // A patch is computed from the current content, so the patches of a config take turns on this node. A patch that
+    // still loses a race retries until the request times out, and newer patches on all nodes wait for its "claim".
     const prepareInTurn = () => this.patches.waitForEarlierClaims(context.commandId, patchedConfigs).then(prepare);
     return this.patches.inTurn(patchedConfigs, () =>
       validateAndPropose(this.consensus, applyChangeset, prepareInTurn, context, { maxAttempts: Infinity }),
@@ -190,8 +190,8 @@ export class ChangesetWriter {
       try {
         this.validator.requireExpectedVersion(item);
         const validated = await this.validator.validate(item, this.validator.serializeContent(item), context, siblings);
-        // `schema-changed` means "validate again", which a patch also needs if its config has changed meanwhile.
-        if (current !== state.of(configs).get(projectId, key) && item.operation === 'patch') reject('schema-changed');
+        const isPatchOutdated = item.operation === 'patch' && current !== state.of(configs).get(projectId, key);
+        if (isPatchOutdated) reject('schema-changed');
         // Dry-run the real command to learn whether the write would need a change request or a size confirmation.
         const policyRejections = previewPolicy(intent, (triedIntent) => {
           const isUndoPreview = item.planned !== undefined; // Only the items of an undo have `planned`.
@@ -213,7 +213,7 @@ export class ChangesetWriter {
         };
       } catch (error) {
         const isRetryable = error instanceof Rejected && error.code === 'schema-changed';
-        if (!isRetryable || attemptCount === maxAttempts) throw error;
+        if (!isRetryable || attemptCount === maxSimulationAttempts) throw error;
       }
     }
   }

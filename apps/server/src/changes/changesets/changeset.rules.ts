@@ -1,5 +1,7 @@
-// Rules for the items of a changeset. In an environment, an item's `baseVersion` is the version of the same key in the
-// base project (`parentId`) that its content derives from.
+// Version checks, no-op detection and audit hashes for the items of a changeset.
+// In an environment, an item's `baseVersion` is the version of the base project's config that its content derives from.
+// The same changeset may create that version: a "base item" takes `app` in the base project from version 3 to 4, and
+// the environment's item for `app` has `baseVersion` 4.
 import { hash } from 'node:crypto';
 import { valueChanges } from '../../content/write-gate/temporary-values.rules';
 import { reject } from '../../common/problems/rejected';
@@ -61,7 +63,7 @@ export function isNoOpItem(state: StateView, item: ChangesetItem): boolean {
   const current = state.of(configs).get(item.projectId, item.key);
   if (current?.content !== item.content || current.schemaId !== item.schemaId) return false;
   const changesBaseVersion = item.baseVersion !== undefined && item.baseVersion !== baseVersionOf(state, item);
-  // The same `$secret` or `$template` may have been stored as plain data. `secrets` lists the references, as JSON text.
+  // Equal content is still a change if a `$secret` or `$template` that was stored as plain data now gets resolved.
   const activatesSecretRefs = item.secrets !== undefined && item.secrets !== '{}' && !current.secrets;
   if (changesBaseVersion || activatesSecretRefs || hasTemplates(item) !== hasTemplates(current)) return false;
   // Writing the same value can still cancel or restore the expiry of a temporary change.
@@ -77,20 +79,17 @@ export function isUnchangedSince(state: StateView, item: ConfigName, version: nu
 /** Another item of the same changeset. It is expected to create version `expectedVersion + 1`. */
 export type SiblingItem = ConfigName & { readonly operation: string; readonly expectedVersion?: number | null };
 
-/**
- * A changeset can write a config in a base project, and base the same key in an environment on that new version. Given
- * the environment's item, this returns the base project's item.
- */
+/** Returns the base item that creates the `baseVersion` of an environment's item, if there is one. */
 export function findBaseItem<Item extends SiblingItem>(
   state: StateView,
   { projectId, key, baseVersion }: ConfigName & BaseVersionField,
   items: readonly Item[],
 ): Item | undefined {
-  const parentId = baseVersion ? environmentOf(state, projectId)?.parentId : undefined;
-  if (parentId === undefined) return undefined;
+  const baseProjectId = baseVersion ? environmentOf(state, projectId)?.parentId : undefined;
+  if (baseProjectId === undefined) return undefined;
   return items.find(
     (other) =>
-      other.projectId === parentId &&
+      other.projectId === baseProjectId &&
       other.key === key &&
       (other.operation === 'update' || other.operation === 'create') &&
       (other.expectedVersion ?? 0) + 1 === baseVersion,
@@ -108,11 +107,11 @@ export function requireValidBaseVersion(
 ): void {
   const { projectId, key, baseVersion } = item;
   if (baseVersion === undefined || baseVersion === null) return;
-  const parentId = environmentOf(state, projectId)?.parentId;
+  const baseProjectId = environmentOf(state, projectId)?.parentId;
   const fail = (message: string): never =>
     reject('validation-failed', { errors: [{ pointer: '/baseVersion', message }] });
-  if (parentId === undefined) return fail('is only taken in an environment');
-  const lastVersion = lastVersionOf(state, { projectId: parentId, key });
+  if (baseProjectId === undefined) return fail('is only taken in an environment');
+  const lastVersion = lastVersionOf(state, { projectId: baseProjectId, key });
   const maxBaseVersion = findBaseItem(state, item, items) ? lastVersion + 1 : lastVersion;
   if (baseVersion > maxBaseVersion) fail("is no version of the parent's config");
 }
@@ -121,7 +120,7 @@ export function requireValidBaseVersion(
 export function requireBaseItemWrites(state: StateView, item: ChangesetItem, items: readonly ChangesetItem[]): void {
   const baseItem = findBaseItem(state, item, items);
   if (baseItem?.operation !== 'update') return;
-  // See `renumberBaseVersion`, which the commands of older cluster versions do not call.
+  // A secret rotation may have taken the planned version number. Older clusters lack `renumberBaseVersion` to fix that.
   const needsRenumbering = lastVersionOf(state, baseItem) !== baseItem.expectedVersion;
   const canRenumber = state.clusterVersion >= valueChanges.since;
   if ((needsRenumbering && !canRenumber) || isNoOpItem(state, baseItem))

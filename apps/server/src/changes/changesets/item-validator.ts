@@ -94,8 +94,8 @@ export class ItemValidator {
     const input = { content: current.content, patch, maxDepth: this.settings.maxDepth, guards: item.guards };
     const result = await contentJobs.patchContent(input);
     if ('error' in result) return reject(result.code, { errors: [result.error] });
-    // Patching a temporary value to itself normally cancels its expiry. A temporary change from an older release
-    // expires as a whole config and cannot do that. A scheduled patch is exempt, because it runs later.
+    // A patch that repeats a temporary value asks for a takeover. A legacy temporary change owns its whole config,
+    // and does not support takeovers. A scheduled patch is exempt, because it runs later.
     const legacyChange = state.of(temporaryChanges).get(item.projectId, item.key);
     if (legacyChange && result.content === current.content && !item.guards?.isScheduled)
       reject(
@@ -104,7 +104,7 @@ export class ItemValidator {
       );
     const content = this.validator.serialize(new JsonText(result.content));
     const update = await this.validator.prepareUpdate(item, content, undefined, context);
-    // The paths matter only for cancelling the expiry of temporary values, and for stopping scheduled patches.
+    // The written paths are used only for takeovers, and to keep scheduled patches from overwriting an emergency fix.
     const needsPaths = temporaryValuesOf(state, item).length > 0 || hasSchedules(state, item.projectId);
     return {
       operation: 'update',

@@ -1,5 +1,8 @@
-// The effects of a changeset on its change request: authorizing it, publishing it, and ending a temporary change.
-// A temporary change is a change request with an expiry time (`until`). It "owns" the values that it will restore then.
+// Publishes and closes a change request as changesets are applied:
+// 1. `authorizeChangeset` checks the change request (or the emergency) before the items are written.
+// 2. `recordPublished` closes the change request, except for a temporary change, which stays active as 'published'.
+// 3. A temporary change closes when it expires (`recordExpiry`) or is undone early (`closeIfUndone`).
+// A temporary change owns single values. With legacy commands it owns whole configs, listed in `temporaryChanges`.
 // Messages are stored in the replicated state, so their wording is frozen.
 import { createHash } from 'node:crypto';
 import { optionsOf, optionsToHash, type RequestOptions } from '../../content/write-gate/change-intent.rules';
@@ -48,6 +51,7 @@ export function hashChangeRequest({ title, note, publishAt, until, items, ...opt
   const hasher = createHash('sha256').update(JSON.stringify([title, note, publishAt, until]));
   hasher.update(optionsToHash(options));
   for (const item of items) {
+    // For a patch, reviewers approve the operations and the replaced values (`guards`), not the resulting content.
     if (item.operation === 'update' && item.patch !== undefined) {
       hasher.update(JSON.stringify([item.projectId, item.key, 'patch', item.schemaId, item.patch, item.guards]));
       continue;
@@ -68,17 +72,14 @@ interface Authorization {
   readonly afterWrite?: (applied: readonly AppliedItem[]) => void;
 }
 
-/**
- * Determines whether a change request or an emergency authorizes the changeset in protected projects. With
- * `ownsValues`, a temporary change restores only the values that it wrote. Older commands restore whole configs.
- */
+/** Returns the context for the write gate. Rejects if the change request or the emergency may not proceed. */
 export function authorizeChangeset(
   state: WritableState,
   changeset: ApplyChangeset,
   context: ApplyContext,
-  { ownsValues }: { readonly ownsValues: boolean },
+  { ownership }: { readonly ownership: 'values' | 'wholeConfigs' },
 ): Authorization {
-  const { changesetId: id, title, items, emergency: reason } = changeset;
+  const { changesetId: id, title, items, emergency: emergencyReason } = changeset;
   const isUndo = changeset.undo !== undefined;
   const publishesChangeRequest = Boolean(changeset.request);
   if (publishesChangeRequest) {
@@ -90,14 +91,18 @@ export function authorizeChangeset(
         ...context,
         authorization: 'request',
         isUndo,
+        // An urgent write halts a running rollout instead of being rejected. A scheduled change must keep its time.
         isUrgent: isDueSchedule(changeRequest, changeset),
-        ...(ownsValues && changeRequest.until !== null && { temporaryRequestId: id }),
+        ...(ownership === 'values' && changeRequest.until !== null && { temporaryRequestId: id }),
       },
-      afterWrite: (applied) => recordPublished(state, changeRequest, ownsValues ? [] : applied, context),
+      afterWrite: (applied) => {
+        const ownedWholeConfigs = ownership === 'wholeConfigs' ? applied : [];
+        recordPublished(state, changeRequest, ownedWholeConfigs, context);
+      },
     };
   }
   const protections = projectsOf(items).flatMap((projectId) => writeRulesOf(state, projectId) ?? []);
-  if (reason === undefined) return { context: { ...context, isUndo, isUrgent: false } };
+  if (emergencyReason === undefined) return { context: { ...context, isUndo, isUrgent: false } };
   // An emergency needs no authorization in unprotected projects, but is still urgent: it may interrupt a rollout.
   if (protections.length === 0) return { context: { ...context, isUndo, isUrgent: true } };
   for (const protection of protections) {
@@ -107,7 +112,7 @@ export function authorizeChangeset(
   const projectIds = protections.map(({ projectId }) => projectId);
   return {
     context: { ...context, authorization: 'emergency', isUndo, isUrgent: true },
-    afterWrite: () => recordEmergency(state, { id, reason, title, projectIds }, context),
+    afterWrite: () => recordEmergency(state, { id, reason: emergencyReason, title, projectIds }, context),
   };
 }
 
@@ -131,9 +136,10 @@ export function requirePublishable(
     reject('request-changed');
   if (publishAt !== null && publishAt > context.at)
     reject('request-not-ready', { detail: `It waits until ${publishAt}.`, retryAfterSeconds: 1 });
-  // A user may publish late, but not a scheduled patch, which would overwrite any values that were written since.
-  const mustBeOnTime = request === 'due' || items.some((item) => item.operation === 'update' && item.isPatch);
-  if (mustBeOnTime && publishAt !== null && context.atMs - Date.parse(publishAt) > maxPublishDelayMs)
+  // Only a user may publish late, and never a patch: a scheduled patch overwrites values that were written since.
+  const hasPatch = items.some((item) => item.operation === 'update' && item.isPatch);
+  const isTooLate = publishAt !== null && context.atMs - Date.parse(publishAt) > maxPublishDelayMs;
+  if (isTooLate && (request === 'due' || hasPatch))
     reject('request-not-ready', `It was to be published at ${publishAt}, and nothing could be done then.`);
   if (until !== null && until <= context.at) reject('request-not-ready', `Its end, ${until}, has passed.`);
   requireAuthorAndApprovals(state, changeRequest);
@@ -166,18 +172,18 @@ function requireNoWholeConfigExpiry(state: StateView, { projectId, key }: Change
     reject('request-not-ready', `${key} has a value that ends already, by request ${temporaryChange.requestId}.`);
 }
 
-/** Closes the change request, or starts its expiry timer. Only older commands pass `wholeConfigs` to restore. */
+/** Closes the change request, or starts its expiry timer. `ownedWholeConfigs` is empty except in legacy commands. */
 export function recordPublished(
   state: WritableState,
   changeRequest: ChangeRequestEntity,
-  wholeConfigs: readonly AppliedItem[],
+  ownedWholeConfigs: readonly AppliedItem[],
   context: ApplyContext,
 ): void {
   const { id: requestId, until } = changeRequest;
   const { index: modIndex } = context;
   recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), { type: 'published' }, context);
   if (until === null) return closeChangeRequest(state, changeRequest, 'published', context);
-  for (const { projectId, key } of wholeConfigs)
+  for (const { projectId, key } of ownedWholeConfigs)
     state.of(temporaryChanges).put({ projectId, key, requestId, modIndex });
   setTimer(state, requestId, until, context);
   state.of(changeRequests).put({ ...changeRequest, state: 'published', problem: null, modIndex });
@@ -191,13 +197,18 @@ export function requireExpired(state: StateView, id: string, { at }: ApplyContex
   return changeRequest;
 }
 
-/** Closes a temporary change that is reverted before it expires. Newer commands use `closeIfUndone`. */
-export function closeIfReverted(state: WritableState, reverts: string | null, context: ApplyContext): void {
-  const changeRequest = reverts === null ? undefined : state.of(changeRequests).get(reverts);
-  if (changeRequest?.until && changeRequest.state === 'published') closeExpired(state, changeRequest, [], context);
+function findActiveTemporaryChange(state: StateView, changesetId: string | null): ChangeRequestEntity | undefined {
+  const changeRequest = changesetId === null ? undefined : state.of(changeRequests).get(changesetId);
+  return changeRequest?.until && changeRequest.state === 'published' ? changeRequest : undefined;
 }
 
-export function closeExpired(
+/** Legacy commands have no partial undo, so undoing a temporary change always closes it. */
+export function closeIfUndoneLegacy(state: WritableState, undoneId: string | null, context: ApplyContext): void {
+  const changeRequest = findActiveTemporaryChange(state, undoneId);
+  if (changeRequest) closeTemporaryChange(state, changeRequest, [], context);
+}
+
+export function closeTemporaryChange(
   state: WritableState,
   changeRequest: ChangeRequestEntity,
   unrevertedKeys: readonly string[],
@@ -210,21 +221,17 @@ export function closeExpired(
 
 /** Closes a temporary change that an undo has left with nothing to expire. */
 export function closeIfUndone(state: WritableState, undone: UndoneChange, context: ApplyContext): void {
-  const { changesetId, isComplete } = undone;
-  const changeRequest = changesetId === null ? undefined : state.of(changeRequests).get(changesetId);
-  if (!changeRequest?.until || changeRequest.state !== 'published') return;
+  const changeRequest = findActiveTemporaryChange(state, undone.changesetId);
+  if (!changeRequest) return;
   // The undo's writes have released single values. Configs that are owned as a whole are released here.
-  if (isComplete)
+  if (undone.isComplete)
     for (const config of [...state.of(temporaryChanges).list('byRequest', [changeRequest.id])])
       releaseOwnership(state, config, changeRequest.id);
   if (configsOwnedBy(state, changeRequest.id, { withDeleted: true }).length === 0)
-    closeExpired(state, changeRequest, [], context);
+    closeTemporaryChange(state, changeRequest, [], context);
 }
 
-/**
- * Records the outcome of an expiry. The change request stays active if some values could not be restored, or if it owns
- * values in a deleted project, which may still be restored. Its timer stays due, so the leader keeps checking.
- */
+/** Closes an expired change that owns nothing more. Otherwise its timer stays due, and the leader tries again. */
 export function recordExpiry(
   state: WritableState,
   changeRequest: ChangeRequestEntity,
@@ -232,7 +239,8 @@ export function recordExpiry(
   context: ApplyContext,
 ): void {
   if (configsOwnedBy(state, changeRequest.id, { withDeleted: true }).length === 0)
-    return closeExpired(state, changeRequest, unrevertedKeys, context);
+    return closeTemporaryChange(state, changeRequest, unrevertedKeys, context);
+  // Without a failure, only values in deleted (but restorable) projects remain, so users see the change as 'ended'.
   const event = failure === null ? ({ type: 'ended' } as const) : ({ type: 'failed', note: failure } as const);
   recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), event, context);
   state.of(changeRequests).put({ ...changeRequest, problem: failure, modIndex: context.index });

@@ -1,9 +1,10 @@
 // Computes whether past changes are undone now. Changes are identified by log index, and are reversed in two ways:
 // - An "undo" is a changeset that names the change that it reverses.
 // - A "restoration" is a config's next write, if that happens to restore the previous content, as a rollback does.
-// Both can be undone in turn, which "redoes" the change.
+// Both can be undone in turn, which "redoes" the change: if B undoes A and C undoes B, then A is in effect again.
 import type { EntityManager } from 'typeorm';
 
+/** Joins the versions on either side of `revision`, a stored version of a config, as `before` and `next`. */
 export const joinAdjacentRevisions = `LEFT JOIN config_revisions AS before
     ON before.project_id = revision.project_id AND before.key = revision.key AND before.version = revision.version - 1
   LEFT JOIN config_revisions AS next
@@ -19,7 +20,7 @@ export const restoredBySql = `to_json(CASE WHEN next.version IS NOT NULL
       AND (revision.content IS DISTINCT FROM before.content OR revision.schema_id <> before.schema_id)
     THEN next.mod_index END)`;
 
-/** Lists each changeset's restorations: one entry per changed config, which is null if it was not restored. */
+/** For each changeset in $1 (log indexes), lists one entry per changed config: its restoration's index, or null. */
 const restorationsSql = `SELECT items.index, json_agg(${restoredBySql}) AS "restoredBy"
   FROM changeset_items AS items JOIN config_revisions AS revision USING (project_id, key, version)
   ${joinAdjacentRevisions}
@@ -40,9 +41,9 @@ interface UndoRow {
 }
 
 /** Returns what an undo does to its change now, given how far later undos have reversed the undo itself. */
-function effectOf({ isComplete }: UndoRow, laterEffects: ReadonlySet<UndoEffect> | undefined): UndoEffect {
-  if (laterEffects?.has('undone')) return 'redone';
-  return isComplete && !laterEffects?.has('partly') ? 'undone' : 'partly';
+function effectOf({ isComplete }: UndoRow, effectsOnUndo: ReadonlySet<UndoEffect> | undefined): UndoEffect {
+  if (effectsOnUndo?.has('undone')) return 'redone';
+  return isComplete && !effectsOnUndo?.has('partly') ? 'undone' : 'partly';
 }
 
 /** Maps the log index of each change to the effects of its undos. */
@@ -66,7 +67,7 @@ async function loadUndoEffects(
 
 interface PastChange {
   readonly index: number;
-  /** The ID of the changeset that reverted it. It stays set after a redo, so it counts only if no undo is recorded. */
+  /** The ID of the changeset that reverted it. Used only if no undo is recorded, because a redo leaves it set. */
   readonly revertedBy?: string | null;
   /** For a single-config change, the index of the next change if that restored the previous content. */
   readonly restoredBy?: number | null;
@@ -76,22 +77,23 @@ interface PastChange {
 export async function loadUndoStatus(transaction: EntityManager, changes: readonly PastChange[]) {
   const indexes = changes.map(({ index }) => index);
   const rows = await transaction.query<{ index: string; restoredBy: (number | null)[] }[]>(restorationsSql, [indexes]);
+  // A single-config change supplies its own `restoredBy`. For a changeset, the queried list replaces that entry.
   const restorations = new Map(changes.map(({ index, restoredBy = null }) => [index, [restoredBy]]));
   for (const { index, restoredBy } of rows) restorations.set(Number(index), restoredBy);
   const restoringIndexes = [...restorations.values()].flat().filter((index) => index !== null);
   const effectsByChange = await loadUndoEffects(transaction, [...new Set([...indexes, ...restoringIndexes])]);
-  // A restoration no longer counts once it is undone itself, which includes its expiry.
+  // A restoration stops counting when it is undone. The expiry of a temporary restoration is such an undo.
   const stillRestores = (index: number | null): boolean => index !== null && !effectsByChange.get(index)?.has('undone');
   return ({ index, revertedBy = null }: PastChange) => {
     const undoEffects = effectsByChange.get(index);
     const restoredBy = restorations.get(index) ?? [null];
-    const isRestored = restoredBy.every(stillRestores);
+    const isFullyRestored = restoredBy.every(stillRestores);
     if (!undoEffects) {
-      const isUndone = isRestored || revertedBy !== null;
+      const isUndone = isFullyRestored || revertedBy !== null;
       return { isUndone, isPartlyUndone: !isUndone && restoredBy.some(stillRestores) };
     }
     // After a redo, the change is in effect again, despite its restorations.
-    const isUndone = undoEffects.has('undone') || (isRestored && !undoEffects.has('redone'));
+    const isUndone = undoEffects.has('undone') || (isFullyRestored && !undoEffects.has('redone'));
     return { isUndone, isPartlyUndone: !isUndone && undoEffects.has('partly') };
   };
 }

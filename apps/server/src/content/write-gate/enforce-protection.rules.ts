@@ -1,3 +1,8 @@
+// The gate that every config write passes. A rejection also discards the changes of the earlier steps.
+// 1. Take over the temporary values that the write replaces.
+// 2. Ask `decideWrite` whether protection and safeguards allow the write.
+// 3. Halt the config's rollout, and record an emergency change for acknowledgement.
+// 4. Use up or replace the config's "undo record", which lets its last change be reversed once without approval.
 import { hash } from 'node:crypto';
 import { Rejected } from '../../common/problems/rejected';
 import type { ApplyContext } from '../../storage/consensus/command';
@@ -19,12 +24,6 @@ export interface AuthorizedContext extends OwnershipContext, ChangesetCircumstan
   readonly authorization?: ChangeAuthorization;
 }
 
-/**
- * Every config write goes through this gate. It rejects what protection or safeguards forbid, and keeps three records:
- * - takeovers: the write replaces values of a temporary change, which cancels their expiry;
- * - emergencies: the write bypasses approval;
- * - undo records (`undoableChanges`): a config's last change may be reversed once without approval, for a limited time.
- */
 export function enforceProtection(state: WritableState, change: ConfigWrite, context: AuthorizedContext): void {
   const { authorization } = context;
   const { projectId, key, releases: endedRequestId, emergency } = change;
@@ -34,7 +33,7 @@ export function enforceProtection(state: WritableState, change: ConfigWrite, con
     authorization === 'expiry' ||
     temporaryValuesOf(state, change).some(({ requestId }) => requestId === endedRequestId);
   const takeovers = transferOwnership(state, change, context);
-  // This record keeps scheduled changes from overwriting the fix, even in an unprotected project.
+  // This record keeps scheduled changes from overwriting the emergency fix, even in an unprotected project.
   if (emergency) recordEmergencyWrite(state, change, context);
 
   // A project has write rules if it requires approvals or rollout stages.
@@ -50,10 +49,10 @@ export function enforceProtection(state: WritableState, change: ConfigWrite, con
     haltRollout(state, rollout.requestId, `${key} was changed by ${describeCause(change, context)}.`, context);
   if (!rules) return;
   if (decision === 'undo') return consumeUndo(state, change);
-  // A changeset has an `authorization`, and records one emergency for all of its items.
+  // Only single-config writes are recorded here. A changeset, which has an `authorization`, records its own emergency.
   if (emergency && !authorization)
     recordEmergency(state, { ...emergency, title: key, projectIds: [projectId] }, context);
-  // Undoing the end of a temporary change would restore its values without an expiry.
+  // Ending a temporary change gets no undo record, because that undo would make the temporary values permanent.
   if (!endsTemporaryChange) recordUndoable(state, rules, change, { isTakeover: takeovers.length > 0 }, context);
 }
 
@@ -101,9 +100,6 @@ export function recordEmergency(
   recordEvent(state, changeRequest, projects, { type: 'emergency', note: reason }, context);
 }
 
-/** The number of expired undo records deleted per write. It is more than one, so that a backlog shrinks. */
-const maxPrunedPerWrite = 5;
-
 /** Deletes the undo record, so that it cannot be used twice. */
 function consumeUndo(state: WritableState, { projectId, key }: ConfigWrite): void {
   const undoable = state.of(undoableChanges).find('config', projectId, key);
@@ -132,6 +128,9 @@ function advanceUndoVersion(
   }
 }
 
+/** The number of expired undo records deleted per write. It is more than one, so that a backlog shrinks. */
+const maxPrunedPerWrite = 5;
+
 /** Opens the undo window: for `undoHours`, the write can be reversed without approval. */
 function recordUndoable(
   state: WritableState,
@@ -150,8 +149,8 @@ function recordUndoable(
   for (const row of new Set(obsolete)) if (row) table.delete(row.until, row.projectId, row.key);
   if (undoHours === 0) return;
   const until = new Date(atMs + undoHours * hourMs).toISOString();
-  // A write counts as the undo if its hash equals `replaced`. After a takeover no hash may match, because the old
-  // content would return without its expiry. An undo that the server computes restores both, and needs no hash.
+  // Writing content with the hash `replaced` counts as the undo. 'takeover' matches no hash: writing the old content
+  // would make a temporary value permanent. A takeover needs the server's own undo, which also restores the expiry.
   const replaced = isTakeover ? 'takeover' : hashValue(before);
   table.put({ until, projectId, key, version, replaced, modIndex: index });
 }

@@ -1,7 +1,9 @@
-// Tracks which temporary change "owns" each value of a config, and so restores it on expiry. The original values are
-// stored as an "inverse": the edits that turn the current content back. A later write to an owned value "takes it over",
-// which cancels the expiry of that value only. `rebaseInverse` splits an inverse at such a write: into the part that is
-// still owned (`remaining`) and the part taken over (`overwritten`). `conflicts` are taken paths left at a new value.
+// Updates, on every config write, which temporary change (the "owner") will restore which values when it expires.
+// An owner's row holds up to three originals: the `inverse` (edits that restore the content), the `schemaId` (null if
+// unchanged) and, in an environment, the `baseVersion` that a temporary promotion replaced with `promotedVersion`.
+// Example: an owner changes {a: 1, b: 1} to {a: 2, b: 2}, and a later write takes `a` over by setting it to 3.
+// `rebaseInverse` splits the inverse into `remaining` (b: 1) and `overwritten` (a: 1). It also lists `a` in
+// `conflicts`, because 3 is not the original value.
 import {
   parseContent,
   parseInverse,
@@ -64,7 +66,7 @@ export interface OwnershipContext extends ApplyContext {
 
 interface Takeover {
   readonly originals: OriginalValues;
-  /** Whether a value that was taken over is still different from its original, and so no longer expires. */
+  /** True if the write cancels a value's expiry without restoring the original value. */
   readonly keepsTemporaryValue: boolean;
 }
 
@@ -83,11 +85,13 @@ export function transferOwnership(
 ): readonly Takeover[] {
   const { releases: endedRequestId, restores } = write;
   const { index, temporaryRequestId } = context;
+  // 1. Release the owner that this write expires or undoes.
   const released = temporaryValuesOf(state, write).find(({ requestId }) => requestId === endedRequestId);
   if (endedRequestId !== undefined) releaseOwnership(state, write, endedRequestId);
   const owners = temporaryValuesOf(state, write);
   if (owners.length === 0 && temporaryRequestId === undefined && !restores) return [];
 
+  // 2. Take the written values over from the other owners.
   const before = parseContent(write.before?.content);
   const after = parseContent(write.after?.content);
   const inverses = owners.map(({ inverse }) => parseInverse(inverse));
@@ -105,6 +109,7 @@ export function transferOwnership(
       releaseOwnership(state, owner, owner.requestId);
     }
   }
+  // 3. Assign values: to their former owners if the write undoes a takeover, and to a new temporary change.
   for (const values of restores ?? []) returnToOwner(state, write, values, context);
   if (temporaryRequestId !== undefined) {
     const originals = findOriginals(write, { before, after, textWrite }, taken);
@@ -124,15 +129,9 @@ function takeOverFrom(
   index: number,
 ): Takeover | undefined {
   const { projectId, key, requestId, baseVersion, promotedVersion } = owner;
-  // An owner's `schemaId` is the schema that it will restore, or null if it did not change the schema.
   const takesSchema = owner.schemaId !== null && before?.schemaId !== after?.schemaId;
-  const remainingSchemaId = takesSchema ? null : owner.schemaId;
-  saveOrReleaseOwner(state, {
-    ...owner,
-    inverse: serializeOrNull(remaining),
-    schemaId: remainingSchemaId,
-    modIndex: index,
-  });
+  const stillOwned = { inverse: serializeOrNull(remaining), schemaId: takesSchema ? null : owner.schemaId };
+  saveOrReleaseOwner(state, { ...owner, ...stillOwned, modIndex: index });
   if (!overwritten && !takesSchema) return undefined;
 
   const schemaId = takesSchema ? owner.schemaId : null;
@@ -142,7 +141,7 @@ function takeOverFrom(
   return { originals, keepsTemporaryValue: after !== undefined && differsFromOriginal };
 }
 
-/** Returns what a new temporary change restores. Values taken over from another one still return to their original. */
+/** Returns what a new temporary change restores. If one owner changed 1 to 2 and the new one writes 3, that is 1. */
 function findOriginals(write: ConfigWrite, contents: ParsedContents, taken: readonly Takeover[]): OriginalValues {
   const { before, after, textWrite } = contents;
   const inherited = taken.map(({ originals }) => originals);
@@ -151,13 +150,13 @@ function findOriginals(write: ConfigWrite, contents: ParsedContents, taken: read
   const schemaId = inherited.find((values) => values.schemaId !== null)?.schemaId ?? write.before?.schemaId ?? null;
   const restoresSchema = original !== undefined && schemaId !== write.after?.schemaId;
   // A change that takes over from a temporary promotion must also undo that promotion when it expires.
-  const [predecessor] = inherited;
-  const isPromotion = changesBase(write) || predecessor?.promotedVersion === write.baseVersions.after;
+  const [previousOwner] = inherited;
+  const isPromotion = changesBase(write) || previousOwner?.promotedVersion === write.baseVersions.after;
   const canReuseLineDiff = textWrite !== undefined && original === before;
   return {
     inverse: serializeOrNull(canReuseLineDiff ? textWrite.inverse : inverseOf(original, after)),
     schemaId: restoresSchema ? schemaId : null,
-    baseVersion: predecessor ? predecessor.baseVersion : write.baseVersions.before,
+    baseVersion: previousOwner ? previousOwner.baseVersion : write.baseVersions.before,
     promotedVersion: isPromotion ? write.baseVersions.after : null,
   };
 }
@@ -165,7 +164,7 @@ function findOriginals(write: ConfigWrite, contents: ParsedContents, taken: read
 function addOwner(state: WritableState, write: ConfigWrite, values: OwnedValues, modIndex: number): void {
   const { projectId, key, version } = write;
   const table = state.of(temporaryValues);
-  // If the same change is temporary in the base project, the expiry must reset the base version, even with no values.
+  // An owner without values still needs a row if it also wrote the base project's config: the base version must expire.
   const parentId = environmentOf(state, projectId)?.parentId;
   const hasTemporaryBase = changesBase(write) && parentId !== undefined && table.get(parentId, key, values.requestId);
   if (ownsValues(values) || hasTemporaryBase) table.put({ projectId, key, ...values, version, modIndex });
@@ -184,6 +183,7 @@ export function releaseOwnership(state: WritableState, { projectId, key }: Confi
     state.of(temporaryChanges).delete(projectId, key);
 }
 
+/** Undoes a takeover, so that the values expire again. */
 function returnToOwner(
   state: WritableState,
   { projectId, key }: ConfigName,

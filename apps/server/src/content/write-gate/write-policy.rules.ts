@@ -1,5 +1,6 @@
-// Decides whether protection and safeguards allow a config write. There are two ways around approval: an emergency,
-// and the "undo window", the `undoHours` in which a config's last change (see `undoableChanges`) can be reversed once.
+// Decides whether protection and safeguards allow a config write: `classifyWrite` picks the kind of write, and
+// `checksByKind` lists the checks for that kind. There are two ways around approval: an emergency, and the "undo
+// window", the `undoHours` in which a config's last change (see `undoableChanges`) can be reversed once.
 import { hash } from 'node:crypto';
 import type { ConfigName } from '../../common/config-name';
 import type { Caller } from '../../common/caller';
@@ -86,7 +87,7 @@ const checksByKind = {
   ordinary: ['sizeGuard', 'noRollout', 'stages', 'approval'],
   urgent: ['sizeGuard', 'stages', 'approval'],
   emergency: ['sizeGuard', 'emergencyRole'],
-  undo: ['stages', 'approval'],
+  undoOutsideWindow: ['stages', 'approval'],
   emergencyUndo: ['emergencyRole'],
   undoInWindow: [],
   automatic: [],
@@ -94,7 +95,7 @@ const checksByKind = {
 
 type WriteKind = keyof typeof checksByKind;
 
-/** Both 'allowed' and 'undo' permit the write. 'undo' means that it uses up the undo window. */
+/** Both 'allowed' and 'undo' permit the write. 'undo' means that the write uses up the undo window. */
 export function decideWrite(
   state: StateView,
   write: ProposedWrite,
@@ -115,7 +116,7 @@ function classifyWrite(state: StateView, write: ProposedWrite, circumstances: Wr
   // The undo window must not be a way to make a temporary value permanent without approval.
   if (rules && !keepsTemporaryValue && isUndoInWindow(state, rules, write, circumstances.atMs)) return 'undoInWindow';
   const isEmergency = circumstances.isEmergency || authorization === 'emergency';
-  if (circumstances.isUndo || write.isUndoPreview) return isEmergency ? 'emergencyUndo' : 'undo';
+  if (circumstances.isUndo || write.isUndoPreview) return isEmergency ? 'emergencyUndo' : 'undoOutsideWindow';
   if (isEmergency) return 'emergency';
   return circumstances.isUrgent ? 'urgent' : 'ordinary';
 }
@@ -196,7 +197,7 @@ function isUndoInWindow(
   if (undoable?.version !== version - 1 || Date.parse(undoable.until) <= atMs) return false;
   if (!isExactUndo && undoable.replaced !== hashValue(after)) return false;
   // The window may have been shortened since the change, so check the current `undoHours` too. A deleted config has no
-  // time to check, so the rules must be older than its deletion.
+  // `updatedAt`, so a deletion qualifies only if the rules are unchanged since.
   if (!before) return rulesChangedIndex < undoable.modIndex;
   return Date.parse(undoable.changedAt ?? before.updatedAt) + undoHours * hourMs > atMs;
 }

@@ -31,8 +31,8 @@ import { changesetItems, changesets, rejectedChangesets } from '../tables/change
 import { tryEach } from '../item-errors';
 import {
   authorizeChangeset,
-  closeExpired,
-  closeIfReverted,
+  closeTemporaryChange,
+  closeIfUndoneLegacy,
   requireExpired,
   closeIfUndone,
   recordExpiry,
@@ -72,10 +72,10 @@ export const applyChangesetV2 = defineCommand<ApplyChangeset, AppliedChangeset>(
   since: 3,
   before: { command: applyChangesetV1, payload: (payload) => payload },
   apply(state, payload, context) {
-    const authorization = authorizeChangeset(state, payload, context, { ownsValues: false });
+    const authorization = authorizeChangeset(state, payload, context, { ownership: 'wholeConfigs' });
     const applied = applyAll(state, payload, authorization.context, applyUnlessNoOp);
     authorization.afterWrite?.(applied.items ?? []);
-    closeIfReverted(state, payload.reverts, context);
+    closeIfUndoneLegacy(state, payload.reverts, context);
     return applied;
   },
   audit(payload, result) {
@@ -99,13 +99,13 @@ export const applyChangeset = defineCommand<ApplyChangeset, AppliedChangeset>({
   since: valueChanges.since,
   before: { command: applyChangesetV2, payload: withoutUndoFields },
   apply(state, payload, context) {
-    const authorization = authorizeChangeset(state, payload, context, { ownsValues: true });
+    const authorization = authorizeChangeset(state, payload, context, { ownership: 'values' });
     // An environment's item may refer to the version that another item is about to create in the base project.
     tryEach(payload.items, (item) => requireBaseItemWrites(state, item, payload.items));
     const items = payload.items.map((item) => renumberBaseVersion(state, item, payload.items));
     const applied = applyAll(state, { ...payload, items }, authorization.context, applyUnlessNoOp);
     authorization.afterWrite?.(applied.items ?? []);
-    // Keeps scheduled changes from overwriting the fix. It is done here because no-op items skip the write gate.
+    // Keeps scheduled changes from overwriting an emergency fix. The write gate would miss the no-op items.
     if (payload.emergency !== undefined) for (const item of payload.items) recordEmergencyWrite(state, item, context);
     if (payload.undo) closeIfUndone(state, payload.undo, context);
     return applied;
@@ -130,7 +130,7 @@ export const expireChangesV3 = defineCommand<ExpireChanges, AppliedChangeset>({
   apply(state, payload, context) {
     const changeRequest = requireExpired(state, payload.ends, context);
     const applied = applyAll(state, payload, { ...context, authorization: 'expiry' }, applyUnlessNoOp);
-    closeExpired(state, changeRequest, payload.kept, context);
+    closeTemporaryChange(state, changeRequest, payload.kept, context);
     return applied;
   },
 });
@@ -167,6 +167,7 @@ export const applyUnlessNoOp: ItemApplier = (state, item, intent, context) => {
   return { projectId, key, operation, version, previousVersion: version };
 };
 
+/** Checks the roles and versions of all items, writes the items, and emits one event per project. */
 export function applyAll(
   state: WritableState,
   changeset: ApplyChangeset,

@@ -1,8 +1,8 @@
-// Applies JSON Patches to stored contents. When a change request is opened, each operation gets a "guard": a
-// fingerprint of the value that it replaces. Publishing fails if a guard no longer matches, because the reviewers saw
-// another value. The functions are pure, and run on a worker thread if the input is large.
-// A "text edit" replaces a content that is one multi-line string. It is merged line by line with later edits, so its
-// guard is the original string, stored as `{"text":...}`. All other guards are stored as a JSON array.
+// Applies JSON Patches to stored contents. A change request also stores "guards", which describe the values that the
+// reviewers saw. Publishing fails if a guard no longer matches. There are two kinds of patch:
+// - An ordinary patch has a JSON array of guards, one per operation (see `guardOf`).
+// - A "text edit" replaces a content that is one multi-line string. Its guard is the original string, stored as
+//   `{"text":...}`, so that the edit can be merged line by line with later writes.
 import { hash } from 'node:crypto';
 import {
   applyPatch,
@@ -88,7 +88,7 @@ function isTextEdit(content: string, edited: JsonValue): boolean {
   return mergesByLines(original, edited) && !isSameJsonValue(original, edited);
 }
 
-/** Three-way merges a text edit into the current content. Returns undefined if that is now another kind of value. */
+/** Three-way merges a text edit into the current content. Returns undefined if the content is no longer text. */
 function mergeEdit(content: string, steps: readonly PatchStep[], guard: string, { overwrites = false } = {}) {
   const edited = applyPatch(fromTextGuard(guard), steps).document;
   return mergeTextContents(fromTextGuard(guard), edited, parseStored(content), { overwrites });
@@ -135,9 +135,10 @@ const isDeeperThan = (value: JsonValue, depth: number): boolean =>
   (depth === 0 || Object.values(value).some((child: JsonValue) => isDeeperThan(child, depth - 1)));
 
 /**
- * Returns an operation's guard. A path into a list is guarded by the whole entry, because entries move. The constants
- * are looser guards: an append (`-`) accepts any 'list', a scheduled change any 'scalar' (so that schedules can follow
- * each other), and a `test`, which replaces nothing, anything.
+ * Returns an operation's guard, normally a hash of the value at its path. The exceptions, in order:
+ * - A `test` replaces nothing, so its guard is empty.
+ * - An append (`/hosts/-`) accepts any 'list'. `/hosts/0/port` hashes all of `/hosts/0`, because entries can move.
+ * - A scheduled patch accepts any 'scalar', so that "5 at noon" and "1 at night" can both be published.
  */
 function guardOf(document: JsonValue, { op, path }: PatchStep, isScheduled: boolean): string {
   if (op === 'test') return '';
@@ -173,23 +174,22 @@ export interface OverlapInput {
 
 const isWithin = (path: string, parent: string): boolean => path === parent || path.startsWith(`${parent}/`);
 
-/** Returns for each patch the first path whose guarded value the write changes or names ('' for a text), or null. */
+/** Returns, for each pending patch, the first of its paths that a write touches ('' for a text edit), or null. */
 export function findOverlaps({ before, after, namedPaths = [], patches }: OverlapInput): readonly (string | null)[] {
   const [oldDocument, newDocument] = [parseStored(before), parseStored(after)];
   return patches.map(({ patch, guards }) => {
     const steps = parseStored(patch) as unknown as readonly PatchStep[];
     if (isTextGuard(guards)) {
-      const [conflictsBefore, conflictsAfter] = [before, after].map((content) =>
-        mergeEdit(content, steps, guards)?.conflicts.map(({ theirs }) => theirs),
-      );
-      const changesEditedLines = JSON.stringify(conflictsBefore) !== JSON.stringify(conflictsAfter);
+      const conflictingLinesIn = (content: string): string =>
+        JSON.stringify(mergeEdit(content, steps, guards)?.conflicts.map(({ theirs }) => theirs));
+      const changesEditedLines = conflictingLinesIn(before) !== conflictingLinesIn(after);
       return namedPaths.length > 0 || changesEditedLines ? '' : null;
     }
     const step = steps.find(({ op, path }) => {
       const isNamed = namedPaths.some((named) => isWithin(path, named) || isWithin(named, path));
       const replacesValue = op !== 'test' && !path.endsWith('/-');
       if (isNamed && replacesValue) return true;
-      // Treat every operation as an unscheduled `remove`, so that tested values and scalars are compared too.
+      // An unscheduled `remove` has the strictest guard, which also notices changes to tested values and scalars.
       const guardIn = (document: JsonValue): string => guardOf(document, { op: 'remove', path }, false);
       return guardIn(oldDocument) !== guardIn(newDocument);
     });

@@ -1,5 +1,6 @@
-// Warns when a write makes a temporary value permanent. A "takeover" overwrites a value of a running temporary change,
-// and so cancels its expiry. A "revival" restores a temporary value that has ended, for example by a rollback.
+// Warns in a dry run if a write would make a temporary value permanent. Say a temporary change raised 10 to 50:
+// - A takeover overwrites the 50 while the change is active, so the 10 is never restored.
+// - A "revival" writes the 50 again, without an expiry, after an "ending write" (an expiry, undo or takeover).
 // An "inverse" holds the edits that restore the original values. `item.planned` is set if the write is an undo.
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
@@ -21,7 +22,7 @@ const firstRevivingVersion = 3;
 /** Bounds the history that one dry run reads. */
 const maxVersionsBack = 1_000;
 
-/** Selects the writes after version $3 that ended temporary values. In all queries, $1 is the project and $2 the key. */
+/** Selects the ending writes after version $3. In all queries, $1 is the project and $2 the key. */
 const endingWritesSql = `SELECT revision.version, revision.mod_index AS index, ended.id AS "requestId", ended.title,
     ended.index AS "publishedIndex", ended.is_takeover AS "isTakeover"
   FROM config_revisions AS revision, LATERAL (
@@ -42,6 +43,7 @@ const endingWritesSql = `SELECT revision.version, revision.mod_index AS index, e
     AND NOT EXISTS (SELECT FROM config_revisions WHERE project_id = $1 AND key = $2
       AND version IN (revision.version - 1, revision.version) AND content_removed IS NOT NULL)
   ORDER BY revision.version DESC LIMIT 100`;
+/** Selects the newest version, from version $3 on, whose content is $4. */
 const sameContentSql = `SELECT version, mod_index AS index FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND version >= $3 AND content = $4 ORDER BY version DESC LIMIT 1`;
 const revisionSql = `SELECT version, mod_index AS index FROM config_revisions
@@ -92,6 +94,7 @@ export class ExpiryWarnings {
     const { state } = this.consensus;
     const { currentContent: before, content: after, writtenPaths } = simulated;
     const warnings: ExpiryWarningDto[] = [];
+    // A promotion changes the version of the base project's config that an environment's config is based on.
     const baseVersion = baseVersionOf(state, item);
     const isPromotion = !item.planned && item.baseVersion !== undefined && item.baseVersion !== baseVersion;
     for (const { requestId, inverse, promotedVersion } of temporaryValuesOf(state, item)) {
@@ -126,7 +129,7 @@ export class ExpiryWarnings {
       (await query<{ content: string | null }>(contentSql, at))[0]?.content ?? null;
     const endingWrites = await query<EndingWrite>(endingWritesSql, version - maxVersionsBack);
     if (endingWrites.length === 0) return [];
-    // An undo keeps later changes, so its content need not equal any earlier version.
+    // An undo returns to the version before the undone one. Any other write returns to a version with equal content.
     const undoneVersion = item.planned?.undoneVersion;
     const [target] = undoneVersion
       ? await query<Revision>(revisionSql, undoneVersion - 1)
@@ -138,6 +141,7 @@ export class ExpiryWarnings {
       const writeRestoresExpiry = item.planned?.restores?.some((restored) => restored.requestId === requestId);
       if (!wasRunningAtTarget || writeRestoresExpiry || warnings.has(requestId)) continue;
       const [takeover] = isTakeover ? await query<{ inverse: string | null }>(takeoverSql, requestId, index) : [];
+      // The original values are in the takeover's inverse, or else in the content that the ending write left.
       const originals = takeover ?? { content: await contentAt(endVersion) };
       const temporary = await contentAt(endVersion - 1);
       const path = await contentJobs.findRevivedPath({ end: originals, temporary, before, after });
