@@ -6,8 +6,7 @@ import { actorName } from '../../access/roles/actor-name.rules';
 import { groupRoles, roles } from '../../access/roles/roles.table';
 import { userGroups } from '../../access/users/user-groups.table';
 import { users } from '../../access/users/users.table';
-import { maxListedApprovers } from './approvers.dto';
-import type { ApproversDto, ProjectApproversDto } from './approvers.dto';
+import { maxListedApprovers, type ApproversDto, type ProjectApproversDto } from './approvers.dto';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
 import {
   approvalsNeeded,
@@ -43,11 +42,10 @@ export function isUnreviewableEmergency(state: StateView, changeRequest: ChangeR
   if (emergency === null) return false;
   const requiredRoles = requiredRolesOf(state, changeRequest);
   const hasRoles = (actorId: string | null): boolean => hasRequiredRoles(state, { actorId }, requiredRoles);
-  // If even the author lacks the roles, the project may be deleted, and restoring it would restore its reviewers.
+  // A deleted project grants no roles, even to the author. Its reviewers return if it is restored, so keep waiting.
   if (!hasRoles(createdBy)) return false;
-  return ![...memberIdsOf(state, projectId), ...administratorIdsOf(state)].some(
-    (userId) => userId !== createdBy && hasRoles(userId),
-  );
+  const userIds = [...memberIdsOf(state, projectId), ...administratorIdsOf(state)];
+  return !userIds.some((userId) => userId !== createdBy && hasRoles(userId));
 }
 
 /** Finds the users who could approve, for each project that still needs approvals and that the caller can see. */

@@ -19,7 +19,10 @@ export interface ChangeRequestContent {
 
 const editsSql = `SELECT DISTINCT index FROM request_events WHERE request_id = $1 AND type = 'edited'`;
 
-/** Reads the items of change requests, which are stored only in PostgreSQL. */
+/**
+ * Reads a change request's items (one per config) from PostgreSQL, where they are stored under `contentIndex`: the log
+ * index of the opening or last edit. The functions below turn stored items into changeset input.
+ */
 @Injectable()
 export class ChangeRequestContents {
   constructor(
@@ -39,7 +42,7 @@ export class ChangeRequestContents {
     });
   }
 
-  /** Returns for each item why it is outdated, or undefined if it is not. `check` names the method that decides. */
+  /** Returns for each item why it is outdated, or undefined if it is not. The default `check` is the full one. */
   findOutdated(
     changeRequest: ChangeRequestEntity,
     items: readonly RequestItemEntity[],
@@ -62,8 +65,8 @@ export class ChangeRequestContents {
 }
 
 /**
- * A base version is the version in the base project that an environment's config derives from. To keep it, a row stores
- * null and a payload omits the field. To clear it, a row stores 0 and a payload has null.
+ * A base version is the base project's version that an environment's config was promoted from. This decodes the column:
+ * null keeps the config's base version (field omitted), 0 clears it (field null), and any other number sets it.
  */
 export const baseVersionField = ({ baseVersion }: Pick<RequestItemEntity, 'baseVersion'>): BaseVersionField =>
   baseVersion === null ? {} : { baseVersion: baseVersion === 0 ? null : baseVersion };
@@ -79,7 +82,7 @@ export function carryOverBaseVersions(
     if (!previous || item.operation === 'patch') return item;
     const previousBaseItem = findBaseItem(state, previous, previousItems);
     if (!previousBaseItem) return { ...baseVersionField(previous), ...item };
-    // Another item wrote the same key in the base project. If it still does, derive from the version that it will create.
+    // The same change request writes the base config too. If that write takes it from version 4 to 5, promote from 5.
     const baseItem = items.find((other) => qualifiedKeyOf(other) === qualifiedKeyOf(previousBaseItem));
     if (baseItem?.operation !== 'update' && baseItem?.operation !== 'create') return item;
     return { baseVersion: (baseItem.expectedVersion ?? lastVersionOf(state, baseItem)) + 1, ...item };

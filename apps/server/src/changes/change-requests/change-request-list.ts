@@ -1,13 +1,10 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { In, type EntityManager } from 'typeorm';
-import { projectsVisibleTo, requireVisibleFamily } from '../changesets/visible-projects';
-import type { VisibleProjects } from '../changesets/visible-projects';
-import { parseCursorIndex, toPage } from '../../common/http/pagination/page';
-import type { Page } from '../../common/http/pagination/page';
+import { projectsVisibleTo, requireVisibleFamily, type VisibleProjects } from '../changesets/visible-projects';
+import { parseCursorIndex, toPage, type Page } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { TimeSlicer } from '../../common/time-slicer';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
@@ -27,32 +24,34 @@ import { InvalidItems } from './invalid-items';
 import { hasMissedSchedule, OutdatedItems, type OutdatedReason } from './outdated-items';
 import { loadReviewSummaries, withReviewSummary } from './review-summaries';
 
-/** Selects the newest $3 closed change requests of the projects $1 that were opened before $2, optionally in state $4. */
+/** Selects the newest closed change requests. $1: project IDs, $2: cursor index, $3: limit, $4: state or null. */
 const closedByProjectSql = `SELECT DISTINCT newest.opened_index FROM unnest($1::text[]) AS project(id), LATERAL (
     -- one index scan per project
-    SELECT e.opened_index FROM request_events e JOIN closed_requests c ON c.opened_index = e.opened_index
-    WHERE e.project_id = project.id AND e.opened_index < $2 AND ($4::text IS NULL OR c.state = $4)
-      AND e.index >= c.content_index -- ignores projects that an edit removed
-    GROUP BY e.opened_index ORDER BY e.opened_index DESC LIMIT $3
+    SELECT event.opened_index FROM request_events AS event
+    JOIN closed_requests AS closed ON closed.opened_index = event.opened_index
+    WHERE event.project_id = project.id AND event.opened_index < $2 AND ($4::text IS NULL OR closed.state = $4)
+      AND event.index >= closed.content_index -- ignores projects that an edit removed
+    GROUP BY event.opened_index ORDER BY event.opened_index DESC LIMIT $3
   ) AS newest ORDER BY newest.opened_index DESC LIMIT $3`;
 const closedOverallSql = `SELECT opened_index FROM closed_requests
   WHERE opened_index < $1 AND ($3::text IS NULL OR state = $3) ORDER BY opened_index DESC LIMIT $2`;
 
-/** Selects the items that may be outdated. $1 and $2 identify change requests by `contentIndex`. */
-const changedItemsSql = `SELECT i.index, i.project_id AS "projectId", i.key, i.schema_id AS "schemaId", i.patch, i.guards,
-    i.expected_version AS "expectedVersion"
-  FROM request_items i
-  LEFT JOIN configs c ON c.project_id = i.project_id AND c.key = i.key
-  LEFT JOIN config_tombstones t ON t.project_id = i.project_id AND t.key = i.key
-  WHERE i.index = ANY ($1) AND (
+/** Selects items that may be outdated. $1: each change request's `contentIndex`, $2: those that missed their time. */
+const changedItemsSql = `SELECT item.index, item.project_id AS "projectId", item.key, item.schema_id AS "schemaId",
+    item.patch, item.guards, item.expected_version AS "expectedVersion"
+  FROM request_items AS item
+  LEFT JOIN configs AS config ON config.project_id = item.project_id AND config.key = item.key
+  LEFT JOIN config_tombstones AS deleted ON deleted.project_id = item.project_id AND deleted.key = item.key
+  WHERE item.index = ANY ($1) AND (
     -- a patch whose change request has missed its scheduled time
-    (i.index = ANY ($2) AND i.patch IS NOT NULL)
+    (item.index = ANY ($2) AND item.patch IS NOT NULL)
     -- the config has since had an emergency change
-    OR EXISTS (SELECT FROM emergency_writes e WHERE e.project_id = i.project_id AND e.key = i.key AND e.index > i.index)
-    -- the config has another version, not counting those after same_since, which only rotated secrets
-    OR (COALESCE(c.version, t.last_version, 0) <> i.expected_version
-      AND COALESCE(i.expected_version NOT BETWEEN c.same_since AND c.version, true)))
-  ORDER BY i.index, i.place`;
+    OR EXISTS (SELECT FROM emergency_writes AS emergency
+      WHERE emergency.project_id = item.project_id AND emergency.key = item.key AND emergency.index > item.index)
+    -- the config has another version; those from same_since on count as equal, because only secrets were rotated
+    OR (COALESCE(config.version, deleted.last_version, 0) <> item.expected_version
+      AND (item.expected_version BETWEEN config.same_since AND config.version) IS NOT TRUE))
+  ORDER BY item.index, item.place`;
 
 const itemsOfConfigSql = 'SELECT index FROM request_items WHERE index = ANY ($1) AND project_id = $2 AND key = $3';
 
@@ -95,7 +94,7 @@ export class ChangeRequestList {
     const before = Math.min(cursor === undefined ? Infinity : parseCursorIndex(cursor), appliedIndex + 1);
     const active = await this.#findActive(projectFilter, before, query);
     const includesClosed = canMatchClosed(query);
-    // Clients list the active change requests before a write, which must not wait for an unavailable database.
+    // Skip PostgreSQL if possible: clients call this before a write, and writes must work while it is unavailable.
     if (active.length === 0 && !includesClosed) return { items: [], nextCursor: null };
     const { rows, summaries } = await this.history.at(appliedIndex, context.deadline, async (transaction) => {
       const entries = await this.#toActiveEntries(transaction, active, query, visibleProjects, context);
@@ -136,6 +135,7 @@ export class ChangeRequestList {
     { state: requestedState, createdBy }: ListRequestsQuery,
   ): Promise<readonly ChangeRequestEntity[]> {
     const { state } = this.consensus;
+    // Only views have the state `approved`.
     const storedState = requestedState === 'approved' ? 'open' : requestedState;
     const candidates = new Map<string, ChangeRequestEntity>();
     const add = (changeRequest: ChangeRequestEntity): void => {
@@ -155,7 +155,7 @@ export class ChangeRequestList {
     return [...candidates.values()].sort(newestFirst);
   }
 
-  /** Builds the entries that match the query, in batches that double in size, until it has more than fit on the page. */
+  /** Builds the entries that match the query, until the page overflows. Few may match, so batches double in size. */
   async #toActiveEntries(
     transaction: EntityManager,
     active: readonly ChangeRequestEntity[],

@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
-import { ChangesetWriter } from '../changesets/changeset-writer';
-import type { ChangesetInput } from '../changesets/changeset-writer';
+import { ChangesetWriter, type ChangesetInput } from '../changesets/changeset-writer';
 import { tryEach } from '../changesets/item-errors';
 import { UndoPlans } from '../undo/undo-plans';
 import { Deadline } from '../../common/deadline';
@@ -9,8 +8,7 @@ import type { RequestContext } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { ChangeRequestContents, toChangeInput } from './change-request-contents';
-import { ChangeRequestReader } from './change-request-reader';
-import type { ChangeRequestResponse } from './change-request-reader';
+import { ChangeRequestReader, type ChangeRequestResponse } from './change-request-reader';
 import { openChangeRequest } from './commands/open-change-request.command';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
 import { requireChangeRequest } from '../../content/write-gate/change-request.rules';
@@ -96,12 +94,13 @@ export class ChangeRequestPublisher {
     const inputs = items.map((item) => toChangeInput(item, changeRequest));
     // `reverts` is the log index of a change to undo. Check that the items still undo it.
     const changes = reverts ? await this.undoPlans.verify(reverts, inputs, context) : { items: inputs };
-    const verify = async (): Promise<void> => {
+    const rejectOutdatedPatches = async (): Promise<void> => {
       if (!items.some(({ patch }) => patch)) return;
-      // The writer detects conflicting values when it applies a patch, but not, for example, a recreated config.
+      // A patch may still apply although it is outdated, for example if its config was deleted and created again.
       const reasons = await this.contents.findOutdated(changeRequest, items, context.deadline, 'findInvalidatingWrite');
       tryEach(reasons, (reason) => reason && reject('version-conflict', reason.message));
     };
-    return { title, note, confirm: confirm === true, ...changes, request: { id, isDue, verify } };
+    const request = { id, isDue, verify: rejectOutdatedPatches };
+    return { title, note, confirm: confirm === true, ...changes, request };
   }
 }

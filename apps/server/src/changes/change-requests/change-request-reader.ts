@@ -9,12 +9,11 @@ import { isTextGuard, replacementPatch } from '../changesets/patches/patch-conte
 import { projectsVisibleTo } from '../changesets/visible-projects';
 import type { RequestContext } from '../../common/http/request-context';
 import { ResponseBudget } from '../../common/http/pagination/response-budget';
-import { reject, Rejected } from '../../common/problems/rejected';
-import type { InputError } from '../../common/problems/rejected';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { reject, Rejected, type InputError } from '../../common/problems/rejected';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { ConfigHistory } from '../../content/configs/history/config-history';
 import type { ConfigEntity } from '../../content/configs/tables/config.entity';
+import type { ConfigRevisionEntity } from '../../content/configs/tables/config-revision.entity';
 import { configs } from '../../content/configs/tables/configs.table';
 import { plainDataMarkOf } from '../../content/configs/plain-data-mark';
 import { decideTemplates } from '../../content/configs/template-activation';
@@ -45,8 +44,7 @@ import { temporaryValuesOf } from '../../content/write-gate/temporary-values.rul
 import { rewordEventNote } from './event-notes';
 import { guardsOf, type OutdatedReason } from './outdated-items';
 import { loadReviewSummaries, withReviewSummary } from './review-summaries';
-import { removalMarkOf } from '../../content/configs/removed-versions.rules';
-import type { Removable } from '../../content/configs/removed-versions.rules';
+import { removalMarkOf, type Removable } from '../../content/configs/removed-versions.rules';
 import { loadHistory, withVisibleHistory, type StoredHistory } from './change-request-history';
 
 const rootPointer = '';
@@ -56,6 +54,13 @@ interface ItemView extends Omit<RequestItemDto, 'content' | 'patch' | 'changes' 
   readonly content: JsonText;
   readonly patch?: JsonText;
   readonly changes: JsonText;
+}
+
+/** The two sides of an item's diff. `contentRemoved` is set if retention or an erasure has removed either content. */
+interface Comparison extends Removable {
+  readonly before: ConfigEntity | ConfigRevisionEntity | undefined;
+  readonly after: Pick<RequestItemEntity, 'content' | 'patch' | 'expectedVersion' | 'hasTemplates'>;
+  readonly wasDeleted: boolean;
 }
 
 export interface ChangeRequestResponse extends RequestDto {
@@ -68,8 +73,9 @@ export interface ChangeRequestResponse extends RequestDto {
 }
 
 /**
- * Loads one change request with its items and events, filtered to the projects that the caller can see. It is active
- * (in memory) until it is closed (only in PostgreSQL). An active one that is not published yet is pending.
+ * Builds the detail view of one change request, limited to the projects that the caller can see. A change request is
+ * active (in memory) until it is closed (only in PostgreSQL). An active, unpublished one is pending: its items are
+ * checked against the current configs. Each item changes one config, and holds either whole content or a patch.
  */
 @Injectable()
 export class ChangeRequestReader {
@@ -93,12 +99,9 @@ export class ChangeRequestReader {
       summaries: await loadReviewSummaries(transaction, [id], visibleProjects),
     }));
     const { state } = this.consensus;
-    // `contentIndex` is the log index at which it was opened or last edited.
+    // `contentIndex` is the log index at which the change request was opened or last edited.
     const { contentIndex } = stored.closed ?? active ?? reject('request-not-found');
-    // An edit may have removed projects from the change request. Their members must not see later activity.
-    const sinceLastEdit = stored.events.filter(({ index }) => index >= contentIndex);
-    const projectIds = [...new Set(sinceLastEdit.map(({ projectId }) => projectId))];
-    if (projectIds.length === 0) return reject('request-not-found');
+    const projectIds = requireVisibleProjectIds(stored.events, contentIndex);
     const pending = active?.state === 'published' ? undefined : active;
     const visibleItems = stored.items
       .filter(({ projectId }) => visibleProjects === null || visibleProjects.has(projectId))
@@ -130,36 +133,21 @@ export class ChangeRequestReader {
     const views: ItemView[] = [];
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     for (const [position, item] of visibleItems.entries()) {
-      const { projectId, key, operation, schemaId, patch } = item;
+      const { projectId, key, operation, schemaId } = item;
       const { state } = this.consensus;
       const errors = pending ? await this.#findErrors(pending, item, position, { allItems, budget }, context) : [];
-      // A pending patch that is not outdated is shown against the current version, and any other item as it was stored.
-      const current = state.of(configs).get(projectId, key);
-      const canPreview = pending && patch && current && outdatedReasons[position] === undefined;
-      const preview = canPreview ? await this.#previewPatch({ ...item, patch }, pending, current) : undefined;
-      // The revision that the stored item was written for, which a preview does not use.
-      const replaced = preview
-        ? undefined
-        : replacedRevisions.find((row) => row.projectId === projectId && row.key === key);
-      const before = preview ? current : replaced;
-      const after = preview ?? item;
+      const canPreview = pending && outdatedReasons[position] === undefined;
+      const preview = canPreview ? await this.#previewPatch(state, item, pending) : undefined;
+      const comparison = preview ?? compareAsStored(item, replacedRevisions);
+      const contentFields = await toContentFields(comparison, budget);
+      const { before, after, wasDeleted } = comparison;
       const { expectedVersion } = after;
-      const existedBefore = before !== undefined && replaced?.operation !== 'delete';
-      // Retention or an erasure may have removed the old or the new content. Neither is shown then.
-      const removal = removalMarkOf(item, replaced);
-      const content = removal.contentRemoved ? null : after.content;
-      // A patch of a text config holds the whole text. Show it merged with later edits, so that resending it keeps them.
-      const shownPatch = preview && isTextGuard(item.guards) ? replacementPatch(preview.content) : patch;
-      const changes = removal.contentRemoved
-        ? new JsonText('[]')
-        : await diffContents(before?.content ?? null, content, budget.remaining);
-      budget.spend([changes, new JsonText(content ?? 'null'), new JsonText(shownPatch ?? 'null')]);
       const schema = schemaId === null ? undefined : state.of(schemas).get(schemaId);
       // Ignore versions that only rotated a secret, because they do not make the item outdated.
       const currentVersion = isUnchangedSince(state, item, expectedVersion)
         ? expectedVersion
         : lastVersionOf(state, item);
-      const owned = await this.#findTemporaryValues(requestId, item);
+      const owned = await this.#findOwnedValues(requestId, item);
       if (owned) budget.spend(owned);
       views.push({
         projectId,
@@ -167,16 +155,12 @@ export class ChangeRequestReader {
         operation,
         expectedVersion,
         currentVersion,
-        previousSchema: existedBefore ? namedSchema(state, before) : null,
+        previousSchema: before && !wasDeleted ? namedSchema(state, before) : null,
         schema: schema ? { id: schema.id, name: schema.name, version: schema.version } : null,
-        content: new JsonText(content ?? 'null'),
-        ...(shownPatch && !removal.contentRemoved && { patch: new JsonText(shownPatch) }),
-        // Flags `$template` fields that are plain data rather than templates.
-        ...(!removal.contentRemoved && plainDataMarkOf(after, before)),
-        changes,
+        ...contentFields,
         errors,
         ...(owned && { owned }),
-        ...removal,
+        ...removalMarkOf(comparison),
       });
       await setImmediate();
     }
@@ -198,7 +182,7 @@ export class ChangeRequestReader {
   }
 
   /** Returns what a temporary change owns in the item's config: the paths and schema that its expiry will restore. */
-  async #findTemporaryValues(
+  async #findOwnedValues(
     requestId: string,
     { projectId, key }: RequestItemEntity,
   ): Promise<OwnedValuesDto | undefined> {
@@ -208,30 +192,35 @@ export class ChangeRequestReader {
     const row = state.of(temporaryValues).get(projectId, key, requestId);
     if (!row) return undefined;
     const content = state.of(configs).get(projectId, key)?.content ?? null;
-    const isShared = temporaryValuesOf(state, row).length > 1;
-    const paths = await contentJobs.findOwnedPaths({ inverse: row.inverse, content, isShared });
+    const hasOtherOwners = temporaryValuesOf(state, row).length > 1;
+    // `inverse` holds the edits that restore the original values, so its paths are the owned ones.
+    const paths = await contentJobs.findOwnedPaths({ inverse: row.inverse, content, isShared: hasOtherOwners });
     return { paths, schema: row.schemaId !== null };
   }
 
-  /** Returns undefined if the patch does not fit the current content. */
+  /** Compares the current config with the result of the item's patch. Returns undefined if no patch applies. */
   async #previewPatch(
-    item: RequestItemEntity & { readonly patch: string },
+    state: StateView,
+    item: RequestItemEntity,
     changeRequest: ChangeRequestEntity,
-    { content, version }: ConfigEntity,
-  ) {
+  ): Promise<Comparison | undefined> {
+    const current = state.of(configs).get(item.projectId, item.key);
+    if (!item.patch || !current) return undefined;
     const options = { maxDepth: this.settings.maxDepth, guards: guardsOf(item, changeRequest) };
-    const result = await contentJobs.patchContent({ content, patch: item.patch, ...options });
+    const result = await contentJobs.patchContent({ content: current.content, patch: item.patch, ...options });
     if ('error' in result) return undefined;
-    // Compute `hasTemplates` from the patched content, as publishing will.
     const name = { projectId: item.projectId, key: item.key };
     const hasTemplates = await decideTemplates(this.consensus.state, this.configHistory, name, result.content).catch(
       (error: unknown) => {
-        // A rejection means that it has templates but may not use them, which `#findErrors` reports.
+        // A rejection means that the content has forbidden templates, which `#findErrors` reports.
         if (error instanceof Rejected) return true;
         throw error;
       },
     );
-    return { expectedVersion: version, content: result.content, hasTemplates };
+    // A text config's patch holds the whole text. Show the merged text, or editing the item would revert newer lines.
+    const patch = isTextGuard(item.guards) ? replacementPatch(result.content) : item.patch;
+    const after = { expectedVersion: current.version, content: result.content, patch, hasTemplates };
+    return { before: current, after, wasDeleted: false, ...removalMarkOf(item) };
   }
 
   #toEventViews(events: readonly RequestEventEntity[], projectIds: readonly string[], context: RequestContext) {
@@ -244,6 +233,34 @@ export class ChangeRequestReader {
       return { index, type, at, actorId, actorName: actorName(state, context, actorId, projectIds), note };
     });
   }
+}
+
+/**
+ * Checks access, and returns the change request's visible projects. Each event is stored once per project. Events
+ * before the last edit grant no access, because the edit may have removed their project from the change request.
+ */
+function requireVisibleProjectIds(visibleEvents: readonly RequestEventEntity[], lastEditIndex: number): string[] {
+  const projectIds = visibleEvents.filter(({ index }) => index >= lastEditIndex).map(({ projectId }) => projectId);
+  return projectIds.length > 0 ? [...new Set(projectIds)] : reject('request-not-found');
+}
+
+/** Compares the stored item with the revision that it was written for. */
+function compareAsStored(item: RequestItemEntity, replacedRevisions: readonly ConfigRevisionEntity[]): Comparison {
+  const before = replacedRevisions.find(({ projectId, key }) => projectId === item.projectId && key === item.key);
+  return { before, after: item, wasDeleted: before?.operation === 'delete', ...removalMarkOf(item, before) };
+}
+
+/** Returns an item's new content, patch and diff, and counts them toward the response's size limit. */
+async function toContentFields({ before, after, contentRemoved }: Comparison, budget: ResponseBudget) {
+  const content = new JsonText(contentRemoved ? 'null' : (after.content ?? 'null'));
+  const patch = new JsonText(after.patch ?? 'null');
+  const changes = contentRemoved
+    ? new JsonText('[]')
+    : await diffContents(before?.content ?? null, after.content, budget.remaining);
+  budget.spend([changes, content, patch]);
+  if (contentRemoved) return { content, changes };
+  // The mark flags `$template` fields that are plain data rather than templates.
+  return { content, ...(after.patch && { patch }), ...plainDataMarkOf(after, before), changes };
 }
 
 const isSafeguardError = ({ keyword }: InputError): boolean =>

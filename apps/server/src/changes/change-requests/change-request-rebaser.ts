@@ -26,7 +26,10 @@ type RebaseResult =
 const conflict = (message: string): RebaseResult => ({ kind: 'conflict', messages: [message] });
 const conflictAdvice = 'withdraw the change request and open a new one';
 
-/** Rebases the items of a change request onto the current versions of their configs. */
+/**
+ * Rebases the items of a change request onto the current versions of their configs. A patch is validated again, and
+ * whole content gets a three-way merge. Items that are already applied are dropped. Any conflict rejects the rebase.
+ */
 @Injectable()
 export class ChangeRequestRebaser {
   constructor(
@@ -35,7 +38,6 @@ export class ChangeRequestRebaser {
     private readonly validator: ItemValidator,
   ) {}
 
-  /** If another user has changed the same values, rejects with a list of them, because conflicts need a manual edit. */
   async rebase(
     changeRequest: ChangeRequestEntity,
     items: readonly RequestItemEntity[],
@@ -66,10 +68,7 @@ export class ChangeRequestRebaser {
     return rebasedItems;
   }
 
-  /**
-   * A patch needs no rewriting: validation applies it to the current version, and rejects it if the values that it expects
-   * (its guards) have changed. Only a patch of a text config, which holds the whole text, is replaced by the merged text.
-   */
+  /** Validation applies the patch to the current version, and rejects it if the values at its paths have changed. */
   async #rebasePatch(
     item: RequestItemEntity,
     changeRequest: ChangeRequestEntity,
@@ -78,6 +77,7 @@ export class ChangeRequestRebaser {
     const change = toChangeInput(item, changeRequest);
     try {
       const merged = await this.validator.validate(change, undefined, context, []);
+      // Only a text config's patch needs rewriting, because it holds the whole text.
       if (!isTextGuard(item.guards) || merged.operation !== 'update') return { kind: 'rebased', change };
       const { projectId, key, content, expectedVersion } = merged;
       const isAlreadyApplied = content === this.consensus.state.of(configs).get(projectId, key)?.content;

@@ -1,18 +1,15 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { Deadline } from '../../common/deadline';
 import { problems } from '../../common/problems/problems';
 import { describeErrors, Rejected, withoutAdvice } from '../../common/problems/rejected';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
-import { LeaderTasks } from '../../storage/consensus/leader-tasks';
-import type { LeaderTask } from '../../storage/consensus/leader-tasks';
+import { LeaderTasks, type LeaderTask } from '../../storage/consensus/leader-tasks';
 import { rollouts } from '../../content/write-gate/tables/rollouts.table';
 import { tokens } from '../../access/tokens/tokens.table';
 import { ChangeRequestContents } from './change-request-contents';
 import { ChangeRequestPublisher } from './change-request-publisher';
-import { stopChangeRequest } from './commands/stop-change-request.command';
-import type { StopChangeRequest } from './commands/stop-change-request.command';
+import { stopChangeRequest, type StopChangeRequest } from './commands/stop-change-request.command';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
 import { changeRequests, changeRequestTimers } from '../../content/write-gate/tables/change-request.table';
 import { TemporaryChangeExpiry } from './temporary-change-expiry';
@@ -24,19 +21,19 @@ const expiryRetryMs = 10_000;
 const maxRolloutDelayMs = 5 * 60_000;
 const itemsTimeoutMs = 30_000;
 
-/** When its timer is due, a change request takes one step: it is published or, if it already is, it expires. */
 const isExpiry = ({ state }: ChangeRequestEntity): boolean => state === 'published';
 
 /**
- * Publishes scheduled changes and reverts expired temporary changes. Timers are part of the replicated state, so a new
- * leader resumes where the previous one stopped, and `apply` ensures that each happens only once.
+ * Runs the due step of each change request: publishing it or, for a published temporary change, expiring it. Steps on
+ * the same config run in time order. A step that throws is retried, and holds up the later steps on its configs.
+ * Timers are replicated, so a new leader resumes the work, and `apply` ensures that each step happens only once.
  */
 @Injectable()
 export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
   readonly name = 'publish and expire change requests';
   #pass: Promise<void> | undefined;
   #nextTokenCheckAt = 0;
-  /** When to retry an expiry that left values unrestored. A changed row is a new key, so it is retried immediately. */
+  /** When to retry an incomplete expiry. Rows are immutable, so updating a change request discards its entry. */
   readonly #expiryRetryTimes = new WeakMap<ChangeRequestEntity, number>();
   /** Since when each step has been throwing, and its last error. */
   readonly #failures = new WeakMap<ChangeRequestEntity, { readonly sinceMs: number; readonly message: string }>();
@@ -68,22 +65,21 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
   }
 
   async #processDue(): Promise<void> {
-    // The steps of a config run in order. These sets hold the configs whose later steps must wait for an unfinished one.
-    const blockedForPublishing = new Set<string>();
-    const blockedForExpiry = new Set<string>();
+    const configsBlockedForPublishing = new Set<string>();
+    const configsBlockedForExpiry = new Set<string>();
     for (const changeRequest of this.#findDue()) {
       const { items } = await this.contents.read(changeRequest, Deadline.after(itemsTimeoutMs));
       const configNames = items.map(({ projectId, key }) => `${projectId} ${key}`);
-      const blocked = isExpiry(changeRequest) ? blockedForExpiry : blockedForPublishing;
-      const isBlocked = configNames.some((name) => blocked.has(name));
-      if (!isBlocked && (await this.#runStep(changeRequest)) === 'done') continue;
+      const blocked = isExpiry(changeRequest) ? configsBlockedForExpiry : configsBlockedForPublishing;
+      const outcome = configNames.some((name) => blocked.has(name)) ? 'retry' : await this.#runStep(changeRequest);
+      if (outcome === 'done') continue;
       for (const name of configNames) {
-        blockedForPublishing.add(name);
-        // Expiries never wait for a rollout (`stages`), because they would halt it anyway once it had started.
-        if (!changeRequest.stages) blockedForExpiry.add(name);
+        configsBlockedForPublishing.add(name);
+        // A rollout (`stages`) that is waiting to start holds up no expiry, because an expiry halts even a running one.
+        if (!changeRequest.stages) configsBlockedForExpiry.add(name);
       }
     }
-    await this.#withdrawRevoked();
+    await this.#withdrawRequestsOfRevokedTokens();
   }
 
   /** Returns the due steps by time, expiries first, then in opening order. */
@@ -148,7 +144,7 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
     return `The rollout could not start for ${maxRolloutDelayMs / 60_000} minutes. ${error.detail.detail ?? error.code}`;
   }
 
-  async #withdrawRevoked(): Promise<void> {
+  async #withdrawRequestsOfRevokedTokens(): Promise<void> {
     const { state, now } = this.consensus;
     if (now < this.#nextTokenCheckAt) return;
     this.#nextTokenCheckAt = now + tokenCheckIntervalMs;

@@ -32,6 +32,9 @@ import { configsOwnedBy } from '../../content/write-gate/temporary-values.rules'
 import { rewordProblem } from './event-notes';
 import type { OutdatedReason } from './outdated-items';
 
+// Converts a change request to its API view. A closed one is shown as stored. For an active one, the approvals, the
+// state, the `problem` (why it cannot be published) and the caller's actions are computed from the current state.
+
 type StoredChangeRequest = ChangeRequestEntity | ClosedRequestEntity;
 /** `isLive` marks a published temporary change that still has values to restore when it expires. */
 type Status = Pick<RequestDto, 'state' | 'isLive' | 'problem'>;
@@ -95,7 +98,6 @@ export function toClosedView(
 
 export interface ViewContext {
   readonly now: string;
-  /** Why an item is outdated, if any is. */
   readonly outdatedReason: OutdatedReason | undefined;
   /** Whether an item fails validation. Only lists set it, because the detail view has the `errors` of each item. */
   readonly isInvalid?: boolean;
@@ -132,7 +134,7 @@ export function toActiveView(
   return {
     ...commonFields(state, caller, { ...changeRequest, approvals: joinIds(approvers) }, projectIds),
     ...status,
-    // Released clients subtract the number of approvers from this to get the number of missing approvals.
+    // Released clients compute the missing approvals as `approvalsNeeded - approvals.length`.
     approvalsNeeded: missingApprovals > 0 ? approvers.length + missingApprovals : approvalsNeeded(state, requiredRoles),
     projectApprovals: byProject
       .filter(({ projectId }) => projectIds.includes(projectId))
@@ -147,7 +149,7 @@ export function toActiveView(
     ...(outdatedReason?.isConflict && { hasConflict: true }),
     ...(isInvalid && { isInvalid }),
     ...(needsAuthor && { needsAuthor }),
-    // False for an unacknowledged emergency change. Acknowledging one closes it, so every active one is unacknowledged.
+    // `seen` is the API's name for acknowledged. An emergency change is active only until it is acknowledged.
     isSeen: changeRequest.emergency === null,
     actions: availableActions(state, caller, changeRequest, { isOutdated, isReady, isLive: status.isLive }),
   };
@@ -162,8 +164,8 @@ const describeOverdueRollout = (state: StateView, { id }: ChangeRequestEntity, n
     : null;
 
 /**
- * Returns the status of a published temporary change. If later writes have replaced all of its values, it is shown as
- * ended. It stays stored until it expires, because undoing such a write makes it live again.
+ * A published temporary change is shown as `ended` once all of its values are taken over, and as `failed` if its expiry
+ * could not restore some. An ended one stays in memory until it expires, because a takeover can be undone.
  */
 function temporaryChangeStatus(
   state: StateView,

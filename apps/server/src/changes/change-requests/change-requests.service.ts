@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { hash, randomUUID } from 'node:crypto';
-import { parseChangeInputs } from '../changesets/change-input';
-import type { ChangeInput } from '../changesets/change-input';
+import { parseChangeInputs, type ChangeInput } from '../changesets/change-input';
 import { ChangesetSeries } from '../changeset-api/changeset-series';
 import { ChangesetWriter } from '../changesets/changeset-writer';
 import { lastVersionOf } from '../changesets/changeset.rules';
@@ -14,17 +13,14 @@ import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { PromotionsService } from '../environments/promotions.service';
 import { validateAndPropose } from '../../storage/consensus/validate-and-propose';
 import { requireMayEdit, requireReopenable, findSuperseded, requireTokenMayWithdraw } from './author-access.rules';
-import { carryOverBaseVersions, ChangeRequestContents } from './change-request-contents';
-import type { ChangeRequestContent } from './change-request-contents';
+import { carryOverBaseVersions, ChangeRequestContents, type ChangeRequestContent } from './change-request-contents';
 import type { CreateRequestDto, DecideRequestDto } from './change-request-input.dto';
 import { ChangeRequestPublisher } from './change-request-publisher';
-import { ChangeRequestReader } from './change-request-reader';
-import type { ChangeRequestResponse } from './change-request-reader';
+import { ChangeRequestReader, type ChangeRequestResponse } from './change-request-reader';
 import { ChangeRequestRebaser } from './change-request-rebaser';
 import { approveChangeRequest } from './commands/approve-change-request.command';
 import { editChangeRequest, editChangeRequestV2 } from './commands/edit-change-request.command';
-import { openChangeRequest, openChangeRequestV2 } from './commands/open-change-request.command';
-import type { Reopening } from './commands/open-change-request.command';
+import { openChangeRequest, openChangeRequestV2, type Reopening } from './commands/open-change-request.command';
 import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
 import { intentOf } from '../../content/write-gate/change-intent';
 import { optionsOf } from '../../content/write-gate/change-intent.rules';
@@ -37,12 +33,10 @@ import {
   isDueOnApproval,
 } from '../../content/write-gate/change-request.rules';
 import { changeRequests } from '../../content/write-gate/tables/change-request.table';
-import { parseMetadata, parsePromotion } from './parse-change-request';
-import type { ChangeRequestMetadata } from './parse-change-request';
+import { parseMetadata, parsePromotion, type ChangeRequestMetadata } from './parse-change-request';
 import { rejectField } from './body-fields';
 import { precheckAccess } from './precheck-access';
-import { requireUnchangedHash } from './write-change-request.rules';
-import type { ChangeRequestResult } from './write-change-request.rules';
+import { requireUnchangedHash, type ChangeRequestResult } from './write-change-request.rules';
 
 const maxEdits = 100;
 
@@ -50,7 +44,10 @@ function ignoreRejection(error: unknown): void {
   if (!(error instanceof Rejected)) throw error;
 }
 
-/** Opens, edits and reviews change requests. `findRepeated` detects a retried HTTP request that was already applied. */
+/**
+ * Opens, edits and reviews change requests. Opening, editing, rebasing and reopening each build metadata and items (one
+ * per config), and pass them to `#propose`. `findRepeated` detects a retried HTTP request that was already applied.
+ */
 @Injectable()
 export class ChangeRequestsService {
   constructor(
@@ -114,7 +111,7 @@ export class ChangeRequestsService {
       const publishContext = deriveContext(context, `publish ${ids.length}`);
       await this.#publishIfReady(result.id, publishContext).catch(async (error: unknown) => {
         // The caller expected it to be published immediately, so do not leave it open.
-        if (error instanceof Rejected) await this.#withdrawOwn(result.id, error, publishContext);
+        if (error instanceof Rejected) await this.#withdrawJustOpened(result.id, error, publishContext);
         throw error;
       });
     }
@@ -141,7 +138,6 @@ export class ChangeRequestsService {
     return this.reader.get(id, context);
   }
 
-  /** Rebases the change request onto the current versions of its configs. */
   async rebase(id: string, dto: DecideRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
     this.consensus.requireSupported(openChangeRequest);
     if (this.consensus.findRepeated(context)) return this.reader.get(id, context);
@@ -170,8 +166,7 @@ export class ChangeRequestsService {
     const copy = { requestId: randomUUID(), ...metadata, source: null, authors: [...authorsOf(original)] };
     const reopens = { requestId: id, hash: dto.hash };
     const { result } = await this.#propose('open', { ...copy, reopens }, items, context);
-    // The copy of a scheduled change is never published here, even if its time has passed. If publishing is rejected, the
-    // copy stays open, because the original is already withdrawn.
+    // If publishing is rejected, the copy stays open, because the original is already withdrawn.
     if (original.publishAt === null)
       await this.#publishIfReady(result.id, deriveContext(context, 'publish')).catch(ignoreRejection);
     return this.reader.get(result.id, context);
@@ -217,8 +212,7 @@ export class ChangeRequestsService {
     const response = await this.review(approveChangeRequest, id, dto, context);
     const changeRequest = this.consensus.state.of(changeRequests).get(id);
     if (!response.publishOnApproval) return response;
-    // The scheduler may have published it since the response was read. If publishing fails here, the approval stands,
-    // and the scheduler retries or records why.
+    // The scheduler publishes due change requests too. If this attempt fails, the scheduler retries or records why.
     if (changeRequest?.state === 'open' && isDueOnApproval(this.consensus.state, changeRequest))
       await this.publisher.publishDue(changeRequest).catch(ignoreRejection);
     return this.reader.get(id, context);
@@ -262,7 +256,7 @@ export class ChangeRequestsService {
     items: readonly ChangeInput[],
     context: RequestContext,
   ) {
-    // Validation records each patch's guards: what it expects to find at its paths when it is published.
+    // Passing `guards` makes validation record what is at each patch's paths, so that publishing can detect conflicts.
     const guards = { isScheduled: metadata.publishAt !== null };
     const validateItems = await this.writer.prepare(
       items.map((item) => (item.operation === 'patch' ? { ...item, guards } : this.#pinVersion(item))),
@@ -279,7 +273,7 @@ export class ChangeRequestsService {
       // Drop `closure`, the schema versions used for validation, because they may change before publishing.
       return { ...metadata, items: validated.map((item) => Object.assign({}, item, { closure: undefined })) };
     };
-    // Version 1 is preferred, because it also works while the cluster has older nodes.
+    // Older nodes know only version 1 of the commands, so version 2 is used only for the features that need it.
     const needsV2 =
       Object.keys(optionsOf(metadata)).length > 0 ||
       metadata.reopens ||
@@ -305,8 +299,7 @@ export class ChangeRequestsService {
     if (!needsManualStart && !needsApproval) await this.publisher.publishOrStart(changeRequest, context);
   }
 
-  /** Withdraws a change request that this HTTP request has just opened. */
-  async #withdrawOwn(requestId: string, { message, detail }: Rejected, context: RequestContext): Promise<void> {
+  async #withdrawJustOpened(requestId: string, { message, detail }: Rejected, context: RequestContext): Promise<void> {
     const note = withoutAdvice(message, detail);
     await this.consensus.execute(withdrawChangeRequest, { requestId, note }, deriveContext(context, 'back'));
   }

@@ -11,20 +11,20 @@ import {
 } from '../../common/problems/released-messages';
 import type { ConfigName } from '../../common/config-name';
 
+// Prepares the notes of a change request's events for display, in two steps whose order matters:
+// 1. Filter. The server stores one note for all projects, so a note may quote configs that the caller cannot see.
+// 2. Reword. The server stores its notes in the frozen wording of earlier releases. Users' notes stay as typed.
+
 type EventWithNote = Pick<RequestEventEntity, 'requestId' | 'index' | 'note'> & { readonly type: string };
 
-/** Selects the items that a change request had at a log index. */
+/** Selects the items that change request $1 had at log index $2. */
 const itemsAtIndexSql = `SELECT project_id AS "projectId", key FROM request_items WHERE index = (
     SELECT max(index) FROM request_events WHERE request_id = $1 AND index <= $2 AND type IN ('opened', 'edited')
   ) ORDER BY place`;
 
 const redactedNote = 'The reason concerns a project that you cannot see.';
 
-/**
- * Filters an event's note for a caller who can see only some projects. When a change request fails or ends (expires), the
- * server stores one note for all of its projects, which may quote keys and values from any of them. Stored notes are
- * immutable, so they are filtered on read.
- */
+/** `visibleProjects` is null if the caller can see all projects. The event type `ended` is an expiry. */
 export async function filterEventNote(
   transaction: EntityManager,
   event: EventWithNote,
@@ -68,10 +68,6 @@ export function filterNote(
   }
 }
 
-/**
- * The server stores its notes in the frozen wording of earlier releases. This translates them to the current wording, and
- * leaves users' notes alone. Call it after filtering, because `filterNote` matches the stored text.
- */
 export function rewordEventNote(event: Pick<RequestEventEntity, 'type' | 'actorId' | 'note'>): string | null {
   const { type, actorId, note } = event;
   // If a withdrawal has an actor, that user may have typed the note.
@@ -79,14 +75,14 @@ export function rewordEventNote(event: Pick<RequestEventEntity, 'type' | 'actorI
   return note !== null && isGenerated ? noteInCurrentWording(note) : note;
 }
 
-/** Like `rewordEventNote`, for the `problem` of a closed change request. After a withdrawal, that may be a user's note. */
+/** A closed change request's `problem` is a copy of its closing note, which a user may have typed when withdrawing. */
 export function rewordProblem({ state, problem }: Pick<ClosedRequestEntity, 'state' | 'problem'>): string | null {
   // A published change request still stores the error of an earlier attempt, which belongs only in its events.
   if (problem === null || state === 'published') return null;
   return state === 'withdrawn' ? problem : inCurrentWording(problem);
 }
 
-/** Filters the `problem` of a closed change request like the note of its closing event, of which it is a copy. */
+/** Filters the `problem` of a closed change request as the note of its closing event. */
 export async function withVisibleProblem(
   transaction: EntityManager,
   changeRequest: ClosedRequestEntity,

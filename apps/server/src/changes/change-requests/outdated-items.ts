@@ -4,8 +4,7 @@ import { isUnchangedSince } from '../changesets/changeset.rules';
 import { contentJobs } from '../changesets/content-jobs';
 import type { PatchInput } from '../changesets/patches/patch-content';
 import { maxPublishDelayMs } from '../changesets/publication.rules';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { activeRolloutOf } from '../../content/write-gate/rollout.rules';
@@ -15,7 +14,7 @@ import type { RequestItemEntity } from '../../content/write-gate/tables/request-
 const deletionSql = `SELECT 1 FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND mod_index > $3 AND operation = 'delete' LIMIT 1`;
 
-/** Selects the emergency write at offset $4 among those to a config since the log index $3. */
+/** Selects one emergency write to a config. $1: project, $2: key, $3: after this log index, $4: writes to skip. */
 const emergencyWritesSql = `SELECT previous.content AS before, revision.content AS after, emergency.paths
   FROM emergency_writes AS emergency
   LEFT JOIN config_revisions AS revision ON revision.project_id = $1 AND revision.key = $2 AND revision.mod_index = emergency.index
@@ -40,8 +39,11 @@ export interface OutdatedReason {
 const updateHint = 'Update it before publishing.';
 
 /**
- * Decides whether the approval of an item still holds. An item with whole content is outdated by any change to its
- * config. A patch has guards, which record what it found at its paths, and survives changes that leave those intact.
+ * Decides whether an item (one config's change in a change request) is outdated. That depends on the kind of item:
+ * - Whole content is outdated by any change to its config.
+ * - A patch is outdated if its config was deleted or has another schema, or if the values at its paths differ from
+ *   the recorded ones (its guards). A patch of `/timeout` survives a change to `/retries`.
+ * - A scheduled patch may overwrite changed values, but only near its time, and never those of an emergency change.
  */
 @Injectable()
 export class OutdatedItems {
@@ -50,7 +52,6 @@ export class OutdatedItems {
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxDepth'>,
   ) {}
 
-  /** Returns why the item is outdated, or undefined if it is not. */
   async findReason(
     transaction: EntityManager,
     changeRequest: ChangeRequestEntity,
@@ -64,10 +65,9 @@ export class OutdatedItems {
     const isWholeContent = !patch || !guards;
     if (isWholeContent && isUnchanged) return undefined;
     if (isWholeContent) return { message: `A config has changed since this change request was written. ${updateHint}` };
-    // A scheduled patch overwrites whatever values it finds, so its approval holds only around its time.
     if (hasMissedSchedule(changeRequest, now))
       return { message: 'Its scheduled time passed more than 15 minutes ago. It needs a new time and a new approval.' };
-    // Without a new version, only a scheduled patch can be outdated: by an emergency write that set the same value again.
+    // A scheduled patch is checked even if the config is unchanged, because an emergency write may create no version.
     if (isUnchanged && changeRequest.publishAt === null) return undefined;
     const reason = await this.findInvalidatingWrite(transaction, changeRequest, item);
     if (reason) return reason;
@@ -80,7 +80,7 @@ export class OutdatedItems {
     return { message, isConflict: true };
   }
 
-  /** Checks what the guards of a patch cannot see: a deletion, another schema, and an emergency write to a scheduled path. */
+  /** Finds a write that guards miss: a deletion, a switch of schema, or an emergency write to a scheduled path. */
   async findInvalidatingWrite(
     transaction: EntityManager,
     { publishAt }: ChangeRequestEntity,

@@ -19,6 +19,7 @@ import type { ConfigName } from '../../common/config-name';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
+import type { StateView } from '../../storage/consensus/state/state';
 import type { ExpireRequestDto } from './change-request-input.dto';
 import { intentOf } from '../../content/write-gate/change-intent';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
@@ -34,10 +35,7 @@ const expiryNote = 'The previous change was temporary and has expired.';
 /** If a config cannot be restored as a whole, this many of its values are tried one by one. */
 const maxSingleValues = 50;
 
-/**
- * Selects the takeovers: later writes that replaced values of the temporary change. `inverse` holds the original values,
- * and is empty if the temporary change created the config.
- */
+/** Selects the takeovers from temporary change $1. An empty `inverse` (no originals) means it created the config. */
 const takeoversSql = `SELECT DISTINCT project_id AS "projectId", key, (inverse = '{}') IS TRUE AS "isCreation",
     EXISTS (SELECT FROM changesets WHERE undoes_index = takeovers.index AND completes_undo) AS "isUndone"
   FROM takeovers WHERE request_id = $1`;
@@ -50,7 +48,7 @@ interface TakeoverRow extends ConfigName {
 /** The write that restores one config. */
 interface RestoreStep {
   readonly change: ChangeInput;
-  /** Missing if the temporary change owns the whole config, as it does below cluster version 4. */
+  /** Missing if the temporary change owns the whole config. */
   readonly ownedValues?: TemporaryValuesEntity;
 }
 
@@ -64,11 +62,14 @@ interface ExpiryPlan {
   readonly steps: readonly RestoreStep[];
   /** The wholly owned configs that need no write, and only stop being temporary. */
   readonly released: readonly ConfigName[];
-  /** The keys of the configs in which later writes replaced a value. */
-  readonly overwrittenKeys: readonly string[];
+  readonly takenOverKeys: readonly string[];
 }
 
-/** A temporary change owns the values that it wrote until a later write replaces them. This restores their originals. */
+/**
+ * Expires a temporary change: plans one restoring write per config, validates the writes, and applies them together.
+ * Values that were taken over stay as they are, and so do values whose originals are no longer valid.
+ * A change owns single values (`temporaryValues`) or, if made before cluster version 4, whole configs.
+ */
 @Injectable()
 export class TemporaryChangeExpiry {
   constructor(
@@ -83,7 +84,7 @@ export class TemporaryChangeExpiry {
   /** Expires a change that is due, as the system. Returns false if some values could not be restored. */
   async expire(changeRequest: ChangeRequestEntity): Promise<boolean> {
     const { id, title } = changeRequest;
-    const { undo, steps, released, overwrittenKeys } = await this.#plan(changeRequest, Deadline.after(timeoutMs));
+    const { undo, steps, released, takenOverKeys } = await this.#plan(changeRequest, Deadline.after(timeoutMs));
     const items: ChangesetItem[] = [];
     const failures: RestoreFailure[] = [];
     for (const { change, ownedValues } of steps) {
@@ -107,7 +108,7 @@ export class TemporaryChangeExpiry {
       ...(items.length > 0 && { undo: { ...undo, isComplete } }),
       items,
       ends: id, // The change request that expires.
-      kept: [...new Set([...overwrittenKeys, ...failures.map(({ key }) => key)])], // The configs not fully restored.
+      kept: [...new Set([...takenOverKeys, ...failures.map(({ key }) => key)])], // The configs not fully restored.
       failure,
       released,
     });
@@ -143,15 +144,16 @@ export class TemporaryChangeExpiry {
   async #plan({ id }: ChangeRequestEntity, deadline: Deadline): Promise<ExpiryPlan> {
     const { state } = this.consensus;
     const { index, items } = await this.changesetHistory.findUnfiltered(id, deadline);
-    // A wholly owned config (`temporaryChanges`) gets an ordinary undo. Owned values (`temporaryValues`) follow below.
     const wholeConfigs = items.filter(
       ({ projectId, key }) => state.of(temporaryChanges).get(projectId, key)?.requestId === id,
     );
-    const plan = await this.plans.plan({ index, changesetId: id, items: wholeConfigs }, { deadline });
-    const steps: RestoreStep[] = plan.items.map((change) => ({ change }));
+    const wholeUndo = await this.plans.plan({ index, changesetId: id, items: wholeConfigs }, { deadline });
+    const steps: RestoreStep[] = wholeUndo.items.map((change) => ({ change }));
     const released = wholeConfigs
       .map(({ projectId, key }) => ({ projectId, key }))
-      .filter(({ projectId, key }) => !plan.items.some((item) => item.projectId === projectId && item.key === key));
+      .filter(
+        ({ projectId, key }) => !wholeUndo.items.some((item) => item.projectId === projectId && item.key === key),
+      );
     for (const { projectId, key } of items) {
       // Read each row just before planning, because every write to the config updates it.
       const owned = state.of(temporaryValues).get(projectId, key, id);
@@ -160,21 +162,17 @@ export class TemporaryChangeExpiry {
     const takeovers = await this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
       transaction.query<TakeoverRow[]>(takeoversSql, [id]),
     );
-    const existsUnowned = ({ projectId, key }: ConfigName): boolean =>
-      state.of(configs).get(projectId, key) !== undefined && !state.of(temporaryValues).get(projectId, key, id);
-    // Undoing a takeover normally returns ownership to the temporary change. But a config that the change created can
-    // stay unowned after others have edited it, and then still counts as taken over.
-    const takenOver = takeovers.filter((row) => !row.isUndone || (row.isCreation && existsUnowned(row)));
-    // `leftAlone` has the overwritten values of the wholly owned configs.
-    const overwritten = new Set([...plan.leftAlone, ...takenOver].map(({ key }) => key));
-    const overwrittenKeys = items.map(({ key }) => key).filter((key) => overwritten.has(key));
-    const undo = { index, changesetId: id, isComplete: overwrittenKeys.length === 0 };
-    return { undo, steps, released, overwrittenKeys };
+    // An undo leaves a value alone if a later write has replaced it, which is a takeover too.
+    const takenOver = [...wholeUndo.leftAlone, ...takeovers.filter((row) => isStillTakenOver(state, id, row))];
+    const keys = new Set(takenOver.map(({ key }) => key));
+    const takenOverKeys = items.map(({ key }) => key).filter((key) => keys.has(key));
+    const undo = { index, changesetId: id, isComplete: takenOverKeys.length === 0 };
+    return { undo, steps, released, takenOverKeys };
   }
 
-  /** Adds the original values one by one, skipping invalid ones. Returns the write that restores the rest, if any. */
+  /** Tries the original values one by one. Returns a write that restores the valid ones, if there are any. */
   async #restoreValidValues(owned: TemporaryValuesEntity): Promise<ChangesetItem | undefined> {
-    if (owned.inverse === null) return undefined; // The change owns only the schema.
+    if (owned.inverse === null) return undefined; // No original values: only the schema was changed.
     const restorable: number[] = [];
     let item: ChangesetItem | undefined;
     // Only a plan reveals the number of values, so the first iteration corrects this count.
@@ -206,6 +204,14 @@ export class TemporaryChangeExpiry {
       return rejection;
     }
   }
+}
+
+/** Undoing a takeover returns the values to the temporary change, but may not return a config that it created. */
+function isStillTakenOver(state: StateView, requestId: string, takeover: TakeoverRow): boolean {
+  const { projectId, key, isUndone, isCreation } = takeover;
+  if (!isUndone) return true;
+  const isOwnedAgain = state.of(temporaryValues).get(projectId, key, requestId) !== undefined;
+  return isCreation && !isOwnedAgain && state.of(configs).get(projectId, key) !== undefined;
 }
 
 /** Describes the first failure and counts the others. Returns null if there are none. */

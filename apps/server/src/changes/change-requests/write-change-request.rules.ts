@@ -1,7 +1,6 @@
 import { commandByOperation, requireExpectedVersion } from '../changesets/changeset.rules';
 import { tryEach } from '../changesets/item-errors';
-import { hashChangeRequest } from '../changesets/publication.rules';
-import type { RequestedChange } from '../changesets/publication.rules';
+import { hashChangeRequest, type RequestedChange } from '../changesets/publication.rules';
 import type { Caller } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
 import { configs } from '../../content/configs/tables/configs.table';
@@ -56,7 +55,7 @@ function roleFor(state: StateView, item: RequestedItem): RoleName {
   return roleForOperation(item.operation, changesSchema);
 }
 
-/** `requires.argument` is the project role that the operation's own command requires. */
+/** An operation needs the role that its direct command declares (`requires.argument`). A schema switch needs admin. */
 export const roleForOperation = (operation: RequestedItem['operation'], changesSchema: boolean): RoleName =>
   changesSchema || commandByOperation[operation].requires.argument === 'admin' ? 'admin' : 'editor';
 
@@ -77,17 +76,9 @@ export function writeChangeRequest(
   current: ChangeRequestEntity | undefined,
   context: ApplyContext,
 ): ChangeRequestEntity {
-  const { title, publishAt, until, timeZone, items, reverts, stages } = input;
-  const options = optionsOf(input);
+  const { title, publishAt, until, timeZone, items } = input;
   const { index, at } = context;
-  tryEach(items, (item) => checkProjectRole(state, context, { ...item }, roleFor(state, item)));
-  tryEach(items, (item) => requireExpectedVersion(state, item));
-  if (publishAt !== null && publishAt <= at) reject('validation-failed', '/publishAt: must be in the future.');
-  if (until !== null && until <= (publishAt ?? at))
-    reject('validation-failed', `/until: must be after ${publishAt === null ? 'now' : 'publishAt'}.`);
-  if (stages) requireStageable(items);
-  // `isUrgent` skips the check for a running rollout, which may be over when the change is published.
-  requireSafeguards(state, { ...options, items, isUndo: Boolean(reverts), isUrgent: true }, context);
+  requireValidChange(state, input, context);
   removeRollout(state, id, 'The change request was edited.', context);
   const requiredRoles = highestRoles(items.map((item) => ({ projectId: item.projectId, role: roleFor(state, item) })));
   // The change request's row holds its first project. The others are rows of `changeRequestProjects`.
@@ -121,7 +112,7 @@ export function writeChangeRequest(
     publishAt,
     until,
     timeZone,
-    ...options,
+    ...optionsOf(input),
     openedIndex,
     contentIndex: index,
     createdAt,
@@ -142,13 +133,25 @@ export function writeChangeRequest(
   return changeRequest;
 }
 
+function requireValidChange(state: StateView, input: RequestedChange, context: ApplyContext): void {
+  const { publishAt, until, items, reverts, stages } = input;
+  tryEach(items, (item) => checkProjectRole(state, context, { ...item }, roleFor(state, item)));
+  tryEach(items, (item) => requireExpectedVersion(state, item));
+  if (publishAt !== null && publishAt <= context.at) reject('validation-failed', '/publishAt: must be in the future.');
+  if (until !== null && until <= (publishAt ?? context.at))
+    reject('validation-failed', `/until: must be after ${publishAt === null ? 'now' : 'publishAt'}.`);
+  if (stages) requireStageable(items);
+  // A running rollout may be over by the time of publishing, so `isUrgent` is set just to skip the check for one.
+  requireSafeguards(state, { ...optionsOf(input), items, isUndo: Boolean(reverts), isUrgent: true }, context);
+}
+
 function toItemRow({ projectId, key, operation, expectedVersion, baseVersion, ...item }: RequestedItem) {
   return {
     projectId,
     key,
     operation,
     expectedVersion: expectedVersion ?? 0, // 0 means that the key never existed.
-    // An omitted base version (keep the config's) is stored as null, and a null one (clear it) as 0.
+    // For an environment's config, the column has null to keep the promoted base version, and 0 to clear it.
     baseVersion: baseVersion === undefined ? null : (baseVersion ?? 0),
     content: 'content' in item ? item.content : null,
     schemaId: 'schemaId' in item ? item.schemaId : null,
