@@ -110,10 +110,10 @@ export class ChangeRequestRebaser {
     // This reuses the merge of promotions: the item acts as the environment (`current`), and the live config as its base
     // project (`parent`). Values that both sides changed are returned as `keptOverrides`.
     const { content: mergedContent, keptOverrides: conflicting } = await runMerge({
-      base: ancestor?.content ?? null,
-      parent: current.content,
+      ancestor: ancestor?.content ?? null,
+      incoming: current.content,
       current: content,
-      ...(inverses.length > 0 && { stored: { content: current.content, inverses } }),
+      ...(inverses.length > 0 && { temporary: { content: current.content, inverses } }),
       byLines: true,
     });
     const alsoChanged = (subject: string): string => `${subject} was also changed by someone else`;

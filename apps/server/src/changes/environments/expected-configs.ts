@@ -1,3 +1,5 @@
+// Pins a promotion to its dry run. The client returns the previewed versions as `expected`: for each config, the base
+// project's version to promote (the source) and the environment's version to replace (the target).
 import { StrictValidationPipe } from '../../common/http/validation/strict-validation.pipe';
 import type { InputError } from '../../common/problems/rejected';
 import { reject, Rejected } from '../../common/problems/rejected';
@@ -46,10 +48,10 @@ async function parseList<Item extends object>(
   return parsed;
 }
 
-/** Parses the `expected` items that a client copied from a dry run. */
 export const parseExpectedConfigs = (items: readonly unknown[]): Promise<readonly ExpectedConfigDto[]> =>
   parseList('expected', items, ExpectedConfigDto, { noun: 'config', idOf: ({ key }) => key });
 
+/** Parses `include`: the overrides of a source environment that are promoted too. */
 export const parseIncludedOverrides = (items: readonly unknown[]): Promise<readonly IncludedOverrideDto[]> =>
   parseList('include', items, IncludedOverrideDto, { noun: 'value', idOf: ({ key, pointer }) => key + pointer });
 
@@ -68,7 +70,6 @@ export async function planExpected(
   const slicer = new TimeSlicer();
   const selectedConfigs: PlannedConfig[] = [];
   for (const [position, config] of expected.entries()) {
-    // A dry run's `baseVersion` is the version to promote, and `previousVersion` is the one that it replaces.
     const { key, baseVersion: expectedSource, previousVersion: expectedTarget } = config;
     // `SourceOverrides` plans and checks the configs whose overrides are promoted too.
     if (promotion.include?.some((override) => override.key === key)) continue;
@@ -95,11 +96,12 @@ function describeConflict(
   planned: PlannedConfig | undefined,
 ): Pick<InputError, 'message' | 'currentVersion'> {
   const sourceVersion = sourceVersionOf(state, promotion, key);
-  const targetVersion = planned?.current?.version ?? null;
-  const targetAction = expectedTarget === null ? `create ${key}` : `replace version ${expectedTarget} of ${key}`;
-  const hasSourceChanged = sourceVersion !== expectedSource;
-  const action = hasSourceChanged ? `promote version ${expectedSource} of ${key}` : targetAction;
-  const actual = hasSourceChanged ? sourceVersion : targetVersion;
+  if (sourceVersion !== expectedSource) return mismatch(`promote version ${expectedSource} of ${key}`, sourceVersion);
+  const action = expectedTarget === null ? `create ${key}` : `replace version ${expectedTarget} of ${key}`;
+  return mismatch(action, planned?.current?.version ?? null);
+}
+
+function mismatch(action: string, actual: number | null): Pick<InputError, 'message' | 'currentVersion'> {
   if (actual === null) return { message: `Expected to ${action}, but that config does not exist.` };
   return { message: `Expected to ${action}, but the current version is ${actual}.`, currentVersion: actual };
 }

@@ -6,7 +6,7 @@ const content = (value: number): string =>
   JSON.stringify(Object.fromEntries(Array.from({ length: 10_001 }, (_, n) => [`f${n}`, value])));
 
 it('lists more than 10,000 overrides if they fit, and combines them otherwise', () => {
-  const texts = { base: content(1), current: content(2) };
+  const texts = { ancestor: content(1), current: content(2) };
   expect(mergeTexts({ ...texts, maxBytes: 1024 ** 2 }).keptOverrides).toHaveLength(10_001);
   expect(mergeTexts({ ...texts, maxBytes: 1024 }).keptOverrides).toMatchObject([{ pointer: '', combines: 10_001 }]);
 });

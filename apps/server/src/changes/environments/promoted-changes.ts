@@ -18,7 +18,10 @@ export interface PromotedConfig extends Omit<MergedTexts, 'content'> {
 /** Limits per history query, in configs and in characters of the environment's contents. */
 const batchLimits = { items: 100, size: 4 * 1024 ** 2 } as const;
 
-/** Computes the changes of a promotion, one config at a time. */
+/**
+ * Turns a promotion plan into changes. Each change merges the environment's config (`current`) with two versions
+ * from the base project (`parentId`): the one last promoted (`ancestor`) and the one to promote now (`source`).
+ */
 @Injectable()
 export class PromotedChanges {
   constructor(private readonly versions: ConfigVersions) {}
@@ -40,7 +43,7 @@ export class PromotedChanges {
     }
   }
 
-  /** Merges the base project's changes from `base` (last promoted) to `source`. Null content is a deletion. */
+  /** Computes the change for one config. Null content means that the config is deleted or never existed. */
   async promote(
     planned: PlannedConfig,
     projectId: string,
@@ -49,38 +52,36 @@ export class PromotedChanges {
   ): Promise<PromotedConfig> {
     const { key, sourceVersion, current, isExplicitlyRequested } = planned;
     const source = versions(key, sourceVersion);
-    const base = versions(key, planned.baseVersion);
-    const [sourceContent, baseContent] = [source?.content ?? null, base?.content ?? null];
+    const ancestor = versions(key, planned.baseVersion);
+    const [sourceContent, ancestorContent] = [source?.content ?? null, ancestor?.content ?? null];
     const noChange = { key, change: null, keptOverrides: [], removedOverrides: [] };
-    const target = { projectId, key, baseVersion: sourceVersion };
+    const itemFields = { projectId, key, baseVersion: sourceVersion };
     if (!current) {
-      const wasDeletedInEnvironment = baseContent !== null && !isExplicitlyRequested;
+      const wasDeletedInEnvironment = ancestorContent !== null && !isExplicitlyRequested;
       if (!source || sourceContent === null || wasDeletedInEnvironment) return noChange;
       const content = new JsonText(sourceContent);
-      return { ...noChange, change: { operation: 'create', schemaId: source.schemaId, content, ...target } };
+      return { ...noChange, change: { operation: 'create', schemaId: source.schemaId, content, ...itemFields } };
     }
-    const hasSameSchema = sourceContent === null || source?.schemaId === base?.schemaId;
-    if (sourceContent === baseContent && hasSameSchema) return noChange;
+    const hasSameSchema = sourceContent === null || source?.schemaId === ancestor?.schemaId;
+    if (sourceContent === ancestorContent && hasSameSchema) return noChange;
     const { content, ...overrides } = await runMerge({
-      base: baseContent,
-      parent: sourceContent,
+      ancestor: ancestorContent,
+      incoming: sourceContent,
       current: current.content,
       // Inverses are the edits that will restore the original values when temporary changes expire.
-      ...(planned.inverses.length > 0 && { stored: { content: current.content, inverses: planned.inverses } }),
+      ...(planned.inverses.length > 0 && { temporary: { content: current.content, inverses: planned.inverses } }),
       maxBytes,
     });
     const report = { key, ...overrides };
     const expectedVersion = current.version;
-    if (content === null) return { ...report, change: { operation: 'delete', expectedVersion, ...target } };
+    if (content === null) return { ...report, change: { operation: 'delete', expectedVersion, ...itemFields } };
     // The config was deleted in the base project, but the environment keeps it because it has overrides.
     if (!source || sourceContent === null) return { ...report, change: null };
     // Follow the base project to a new schema, unless the environment has chosen a different one.
     const shouldSwitchSchema =
-      baseContent !== null && current.schemaId === base?.schemaId && current.schemaId !== source.schemaId;
+      ancestorContent !== null && current.schemaId === ancestor?.schemaId && current.schemaId !== source.schemaId;
     const schema = shouldSwitchSchema ? { schemaId: source.schemaId } : {};
-    return {
-      ...report,
-      change: { operation: 'update', expectedVersion, content: new JsonText(content), ...schema, ...target },
-    };
+    const update = { expectedVersion, content: new JsonText(content), ...schema, ...itemFields };
+    return { ...report, change: { operation: 'update', ...update } };
   }
 }

@@ -1,3 +1,6 @@
+// Decides which configs a promotion updates. Each config of an environment has a base version (in `configBases`): the
+// base project's version that was last promoted to it. A promotion from the base project moves the target to the latest
+// versions. A promotion from a sibling, such as staging, moves the target to the sibling's base versions.
 import { expiriesIn, inversesOf } from '../../content/write-gate/temporary-values.rules';
 import { lastVersionOf } from '../changesets/changeset.rules';
 import { baseVersionOf } from '../../content/configs/config-base.rules';
@@ -10,9 +13,9 @@ import type { IncludedOverrideDto } from './promotions.dto';
 
 export interface PromotionInput {
   readonly environmentId: string;
-  /** The base project. Each config of an environment has a base version: the last version promoted from there. */
+  /** The base project. */
   readonly parentId: string;
-  /** The source: the base project, or a sibling environment whose base versions the target should get too. */
+  /** The source: the base project, or a sibling environment. */
   readonly fromId: string;
   /** The keys to promote, or null for all. */
   readonly keys: readonly string[] | null;
@@ -25,7 +28,6 @@ export interface PlannedConfig {
   readonly key: string;
   /** The version to promote, which may be a deletion. */
   readonly sourceVersion: number;
-  /** The version that the environment's config is based on. */
   readonly baseVersion: number | null;
   /** The environment's current config. */
   readonly current: ConfigEntity | undefined;
@@ -35,7 +37,7 @@ export interface PlannedConfig {
   readonly isExplicitlyRequested: boolean;
 }
 
-/** Secrets are not promoted, so ignore versions that were created by a secret rotation. */
+/** Skips versions that only rotated a secret: `sameSince` is then the version that wrote the content. */
 const contentVersionOf = ({ version, sameSince }: ConfigEntity): number => sameSince ?? version;
 
 /** Returns the version of the base project's config that the promotion would copy. */
@@ -48,9 +50,8 @@ export function sourceVersionOf(state: StateView, { parentId, fromId }: Promotio
 }
 
 /**
- * Lists the configs to promote, sorted by key. All rows are read synchronously, so that the plan never contains only
- * part of a changeset in the base project. The rows are then compared in time slices, because their number is
- * unbounded.
+ * Lists the configs to promote, sorted by key. It reads all rows synchronously, so that it never sees part of a
+ * changeset, and then compares them in time slices, so that a large project does not block the event loop.
  */
 export async function planPromotion(state: StateView, promotion: PromotionInput): Promise<readonly PlannedConfig[]> {
   const { environmentId, parentId, fromId } = promotion;
@@ -67,13 +68,13 @@ export async function planPromotion(state: StateView, promotion: PromotionInput)
   for (const key of expiriesIn(state, environmentId).keys())
     inversesByKey.set(key, inversesOf(state, { projectId: environmentId, key }));
   const slicer = new TimeSlicer();
-  const sources = new Map([
+  const sourceVersions = new Map([
     ...(await toEntries(rows.parentConfigs, contentVersionOf, slicer)),
     ...(await toEntries(rows.parentDeletions, ({ lastVersion }) => lastVersion, slicer)),
     ...(await toEntries(rows.siblingBases, ({ baseVersion }) => baseVersion, slicer)),
   ]);
   await slicer.next();
-  const bases = new Map(await toEntries(rows.targetBases, ({ baseVersion }) => baseVersion, slicer));
+  const baseVersions = new Map(await toEntries(rows.targetBases, ({ baseVersion }) => baseVersion, slicer));
   const currentByKey = new Map(await toEntries(rows.targetConfigs, (config) => config, slicer));
   // Include previously promoted keys, which may have been deleted since.
   const previouslyPromoted = isFromParent ? rows.targetBases : [];
@@ -82,7 +83,9 @@ export async function planPromotion(state: StateView, promotion: PromotionInput)
   const planned: PlannedConfig[] = [];
   for (const key of new Set([...keys].sort())) {
     await slicer.next();
-    const [sourceVersion, baseVersion, current] = [sources.get(key), bases.get(key) ?? null, currentByKey.get(key)];
+    const sourceVersion = sourceVersions.get(key);
+    const baseVersion = baseVersions.get(key) ?? null;
+    const current = currentByKey.get(key);
     const isUpToDate = sourceVersion === baseVersion;
     const mustRecreate = isExplicitlyRequested && !current;
     if (sourceVersion === undefined || (isUpToDate && !mustRecreate)) continue;

@@ -86,10 +86,10 @@ export class PromotionsService {
     const plan = await this.#plan(projectId, dto, context);
     const { promotion, skipped } = plan;
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
-    // The source's overrides get only a share of the response, because the diffs matter more.
+    // `leftBehind` may fill at most a quarter of the response, to leave room for a dry run's diffs.
     const leftBehind = await this.sourceOverrides.listNotPromoted(promotion, new ResponseBudget(budget.remaining / 4));
     if (leftBehind.length > 0) budget.trySpend(leftBehind);
-    // A dry run's diffs share the budget with the report.
+    // The report collects the target's overrides while the series iterates over the changes.
     const report = new OverrideReport(dto.dryRun ? budget : new ResponseBudget(this.settings.maxResponseBytes));
     const series: SeriesInput = {
       title: 'Promotion',
@@ -124,10 +124,10 @@ export class PromotionsService {
     const { content } = requireConfig(state, projectId, key);
     const baseVersion = baseVersionOf(state, { projectId, key });
     const versions = await this.versions.read(parentId, baseVersion === null ? [] : [[key, baseVersion]]);
-    const base = versions(key, baseVersion)?.content ?? null;
+    const ancestor = versions(key, baseVersion)?.content ?? null;
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
-    budget.spend([new JsonText(content), new JsonText(base ?? 'null')]);
-    const { keptOverrides } = await runMerge({ base, current: content, maxBytes: budget.remaining });
+    budget.spend([new JsonText(content), new JsonText(ancestor ?? 'null')]);
+    const { keptOverrides } = await runMerge({ ancestor, current: content, maxBytes: budget.remaining });
     return mapInSlices(keptOverrides, toOverrideView);
   }
 
@@ -164,7 +164,7 @@ export class PromotionsService {
   #changesOf(plan: Plan, report?: OverrideReport): Pick<SeriesInput, 'items' | 'linkedItems'> {
     return {
       items: { [Symbol.asyncIterator]: () => this.#generateChanges(plan, report) },
-      // These must share a changeset, because the environments' items refer to the base project's new version.
+      // An included override writes the base project, the source and the target, which must share one changeset.
       linkedItems: plan.includedConfigs.flatMap(({ items }) => items),
     };
   }

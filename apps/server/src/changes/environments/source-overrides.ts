@@ -39,9 +39,9 @@ export interface IncludedConfig {
 const batchLimits = { items: 100, size: 4 * 1024 ** 2 } as const;
 
 /**
- * A promotion from one environment (the source, `fromId`) to another (the target, `environmentId`) copies only base
- * versions: the versions of the base project (`parentId`) that the source's configs were promoted from. It leaves out
- * the source's overrides, unless the caller lists them in `include`.
+ * Handles the source's overrides in a promotion between environments, say from staging (the source, `fromId`) to
+ * production (the target, `environmentId`). By default, production gets only the versions of the base project
+ * (`parentId`) that staging is based on, and staging's overrides are listed. Those named in `include` are promoted.
  */
 @Injectable()
 export class SourceOverrides {
@@ -76,9 +76,9 @@ export class SourceOverrides {
       const versions = await this.versions.read(parentId, needed);
       for (const { key, baseVersion, current } of batch) {
         await slicer.next();
-        const base = versions(key, baseVersion)?.content ?? null;
-        if (base === current) continue;
-        const { keptOverrides } = await runMerge({ base, current, maxBytes: this.settings.maxResponseBytes });
+        const ancestor = versions(key, baseVersion)?.content ?? null;
+        if (ancestor === current) continue;
+        const { keptOverrides } = await runMerge({ ancestor, current, maxBytes: this.settings.maxResponseBytes });
         const included = include.filter((override) => override.key === key);
         const notPromoted = keptOverrides.filter(
           ({ pointer }) => !included.some((other) => isAtOrBelow(pointer, other.pointer)),
@@ -89,10 +89,7 @@ export class SourceOverrides {
     return report.keptOverrides;
   }
 
-  /**
-   * Plans the included overrides. For each config, the base project gets a version with the values, the source is
-   * rebased onto that version, and the target is promoted to it.
-   */
+  /** Plans the promotion of the overrides in `include`. `expected` holds the versions that a dry run showed. */
   async planIncluded(
     promotion: PromotionInput,
     expected: readonly ExpectedConfigDto[] = [],
@@ -111,11 +108,12 @@ export class SourceOverrides {
       const content = 'content' in item && item.content instanceof JsonText ? item.content.text : '';
       return itemSizeBytes(this.consensus.state, { ...item, content });
     });
-    // All items must fit in one changeset, of whose size limit only the share `fillFactor` is used.
+    // All items must fit in one changeset. A changeset is filled only to `fillFactor`, so scale the size up.
     enforceChangesetLimits(items.length, Math.ceil(sizes.reduce((sum, size) => sum + size, 0) / fillFactor));
     return planned;
   }
 
+  /** Moves the included overrides of one config into the base project, and from there to the target. */
   async #planConfig(
     { environmentId, parentId, fromId, include = [] }: PromotionInput,
     key: string,
@@ -128,13 +126,13 @@ export class SourceOverrides {
     const [base, source, target] = [parentId, fromId, environmentId].map((id) => state.of(configs).get(id, key));
     const inverses = inversesOf(state, { projectId: environmentId, key });
     const lastVersion = lastVersionOf(state, { projectId: parentId, key });
-    const sourceBase = baseVersionOf(state, { projectId: fromId, key });
-    const targetBase = baseVersionOf(state, { projectId: environmentId, key });
+    const sourceBaseVersion = baseVersionOf(state, { projectId: fromId, key });
+    const targetBaseVersion = baseVersionOf(state, { projectId: environmentId, key });
     const newBaseVersion = lastVersion + 1;
     if (!source) return fail('config-not-found', `the source environment has no config ${key}`);
     if (expiriesIn(state, fromId).has(key) || expiriesIn(state, parentId).has(key))
       fail('version-conflict', `${key} holds a temporary value; wait until it expires, or make it permanent`);
-    if (base && (sourceBase === null || !hasSameContentAs(base, sourceBase)))
+    if (base && (sourceBaseVersion === null || !hasSameContentAs(base, sourceBaseVersion)))
       fail('version-conflict', `${key} is behind base in the source environment; promote it there and test it first`);
     const hasSourceChanged = overrides.some(
       ({ expectedVersion }) => expectedVersion && !hasSameContentAs(source, expectedVersion),
@@ -144,9 +142,10 @@ export class SourceOverrides {
     if (hasSourceChanged || hasBaseChanged || hasTargetChanged)
       fail('version-conflict', `${key} has changed since the preview`);
 
+    // 1. Copy the overrides into the base project's content.
     const maxBytes = this.settings.maxResponseBytes;
-    const take = overrides.map(({ pointer }) => pointer);
-    const merged = await runMerge({ base: base?.content ?? null, current: source.content, take, maxBytes });
+    const copyPointers = overrides.map(({ pointer }) => pointer);
+    const merged = await runMerge({ ancestor: base?.content ?? null, current: source.content, copyPointers, maxBytes });
     // An entry with `combines` stands for a list that was too long to return, so it may contain any pointer.
     for (const override of overrides)
       if (!merged.keptOverrides.some(({ pointer, combines }) => combines || isAtOrBelow(pointer, override.pointer))) {
@@ -154,25 +153,27 @@ export class SourceOverrides {
         fail('validation-failed', `${path} is not an override in the source environment`, override);
       }
     const newBase = { content: merged.content ?? 'null', schemaId: (base ?? source).schemaId };
-    const stored = await this.versions.read(parentId, targetBase === null ? [] : [[key, targetBase]]);
-    // The new base version is not in the history yet.
+
+    // 2. Promote that content to the target. It is not in the history yet, so the lookup adds it.
+    const history = await this.versions.read(parentId, targetBaseVersion === null ? [] : [[key, targetBaseVersion]]);
     const versions: ProjectVersionLookup = (_key, version) =>
-      version === newBaseVersion ? newBase : stored(key, version);
+      version === newBaseVersion ? newBase : history(key, version);
     const planned = {
       key,
       sourceVersion: newBaseVersion,
-      baseVersion: targetBase,
+      baseVersion: targetBaseVersion,
       current: target,
       inverses,
       isExplicitlyRequested: true,
     };
     const promoted = await this.promotedChanges.promote(planned, environmentId, versions, maxBytes);
 
-    const inBase = { projectId: parentId, key, content: new JsonText(newBase.content) };
+    // 3. Write the base project, and base the source on the new version, so that the values stop being overrides.
+    const baseFields = { projectId: parentId, key, content: new JsonText(newBase.content) };
     const afterDeletion = lastVersion > 0 ? { expectedVersion: lastVersion } : {};
     const baseItem: ChangeInput = base
-      ? { ...inBase, operation: 'update', expectedVersion: lastVersion }
-      : { ...inBase, operation: 'create', schemaId: newBase.schemaId, ...afterDeletion };
+      ? { ...baseFields, operation: 'update', expectedVersion: lastVersion }
+      : { ...baseFields, operation: 'create', schemaId: newBase.schemaId, ...afterDeletion };
     const sourceItem: ChangeInput = {
       projectId: fromId,
       key,

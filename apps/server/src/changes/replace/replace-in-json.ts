@@ -15,48 +15,6 @@ export interface Replacement {
   readonly whole?: boolean;
 }
 
-const wordCharacter = /[\p{L}\p{M}\p{N}_]/u;
-const word = wordCharacter.source;
-/** Matches between two word characters, and on either side of the hyphen in `new-db` or the dot in `1.2`. */
-const insideWord = new RegExp(String.raw`(?<=${word})-?${word}|(?<=${word}-)${word}|(?<=\d)\.\d|(?<=\d\.)\d`, 'uy');
-const excerptMargin = 20;
-
-function splitsWord(text: string, position: number): boolean {
-  insideWord.lastIndex = position;
-  return insideWord.test(text);
-}
-
-/** Splits the text around the matches to replace. `excerpt` shows the first one inside a longer word or number. */
-function splitAtMatches(text: string, { find, replace, whole }: Replacement) {
-  // Punctuation at an end of the search text is a boundary in itself. A character can take two UTF-16 units.
-  const checksStart = wordCharacter.test([...find.slice(0, 2)].at(0) ?? '');
-  const checksEnd = wordCharacter.test([...find.slice(-2)].at(-1) ?? '');
-  const isPartialMatch = (start: number, end: number): boolean =>
-    (checksStart && splitsWord(text, start)) || (checksEnd && splitsWord(text, end));
-  const parts: string[] = [];
-  let excerpt: string | undefined;
-  let copiedUpTo = 0;
-  // Text that already equals the replacement is kept, so that repeating `db` → `new-db` does not make `new-new-db`.
-  let existingStart = replace.includes(find) ? text.indexOf(replace) : -1;
-  for (let start = text.indexOf(find); start >= 0; start = text.indexOf(find, Math.max(copiedUpTo, start + 1))) {
-    const end = start + find.length;
-    while (existingStart >= 0 && existingStart + replace.length <= start)
-      existingStart = text.indexOf(replace, existingStart + replace.length);
-    const isAlreadyReplaced = existingStart >= 0 && existingStart < end;
-    if (isAlreadyReplaced) continue;
-    if (whole && isPartialMatch(start, end)) continue;
-    if (!whole && excerpt === undefined && isPartialMatch(start, end))
-      excerpt = sliceWellFormed(text, Math.max(0, start - excerptMargin), end + excerptMargin);
-    parts.push(text.slice(copiedUpTo, start));
-    copiedUpTo = end;
-  }
-  parts.push(text.slice(copiedUpTo));
-  return { parts, excerpt };
-}
-
-/** In a template, `{{secret name}}` is a placeholder. A replacement must not create one, so its start is quoted. */
-const escapePlaceholders = (literal: string): string => literal.replaceAll(/\{\{secret(?![\w-])/g, '{{"{{secret"}}');
-
 /**
  * Replaces a substring in all string values of a canonical JSON text. A number is replaced only if it matches exactly
  * and the replacement is also a number. Field names, secret references and placeholders are not changed. Returns
@@ -81,8 +39,8 @@ export async function replaceInJson(
     const isMatch = isString ? token.includes(escapedFind) : canReplaceNumbers && token === find;
     const isFieldName = content[end] === ':';
     if (!isMatch || isFieldName) continue;
-    const isReference = isString && content[end] === '}' && content.endsWith(secretRefPrefix, start);
-    if (isReference) continue;
+    const isSecretName = isString && content[end] === '}' && content.endsWith(secretRefPrefix, start);
+    if (isSecretName) continue;
     const text = isString ? (JSON.parse(token) as string) : token;
     const isTemplate = isString && content[end] === '}' && content.endsWith(templatePrefix, start);
     let replaced = '';
@@ -100,3 +58,49 @@ export async function replaceInJson(
   result += content.slice(copiedUpTo);
   return result === content ? undefined : result;
 }
+
+const wordCharacter = /[\p{L}\p{M}\p{N}_]/u;
+const word = wordCharacter.source;
+/** Matches between two word characters, and on either side of the hyphen in `new-db` or the dot in `1.2`. */
+const insideWord = new RegExp(String.raw`(?<=${word})-?${word}|(?<=${word}-)${word}|(?<=\d)\.\d|(?<=\d\.)\d`, 'uy');
+const excerptMargin = 20;
+
+function splitsWord(text: string, position: number): boolean {
+  insideWord.lastIndex = position;
+  return insideWord.test(text);
+}
+
+/** Returns a test for a match inside a longer word or number, such as `db` in `mongodb`. */
+function partialMatchTest(text: string, find: string): (start: number, end: number) => boolean {
+  // Punctuation at an end of the search text is a boundary in itself. A character can take two UTF-16 units.
+  const startsWithWord = wordCharacter.test([...find.slice(0, 2)].at(0) ?? '');
+  const endsWithWord = wordCharacter.test([...find.slice(-2)].at(-1) ?? '');
+  return (start, end) => (startsWithWord && splitsWord(text, start)) || (endsWithWord && splitsWord(text, end));
+}
+
+/** Like `text.split(find)`, but splits only at the matches to replace. `excerpt` shows the first partial match. */
+function splitAtMatches(text: string, { find, replace, whole }: Replacement) {
+  const isPartialMatch = partialMatchTest(text, find);
+  const parts: string[] = [];
+  let excerpt: string | undefined;
+  let copiedUpTo = 0;
+  // Text that already equals the replacement is kept, so that repeating `db` → `new-db` does not make `new-new-db`.
+  let nextReplacedAt = replace.includes(find) ? text.indexOf(replace) : -1;
+  for (let start = text.indexOf(find); start >= 0; start = text.indexOf(find, Math.max(copiedUpTo, start + 1))) {
+    const end = start + find.length;
+    while (nextReplacedAt >= 0 && nextReplacedAt + replace.length <= start)
+      nextReplacedAt = text.indexOf(replace, nextReplacedAt + replace.length);
+    const isAlreadyReplaced = nextReplacedAt >= 0 && nextReplacedAt < end;
+    if (isAlreadyReplaced) continue;
+    if (whole && isPartialMatch(start, end)) continue;
+    if (!whole && excerpt === undefined && isPartialMatch(start, end))
+      excerpt = sliceWellFormed(text, Math.max(0, start - excerptMargin), end + excerptMargin);
+    parts.push(text.slice(copiedUpTo, start));
+    copiedUpTo = end;
+  }
+  parts.push(text.slice(copiedUpTo));
+  return { parts, excerpt };
+}
+
+/** In a template, `{{secret name}}` is a placeholder. A replacement must not create one, so its start is quoted. */
+const escapePlaceholders = (literal: string): string => literal.replaceAll(/\{\{secret(?![\w-])/g, '{{"{{secret"}}');

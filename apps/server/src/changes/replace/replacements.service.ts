@@ -23,7 +23,6 @@ import { replaceInJson } from './replace-in-json';
 import type { PartialMatchDto, ReplaceDto, ReturningMatchDto } from './replacements.dto';
 import { ReturningMatches } from './returning-matches';
 
-/** The number of candidate configs fetched per search. */
 const searchBatchSize = 100;
 
 export interface ProposedReplacement extends Proposal {
@@ -45,7 +44,7 @@ interface ChangeDetails {
   readonly partialMatch: PartialMatchDto | undefined;
 }
 
-/** Computes the changes for a find-and-replace across configs. */
+/** Previews a find-and-replace across configs. Each page of changes fits in one changeset, which the client submits. */
 @Injectable()
 export class ReplacementsService {
   constructor(
@@ -61,15 +60,15 @@ export class ReplacementsService {
     const details: ChangeDetails[] = [];
     const changes = this.#generateChanges(dto, details, context);
     const { items, preview, hasMore } = await this.proposals.propose(changes, context);
-    const length = pageLength(details, items.length);
-    const last = details[length - 1];
+    const pageSize = pageLength(details, items.length);
+    const last = details[pageSize - 1];
     const returningMatches =
       dto.cursor === undefined ? await this.returning.find(this.#resolveProjectIds(dto, context), dto, context) : [];
     return {
-      items: items.slice(0, length).map((item, _position, page) => this.#followBase(item, page)),
-      preview: preview.slice(0, length),
+      items: items.slice(0, pageSize).map((item, _position, page) => this.#followBase(item, page)),
+      preview: preview.slice(0, pageSize),
       hasMore,
-      partialMatches: details.slice(0, length).flatMap(({ partialMatch }) => partialMatch ?? []),
+      partialMatches: details.slice(0, pageSize).flatMap(({ partialMatch }) => partialMatch ?? []),
       ...(returningMatches.length > 0 && { returningMatches }),
       nextCursor: hasMore && last ? encodeCursor(last.position) : null,
     };
@@ -90,7 +89,10 @@ export class ReplacementsService {
     return environmentOf(this.consensus.state, projectId)?.parentId ?? projectId;
   }
 
-  /** Bases an up-to-date environment on its base project's new version, so that replaced values are not overrides. */
+  /**
+   * If the page changes a config in a base project and an up-to-date environment, `follows` marks the base project's
+   * new version as promoted to the environment. Otherwise the replaced values would count as overrides.
+   */
   #followBase(item: ChangeInput, page: readonly ChangeInput[]): ChangeInput {
     const { state } = this.consensus;
     const baseId = this.#baseIdOf(item.projectId);
@@ -146,7 +148,7 @@ export class ReplacementsService {
     }
   }
 
-  /** `includesAfter` also yields the key `after`, for a project that the previous page did not reach at that key. */
+  /** Searches one project from the key `after`. `includesAfter` means that the previous page left that key out. */
   async *#search(
     text: string,
     { projectId, after, includesAfter }: { projectId: string; after: string | undefined; includesAfter: boolean },

@@ -1,3 +1,5 @@
+// After a find-and-replace of `old-db` with `new-db`, two things can write `old-db` again: a temporary change that
+// restores it on expiry, and an open change request that contains it. This file finds both, to warn the user.
 import { Inject, Injectable } from '@nestjs/common';
 import {
   applyInverse,
@@ -26,7 +28,7 @@ import type { ReturningMatchDto } from './replacements.dto';
 
 const maxMatches = 100;
 
-/** Selects one item at a time, because the contents can be large. `$3` is the search text as it appears in JSON. */
+/** Selects the next item that contains a text. $1 log index of the items, $2 project, $3 text, $4 previous position. */
 const nextItemSql = `SELECT place, key, patch, guards, CASE WHEN patch IS NULL THEN content END AS content FROM request_items
   WHERE index = $1 AND project_id = $2 AND strpos(COALESCE(patch, content), $3) > 0 AND place > $4 ORDER BY place LIMIT 1`;
 
@@ -40,7 +42,6 @@ interface ItemRow {
   readonly content: string | null;
 }
 
-/** Finds where replaced text will return: when a temporary change expires, or an open change request is published. */
 @Injectable()
 export class ReturningMatches {
   constructor(
@@ -72,11 +73,11 @@ export class ReturningMatches {
       if (!inverse?.includes(escapedSearchText(replacement))) continue;
       const before = state.of(configs).get(projectId, key)?.content;
       const after = before && (await this.#afterReplacement(before, replacement));
+      // The replacement takes over the temporary values that it changes. The expiry restores only the `remaining` ones.
       const { remaining } = rebaseInverse(parseInverse(inverse), parseContent(before), parseContent(after));
-      const { title = '', until: at = null } = state.of(changeRequests).get(requestId) ?? {};
-      // The expiry restores only the temporary values that the replacement does not overwrite.
       const restoredValues = serializeOrNull(applyInverse(remaining, undefined));
-      if (await this.#matches(restoredValues, replacement))
+      const { title = '', until: at = null } = state.of(changeRequests).get(requestId) ?? {};
+      if (await this.#hasMatch(restoredValues, replacement))
         yield { projectId, key, requestId, title, kind: 'expiry', at };
     }
   }
@@ -87,7 +88,7 @@ export class ReturningMatches {
     { deadline }: RequestContext,
   ): AsyncGenerator<ReturningMatchDto> {
     const open = [...changeRequestsOf(this.consensus.state, projectId)].filter(({ state }) => state === 'open');
-    for (const { id: requestId, title, publishAt: at, contentIndex } of open)
+    for (const { id: requestId, title, publishAt, contentIndex } of open)
       for (let place = -1; ;) {
         const parameters = [contentIndex, projectId, escapedSearchText(replacement), place];
         const [item] = await this.history.at(contentIndex, deadline, (transaction) =>
@@ -97,9 +98,10 @@ export class ReturningMatches {
         place = item.place;
         const current = this.consensus.state.of(configs).get(projectId, item.key)?.content ?? null;
         // An item that sets the whole content cannot be published once the replacement has changed the config.
-        if (item.patch === null && (await this.#matches(current, replacement))) continue;
-        if (await this.#matches(await this.#writtenBy(item, current, replacement, at !== null), replacement))
-          yield { projectId, key: item.key, requestId, title, kind: 'request', at };
+        if (item.patch === null && (await this.#hasMatch(current, replacement))) continue;
+        const written = await this.#writtenBy(item, current, replacement, publishAt !== null);
+        if (await this.#hasMatch(written, replacement))
+          yield { projectId, key: item.key, requestId, title, kind: 'request', at: publishAt };
       }
   }
 
@@ -121,7 +123,7 @@ export class ReturningMatches {
     return 'content' in merged ? merged.content : null;
   }
 
-  async #matches(content: string | null, replacement: Replacement): Promise<boolean> {
+  async #hasMatch(content: string | null, replacement: Replacement): Promise<boolean> {
     if (!content) return false;
     return (await replaceInJson(content, replacement, this.settings.maxContentBytes)) !== undefined;
   }

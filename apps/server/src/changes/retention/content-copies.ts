@@ -27,12 +27,12 @@ export interface ContentCopies {
 const erasedContents = 'SELECT content FROM config_revisions WHERE project_id = $1 AND key = $2 AND version = ANY ($3)';
 
 /**
- * Guesses the leaked values: the strings that the erased versions have and the current version lacks. Strings are split
- * into lines and at separators, to find a password in a URL. Parts made only of letters are skipped as ordinary words.
- * The first pattern captures a JSON string and the colon after it, if any, which marks a field name to skip.
+ * Guesses the leaked values: the `lines` and `parts` that the erased versions have and the current version lacks.
+ * - `lines`: each line of each JSON string. `string[2]` captures a following colon, which marks a field name to skip.
+ * - `parts`: the lines split at separators, such as `s3cret-pw` in `db://app:s3cret-pw@host`. Plain words are skipped.
  * PostgreSQL does the work, so that large contents do not block the event loop.
  */
-const valuesSql = String.raw`WITH lines AS (
+const guessesSql = String.raw`WITH lines AS (
     SELECT is_current, btrim(line) AS line FROM (
       SELECT content, false AS is_current FROM (${erasedContents}) AS erased
       UNION ALL SELECT content, true FROM configs WHERE project_id = $1 AND key = $2
@@ -48,29 +48,29 @@ const valuesSql = String.raw`WITH lines AS (
   LIMIT ${maxValues + 1}`;
 
 /** Selects a row if one of the versions contains the text $4, or may have contained it before it was removed. */
-const sourceOfTextSql = `SELECT FROM (${erasedContents}) AS erased WHERE content IS NULL OR strpos(content, $4) > 0 LIMIT 1`;
+const containsTextSql = `SELECT FROM (${erasedContents}) AS erased WHERE content IS NULL OR strpos(content, $4) > 0 LIMIT 1`;
 
-const matchOf = (text: string): string => `CASE WHEN content IN (${erasedContents}) THEN 'content'
+const matchColumn = (text: string): string => `CASE WHEN content IN (${erasedContents}) THEN 'content'
   WHEN EXISTS (SELECT FROM unnest($5::text[]) AS value WHERE strpos(${text}, value) > 0) THEN 'value' END AS match`;
 
 /** If a key has too many rows, those that were written closest to the erased versions are searched. */
-const nearest = (index: string): string => `ORDER BY abs(${index} - (
+const limitToNearest = (index: string): string => `ORDER BY abs(${index} - (
     SELECT min(mod_index) FROM config_revisions WHERE project_id = $1 AND key = $2 AND version = ANY ($3)
   )) LIMIT ${maxRowsPerTable}`;
 
-const versionsSql = `SELECT project_id AS "projectId", version, ${matchOf('content')} FROM (
+const versionsSql = `SELECT project_id AS "projectId", version, ${matchColumn('content')} FROM (
     SELECT project_id, version, content FROM config_revisions
     WHERE project_id = ANY ($4) AND key = $2 AND content IS NOT NULL AND NOT (project_id = $1 AND version = ANY ($3))
-    ${nearest('mod_index')}
+    ${limitToNearest('mod_index')}
   ) AS revision`;
 
 /** The event type matters, because the same log entry can also withdraw another change request. */
 const requestIdOfItem = `(SELECT request_id FROM request_events WHERE index = item.index AND type IN ('opened', 'edited') LIMIT 1)`;
 
-const itemsSql = `SELECT project_id AS "projectId", index, ${requestIdOfItem} AS "requestId", ${matchOf('concat(content, patch, guards)')}
+const itemsSql = `SELECT project_id AS "projectId", index, ${requestIdOfItem} AS "requestId", ${matchColumn('concat(content, patch, guards)')}
   FROM (
     SELECT project_id, index, content, patch, guards FROM request_items
-    WHERE project_id = ANY ($4) AND key = $2 AND content_removed IS NULL ${nearest('index')}
+    WHERE project_id = ANY ($4) AND key = $2 AND content_removed IS NULL ${limitToNearest('index')}
   ) AS item`;
 
 /** A comment belongs to no key, so all comments in the projects $1 are searched for the values $2. */
@@ -111,7 +111,7 @@ export async function findCopies(
   projectIds: readonly string[],
   searchText?: string,
 ): Promise<ContentCopies> {
-  const guesses = await transaction.query<{ line: string }[]>(valuesSql, [projectId, key, versions]);
+  const guesses = await transaction.query<{ line: string }[]>(guessesSql, [projectId, key, versions]);
   const values = guesses.slice(0, maxValues).map(({ line }) => line);
   const text = searchText === undefined ? undefined : JSON.stringify(searchText).slice(1, -1);
   if (text !== undefined) values.push(text);
@@ -121,12 +121,12 @@ export async function findCopies(
   const items = await transaction.query<Searched<Copy & { index: string; requestId: string }>>(itemsSql, parameters);
   type CommentRow = Record<'index' | 'requestId' | 'projectId', string>;
   const comments = await transaction.query<CommentRow[]>(commentsSql, [projectIds, values]);
-  // The search proves nothing unless it looked for the leaked value. That needs at least one guess with none left out,
-  // or a `searchText` that the erased versions really contain.
+  // The search is conclusive if it looked for the leaked value: either there are guesses and all were searched for,
+  // or the erased versions contain `searchText`.
   const isConclusive =
     text === undefined
       ? guesses.length > 0 && guesses.length <= maxValues
-      : (await transaction.query<unknown[]>(sourceOfTextSql, [projectId, key, versions, text])).length > 0;
+      : (await transaction.query<unknown[]>(containsTextSql, [projectId, key, versions, text])).length > 0;
   return {
     versions: revisions.filter((row) => row.match !== null),
     items: items.filter((row) => row.match !== null).map((row) => ({ ...row, index: Number(row.index) })),

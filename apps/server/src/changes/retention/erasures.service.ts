@@ -63,7 +63,7 @@ export class ErasuresService {
     const baseId = environmentOf(state, projectId)?.parentId ?? projectId;
     const projectIds = [baseId, ...environmentIdsOf(state, baseId)];
     const environmentIds = environmentIdsOf(state, projectId);
-    // A change that bypassed approval blocks the erasure until it is reviewed. Ignore it if no user can review it.
+    // An emergency change blocks the erasure until it is acknowledged, provided that some user can acknowledge it.
     const requests = activeRequestsOf(state, projectId).filter((request) => !isUnreviewableEmergency(state, request));
     const findDependencies = searchDependencies(state, config, new Date(now).toISOString(), requests);
     const unpublished = requests.filter((request) => request.state !== 'published');
@@ -79,20 +79,21 @@ export class ErasuresService {
         dependencies: (await findDependencies(transaction)).filter(({ version }) => versions.includes(version)),
         derivedItems: await findDerivedItems(transaction, config, versions, environmentIds),
         copies: await findCopies(transaction, config, versions, projectIds),
-        // A separate search, because the erasure does not clear the items that only `find` matches.
+        // `copies` decides what is cleared. `textCopies` adds the matches of `find`, which are only reported.
         textCopies: find === undefined ? undefined : await findCopies(transaction, config, versions, projectIds, find),
       }),
     );
     if (deletion) reject('revision-not-found', `Version ${deletion.version} is a deletion and has no content.`);
+    // Clear the items that derive from the versions or hold their values, unless they may still be published.
     const matchingItems = copies.items.filter((item) => item.projectId === projectId).map(({ index }) => index);
     const itemIndexes = [...new Set([...derivedItems, ...matchingItems])].filter(
       (index) => index <= checkedIndex && !itemsInUse.has(index),
     );
     const reported = textCopies ?? copies;
     const clearedProjectIds = [projectId, ...environmentIds];
-    const remainingItems = reported.items.filter(
-      (item) => !(clearedProjectIds.includes(item.projectId) && itemIndexes.includes(item.index)),
-    );
+    const isCleared = (item: ContentCopies['items'][number]): boolean =>
+      clearedProjectIds.includes(item.projectId) && itemIndexes.includes(item.index);
+    const remainingItems = reported.items.filter((item) => !isCleared(item));
     const onePerKind = new Map(dependencies.map((each) => [`${each.version} ${each.kind}`, each]));
     return {
       payload: { projectId, key, versions, dependencies: [...onePerKind.values()], itemIndexes, checkedIndex },
@@ -116,9 +117,8 @@ export class ErasuresService {
       .flatMap((projectId) => [...state.withDeleted(temporaryValues).list('byConfig', [projectId, key])])
       .filter(({ inverse }) => copies.values.some((value) => inverse?.includes(value)))
       .map(({ projectId, requestId }) => ({ projectId, requestId, match: 'value' as const }));
-    const requests = new Map(
-      [...expiries, ...copies.items].map((copy) => [`${copy.projectId} ${copy.requestId}`, copy]),
-    );
+    const idOf = (copy: Copy & { readonly requestId: string }): string => `${copy.projectId} ${copy.requestId}`;
+    const onePerRequest = new Map([...expiries, ...copies.items].map((copy) => [idOf(copy), copy]));
     return [
       ...copies.versions
         .toSorted((a, b) => projectIds.indexOf(a.projectId) - projectIds.indexOf(b.projectId) || a.version - b.version)
@@ -127,12 +127,10 @@ export class ErasuresService {
           version: copy.version,
           isCurrent: state.withDeleted(configs).get(copy.projectId, key)?.version === copy.version,
         })),
-      ...Array.from(requests.values(), (copy) => ({
+      ...Array.from(onePerRequest.values(), (copy) => ({
         ...describe(copy),
         requestId: copy.requestId,
-        returnsOnExpiry: expiries.some(
-          ({ projectId, requestId }) => projectId === copy.projectId && requestId === copy.requestId,
-        ),
+        returnsOnExpiry: expiries.some((expiry) => idOf(expiry) === idOf(copy)),
       })),
       ...copies.comments.map((copy) => ({
         ...describe({ projectId: copy.projectId, match: 'value' }),

@@ -1,3 +1,7 @@
+// Prunes the contents of old versions. A version is due if it is not among the newest `policy.versions`, was replaced
+// at least `policy.days` ago (the cutoff), and nothing depends on it. The leader starts a pass over all keys every five
+// minutes and whenever a policy is set, and proposes one command for each batch of consecutive due versions.
+// Progress is in the replicated state, so a new leader simply starts a new pass.
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { setImmediate } from 'node:timers/promises';
@@ -30,12 +34,12 @@ const maxVersions = 100;
 const maxBytes = 256 * 1024;
 const maxItems = 100;
 
-/** Selects the keys whose given version was replaced at or before a time. */
+/** Selects the keys whose version was replaced by the cutoff. $1 project, $2 keys, $3 their versions, $4 cutoff. */
 const dueKeysSql = `SELECT candidate.key FROM unnest($2::text[], $3::integer[]) AS candidate(key, version)
   WHERE (SELECT created_at FROM config_revisions
     WHERE project_id = $1 AND key = candidate.key AND version = candidate.version + 1) <= $4`;
 
-/** Selects the last of the versions $3 to $4 that was replaced by the time $5 and starts within `maxBytes`. */
+/** Ends a batch at the cutoff or at `maxBytes`. $1 project, $2 key, $3 and $4 first and last version, $5 cutoff. */
 const batchEndSql = `SELECT max(version) AS last FROM (
     SELECT version, lead(created_at) OVER ordered AS replaced_at,
       sum(octet_length(content)) OVER (ordered ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
@@ -44,18 +48,14 @@ const batchEndSql = `SELECT max(version) AS last FROM (
   ) AS revision WHERE replaced_at <= $5 AND coalesce(bytes_before, 0) < ${maxBytes}`;
 
 /**
- * Selects the change request items that are based on versions up to $3, except those in use ($5). The redundant `left`
- * conditions and the order let PostgreSQL use the index `request_items_unpruned`.
+ * Selects the change request items to prune with a batch. $1 project, $2 key, $3 last pruned version, $4 log index,
+ * $5 items in use. The redundant `left` conditions and the order let PostgreSQL use the index `request_items_unpruned`.
  */
 const itemsSql = `SELECT index FROM request_items
   WHERE left(project_id, 100) = left($1, 100) AND left(key, 200) = left($2, 200)
     AND project_id = $1 AND key = $2 AND expected_version <= $3 AND content_removed IS NULL
     AND index <= $4 AND index <> ALL ($5) ORDER BY expected_version LIMIT ${maxItems}`;
 
-/**
- * Prunes the contents that retention policies no longer keep. A pass starts every five minutes, and whenever a policy
- * is set. Progress is in the replicated state, so a new leader simply starts a pass of its own.
- */
 @Injectable()
 export class HistoryPruner implements LeaderTask, OnModuleInit {
   readonly name = 'prune history';
@@ -132,10 +132,10 @@ export class HistoryPruner implements LeaderTask, OnModuleInit {
     const at = new Date(now).toISOString();
     const candidates = keys.flatMap((key) => {
       const config = { projectId, key };
-      const limit = lastPrunableVersion(state, config, policy.versions);
+      const lastPrunable = lastPrunableVersion(state, config, policy.versions);
       const removed = removedRangesOf(state, config);
-      if (isRemovedUpTo(removed, limit)) return [];
-      const range = firstPrunableRange(removed, dependenciesInState(state, config, at), limit);
+      if (isRemovedUpTo(removed, lastPrunable)) return [];
+      const range = firstPrunableRange(removed, dependenciesInState(state, config, at), lastPrunable);
       return range ? { key, version: range[0] } : [];
     });
     if (candidates.length === 0) return [];
@@ -157,17 +157,18 @@ export class HistoryPruner implements LeaderTask, OnModuleInit {
     const { state, now, appliedIndex: checkedIndex } = this.consensus;
     const policy = state.of(retentionPolicies).get(projectId);
     if (!policy) return undefined;
-    const [removed, limit] = [removedRangesOf(state, config), lastPrunableVersion(state, config, policy.versions)];
-    if (isRemovedUpTo(removed, limit)) return undefined;
+    const lastPrunable = lastPrunableVersion(state, config, policy.versions);
+    const removed = removedRangesOf(state, config);
+    if (isRemovedUpTo(removed, lastPrunable)) return undefined;
     const findDependencies = searchDependencies(state, config, new Date(now).toISOString());
     const itemsInUse = activeRequestsOf(state, projectId).map(({ contentIndex }) => contentIndex);
     return this.history.at(checkedIndex, Deadline.after(queryTimeoutMs), async (transaction) => {
       const query = <Row>(sql: string, ...values: readonly unknown[]) =>
         transaction.query<Row[]>(sql, [projectId, key, ...values]);
-      const range = firstPrunableRange(removed, await findDependencies(transaction), limit);
+      const range = firstPrunableRange(removed, await findDependencies(transaction), lastPrunable);
       if (!range) return undefined;
-      const [first] = range;
-      const maxLast = Math.min(range[1], first + maxVersions - 1);
+      const [first, rangeEnd] = range;
+      const maxLast = Math.min(rangeEnd, first + maxVersions - 1);
       const cutoff = new Date(now - policy.days * dayMs);
       const [end] = await query<{ last: number | null }>(batchEndSql, first, maxLast, cutoff);
       if (!end?.last) return undefined;

@@ -22,21 +22,21 @@ export const retentionProjectRef: ReferenceDefinition<RetentionPolicyEntity, Pro
 /** Replaces the hash of a change request whose values were removed. */
 export const redactedHash = '0'.repeat(64);
 
-/** Part of `redactionSql`. `erased` replaces `pruned` but not the reverse, so the order of removals does not matter. */
+/** Matches the rows of the key ($2) that still have content. If the reason ($5) is `erased`, pruned rows match too. */
 const clearableInKey = `key = $2 AND (content_removed IS NULL OR (content_removed = 'pruned' AND $5 = 'erased'))`;
 const clearableInConfig = `project_id = $1 AND ${clearableInKey}`;
 const indexOfVersion = (version: string): string =>
   `(SELECT mod_index FROM config_revisions WHERE project_id = $1 AND key = $2 AND version = ${version})`;
 
 /**
- * Clears every history column that holds values of the versions:
+ * Clears a range of versions from the history, along with everything that could reveal their values.
+ * $1 project, $2 key, $3 and $4 first and last version, $5 reason (`pruned` by a policy or `erased` by an admin),
+ * $6 log indexes of the change request items to clear, $7 log index of this removal, $8 the project's environments.
  *
- * - The hash of a closed change request is unsalted, so it could confirm a guess.
- * - The reason for an automatic halt quotes an instance's error, which can quote the config.
- * - A takeover is a write over a temporary value. Its `inverse` holds the original value, which successive temporary
- *   changes pass on. An erasure therefore clears all later takeovers, and pruning only those of its versions.
- *
- * $1 project, $2 key, $3 and $4 first and last version, $5 reason, $6 item indexes, $7 log index, $8 environments.
+ * - `hashes`: the hash of a closed change request is unsalted, so it could confirm a guess.
+ * - `halts`: the reason for an automatic halt quotes an instance's error, which can quote the config.
+ * - `takeovers`: `inverse` holds the value from before a temporary change, and later temporary changes can inherit that
+ *   value. An erasure therefore clears all later takeovers. Pruning clears only the takeovers in the range.
  */
 const redactionSql = `WITH revisions AS (
     UPDATE config_revisions SET content = NULL, content_removed = $5::text

@@ -90,7 +90,7 @@ export class MissingSchemas {
       const names = cycle.map(({ name }) => name);
       const commandId = hash('sha256', JSON.stringify([context.commandId, 'schema', ...names]), 'base64url');
       const deadline = Deadline.after(this.settings.requestTimeoutMs);
-      // Retries of this command are recognized by its derived ID, so drop the fields that identify the whole import.
+      // Each command needs its own identity for retries, so replace or drop the import's idempotency fields.
       const { plainHash: _, matchesStored: __, ...baseContext } = context;
       const commandContext = { ...baseContext, commandId, fingerprint: commandId, deadline };
       const [first, ...others] = cycle;
@@ -137,19 +137,18 @@ function groupByCycle(missing: readonly MissingSchema[]): readonly (readonly Mis
     }),
   );
   const reachableFrom = (key: string): ReadonlySet<string> => reachableKeys.get(key) ?? new Set();
-  const cycles = new Map<string, MissingSchema[]>();
-  // A schema can reach more schemas than any of its dependencies outside its own cycle can, so sorting by the number
-  // of reachable schemas gives dependency order.
+  const cycleByKey = new Map<string, MissingSchema[]>();
+  // If A references B and B does not reference A, then A reaches more schemas than B. So this order puts B first.
   for (const schema of [...missing].sort((a, b) => reachableFrom(keyOf(a)).size - reachableFrom(keyOf(b)).size)) {
     const key = keyOf(schema);
     const cycleMember = [...reachableFrom(key)].find(
-      (candidate) => cycles.has(candidate) && reachableFrom(candidate).has(key),
+      (candidate) => cycleByKey.has(candidate) && reachableFrom(candidate).has(key),
     );
-    const cycle = cycles.get(cycleMember ?? key) ?? [];
+    const cycle = cycleByKey.get(cycleMember ?? key) ?? [];
     cycle.push(schema);
-    cycles.set(key, cycle);
+    cycleByKey.set(key, cycle);
   }
-  return [...new Set(cycles.values())];
+  return [...new Set(cycleByKey.values())];
 }
 
 /** Rewrites error pointers from `/content` to the schema's location in the file. */

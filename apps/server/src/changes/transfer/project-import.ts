@@ -184,7 +184,7 @@ export class ProjectImport {
     context: RequestContext,
   ): Promise<SimulatedItem> {
     const { projectId, key } = item;
-    // The plan sets true or false, or leaves the flag undefined if the stored config already has templates.
+    // An undefined flag means that the stored config already has templates.
     const hasTemplates = item.hasTemplates !== false;
     this.consensus.checkPermission(commandByOperation.create.requires, context, { projectId });
     const content = this.checks.contentText(item.content);
@@ -198,7 +198,7 @@ export class ProjectImport {
     // The schema has no ID yet. The write gate needs one only to recognize an undo, which this write cannot be.
     const write = { projectId, key, version, before, after: { schemaId: '', content } };
     const circumstances = { ...context, atMs: this.consensus.now, isEmergency: bypassesApproval(intent) };
-    // These are the rejections that a confirmation or a change request would solve. Any other is thrown.
+    // Ask the write gate whether the write needs a confirmation or a change request. Other rejections are thrown.
     const rejections = previewPolicy(intent, (attempted) => {
       const decision = decideWrite(state, { ...write, ...toCommandFields(state, attempted, item) }, circumstances);
       return decision instanceof Rejected ? decision : undefined;

@@ -1,3 +1,5 @@
+// Converts between YAML and JSON in a worker thread, for imports and exports. An import file arrives in pieces
+// ("mappings"). A piece may use an anchor of an earlier piece, so anchors are returned and passed to the next call.
 import { canonicalText, isJsonObject, jsonText, parseStored } from '@config-guardian/values';
 import type { Anchor } from '@config-guardian/values/yaml';
 import { readYaml, YamlSyntaxError, yamlText } from '@config-guardian/values/yaml';
@@ -14,7 +16,6 @@ export type RetainedAnchor = readonly [name: string, text: string | null, depth:
 
 interface ParseRequest {
   readonly mappings: readonly string[];
-  /** The anchors that the mappings may reference. */
   readonly anchors: readonly RetainedAnchor[];
   /** The maximum total size of the new anchors to return, in characters. */
   readonly maxAnchorChars: number;
@@ -40,7 +41,6 @@ const jobs = defineJobs(__filename, { parse, serialize }, jobOptions);
 export const writeYamlEntries = (entries: readonly NamedJson[], indent = ''): Promise<readonly string[]> =>
   jobs.serialize({ entries, indent }).catch(rethrowLimitAsTooLarge);
 
-/** Returns the entries and anchors of each mapping, or its parse error. */
 export const readYamlMappings = (request: ParseRequest): Promise<readonly (YamlMapping | MappingError)[]> =>
   jobs.parse(request).catch(rethrowLimitAsTooLarge);
 

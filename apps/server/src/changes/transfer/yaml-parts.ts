@@ -1,3 +1,6 @@
+// Splits a streaming YAML import file into parts: its top-level fields, and each entry of the sections `schemas` and
+// `configs`. The file may not fit in memory, so `linesOf` cuts it into lines, `mappingsOf` groups the lines by
+// indentation, and `yamlParts` has a worker thread parse the groups in batches. Errors are `malformed-file`.
 import { canonicalText, isJsonObject, parseStored } from '@config-guardian/values';
 import { reject } from '../../common/problems/rejected';
 import { type FilePart, maxPartChars, sections } from './file-part';
@@ -46,15 +49,16 @@ interface Mapping {
   text: string;
 }
 
+/** The number of lines read so far, for error messages. */
+type Progress = { lines: number };
+
 const singleLineHint = ' (the file has only one line: curl -d strips line breaks, so use --data-binary)';
 /** The batch size for the worker thread. Larger results would reach V8's old generation, which is rarely collected. */
 const batchChars = 64 * 1024;
 
-/** Splits streaming YAML into top-level fields, schemas and configs. Rejects with `malformed-file` and the line. */
 export async function* yamlParts(chunks: AsyncIterable<string>): AsyncGenerator<FilePart, void> {
   const anchors = new YamlAnchors();
-  // `mappingsOf` counts the lines that it has read here, for error messages.
-  const file = { lines: 0 };
+  const progress = { lines: 0 };
   let [batch, characters] = [[] as Mapping[], 0];
   async function* parseBatch(): AsyncGenerator<FilePart, void> {
     const texts = batch.map(({ text }) => text);
@@ -66,7 +70,7 @@ export async function* yamlParts(chunks: AsyncIterable<string>): AsyncGenerator<
     for (const [index, result] of parsed.entries()) {
       const { section, line } = batch[index] as Mapping;
       if ('message' in result) {
-        const hint = file.lines === 1 ? singleLineHint : '';
+        const hint = progress.lines === 1 ? singleLineHint : '';
         rejectYaml(`${result.message}${hint}`, line + result.line - 1, result.column);
       }
       for (const [name, value] of result.entries) yield* partsOf(section, name, value, line);
@@ -74,7 +78,7 @@ export async function* yamlParts(chunks: AsyncIterable<string>): AsyncGenerator<
     }
     [batch, characters] = [[], 0];
   }
-  for await (const mapping of mappingsOf(linesOf(chunks, file), file)) {
+  for await (const mapping of mappingsOf(linesOf(chunks, progress), progress)) {
     batch.push(mapping);
     characters += mapping.text.length;
     if (characters >= batchChars) yield* parseBatch();
@@ -101,7 +105,7 @@ const continuationLine = /^(?:[-:](?:\s|$)|[}\]])/;
 const conflictMarker = /^(?:<{7}|={7}|>{7})(?: |$)/;
 
 /** Groups lines by indentation into mappings that can be parsed separately. A section's header line is dropped. */
-async function* mappingsOf(lines: AsyncIterable<string>, file: { lines: number }): AsyncGenerator<Mapping, void> {
+async function* mappingsOf(lines: AsyncIterable<string>, progress: Progress): AsyncGenerator<Mapping, void> {
   let mapping: Mapping | undefined;
   let section: string | null = null;
   let isDocumentEnded = false;
@@ -109,7 +113,7 @@ async function* mappingsOf(lines: AsyncIterable<string>, file: { lines: number }
   let topLevelIndent: number | undefined;
   let entryIndent: number | undefined;
   for await (const text of lines) {
-    const line = ++file.lines;
+    const line = ++progress.lines;
     const indent = text.search(/[^ ]/);
     const trimmed = text.trim();
     if (indent === 0 && conflictMarker.test(text))
@@ -145,7 +149,7 @@ async function* mappingsOf(lines: AsyncIterable<string>, file: { lines: number }
   if (mapping) yield mapping;
 }
 
-async function* linesOf(chunks: AsyncIterable<string>, file: { readonly lines: number }): AsyncGenerator<string, void> {
+async function* linesOf(chunks: AsyncIterable<string>, progress: Progress): AsyncGenerator<string, void> {
   let [partialLine, characters] = [[] as string[], 0];
   /** A trailing CR, whose LF may arrive in the next chunk. */
   let pendingCr = '';
@@ -160,7 +164,8 @@ async function* linesOf(chunks: AsyncIterable<string>, file: { readonly lines: n
     }
     partialLine.push(last);
     characters += last.length;
-    if (characters > maxPartChars) rejectYaml(`The entry is longer than ${maxPartChars} characters`, file.lines + 1);
+    if (characters > maxPartChars)
+      rejectYaml(`The entry is longer than ${maxPartChars} characters`, progress.lines + 1);
   }
   yield partialLine.join('');
   if (pendingCr !== '') yield '';

@@ -34,7 +34,7 @@ interface ChangedKey {
   readonly past: HistoricalKey | undefined;
 }
 
-/** Computes the changes that restore a project to an earlier point in time. */
+/** Previews a rollback to a point in time: lists the keys changed since, and proposes the past content of each. */
 @Injectable()
 export class RestorationsService {
   constructor(
@@ -57,7 +57,7 @@ export class RestorationsService {
       keys
         ? [this.#requestedKeys(projectId, pointInTime, [...new Set(keys)])]
         : this.#changedKeys(project, after, context);
-    // With a single key there is nothing else to restore, and reading its version gives a more precise error.
+    // Look for pruned or erased contents first. A single key skips this, because reading it gives a more precise error.
     const checksRemoved = skipRemoved || keys?.length !== 1;
     const skippedKeys = checksRemoved ? await this.#findRemoved(project, keyBatches(), context) : [];
     if (skippedKeys.length > 0 && !skipRemoved)
@@ -153,22 +153,18 @@ export class RestorationsService {
       const keys = changedKeys.filter(({ key }) => !skippedKeys.has(key));
       const pastKeys = keys.flatMap(({ past }) => past ?? []);
       const pastConfigsByKey = await this.historicalConfigs.find(project, pastKeys, context);
-      // A config that was promoted into existence since is deleted, and its record of the last promotion is reset too.
-      const promotedSince = keys
-        .map(({ key }) => key)
-        .filter(
-          (key) => !pastConfigsByKey.has(key) && baseVersionOf(this.consensus.state, { projectId, key }) !== null,
-        );
+      // If a later promotion created a config, delete the config and also roll back its last promoted (base) version.
+      const hasBaseVersion = (key: string) => baseVersionOf(this.consensus.state, { projectId, key }) !== null;
+      const absentThen = keys.map(({ key }) => key).filter((key) => !pastConfigsByKey.has(key));
+      const promotedSince = absentThen.filter(hasBaseVersion);
       const baseVersions = await this.historicalConfigs.findBaseVersions(project, promotedSince, context);
       for (const batch of inBatches(keys, batchLimits, ({ key }) => pastConfigsByKey.get(key)?.bytes ?? 0)) {
         const pastConfigs = batch.flatMap(({ key }) => pastConfigsByKey.get(key) ?? []);
-        const contents = await this.versions.read(
-          projectId,
-          pastConfigs.map(({ key, version }) => [key, version]),
-        );
+        const pastVersions = pastConfigs.map(({ key, version }) => [key, version] as const);
+        const lookUpVersion = await this.versions.read(projectId, pastVersions);
         for (const { key } of batch) {
           const past = pastConfigsByKey.get(key);
-          const content = contents(key, past?.version ?? null)?.content ?? null;
+          const content = lookUpVersion(key, past?.version ?? null)?.content ?? null;
           onPastContent(content);
           const { schemaId = null, baseVersion = baseVersions.get(key) ?? null } = past ?? {};
           const restored = { content, schemaId, baseVersion };

@@ -1,8 +1,11 @@
-// Terms used in this file:
-// - A temporary change "owns" the values that it will restore when it expires, until a write "releases" them.
-// - A "takeover" records that a later write overwrote an owned value.
-// - The "base version" of an environment's config is the version of the base project that was last promoted to it.
-// - An item's `planned` fields are instructions for the write gate. Clients cannot set them.
+// Plans the items that reverse a change. This file loads the history, and `contentJobs` computes the contents.
+// - An undo (`plan`) restores the old values, but keeps any value that was written again later.
+// - A revert (`planRevert`) restores whole configs, and conflicts if a config was written again later.
+// - An expiry (`planExpiry`) restores the values that a temporary change still owns.
+//
+// An item's `planned` fields, which clients cannot set, tell the write gate that the config has no later write
+// (`isExactUndo`), which temporary change stops owning values (`releases`), and which own values again (`restores`).
+// The "base version" of an environment's config is the version of the base project that was last promoted to it.
 import type { BaseContents, ConfigState, LeftAlone } from '@config-guardian/values';
 import { Injectable } from '@nestjs/common';
 import { isDeepStrictEqual } from 'node:util';
@@ -18,7 +21,7 @@ import { valueChanges } from '../../content/write-gate/temporary-values.rules';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { TimeSlicer } from '../../common/time-slicer';
-import type { ConfigName } from '../../common/config-name';
+import { type ConfigName, isSameConfig } from '../../common/config-name';
 import { ConfigRevisionEntity } from '../../content/configs/tables/config-revision.entity';
 import { ConfigVersions } from '../../content/configs/history/config-versions';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -36,11 +39,10 @@ import { isUnchangedSince } from '../changesets/changeset.rules';
 import { tryEach } from '../changesets/item-errors';
 import { projectsVisibleTo } from '../changesets/visible-projects';
 import { requireNotRemoved } from '../../content/configs/removed-versions.rules';
-import { isSameConfig } from '../../common/config-name';
 
 export interface PastChange extends Omit<UndoneChange, 'isComplete'> {
   readonly items: readonly ItemWithRevisions[];
-  /** Whether it also affects a deleted project. It stays in effect there, and the project may be restored. */
+  /** Whether the change also wrote to a project that is now deleted. The undo skips that project. */
   readonly hasDeletedProject?: boolean;
 }
 
@@ -82,11 +84,6 @@ interface ItemPlan {
 
 type TimedContext = Pick<RequestContext, 'deadline'>;
 
-/**
- * Plans the changeset items that reverse a change. An undo keeps values that were written later, a revert fails if
- * there are any, and an expiry restores the values of a temporary change. This class loads the history, and
- * `contentJobs` computes the contents.
- */
 @Injectable()
 export class UndoPlans {
   constructor(
@@ -112,8 +109,8 @@ export class UndoPlans {
   }
 
   /**
-   * Plans the undo of a change. Rejects if the old content of a config was pruned or erased, unless `requiredConfigs`
-   * is given and does not list that config. The undo then skips it, and is incomplete.
+   * A config whose old content was pruned or erased cannot be undone. If it is in `requiredConfigs` (by default,
+   * all are), the undo is rejected. Otherwise the undo skips the config, and is incomplete.
    */
   async plan(
     { items: pastItems, hasDeletedProject, ...change }: PastChange,
@@ -173,7 +170,7 @@ export class UndoPlans {
   }
 
   /**
-   * Checks that each item equals the planned one, and adds the planner's fields to it. Otherwise any editor could cancel
+   * Checks a client's undo against a fresh plan, and adds the `planned` fields. Otherwise an editor could cancel
    * an expiry or bypass approval by calling a change an undo.
    */
   async verify(
@@ -260,8 +257,8 @@ export class UndoPlans {
   }
 
   /**
-   * Groups takeovers by the temporary change that lost the value. If it is still `running`, the undo returns
-   * the value to it (`restores`). If it is `overdue`, the undo writes the value that the expiry would have written.
+   * Groups the values that the change took over from temporary changes. A `running` temporary change gets its value
+   * back. An `overdue` one has passed its expiry, so the undo writes the original value instead.
    */
   #groupTakeovers(takeovers: readonly TakeoverEntity[]) {
     const { state, now } = this.consensus;

@@ -121,7 +121,7 @@ export class ComparedSides {
   ): Promise<Pick<ComparedSideDto, 'ownValues' | 'ownValuesCombined'>> {
     const base = contents.baseOf(config);
     if (base?.contentRemoved) return {};
-    const mergeInput = { base: base?.content ?? null, current: contents.versionOf(config)?.content ?? null };
+    const mergeInput = { ancestor: base?.content ?? null, current: contents.versionOf(config)?.content ?? null };
     const { keptOverrides } = await runMerge({ ...mergeInput, maxBytes: budget.remaining });
     // `ownValues` is the API's name for overrides.
     const ownValues = keptOverrides.map(({ pointer }) => pointer);

@@ -1,3 +1,9 @@
+// Finds and merges overrides: the values in which an environment's content (`current`) differs from the content
+// last promoted to it (`ancestor`). The request selects one of three modes:
+// 1. Copy (with `copyPointers`): returns `ancestor` plus the overrides at or below those JSON Pointers.
+// 2. Merge (with `incoming`, the base project's new content): returns `incoming` plus all overrides.
+//    For example, ancestor {a:1, b:1}, current {a:2, b:1} and incoming {a:3, b:3} give {a:2, b:3}.
+// 3. List (with neither): returns `current` unchanged, and lists its overrides.
 import {
   applyPatch,
   JsonText,
@@ -11,20 +17,16 @@ import type { Override, PatchStep } from '@config-guardian/values';
 import { permanentContentOf } from '../../../content/configs/permanent-content';
 import type { TemporaryContent } from '../../../content/configs/permanent-content';
 
-/** Inputs of a three-way merge as canonical JSON. Null means that the config does not exist on that side. */
+/** The contents are canonical JSON. Null means that the config does not exist on that side. */
 export interface MergeRequest {
-  /** The common ancestor. An override is a value in which `current` differs from it. */
-  readonly base: string | null;
-  /** The base project's new content. Omit it to list the overrides without merging. */
-  readonly parent?: string | null;
-  /** The environment's content. */
+  readonly ancestor: string | null;
+  readonly incoming?: string | null;
   readonly current: string | null;
-  /** The stored config, if some of its values will expire. The values after the expiry decide what is an override. */
-  readonly stored?: TemporaryContent;
+  /** Set if the config has temporary changes, so that the merge can also see the content after their expiry. */
+  readonly temporary?: TemporaryContent;
   /** Merges multiline strings line by line, as Git does. By default, an overridden string is kept whole. */
   readonly byLines?: boolean;
-  /** If set, the result is `base` with the overrides of `current` at or below these pointers. */
-  readonly take?: readonly string[];
+  readonly copyPointers?: readonly string[];
   /** The size limit of each override list, excluding values. */
   readonly maxBytes?: number;
 }
@@ -33,6 +35,7 @@ export interface MergeRequest {
 export interface OverrideText {
   readonly pointer: string;
   readonly value?: string;
+  /** The base project's value, which `value` overrides. */
   readonly parentValue?: string;
   /** If the list exceeds `maxBytes`, one entry for the whole content replaces it. This is the original count. */
   readonly combines?: number;
@@ -40,7 +43,6 @@ export interface OverrideText {
 
 export interface MergedTexts {
   readonly content: string | null;
-  /** The overrides that the result keeps. */
   readonly keptOverrides: readonly OverrideText[];
   /** Former overrides whose value now equals that of the base project. */
   readonly removedOverrides: readonly OverrideText[];
@@ -49,45 +51,44 @@ export interface MergedTexts {
 /** The size of the field names and punctuation of one override. */
 const overheadBytes = 50;
 
-/** Copies selected overrides into `base` (with `take`), merges (with `parent`), or else only lists the overrides. */
 export function mergeTexts(request: MergeRequest): MergedTexts {
-  const { base, parent, current, take } = request;
-  if (take) return copyOverridesToBase(request, take);
-  if (parent !== undefined) return mergeWithParent(request, parent);
-  const overrides = overridesIn(parseContent(base), parseContent(current));
-  return { content: current, keptOverrides: serializeOrCollapse(overrides, base, request), removedOverrides: [] };
+  const { ancestor, incoming, current, copyPointers } = request;
+  if (copyPointers) return copyOverrides(request, copyPointers);
+  if (incoming !== undefined) return mergeIncoming(request, incoming);
+  const overrides = overridesIn(parseContent(ancestor), parseContent(current));
+  return { content: current, keptOverrides: serializeOrCollapse(overrides, ancestor, request), removedOverrides: [] };
 }
 
-function copyOverridesToBase(request: MergeRequest, paths: readonly string[]): MergedTexts {
-  const baseValue = parseContent(request.base);
-  const overrides = overridesIn(baseValue, parseContent(request.current));
+function copyOverrides(request: MergeRequest, paths: readonly string[]): MergedTexts {
+  const ancestorValue = parseContent(request.ancestor);
+  const overrides = overridesIn(ancestorValue, parseContent(request.current));
   const selected = overrides.filter(({ pointer }) => paths.some((path) => isAtOrBelow(pointer, path)));
-  const keptOverrides = serializeOrCollapse(selected, request.base, request);
+  const keptOverrides = serializeOrCollapse(selected, request.ancestor, request);
   const patch = selected.map(({ pointer: path, value }): PatchStep =>
     value === undefined ? { op: 'remove', path } : { op: 'add', path, value },
   );
-  return { content: jsonText(applyPatch(baseValue ?? null, patch).document), keptOverrides, removedOverrides: [] };
+  return { content: jsonText(applyPatch(ancestorValue ?? null, patch).document), keptOverrides, removedOverrides: [] };
 }
 
-function mergeWithParent(request: MergeRequest, parent: string | null): MergedTexts {
-  const { base, current, stored, byLines } = request;
-  const [baseValue, parentValue, value] = [base, parent, current].map(parseContent);
-  const lineMerge = byLines ? mergeTextContents(baseValue, value, parentValue) : undefined;
+function mergeIncoming(request: MergeRequest, incoming: string | null): MergedTexts {
+  const { ancestor, current, temporary, byLines } = request;
+  const [ancestorValue, incomingValue, currentValue] = [ancestor, incoming, current].map(parseContent);
+  const lineMerge = byLines ? mergeTextContents(ancestorValue, currentValue, incomingValue) : undefined;
   if (lineMerge?.conflicts.length === 0)
     return { content: jsonText(lineMerge.content), keptOverrides: [], removedOverrides: [] };
-  // If lines conflict, this merge reports the whole string as an override.
-  const permanent = stored ? parseContent(permanentContentOf(stored)) : value;
-  const { content, kept, ended } = mergeDocuments(baseValue, parentValue, value, permanent);
+  // Otherwise merge field by field. A string with conflicting lines counts as one override.
+  const permanent = temporary ? parseContent(permanentContentOf(temporary)) : currentValue;
+  const { content, kept, ended: removed } = mergeDocuments(ancestorValue, incomingValue, currentValue, permanent);
   return {
     content: content === undefined ? null : jsonText(content),
-    keptOverrides: serializeOrCollapse(kept, parent, request),
-    removedOverrides: serializeOrCollapse(ended, parent, request),
+    keptOverrides: serializeOrCollapse(kept, incoming, request),
+    removedOverrides: serializeOrCollapse(removed, incoming, request),
   };
 }
 
 /**
- * Collapses a list that is too large into one entry. Only pointers count toward the size: each repeats the names of its
- * ancestors, so together they can be thousands of times larger than the contents, which the values cannot.
+ * Collapses a list that exceeds `maxBytes` into one entry. Only pointers are counted: the values cannot outgrow the
+ * contents, but the pointers can, because each pointer repeats the names of all enclosing fields.
  */
 function serializeOrCollapse(
   overrides: readonly Override[],

@@ -55,14 +55,14 @@ export const eraseVersions = defineCommand<EraseVersions, null>({
     const { projectId, key, versions } = payload;
     requireVersions(state, payload, versions);
     requireUnused(versions, [...payload.dependencies, ...dependenciesInState(state, payload, at)]);
-    // No schema is involved: `schema-changed` is the code that makes the proposing node check again and retry.
+    // If a change request changed after the search for dependencies, this code makes the proposing node search again.
     if (isCheckOutdated(state, payload)) reject('schema-changed');
     removeContents(state, payload, toRanges(versions), 'erased', index);
-    // A change request's hash could confirm a guess of the erased value. `removeContents` covers only closed ones.
+    // A hash could confirm a guess of the erased value. `removeContents` redacts it only in closed change requests.
     for (const request of activeRequestsOf(state, projectId))
       if (payload.itemIndexes.includes(request.contentIndex) && state.of(changeRequests).get(request.id))
         state.of(changeRequests).put({ ...request, hash: redactedHash, modIndex: index });
-    // The row that allows an undo without approval also has a hash of the old content, and outlives its use.
+    // The record that allows an undo without approval has such a hash too. Delete it if its undo window has closed.
     const undoable = state.of(undoableChanges).find('config', projectId, key);
     if (undoable && !undoWindowOf(state, payload, at)) state.of(undoableChanges).delete(undoable.until, projectId, key);
     state.emit(versionsErased({ projectId, key, versions }));
