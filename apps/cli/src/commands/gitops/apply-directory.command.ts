@@ -1,3 +1,5 @@
+// `cg apply` compares the files with the server (`planApply`), and then sends the changes (`applyPlan`) as a dry run, one
+// changeset, several changesets (--in-parts) or a change request. The `record...` calls save local state for the next run.
 import { formatCount } from '@config-guardian/values';
 import type { Command } from 'commander';
 import type { ApiSchemas } from '../../api/api-schemas';
@@ -45,7 +47,6 @@ interface Options extends ChangeOptions {
   readonly inParts?: true;
 }
 
-/** The changes that one run of `cg apply` sends. */
 interface ApplyPlan {
   /** The keys from the command line. Empty means all keys. */
   readonly keys: readonly string[];
@@ -110,7 +111,7 @@ async function applyPlan(context: Context, plan: ApplyPlan, options: Options): P
   const pendingRequests = await listPendingIfPossible(context, plan.comparison.project.id);
   // The server previews how the changes affect pending change requests, if there are any.
   const previews = pendingRequests.length === 0 ? [] : await previewItems(context, plan.items);
-  // A new change request may replace those of earlier runs, so they are reported at the end instead of here.
+  // Change requests of earlier runs may be replaced by this run, so `reportEarlierApplies` covers them at the end.
   const replaceableIds = opensChangeRequest(options) ? earlierAppliesIn(pendingRequests).map(({ id }) => id) : [];
   warnAboutAffectedRequests(context, previews, replaceableIds);
   warnAboutExpiries(context, previews, options);

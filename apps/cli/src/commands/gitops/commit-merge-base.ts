@@ -65,8 +65,8 @@ export class CommitMergeBase implements MergeBase {
 }
 
 /**
- * Returns a committed file's value in a form that can be compared with the other two. A .env or .properties file holds
- * only strings (`isUntyped`), so each field takes its type from the server's value, or else from the local one.
+ * Returns a committed file's value in a form that can be compared with `local` and `remote`. A .env or .properties file
+ * holds only strings (`isUntyped`), so each field takes its type from the server's value, or else from the local one.
  */
 export function committedValue(
   committed: CommittedConfig | undefined,

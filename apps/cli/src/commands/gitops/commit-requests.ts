@@ -1,4 +1,5 @@
-// CI opens one change request for all commits that are not published yet. Each run continues from the previous one.
+// With `cg apply --base COMMIT --request`, CI keeps one change request for all unpublished commits. The request's note names
+// the commit range. A later run reuses the request (same commit), replaces it (new commits) or withdraws it (no changes left).
 import { createHash } from 'node:crypto';
 import { hostname } from 'node:os';
 import { resolve } from 'node:path';
@@ -31,10 +32,7 @@ interface EarlierRequest {
 
 const maxRequests = 200;
 
-/**
- * Finds the latest change request that CI opened for this directory, unless it was published. Whether it is pending,
- * rejected or withdrawn, its changes still have to be applied.
- */
+/** Returns the latest change request that CI opened for this directory, or undefined if that request was published. */
 export async function findUnpublishedRequest(
   api: Api,
   { id: projectId }: Project,
@@ -56,8 +54,8 @@ export async function findUnpublishedRequest(
     if (base === undefined || !(await belongsToFolder(request, git, base))) continue;
     const isInCheckout = await git.isAncestor(head, git.head);
     if (isInCheckout) return wasPublished(request) ? undefined : { request, base, head };
-    // The change request is from a newer commit, which is reported, or from an unrelated branch.
-    if (await git.isAncestor(git.head, head))
+    const isFromNewerCommit = await git.isAncestor(git.head, head);
+    if (isFromNewerCommit)
       onStaleCheckout(
         `Change request ${shortId(request)} was already opened from commit ${shortHash(head)}, which is ` +
           `newer than the checked-out commit ${shortHash(git.head)}. Apply the newest commit instead.`,
@@ -68,7 +66,7 @@ export async function findUnpublishedRequest(
 
 /**
  * Reuses the pending change request of the checked-out commit if it fits the options, because replacing it would discard
- * its approvals. Prints it or follows its rollout, and returns whether it did.
+ * its approvals. Prints the change request or follows its rollout. Returns false if a new one is needed.
  */
 export async function reuseEarlierRequest(
   context: Context,
@@ -90,10 +88,7 @@ export async function reuseEarlierRequest(
   return true;
 }
 
-/**
- * Withdraws the change request of an earlier merge when a later merge leaves nothing to change, so that the outdated
- * change request cannot be published.
- */
+/** Withdraws an earlier run's change request, which must not be published once later commits leave nothing to change. */
 export async function withdrawEarlierRequest(
   { api, out }: Context,
   commitRange: CommitRange | undefined,
@@ -113,10 +108,7 @@ async function belongsToFolder({ items }: ChangeRequestDetails, git: GitFolder, 
   return items.some(({ key }) => headConfigs.has(key) || baseConfigs?.has(key));
 }
 
-/**
- * Filters authors as strictly as the server does, because the server rejects the whole change request if one address
- * is invalid, such as `root@laptop`.
- */
+/** As strict as the server, which rejects a whole change request for one invalid author, such as `root@laptop`. */
 const emailPattern = /^(?!\.|.*\.[.@])[^\s@"(),:;<>[\]\\]{1,64}@(?:[a-z\d](?:[a-z\d-]*[a-z\d])?\.)+[a-z]{2,}$/i;
 const maxAuthors = 100;
 const maxSourceLength = 200;

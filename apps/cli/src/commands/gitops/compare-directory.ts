@@ -1,3 +1,5 @@
+// The first step of `cg pull`, `diff` and `apply`: finds the common ancestor of the files and the server, loads the
+// configs, and builds the `plan`, which lists the conflicts and the local changes to send (`steps`).
 import { describeDuplicateProperties } from '@config-guardian/protocols';
 import type { Api } from '../../api/api';
 import type { Context } from '../shared/command';
@@ -60,7 +62,6 @@ interface ComparisonOptions {
   readonly asOf?: string | undefined;
 }
 
-/** Runs a three-way comparison of the files and the server, based on the last pull or the given commit. */
 export async function compareDirectory(
   { api, currentProject, out, targetFlags }: Context,
   directory: string,
@@ -81,7 +82,7 @@ export async function compareDirectory(
     if (!git) abortCommand('failed', `--base requires a git checkout, but ${gitOrError as string}`);
     const onStaleCheckout = (reason: string): void =>
       isDryRun ? out.message(reason) : abortCommand('differs', `Nothing was changed. ${reason}`);
-    // A change request for the whole directory replaces an unpublished one, so it starts from that one's base.
+    // A change request for all keys replaces an earlier unpublished request, so it must cover those commits too.
     const earlierRequest =
       isRequest && keys.length === 0 ? await findUnpublishedRequest(api, project, git, onStaleCheckout) : undefined;
     const appliedCommits = new AppliedCommits(api, project, git, onStaleCheckout);

@@ -1,3 +1,5 @@
+// Reads the config files of a directory. A file gets its key from its name (app.json holds the config app), unless an
+// entry in `.files.yaml` maps the file to a key (`isMapped`).
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { InvalidArgumentError } from 'commander';

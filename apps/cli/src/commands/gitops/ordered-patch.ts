@@ -1,5 +1,6 @@
 // A change request holds an edit as a JSON Patch, which can only append a new field to its object. Field order matters
 // to some services, so an object that gets a new field in another position is replaced as a whole.
+// For example, {a, c} to {a, c, b} adds b, but {a, c} to {a, b, c} replaces the object.
 import { type JsonValue, isJsonObject, isSameJsonValue, pointerOf, tokensOf, valueAt } from '@config-guardian/values';
 import type { ChangesetItem } from '../change-requests/open-request';
 import { patchForEdit } from '../configs/config-patch';

@@ -1,5 +1,6 @@
-// Compares each config's file (`local`) and its state on the server (`remote`) with their common ancestor (`base`).
-// A config may have temporary values, which expire. Only then does it have `permanentContent`, its content without them.
+// Compares each config's file (`local`) and its state on the server (`remote`) with their common ancestor (`base`). A local
+// change becomes a step to send, a server change makes the file outdated, and changes on both sides merge or conflict.
+// A config with temporary values also has `permanentContent`, its content after the expiry.
 import {
   type JsonValue,
   type LineConflict,
@@ -74,19 +75,16 @@ type Outcome =
   | { readonly kind: 'unchanged'; readonly remote: StoredConfig }
   | { readonly kind: 'ignored' };
 
-/** The result of a three-way comparison of the files and the server. */
 export interface Plan {
-  /** Local changes to send to the server. */
   readonly steps: readonly Step[];
   readonly conflicts: readonly Conflict[];
   /** Keys that changed only on the server. */
   readonly outdatedKeys: readonly string[];
-  /** Keys of the base that have neither a file nor a config any more. */
-  readonly goneKeys: readonly string[];
+  readonly keysDeletedOnBothSides: readonly string[];
   /** Configs whose file matches the server. */
   readonly unchangedConfigs: readonly StoredConfig[];
-  /** For configs with temporary values, what the file should hold: the permanent content plus the local edits. */
-  readonly permanentFiles: ReadonlyMap<string, JsonValue>;
+  /** The content that each file should hold. Only configs with temporary values have an entry. */
+  readonly permanentWithLocalEdits: ReadonlyMap<string, JsonValue>;
 }
 
 /** Returns the keys of the configs whose files were removed. */
@@ -105,9 +103,9 @@ export async function createPlan(
 ): Promise<Plan> {
   const keys = [...new Set([...files.keys(), ...baseKeys])];
   const outcomes: Outcome[] = [];
-  const permanentFiles = new Map<string, JsonValue>();
+  const permanentWithLocalEdits = new Map<string, JsonValue>();
   const classifyKey = (key: string): Promise<Outcome> =>
-    classify(key, files.get(key), serverConfigs.get(key), mergeBase, permanentFiles);
+    classify(key, files.get(key), serverConfigs.get(key), mergeBase, permanentWithLocalEdits);
   for (let offset = 0; offset < keys.length; offset += concurrency) {
     const batch = keys.slice(offset, offset + concurrency);
     outcomes.push(...(await Promise.all(batch.map(classifyKey))));
@@ -118,19 +116,19 @@ export async function createPlan(
     ),
     conflicts: outcomes.filter((outcome) => outcome.kind === 'conflict'),
     outdatedKeys: outcomes.flatMap((outcome) => (outcome.kind === 'outdated' ? [outcome.key] : [])),
-    goneKeys: baseKeys.filter((key) => !files.has(key) && !serverConfigs.has(key)),
+    keysDeletedOnBothSides: baseKeys.filter((key) => !files.has(key) && !serverConfigs.has(key)),
     unchangedConfigs: outcomes.flatMap((outcome) => (outcome.kind === 'unchanged' ? [outcome.remote] : [])),
-    permanentFiles,
+    permanentWithLocalEdits,
   };
 }
 
-/** Decides what to do with one key. Also adds its entry to `permanentFiles`, if it needs one. */
+/** Decides what to do with one key. Also adds its entry to `permanentWithLocalEdits`, if it needs one. */
 async function classify(
   key: string,
   file: LocalConfig | undefined,
   remote: StoredConfig | undefined,
   mergeBase: MergeBase,
-  permanentFiles: Map<string, JsonValue>,
+  permanentWithLocalEdits: Map<string, JsonValue>,
 ): Promise<Outcome> {
   if (file && remote && isSameJsonValue(file.value, remote.content)) return { kind: 'unchanged', remote };
   if (!file && !remote) return { kind: 'ignored' };
@@ -158,22 +156,28 @@ async function classify(
   if (base === undefined) return conflict;
   // If the server is unchanged, skip the merge to keep the file's field order.
   if (isSameJsonValue(base, remote.content)) return { kind: 'update', local, remote, base, isMerged: false };
-  // If the version is current, only temporary values differ. The last pull or apply reported them, so local edits win.
-  const outcome = mergeBase.isCurrent(remote)
-    ? toMergedOutcome(base, local, remote, overlayEdits(base, local.value, remote.content, remote.permanentContent))
+  // Local edits win over temporary values that the last pull or apply has already reported.
+  const differsOnlyTemporarily = mergeBase.isCurrent(remote);
+  const localEdits = { from: base, to: local.value };
+  const outcome = differsOnlyTemporarily
+    ? toMergedOutcome(base, local, remote, overlayEdits(localEdits, remote.content, remote.permanentContent))
     : mergeBothSides(base, local, remote);
   if (outcome.kind !== 'conflict' && remote.permanentContent !== undefined)
-    permanentFiles.set(key, overlayEdits(base, local.value, remote.permanentContent));
+    permanentWithLocalEdits.set(key, overlayEdits(localEdits, remote.permanentContent));
   return outcome;
 }
 
 /**
- * Returns `target` plus the edits that turned `base` into `edited`. The edits win any conflict. `permanent` is `target`
+ * Repeats the edits on `target`, where the edits win any conflict. `permanent` is `target`
  * without its temporary values, which lets the merge keep a temporarily added object whole.
  */
-export function overlayEdits(base: JsonValue, edited: JsonValue, target: JsonValue, permanent = target): JsonValue {
+export function overlayEdits(
+  edits: Record<'from' | 'to', JsonValue>,
+  target: JsonValue,
+  permanent = target,
+): JsonValue {
   // The preferred side is the second argument of `mergeText`, but the third of `mergeDocuments`.
-  const merged = mergeText(base, edited, target) ?? mergeDocuments(base, target, edited, permanent);
+  const merged = mergeText(edits.from, edits.to, target) ?? mergeDocuments(edits.from, target, edits.to, permanent);
   return merged.content ?? null;
 }
 

@@ -21,10 +21,13 @@ export async function requireSafePrune(comparison: Comparison, hasExplicitKeys: 
   if (files.size === 0 && keys.length > 1 && !hasExplicitKeys)
     warnings.push(`${directory} contains no config files, but ${project.name} has ${serverConfigs.size}.`);
   warnings.push(...keys.flatMap((key) => describeLostMapping(comparison, key) ?? []));
-  const mappedNames = keys.flatMap((key) => mergeBase.mappedNameOf(key) ?? []);
-  warnings.push(...describeMisplacedFiles(comparison, keys, mappedNames));
+  const formerlyMappedNames = keys.flatMap((key) => mergeBase.mappedNameOf(key) ?? []);
+  warnings.push(...describeMisplacedFiles(comparison, keys, formerlyMappedNames));
   if (git) {
-    const names = [...keys.flatMap((key) => extensions.map((extension) => `${key}.${extension}`)), ...mappedNames];
+    const names = [
+      ...keys.flatMap((key) => extensions.map((extension) => `${key}.${extension}`)),
+      ...formerlyMappedNames,
+    ];
     const excluded = await git.findExcludedFiles(names);
     for (const name of names)
       if (excluded.has(name)) warnings.push(`${join(directory, name)} is excluded by git and may exist elsewhere.`);
@@ -38,22 +41,22 @@ export async function requireSafePrune(comparison: Comparison, hasExplicitKeys: 
     ]);
 }
 
-/** Describes unread files that look like renamed or moved files of `keys`. `mappedNames` were in `.files.yaml`. */
+/** Warns about skipped files that may be the missing files of `keys`, such as old/app.json for the key app. */
 function describeMisplacedFiles(
   { directory, files, serverConfigs, mergeBase }: Comparison,
   keys: readonly string[],
-  mappedNames: readonly string[],
+  formerlyMappedNames: readonly string[],
 ): readonly string[] {
-  // A mapped file need not be named after its key. Leading punctuation is removed, as in `guessKey`.
+  // `.files.yaml` can map any file name to a key, so match those names too. `guessKey` ignores leading punctuation.
   const fileNameOf = (key: string): string =>
     basename(mergeBase.mappedNameOf(key) ?? key).replace(/^[^A-Za-z0-9]+/, '');
   const keysByFileName = new Map(keys.map((key) => [fileNameOf(key), key]));
   const knownNames = new Set([...files.keys(), ...serverConfigs.keys(), ...keysByFileName.keys()]);
   return findSkippedFiles(directory).flatMap((path) => {
-    // The guess is a key or a file name. Formerly mapped files are reported by `describeLostMapping` instead.
-    const guess = guessKey(path, knownNames);
-    if (guess === undefined || mappedNames.includes(path)) return [];
-    const key = keys.includes(guess) ? guess : keysByFileName.get(guess);
+    // Formerly mapped files are reported by `describeLostMapping` instead.
+    const keyOrFileName = guessKey(path, knownNames);
+    if (keyOrFileName === undefined || formerlyMappedNames.includes(path)) return [];
+    const key = keys.includes(keyOrFileName) ? keyOrFileName : keysByFileName.get(keyOrFileName);
     return key === undefined ? [] : [`${join(directory, path)} looks like the file for ${key}, but is not read.`];
   });
 }
@@ -61,8 +64,9 @@ function describeMisplacedFiles(
 /** Returns a warning if the config's file still exists, and only its entry in `.files.yaml` was removed. */
 export function describeLostMapping({ directory, mergeBase, files }: Comparison, key: string): string | undefined {
   const name = mergeBase.mappedNameOf(key);
-  // A file that is now mapped to another key renames the config, as renaming KEY.json does.
-  if (name === undefined || [...files.values()].some((file) => file.name === name && file.isMapped)) return undefined;
+  // Mapping the file to another key is a deliberate rename of the config.
+  const isRemapped = [...files.values()].some((file) => file.name === name && file.isMapped);
+  if (name === undefined || isRemapped) return undefined;
   const path = join(directory, name);
   if (!existsSync(path)) return undefined;
   return (

@@ -124,20 +124,18 @@ function withoutTemporaryCreations({ out }: Context, comparison: Comparison, fil
   return { ...comparison, serverConfigs };
 }
 
-/**
- * Records the configs that are permanently gone on both sides. Returns the comparison without the server's deletions that
- * will expire, so that their files are kept.
- */
+/** Drops temporarily deleted configs from the plan, so that their files stay. Records the deletions that are final. */
 async function reconcileDeletions({ api, out }: Context, comparison: Comparison, force: boolean): Promise<Comparison> {
   const { plan, pulledVersions } = comparison;
   const temporaryDeletions = await findTemporaryDeletions(api, comparison);
   for (const key of temporaryDeletions) {
     if (comparison.files.has(key))
       out.message(`Kept the file for ${key}: it is only temporarily deleted on the server.`);
-    // The user removed the file. --force forgets that, so that `cg apply --prune` does not delete the restored config.
+    // The user removed the file. --force discards the removal, or --prune would delete the config after the expiry.
     else if (force) pulledVersions?.forget(key);
   }
-  for (const key of plan.goneKeys) if (!temporaryDeletions.has(key)) pulledVersions?.recordPulledDeletion(key);
+  for (const key of plan.keysDeletedOnBothSides)
+    if (!temporaryDeletions.has(key)) pulledVersions?.recordPulledDeletion(key);
   warnAboutTemporaryMatches(out, comparison, temporaryDeletions);
   const outdatedKeys = plan.outdatedKeys.filter((key) => !temporaryDeletions.has(key));
   const conflicts = plan.conflicts.filter(({ key }) => !temporaryDeletions.has(key));

@@ -1,3 +1,6 @@
+// Writes the result of `cg pull`. A file without local edits is overwritten, and an edited file gets the server's changes
+// merged in. `pulledVersions` then records the version that each file (`local`) shares with its config (`remote`).
+// A config with temporary values is written without them (`permanentContent`), or the file would keep them after the expiry.
 import { type JsonValue, formatCount } from '@config-guardian/values';
 import { abortCommand } from '../../terminal/command-error';
 import type { Output } from '../shared/output';
@@ -19,10 +22,6 @@ export interface PullOptions {
   readonly asOf?: string;
 }
 
-/**
- * Writes the server's changes to the directory, and records in `pulledVersions` which version each file is then based on.
- * Files get only a config's permanent content, because they would keep temporary values after those expire.
- */
 export class PullWriter {
   writtenCount = 0;
   /** A file that cannot be written is skipped without affecting the others. */
@@ -99,21 +98,19 @@ export class PullWriter {
   #mergeIntoEditedFile({ local, remote, isMerged }: Extract<Step, { kind: 'update' }>): void {
     const { directory, plan, pulledVersions } = this.comparison;
     const { key } = remote;
-    const write = (content: JsonValue): void => this.#tryWrite(key, () => updateFile(directory, local, content));
-    const hasTemporaryValues = plan.permanentFiles.has(key);
-    if (hasTemporaryValues) {
-      if (!lacksOnlyTemporaryValues(this.comparison, key)) write(this.#fileContentOf(remote));
-      if (!this.errorsByKey.has(key)) this.#recordPermanent(remote, local);
-    } else {
-      if (isMerged) write(local.value);
-      if (!this.errorsByKey.has(key)) pulledVersions?.record(remote, local);
-    }
+    const hasTemporaryValues = plan.permanentWithLocalEdits.has(key);
+    const lacksServerChanges = hasTemporaryValues ? !lacksOnlyTemporaryValues(this.comparison, key) : isMerged;
+    const content = hasTemporaryValues ? this.#fileContentOf(remote) : local.value;
+    if (lacksServerChanges) this.#tryWrite(key, () => updateFile(directory, local, content));
+    if (this.errorsByKey.has(key)) return;
+    if (hasTemporaryValues) this.#recordPermanent(remote, local);
+    else pulledVersions?.record(remote, local);
   }
 
   /** Returns the config's permanent content, including local edits if the plan has merged any into it. */
   #fileContentOf({ key, content, permanentContent = content }: StoredConfig): JsonValue {
-    const merged = this.comparison.plan.permanentFiles.get(key);
-    return merged === undefined ? permanentContent : merged;
+    const withLocalEdits = this.comparison.plan.permanentWithLocalEdits.get(key);
+    return withLocalEdits === undefined ? permanentContent : withLocalEdits;
   }
 
   /** Records the config without its temporary values as the file's merge base. */

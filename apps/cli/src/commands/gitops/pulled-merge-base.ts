@@ -1,3 +1,5 @@
+// Finds the merge base, the common ancestor of a file (`local`) and the server's config (`remote`), for runs without --base.
+// `pulledVersions` records the version and hash of each base at the last pull, but usually not the content.
 import { type MaybeJson, isSameJsonValue } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Api } from '../../api/api';
@@ -15,7 +17,6 @@ import type { LocalConfig } from './local-configs';
 import { type MergeBase, BaseGoneError } from './plan';
 import type { PulledVersions } from './pulled-versions';
 
-/** Uses the last pull on this machine as the merge base, or a later commit that a colleague has already applied. */
 export class PulledMergeBase implements MergeBase {
   constructor(
     private readonly api: Api,
@@ -36,34 +37,47 @@ export class PulledMergeBase implements MergeBase {
     return this.pulledVersions.isCurrent(remote);
   }
 
-  /** Finds the common ancestor of the file (`local`) and the server's config (`remote`), trying cheap sources first. */
+  /** Returns the base from the first step that applies, or undefined if the file has no base. */
   async contentOf(key: string, local: LocalConfig | undefined, remote: StoredConfig | undefined): Promise<MaybeJson> {
-    // A pull records the version and hash of the base. It saves the content only if the server's version may differ.
+    // 1. The server is unchanged since the pull. A base was saved only if it may differ from the server's content.
     const savedBase = this.pulledVersions.savedBaseOf(key);
     if (remote && this.isCurrent(remote)) return savedBase === undefined ? remote.content : savedBase;
-    // A new file has no base, even if it had to wait for a temporary config with the same key to expire.
-    if (this.pulledVersions.awaitsCreation(key)) return undefined;
-    // If an earlier run was interrupted before the server responded, the server may have that run's content.
+    // 2. The file is new: it has only ever matched a temporary config.
+    if (this.pulledVersions.isNewFile(key)) return undefined;
+    // 3. An interrupted `cg apply` reached the server, so the file that it sent is the base.
     const sentValue = remote && this.pulledVersions.findSentValue(remote);
     if (sentValue !== undefined) return sentValue;
+    // 4. The file is unchanged since the pull.
     if (local && this.pulledVersions.matchesBase(key, local.value)) return local.value;
+    // 5. Both sides may have changed. A commit that both have received is a newer base than the pull.
+    const sharedCommit = remote && (await this.#findSharedCommit(local, remote));
+    return sharedCommit ? sharedCommit.content : this.#loadPulledContent(key, remote);
+  }
 
+  /** Finds a commit that reached both the file and the server, such as one that a colleague pushed and applied. */
+  async #findSharedCommit(
+    local: LocalConfig | undefined,
+    remote: StoredConfig,
+  ): Promise<{ readonly content: MaybeJson } | undefined> {
     const { git } = this;
-    const pulledVersion = this.pulledVersions.versionOf(key);
-    // Since the last pull, a colleague's change may have reached both the server and, through git, the file.
-    if (remote && git) {
-      const valueAtCommit = async (commit: string): Promise<MaybeJson> =>
-        committedValue((await git.configsAt(commit)).get(key), local, remote);
-      const headValue = await valueAtCommit(git.head);
-      if (headValue !== undefined && isSameJsonValue(headValue, remote.content)) return remote.content;
-      const ignoreStaleCheckout = (): void => undefined;
-      const applied = await new AppliedCommits(this.api, this.project, git, ignoreStaleCheckout).findLatest(key);
-      if (applied && applied.version > (pulledVersion ?? 0)) return valueAtCommit(applied.commit);
-    }
+    if (!git) return undefined;
+    const valueAtCommit = async (commit: string): Promise<MaybeJson> =>
+      committedValue((await git.configsAt(commit)).get(remote.key), local, remote);
+    const headValue = await valueAtCommit(git.head);
+    if (headValue !== undefined && isSameJsonValue(headValue, remote.content)) return { content: remote.content };
+    // The server may have commits that are newer than HEAD. That is an error only with --base.
+    const onNewerCommit = (): void => undefined;
+    const applied = await new AppliedCommits(this.api, this.project, git, onNewerCommit).findLatest(remote.key);
+    const pulledVersion = this.pulledVersions.versionOf(remote.key) ?? 0;
+    return applied && applied.version > pulledVersion ? { content: await valueAtCommit(applied.commit) } : undefined;
+  }
 
-    // The recorded hash identifies the base even if the pulled version has been pruned since.
+  /** Returns the content of the last pull. The server's history is the last resort, because it may have been pruned. */
+  async #loadPulledContent(key: string, remote: StoredConfig | undefined): Promise<MaybeJson> {
     if (remote && this.pulledVersions.matchesBase(key, remote.content)) return remote.content;
+    const savedBase = this.pulledVersions.savedBaseOf(key);
     if (savedBase !== undefined) return savedBase;
+    const pulledVersion = this.pulledVersions.versionOf(key);
     if (pulledVersion === undefined) return undefined;
     const pulled = await this.#fetchVersion(key, pulledVersion);
     // If the server has no trace of the config, the file counts as new.
@@ -83,11 +97,13 @@ export class PulledMergeBase implements MergeBase {
     if (this.pulledVersions.isOwnDeletion(key, deletion.version)) return false;
     // The file was waiting for a temporary config with the same key to expire, and this deletion is that expiry.
     const followsPulledVersion = this.pulledVersions.versionOf(key) === deletion.version - 1;
-    if (this.pulledVersions.awaitsCreation(key) && followsPulledVersion) return false;
+    if (this.pulledVersions.isNewFile(key) && followsPulledVersion) return false;
     const expiredChange = await this.#findExpiredChange(deletion).catch(ignoreUnsupported);
     if (!expiredChange) return true;
-    // An expired config leaves a file behind only if `cg apply --until` created it, and no pull has seen it expire.
-    return expiredChange.title.startsWith(applyTitlePrefix) && !this.pulledVersions.hasRecordedDeletion(key);
+    // A temporary config has a file only if `cg apply --until` created the config. The first pull after the expiry
+    // removes that file, so a file that appears later is new.
+    const wasCreatedFromFile = expiredChange.title.startsWith(applyTitlePrefix);
+    return wasCreatedFromFile && !this.pulledVersions.hasSeenDeletion(key);
   }
 
   /** Returns the temporary change whose expiry created the version, if any. */

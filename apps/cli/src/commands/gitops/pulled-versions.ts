@@ -1,5 +1,6 @@
-// A temporary change expires. It either creates a config (`isTemporary`), or changes values in one, whose content without
-// those values is `permanentContent`. A pull does not write temporary values to files.
+// Reads and writes `.cg/versions.json`, which git ignores. For each config file, it records the merge base: the content
+// that the file shared with the server at the last pull or apply. It also records deletions, and two kinds of changes
+// that become the base later: writes that await a response, and edits in unpublished change requests.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,17 +13,13 @@ import { replaceFile } from '../../files/replace-file';
 import { type FileMapping, mappedNameOf } from './file-mappings';
 import { overlayEdits } from './plan';
 
-/** The merge base of one file: the content that it had in common with the server at the last pull or apply. */
 interface VersionRecord {
   readonly version: number;
   /** The hash of the base. */
   readonly hash: string;
-  /**
-   * The base as JSON. It is saved only if the server's version may contain more than the file: temporary values, or
-   * other users' changes that were merged when a change request was published.
-   */
+  /** The saved base as JSON. Set if the server's version may also have temporary values or other users' changes. */
   readonly permanent?: string | undefined;
-  /** The hash of the server's content. Set only with `permanent`. */
+  /** The hash of the server's content. Set only with a saved base. */
   readonly contentHash?: string | undefined;
   /** Set if the file is new, but its config cannot be created until a temporary config with that key expires. */
   readonly isNew?: true;
@@ -53,7 +50,6 @@ interface RequestedEdit {
 type ByProject<Value> = Readonly<Record<string, Value>>;
 type ByKey<Value> = Readonly<Record<string, Value>>;
 
-/** The content of `.cg/versions.json`. */
 interface StateFile {
   readonly projects: ByProject<ByKey<VersionRecord>>;
   readonly sent?: ByProject<ByKey<UnconfirmedWrite>>;
@@ -66,7 +62,6 @@ const stateFolder = '.cg';
 /** Recorded for a deletion that was pulled, so that it never counts as this directory's own. Versions start at 1. */
 const pulledDeletionVersion = 0;
 
-/** Records which config version each file is based on. The record is valid only on this machine, so git ignores it. */
 export class PulledVersions {
   readonly #statePath: string;
   readonly #savedState: StateFile;
@@ -101,8 +96,8 @@ export class PulledVersions {
   }
 
   savedBaseOf(key: string): JsonValue | undefined {
-    const permanent = this.#records.get(key)?.permanent;
-    return permanent === undefined ? undefined : parseStored(permanent);
+    const savedBase = this.#records.get(key)?.permanent;
+    return savedBase === undefined ? undefined : parseStored(savedBase);
   }
 
   mappedNameOf(key: string): string | undefined {
@@ -113,21 +108,17 @@ export class PulledVersions {
     return this.#records.get(key)?.hash === hashOf(value);
   }
 
-  /**
-   * Whether the recorded version is the server's current version. The number alone does not prove that, because a
-   * server that was restored from a backup reuses numbers.
-   */
+  /** Whether the server is still at the recorded version. Checks the hash too: a restored backup reuses numbers. */
   isCurrent({ key, version, content }: StoredConfig): boolean {
     const record = this.#records.get(key);
     if (record?.version !== version) return false;
-    const isBaseServerContent = record.permanent === undefined;
-    if (isBaseServerContent) return record.hash === hashOf(content);
+    const hasSavedBase = record.permanent !== undefined;
+    if (!hasSavedBase) return record.hash === hashOf(content);
     // Earlier releases did not record `contentHash`, so the version has to suffice for their records.
     return record.contentHash === undefined || record.contentHash === hashOf(content);
   }
 
-  /** Whether the file's config still has to be created once the recorded version expires. */
-  awaitsCreation(key: string): boolean {
+  isNewFile(key: string): boolean {
     return this.#records.get(key)?.isNew === true;
   }
 
@@ -137,14 +128,14 @@ export class PulledVersions {
     file: FileMapping | undefined,
     base: JsonValue = content,
     // By default, recording the same version again keeps its `isNew` flag.
-    isNew = this.awaitsCreation(key) && this.versionOf(key) === version,
+    isNew = this.isNewFile(key) && this.versionOf(key) === version,
   ): void {
-    const permanent = base === content ? undefined : jsonText(base);
+    const savedBase = base === content ? undefined : jsonText(base);
     this.#setRecord(key, {
       version,
       hash: hashOf(base),
-      permanent,
-      contentHash: permanent === undefined ? undefined : hashOf(content),
+      permanent: savedBase,
+      contentHash: savedBase === undefined ? undefined : hashOf(content),
       mappedName: mappedNameOf(file),
       ...(isTemporary && isNew && { isNew }),
     });
@@ -157,23 +148,27 @@ export class PulledVersions {
     this.#deletions.delete(key);
   }
 
-  /**
-   * Records a config that equals its file. If that holds only until a temporary change expires, the permanent content
-   * becomes the base, so that the file still counts as edited (or new) and is applied after the expiry.
-   */
+  /** Records a config that equals its file. */
   recordMatch(remote: StoredConfig, file: FileMapping | undefined): void {
-    const needsApplyAfterExpiry = this.matchesOnlyTemporarily(remote);
-    this.record(remote, file, needsApplyAfterExpiry ? remote.permanentContent : remote.content, needsApplyAfterExpiry);
+    // After a temporary match, the file must still count as edited or new, so that it is applied after the expiry.
+    const isTemporaryMatch = this.matchesOnlyTemporarily(remote);
+    const base = isTemporaryMatch ? remote.permanentContent : remote.content;
+    const isNew = isTemporaryMatch && remote.isTemporary === true;
+    this.record(remote, file, base, isNew);
   }
 
-  /** Whether an edited file matches its config only because of a temporary change that was made elsewhere. */
+  /**
+   * Given a config that equals its file, returns whether an expiry will undo a local edit. Example: the file went from
+   * 1 to 5, and a colleague's temporary change also set 5. The config's `permanentContent` is then still 1.
+   */
   matchesOnlyTemporarily(remote: StoredConfig): boolean {
-    const { key, content, permanentContent, isTemporary } = remote;
+    const { key, content, permanentContent, isTemporary: existsTemporarily } = remote;
     const wasSentFromHere = this.findSentValue(remote) !== undefined;
     if (wasSentFromHere) return false;
-    if (isTemporary) return this.awaitsCreation(key) || !this.matchesBase(key, content);
+    const isFileEdited = (): boolean => !this.matchesBase(key, content);
+    if (existsTemporarily) return this.isNewFile(key) || isFileEdited();
     const hasTemporaryValues = permanentContent !== undefined;
-    return hasTemporaryValues && this.#records.has(key) && !this.matchesBase(key, content);
+    return hasTemporaryValues && this.#records.has(key) && isFileEdited();
   }
 
   forget(key: string): void {
@@ -190,7 +185,7 @@ export class PulledVersions {
     this.recordDeletion(key, pulledDeletionVersion);
   }
 
-  hasRecordedDeletion(key: string): boolean {
+  hasSeenDeletion(key: string): boolean {
     return this.#deletions.has(key);
   }
 
@@ -207,7 +202,7 @@ export class PulledVersions {
     this.#requestedEdits = [...this.#requestedEdits, ...edits];
   }
 
-  /** Makes the key's pending edits count as changes on the server once they are published. */
+  /** Stops tracking the key's requested edits. Once published, they look like another user's changes. */
   forgetRequested(key: string): void {
     this.#requestedEdits = this.#requestedEdits.filter((edit) => edit.key !== key);
   }
@@ -272,7 +267,8 @@ export class PulledVersions {
 function rebaseEdit(edit: RequestedEdit, newBase: JsonValue): RequestedEdit {
   const { base, edited } = edit;
   if (edited === undefined) return edit;
-  const rebased = base === undefined ? newBase : overlayEdits(parseStored(base), newBase, parseStored(edited));
+  const rebased =
+    base === undefined ? newBase : overlayEdits({ from: parseStored(base), to: newBase }, parseStored(edited));
   return { ...edit, base: jsonText(newBase), edited: jsonText(rebased) };
 }
 

@@ -1,5 +1,6 @@
-// Updates the files and `pulledVersions`, the local record of each file's merge base, as `cg apply` sends changes. A run
-// with --base has no such record. If a step `isMerged`, its `local.value` has server changes that the file still lacks.
+// Updates `pulledVersions`, the local record of each file's merge base, before and after `cg apply` sends its changes
+// (`steps`). A run that compares with a git commit (--base) has no such record, so these functions then do nothing.
+// `step.local.value` is the content to send. If the step `isMerged`, that content has server changes that the file lacks.
 import { type JsonValue, isSameJsonValue, jsonText } from '@config-guardian/values';
 import type { Output } from '../shared/output';
 import type { StoredConfig } from '../shared/stored-config';
@@ -18,8 +19,8 @@ export function recordSent({ pulledVersions, files }: Comparison, steps: readonl
   for (const step of steps) {
     if (step.kind === 'delete') continue;
     const { key, value } = step.local;
-    const file = step.kind === 'update' && step.isMerged ? files.get(key) : undefined;
-    pulledVersions.recordSent(key, value, file?.value ?? value);
+    const unmergedFile = step.kind === 'update' && step.isMerged ? files.get(key) : undefined;
+    pulledVersions.recordSent(key, value, unmergedFile?.value ?? value);
   }
   try {
     pulledVersions.save();
@@ -52,12 +53,12 @@ export function recordRequested(comparison: Comparison, steps: readonly Step[], 
 export function recordUnchanged(comparison: Comparison, out: Output): void {
   const { plan, files, pulledVersions } = comparison;
   if (!pulledVersions) return;
-  const isRecorded = (remote: StoredConfig): boolean =>
+  const isRecordedAsIdentical = (remote: StoredConfig): boolean =>
     pulledVersions.isCurrent(remote) &&
-    !pulledVersions.awaitsCreation(remote.key) &&
+    !pulledVersions.isNewFile(remote.key) &&
     pulledVersions.savedBaseOf(remote.key) === undefined &&
     pulledVersions.mappedNameOf(remote.key) === mappedNameOf(files.get(remote.key));
-  if (!plan.unchangedConfigs.every(isRecorded)) recordApplied(comparison, [], { items: [] }, out);
+  if (!plan.unchangedConfigs.every(isRecordedAsIdentical)) recordApplied(comparison, [], { items: [] }, out);
 }
 
 /** Records the new versions. Also writes merged server changes to the files, or the next run would revert them. */
@@ -76,7 +77,7 @@ export function recordApplied(comparison: Comparison, steps: readonly Step[], ch
     const { fileContent, base } = withoutTemporaryValues(plan, step);
     const hasTemporaryValues = !isSameJsonValue(base, content);
     if (hasTemporaryValues) out.message(describeTemporaryValues(key));
-    const includesServerChanges = step.kind === 'update' && (step.isMerged || plan.permanentFiles.has(key));
+    const includesServerChanges = step.kind === 'update' && (step.isMerged || plan.permanentWithLocalEdits.has(key));
     if (includesServerChanges && !isSameJsonValue(fileContent, files.get(key)?.value ?? null)) {
       const failure = `Could not merge the server's changes to ${key} into ${path}`;
       // A file that could not be updated keeps its old base.
@@ -90,16 +91,16 @@ export function recordApplied(comparison: Comparison, steps: readonly Step[], ch
 
 /** Returns a step's file content and next merge base. Both omit the server's temporary values, which will expire. */
 function withoutTemporaryValues(
-  { permanentFiles }: Plan,
+  { permanentWithLocalEdits }: Plan,
   step: Exclude<Step, { kind: 'delete' }>,
 ): { readonly fileContent: JsonValue; readonly base: JsonValue } {
   const { key, value } = step.local;
   // Only configs with temporary values have an entry.
-  const fileContent = permanentFiles.get(key);
+  const fileContent = permanentWithLocalEdits.get(key);
   if (fileContent === undefined || step.kind === 'create') return { fileContent: value, base: value };
   const { content, permanentContent = content } = step.remote;
   // The new base is the server's permanent content plus the edits that were just sent.
-  return { fileContent, base: overlayEdits(content, value, permanentContent) };
+  return { fileContent, base: overlayEdits({ from: content, to: value }, permanentContent) };
 }
 
 /** Reports a file error without failing the command, because the server has already applied the change. */

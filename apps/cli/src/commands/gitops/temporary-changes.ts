@@ -1,5 +1,5 @@
-// A temporary change expires. It deletes a config, creates one (`isTemporary`), or changes values in one, which then has
-// a `permanentContent` without them. Files must not get temporary values, or an apply after the expiry would restore them.
+// Finds and reports the temporary changes that affect `cg pull` and `cg apply`. The server marks a temporarily created or
+// deleted config with `isTemporary`. A config with temporary values has `permanentContent`, its content after the expiry.
 import { type JsonValue, isSameJsonValue, mergeDocuments } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import { ignoreUnsupported, warnAboutFailedCheck } from '../change-requests/failed-checks';
@@ -9,10 +9,11 @@ import type { ConfigItem, StoredConfig } from '../shared/stored-config';
 import type { Comparison } from './compare-directory';
 
 /** Warns if sending the file overwrites a temporary change in a list. */
-export function warnAboutTemporaryLists(out: Output, remote: StoredConfig, sent: JsonValue): void {
-  const { key, content, permanentContent } = remote;
+export function warnAboutTemporaryLists(out: Output, remote: StoredConfig, fileContent: JsonValue): void {
+  const { key, content: temporaryContent, permanentContent } = remote;
   if (permanentContent === undefined) return;
-  const { kept: conflicts } = mergeDocuments(permanentContent, content, sent);
+  // A three-way merge, with `permanentContent` as the ancestor, finds the paths that both sides changed differently.
+  const { kept: conflicts } = mergeDocuments(permanentContent, temporaryContent, fileContent);
   for (const { pointer, value: localValue, parentValue: serverValue } of conflicts) {
     if (!Array.isArray(localValue) || !Array.isArray(serverValue)) continue;
     const [localText, serverText] = formatShortValuePair(localValue, serverValue);
@@ -23,7 +24,7 @@ export function warnAboutTemporaryLists(out: Output, remote: StoredConfig, sent:
   }
 }
 
-/** Names the local changes that cannot be sent yet, because a temporary change has the same result. */
+/** Warns about local changes that an expiry will undo: if a file and a temporary change both set 5, nothing is sent. */
 export function warnAboutTemporaryMatches(
   out: Output,
   { plan, pulledVersions }: Comparison,
@@ -34,25 +35,25 @@ export function warnAboutTemporaryMatches(
       `Warning: ${key} matches the directory only until a temporary change expires. ` +
         `To make that change permanent, use ${command} after the expiry.`,
     );
-  const deletedOnBothSides = plan.goneKeys.filter((key) => temporaryDeletions.has(key));
-  // Without --base, the record of the last pull keeps the change pending, so a later apply sends it.
+  const temporarilyDeletedKeys = plan.keysDeletedOnBothSides.filter((key) => temporaryDeletions.has(key));
   if (pulledVersions) {
+    // The files are compared with the last pull, so a later apply still finds the local change and sends it.
     for (const remote of plan.unchangedConfigs)
       if (pulledVersions.matchesOnlyTemporarily(remote)) warn(remote.key, 'cg apply');
-    for (const key of deletedOnBothSides)
+    for (const key of temporarilyDeletedKeys)
       if (pulledVersions.versionOf(key) !== undefined) warn(key, 'cg apply --prune');
-    return;
+  } else {
+    // The files are compared with a git commit, as in CI. A later apply starts from a newer commit and misses the change.
+    for (const { key, isTemporary, permanentContent } of plan.unchangedConfigs)
+      if (isTemporary === true || permanentContent !== undefined) warn(key, 'cg set');
+    for (const key of temporarilyDeletedKeys) warn(key, 'cg delete');
   }
-  // With --base, a later apply starts from a newer commit, so it would not send the change again.
-  for (const { key, isTemporary, permanentContent } of plan.unchangedConfigs)
-    if (isTemporary === true || permanentContent !== undefined) warn(key, 'cg set');
-  for (const key of deletedOnBothSides) warn(key, 'cg delete');
 }
 
 /** Returns the directory's keys whose configs are deleted only until a temporary change expires. */
 export async function findTemporaryDeletions(api: Api, comparison: Comparison): Promise<ReadonlySet<string>> {
   const { project, serverConfigs, plan } = comparison;
-  const keys = [...plan.outdatedKeys, ...plan.conflicts.map(({ key }) => key), ...plan.goneKeys];
+  const keys = [...plan.outdatedKeys, ...plan.conflicts.map(({ key }) => key), ...plan.keysDeletedOnBothSides];
   const absentKeys = new Set(keys.filter((key) => !serverConfigs.has(key)));
   if (absentKeys.size === 0) return absentKeys;
   const deleted = await api
@@ -74,7 +75,7 @@ export const describeTemporaryValues = (key: string): string =>
 
 /** Whether the file already has all of the server's changes except for temporary values. */
 export function lacksOnlyTemporaryValues({ plan, files }: Pick<Comparison, 'plan' | 'files'>, key: string): boolean {
-  const merged = plan.permanentFiles.get(key);
-  const local = files.get(key);
-  return merged !== undefined && local !== undefined && isSameJsonValue(merged, local.value);
+  const expectedContent = plan.permanentWithLocalEdits.get(key);
+  const file = files.get(key);
+  return expectedContent !== undefined && file !== undefined && isSameJsonValue(expectedContent, file.value);
 }
