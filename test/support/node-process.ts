@@ -2,6 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
+import { setTimeout as wait } from 'node:timers/promises';
 import { eventually, waitTimeoutMs } from './eventually';
 import { freePort } from './free-port';
 import { createNodeDatabase } from './postgres';
@@ -90,7 +91,9 @@ export class NodeProcess {
   /** Starts the process and waits until it is ready. */
   async start(timeoutMs = waitTimeoutMs): Promise<void> {
     const child = this.launch();
-    const hasStarted = (seen: (output: string) => string): Promise<boolean> => {
+    const hasStarted = async (seen: (output: string) => string): Promise<boolean> => {
+      // A start takes seconds, and more frequent requests would only take CPU time from it.
+      await wait(150);
       seen(this.#output);
       if (child.exitCode !== null || child.signalCode !== null)
         throw new Error(`the node did not become ready (exit code ${child.exitCode}):\n${this.#output}`);
