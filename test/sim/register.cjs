@@ -10,6 +10,8 @@ const { transformSync } = require('@swc/core');
 const root = join(__dirname, '..', '..');
 const { exclude: _, $schema: __, ...options } = JSON.parse(readFileSync(join(root, '.swcrc'), 'utf8'));
 options.jsc.baseUrl = root;
+// The build leaves this import as it is, because the SDK's adapters get it from its package.
+options.jsc.paths['@config-guardian/client'] = ['libs/client/src/index.ts'];
 /** Caches unmodified sources, so each is compiled once however many mutants a thread runs. */
 const compiledSources = new Map();
 let mutant = null;
