@@ -1,5 +1,7 @@
 // Finds the merge base, the common ancestor of a file (`local`) and the server's config (`remote`), for runs without --base.
 // `pulledVersions` records the version and hash of each base at the last pull, but usually not the content.
+// A "temporary config" was created by a temporary change, whose expiry deletes it. A file that the user adds for the same
+// key counts as new, so that `cg apply` creates the config after that expiry.
 import { type MaybeJson, isSameJsonValue } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Api } from '../../api/api';

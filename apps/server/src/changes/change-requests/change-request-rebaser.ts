@@ -108,7 +108,7 @@ export class ChangeRequestRebaser {
     // There is no common ancestor if the item creates the config (version 0) or recreates a deleted one (no content).
     const ancestor = revision?.content === null ? undefined : revision;
     // This reuses the merge of promotions: the item acts as the environment (`current`), and the live config as its base
-    // project (`parent`). Values that both sides changed are returned as `keptOverrides`.
+    // project (`incoming`). Values that both sides changed are returned as `keptOverrides`.
     const { content: mergedContent, keptOverrides: conflicting } = await runMerge({
       ancestor: ancestor?.content ?? null,
       incoming: current.content,

@@ -155,7 +155,7 @@ export class TemporaryChangeExpiry {
         ({ projectId, key }) => !wholeUndo.items.some((item) => item.projectId === projectId && item.key === key),
       );
     for (const { projectId, key } of items) {
-      // Read each row just before planning, because every write to the config updates it.
+      // Read each row just before planning, because any write to the config can update it.
       const owned = state.of(temporaryValues).get(projectId, key, id);
       if (owned) steps.push({ ownedValues: owned, change: (await this.plans.planExpiry(owned)).change });
     }
@@ -172,7 +172,7 @@ export class TemporaryChangeExpiry {
 
   /** Tries the original values one by one. Returns a write that restores the valid ones, if there are any. */
   async #restoreValidValues(owned: TemporaryValuesEntity): Promise<ChangesetItem | undefined> {
-    if (owned.inverse === null) return undefined; // No original values: only the schema was changed.
+    if (owned.inverse === null) return undefined; // Only the schema or the base version is left to restore.
     const restorable: number[] = [];
     let item: ChangesetItem | undefined;
     // Only a plan reveals the number of values, so the first iteration corrects this count.

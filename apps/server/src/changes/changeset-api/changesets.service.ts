@@ -68,7 +68,7 @@ export class ChangesetsService {
     const plan = await this.undoPlans.planRevert({ index: changeset.index, changesetId: id, items }, context);
     if (plan.items.length === 0) {
       if (!dto.dryRun) reject('version-conflict', nothingToRevertMessage);
-      // A dry run reports errors per item, so run the deletions that the plan skipped. They fail: the configs are gone.
+      // A dry run reports errors per item, so it runs the items that the plan skipped and explains why each fails.
       const response = await this.applyOrDryRun({ ...metadata, items: plan.skipped, undo: plan.undo }, dto, context);
       return mapDryRunErrors(response, (error) => ({ ...error, message: nothingToRevertMessage }));
     }

@@ -54,7 +54,7 @@ export interface ChangesetInput extends ChangeIntent {
   /** The change request that this changeset publishes. */
   readonly request?: {
     readonly id: string;
-    /** True if the scheduler publishes it, and false if a user does. */
+    /** True if it is published automatically, and false if a user publishes it. */
     readonly isDue: boolean;
     /** Runs after each validation of the items, and may reject. */
     readonly verify: () => Promise<void>;

@@ -34,7 +34,7 @@ import { projectsOf } from './changeset.rules';
 import type { ChangesetItem } from './changeset.rules';
 import { releaseOwnership } from '../../content/write-gate/value-ownership.rules';
 
-/** A scheduled change that is later than this is not published, and its author must reschedule it. */
+/** A scheduled change that is later than this is not published automatically. */
 export const maxPublishDelayMs = 15 * 60_000;
 
 /** Each kind of item without `closure`, its schema versions, which may change while the change request is open. */
@@ -116,7 +116,7 @@ export function authorizeChangeset(
   };
 }
 
-/** `request` is 'due' if the scheduler publishes the change request, and 'now' if a user does. */
+/** `request` is 'due' if the change request is published automatically, and 'now' if a user publishes it. */
 export const isDueSchedule = ({ publishAt }: ChangeRequestEntity, { request }: ApplyChangeset): boolean =>
   request === 'due' && publishAt !== null;
 

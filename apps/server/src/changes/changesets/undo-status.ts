@@ -1,5 +1,5 @@
 // Computes whether past changes are undone now. Changes are identified by log index, and are reversed in two ways:
-// - An "undo" is a changeset that names the change that it reverses.
+// - An "undo" is a changeset that names the change that it reverses. Without that record, `revertedBy` stands in for it.
 // - A "restoration" is a config's next write, if that happens to restore the previous content, as a rollback does.
 // Both can be undone in turn, which "redoes" the change: if B undoes A and C undoes B, then A is in effect again.
 import type { EntityManager } from 'typeorm';
@@ -82,15 +82,15 @@ export async function loadUndoStatus(transaction: EntityManager, changes: readon
   for (const { index, restoredBy } of rows) restorations.set(Number(index), restoredBy);
   const restoringIndexes = [...restorations.values()].flat().filter((index) => index !== null);
   const effectsByChange = await loadUndoEffects(transaction, [...new Set([...indexes, ...restoringIndexes])]);
-  // A restoration stops counting when it is undone. The expiry of a temporary restoration is such an undo.
+  // Null means that the config was not restored. A restoration stops counting when it is undone or expires.
   const stillRestores = (index: number | null): boolean => index !== null && !effectsByChange.get(index)?.has('undone');
   return ({ index, revertedBy = null }: PastChange) => {
     const undoEffects = effectsByChange.get(index);
-    const restoredBy = restorations.get(index) ?? [null];
-    const isFullyRestored = restoredBy.every(stillRestores);
+    const restorationPerConfig = restorations.get(index) ?? [null];
+    const isFullyRestored = restorationPerConfig.every(stillRestores);
     if (!undoEffects) {
       const isUndone = isFullyRestored || revertedBy !== null;
-      return { isUndone, isPartlyUndone: !isUndone && restoredBy.some(stillRestores) };
+      return { isUndone, isPartlyUndone: !isUndone && restorationPerConfig.some(stillRestores) };
     }
     // After a redo, the change is in effect again, despite its restorations.
     const isUndone = undoEffects.has('undone') || (isFullyRestored && !undoEffects.has('redone'));

@@ -37,7 +37,7 @@ interface ItemRow {
   readonly place: number;
   readonly key: string;
   readonly patch: string | null;
-  /** The values that the patch expects to find. For an edit of a multiline string, this is the original string. */
+  /** Hashes or kinds of the values that the patch expects. For an edit of a multiline string, the original string. */
   readonly guards: string | null;
   readonly content: string | null;
 }

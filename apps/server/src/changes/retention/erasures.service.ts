@@ -61,6 +61,7 @@ export class ErasuresService {
     const { state, now, appliedIndex: checkedIndex } = this.consensus;
     requireVersions(state, config, versions);
     const baseId = environmentOf(state, projectId)?.parentId ?? projectId;
+    // Copies are searched in the base project and all its environments, but cleared only here and in this project's own.
     const projectIds = [baseId, ...environmentIdsOf(state, baseId)];
     const environmentIds = environmentIdsOf(state, projectId);
     // An emergency change blocks the erasure until it is acknowledged, provided that some user can acknowledge it.
@@ -68,7 +69,8 @@ export class ErasuresService {
     const findDependencies = searchDependencies(state, config, new Date(now).toISOString(), requests);
     const unpublished = requests.filter((request) => request.state !== 'published');
     // The items of a change request are identified by the log index that wrote them, its `contentIndex`.
-    const itemsInUse = new Set(unpublished.map(({ contentIndex }) => contentIndex));
+    const itemIndexesInUse = new Set(unpublished.map(({ contentIndex }) => contentIndex));
+    // The search cannot find the copies of a content that is already pruned or erased.
     const removed = removedRangesOf(state, config);
     const hasAllContents = !versions.some((version) => includesVersion(removed, version));
     const { deletion, dependencies, derivedItems, copies, textCopies } = await this.history.at(
@@ -87,7 +89,7 @@ export class ErasuresService {
     // Clear the items that derive from the versions or hold their values, unless they may still be published.
     const matchingItems = copies.items.filter((item) => item.projectId === projectId).map(({ index }) => index);
     const itemIndexes = [...new Set([...derivedItems, ...matchingItems])].filter(
-      (index) => index <= checkedIndex && !itemsInUse.has(index),
+      (index) => index <= checkedIndex && !itemIndexesInUse.has(index),
     );
     const reported = textCopies ?? copies;
     const clearedProjectIds = [projectId, ...environmentIds];

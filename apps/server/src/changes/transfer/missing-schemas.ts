@@ -137,6 +137,7 @@ function groupByCycle(missing: readonly MissingSchema[]): readonly (readonly Mis
     }),
   );
   const reachableFrom = (key: string): ReadonlySet<string> => reachableKeys.get(key) ?? new Set();
+  // All schemas of a cycle map to the same array, so the distinct arrays are the cycles.
   const cycleByKey = new Map<string, MissingSchema[]>();
   // If A references B and B does not reference A, then A reaches more schemas than B. So this order puts B first.
   for (const schema of [...missing].sort((a, b) => reachableFrom(keyOf(a)).size - reachableFrom(keyOf(b)).size)) {

@@ -56,7 +56,7 @@ export function enforceProtection(state: WritableState, change: ConfigWrite, con
   if (!endsTemporaryChange) recordUndoable(state, rules, change, { isTakeover: takeovers.length > 0 }, context);
 }
 
-/** Only these four kinds of write are allowed during a rollout. `isUrgent` marks scheduled and emergency changesets. */
+/** These four kinds of write halt a rollout. `isUrgent` marks scheduled and emergency changesets. */
 function describeCause({ emergency }: ConfigWrite, { authorization, isUrgent }: AuthorizedContext): string {
   if (authorization === 'expiry') return 'the expiry of a temporary change';
   if (isUrgent && authorization === 'request') return 'a scheduled change';

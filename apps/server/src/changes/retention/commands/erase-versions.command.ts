@@ -55,7 +55,7 @@ export const eraseVersions = defineCommand<EraseVersions, null>({
     const { projectId, key, versions } = payload;
     requireVersions(state, payload, versions);
     requireUnused(versions, [...payload.dependencies, ...dependenciesInState(state, payload, at)]);
-    // If a change request changed after the search for dependencies, this code makes the proposing node search again.
+    // If a change request changed after the search for dependencies, this rejection makes the proposing node search again.
     if (isCheckOutdated(state, payload)) reject('schema-changed');
     removeContents(state, payload, toRanges(versions), 'erased', index);
     // A hash could confirm a guess of the erased value. `removeContents` redacts it only in closed change requests.
