@@ -23,7 +23,7 @@ import { catchUpWithRequests } from './published-requests';
 import { PulledMergeBase } from './pulled-merge-base';
 import { PulledVersions } from './pulled-versions';
 import type { SchemasFile } from './schemas-file';
-import { warnAboutTemporaryLists } from './temporary-changes';
+import { warnAboutTemporaryLists } from './temporary-lists';
 
 /** The common ancestor of the files and the server: the last pull, or the commit that --base names. */
 interface Baseline {

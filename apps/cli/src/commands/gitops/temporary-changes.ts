@@ -1,28 +1,13 @@
 // Finds and reports the temporary changes that affect `cg pull` and `cg apply`. The server marks a temporarily created or
 // deleted config with `isTemporary`. A config with temporary values has `permanentContent`, its content after the expiry.
-import { type JsonValue, isSameJsonValue, mergeDocuments } from '@config-guardian/values';
+// Files hold only permanent values, or an apply after the expiry would restore the temporary ones.
+import { isSameJsonValue } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import { ignoreUnsupported, warnAboutFailedCheck } from '../change-requests/failed-checks';
 import type { Context } from '../shared/command';
-import { type Output, formatShortValuePair } from '../shared/output';
-import type { ConfigItem, StoredConfig } from '../shared/stored-config';
+import type { Output } from '../shared/output';
+import type { ConfigItem } from '../shared/stored-config';
 import type { Comparison } from './compare-directory';
-
-/** Warns if sending the file overwrites a temporary change in a list. */
-export function warnAboutTemporaryLists(out: Output, remote: StoredConfig, fileContent: JsonValue): void {
-  const { key, content: temporaryContent, permanentContent } = remote;
-  if (permanentContent === undefined) return;
-  // A three-way merge, with `permanentContent` as the ancestor, finds the paths that both sides changed differently.
-  const { kept: conflicts } = mergeDocuments(permanentContent, temporaryContent, fileContent);
-  for (const { pointer, value: localValue, parentValue: serverValue } of conflicts) {
-    if (!Array.isArray(localValue) || !Array.isArray(serverValue)) continue;
-    const [localText, serverText] = formatShortValuePair(localValue, serverValue);
-    out.message(
-      `Warning: ${pointer === '' ? key : `${key}#${pointer}`} has a temporary change, but lists are not merged. ` +
-        `Applying the file replaces ${serverText} with ${localText}.`,
-    );
-  }
-}
 
 /** Warns about local changes that an expiry will undo: if a file and a temporary change both set 5, nothing is sent. */
 export function warnAboutTemporaryMatches(
