@@ -145,7 +145,7 @@ export async function buildAll() {
   // Import these builders only if their sources are present.
   if (existsSync(join(root, 'apps/cli'))) await (await import('./bundle-cli.mjs')).bundleCommandLine();
   if (existsSync(join(root, 'apps/console'))) await (await import('./build-console.mjs')).buildConsole();
-  if (existsSync(join(root, 'scripts/pack-clients.mjs'))) (await import('./pack-clients.mjs')).packClients();
+  if (existsSync(join(root, 'scripts/pack-clients.mjs'))) await (await import('./pack-clients.mjs')).packClients();
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

@@ -4,50 +4,37 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFile
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
+import { packTar } from 'modern-tar';
 
 const dist = fileURLToPath(new URL('../dist', import.meta.url));
 const packagedFile = /(\.js|\.d\.ts|^package\.json|^README\.md|^LICENSE|^LICENSES\.txt)$/;
-const blockBytes = 512;
 
-export function packClients() {
+export async function packClients() {
   const folders = ['apps/cli', ...readdirSync(join(dist, 'libs')).map((name) => `libs/${name}`)]
     .map((folder) => join(dist, folder))
     .filter((folder) => existsSync(join(folder, 'package.json')));
   mkdirSync(join(dist, 'downloads'), { recursive: true });
-  const items = folders.map((folder) => {
+  const items = folders.map(async (folder) => {
     const { name, version, description } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
     const file = `${name.slice(1).replace('/', '-')}.tgz`;
-    writeDownload(file, packFolder(folder));
+    writeDownload(file, await packFolder(folder));
     return `<li><a href="${file}">${file}</a> (${version}): ${description}</li>`;
   });
-  writeDownload('index.html', Buffer.from(renderIndex(items)));
+  writeDownload('index.html', Buffer.from(renderIndex(await Promise.all(items))));
 }
 
-function packFolder(folder) {
+async function packFolder(folder) {
   const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) => packagedFile.test(path));
-  const entries = paths.sort().map((path) => encodeTarEntry(`package/${path}`, readFileSync(join(folder, path))));
+  const entries = paths.sort().map((path) => {
+    const body = readFileSync(join(folder, path));
+    const mode = body.toString('utf8', 0, 2) === '#!' ? 0o755 : 0o644;
+    return { header: { name: `package/${path}`, size: body.length, mode, mtime: new Date('2000-01-01') }, body };
+  });
   // Compressed output differs between builds of zlib, so the data is only stored.
-  const archive = gzipSync(Buffer.concat([...entries, Buffer.alloc(2 * blockBytes)]), { level: 0 });
+  const archive = gzipSync(await packTar(entries), { level: 0 });
   // This header byte names the operating system, and 255 means unknown.
   archive[9] = 255;
   return archive;
-}
-
-/** Encodes a regular file in the POSIX ustar format, with a fixed owner and time. */
-function encodeTarEntry(path, content) {
-  if (Buffer.byteLength(path) > 100) throw new Error(`${path} is too long for a tar header. Shorten it to 100 bytes.`);
-  const header = Buffer.alloc(blockBytes);
-  const writeOctal = (value, offset, digits) => header.write(`${value.toString(8).padStart(digits, '0')}\0`, offset);
-  header.write(path);
-  writeOctal(content.toString('utf8', 0, 2) === '#!' ? 0o755 : 0o644, 100, 7);
-  writeOctal(content.length, 124, 11);
-  writeOctal(Date.UTC(2000, 0) / 1000, 136, 11);
-  header.write('0', 156);
-  header.write('ustar\x0000', 257);
-  // The checksum counts its own field as spaces.
-  const checksum = header.fill(' ', 148, 156).reduce((sum, byte) => sum + byte, 0);
-  writeOctal(checksum, 148, 6);
-  return Buffer.concat([header, content], blockBytes * (1 + Math.ceil(content.length / blockBytes)));
 }
 
 const renderIndex = (items) => `<!doctype html>
