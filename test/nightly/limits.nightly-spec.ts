@@ -58,7 +58,8 @@ describe('every operation, with inputs and stored state that are large in two di
   ): Promise<readonly string[]> {
     const { operationId, method, path } = operation;
     const request = { ...input, method: method.toUpperCase(), path: pathOf(path, state, input) };
-    const { status, bytes, text } = await node.client.sendUntilServed(request).catch((cause: unknown) => {
+    // On a busy machine, a schema that would exceed its CPU limit gets `overloaded` on every attempt.
+    const { status, bytes, text } = await node.client.sendUntilServed(request, 30_000).catch((cause: unknown) => {
       throw new Error(`${operationId} got no response. The node printed:\n${node.output.slice(-3_000)}`, { cause });
     });
     const maxBytes = status >= 400 ? maxProblemBytes : maxSuccessBytesOf(operationId);

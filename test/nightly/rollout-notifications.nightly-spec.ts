@@ -8,7 +8,6 @@ import { WebhookReceiver } from '../support/webhook-receiver';
 freezeLogClock();
 
 const suite = new RolloutSuite(() => ({ WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' }));
-beforeEach(() => suite.rollouts.connectMany(2));
 
 let receiver: WebhookReceiver;
 beforeAll(async () => void (receiver = await WebhookReceiver.start()));
@@ -23,8 +22,12 @@ it('a webhook gets every halt of a log entry that has more of them than a batch 
       .send({ title: 'All menus', items: items.map((item) => ({ projectId: shop.id, ...item })), ...fields })
       .expect(201);
   await apply(keys.map((key) => ({ key, operation: 'create', schemaId: anySchema.id, content: initial })));
-  for (const key of keys)
-    await rollouts.start(await new ValueChanges(world, shop, key).open(discount(20), { stages: longStages }));
+  for (const key of keys) {
+    // A scripted instance reports on one rollout only, and its silence would halt the others too early.
+    await rollouts.connect({ instance: key, keys: key });
+    const id = await new ValueChanges(world, shop, key).open(discount(20), { stages: longStages });
+    expect(await rollouts.start(id)).toMatchObject({ status: 201 });
+  }
   const webhook = { url: receiver.url, events: ['rollout.halted'] };
   await world.asAdmin('post', `/v1/projects/${shop.id}/webhooks`).send(webhook).expect(201);
   await apply(

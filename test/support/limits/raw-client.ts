@@ -56,9 +56,9 @@ export class RawClient {
     return { status: response.status, bytes, text: Buffer.concat(chunks).toString() };
   }
 
-  /** Retries for up to ten minutes while the node is overloaded, which is safe because nothing was written. */
-  async sendUntilServed(request: RawRequest): Promise<RawResponse> {
-    const deadline = performance.now() + 600_000;
+  /** Retries while the node is overloaded, which is safe because nothing was written. */
+  async sendUntilServed(request: RawRequest, retryForMs = 600_000): Promise<RawResponse> {
+    const deadline = performance.now() + retryForMs;
     for (;;) {
       const response = await this.send(request);
       const isOverloaded = response.status === 503 && response.text.includes('"overloaded"');
