@@ -23,10 +23,11 @@ it('a webhook gets every halt of a log entry that has more of them than a batch 
       .expect(201);
   await apply(keys.map((key) => ({ key, operation: 'create', schemaId: anySchema.id, content: initial })));
   for (const key of keys) {
-    // A scripted instance reports on one rollout only, and its silence would halt the others too early.
-    await rollouts.connect({ instance: key, keys: key });
+    const instance = await rollouts.connect({ instance: key, keys: key });
     const id = await new ValueChanges(world, shop, key).open(discount(20), { stages: longStages });
     expect(await rollouts.start(id)).toMatchObject({ status: 201 });
+    // On a busy machine, a holder can go silent, which would halt its rollout before the webhook exists.
+    await instance.leave();
   }
   const webhook = { url: receiver.url, events: ['rollout.halted'] };
   await world.asAdmin('post', `/v1/projects/${shop.id}/webhooks`).send(webhook).expect(201);
