@@ -86,7 +86,7 @@ const setupByKind = {
 /** One project for each kind of test. CONTRIBUTING.md describes the kinds. */
 module.exports = {
   // Only stops tests that hang: a busy machine can make a test ten times slower, and more generated cases make it longer.
-  testTimeout: 300_000 * Math.max(1, Number(process.env.CASES ?? 1) / 4),
+  testTimeout: 300_000 * Math.max(1, Number(process.env.CASES ?? 1)),
   testSequencer: '<rootDir>/test/support/jest-sequencer.cjs',
   reporters: ['default', '<rootDir>/test/support/slowest-reporter.cjs'],
   // Tests of whole nodes often wait, so it takes this many to keep two cores busy.

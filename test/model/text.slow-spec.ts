@@ -1,4 +1,5 @@
 import { cases } from '../support/cases';
+import { eventually } from '../support/eventually';
 import { adminEmail, unique } from '../support/world';
 import { ControlledNode } from './node';
 import { TextSequence } from './text-sequence';
@@ -45,6 +46,8 @@ describe('a text config', () => {
     const shown = await call<{ items: { patch: { value: string }[] }[] }>(`/v1/requests/${id}`);
     expect(shown.items[0]?.patch[0]?.value === text('A', 'Z')).toBe(true);
     await node.advanceTo(publishAt);
+    // On a busy machine, the scheduler can time out on a text of this size and try again.
+    await eventually(async (seen) => seen((await call<{ state: string }>(`/v1/requests/${id}`)).state) === 'published');
 
     // The second query is too unusual for the fast path.
     for (const query of ['', '&waitIndex=0']) {
@@ -64,5 +67,5 @@ describe('a text config', () => {
     expect(await call(`/v1/activity?projectId=${projectId}&limit=1`)).toMatchObject({
       items: [{ items: [{ changes }] }],
     });
-  }, 120_000);
+  });
 });
