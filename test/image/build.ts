@@ -69,10 +69,10 @@ export class ImageBuild {
 
   #run(stage: Stage, { text }: Step, workdir: string): void {
     this.commands.push(text);
-    const { PATH, HOME, npm_config_cache: cache } = process.env;
+    const { PATH, HOME, NODE_EXTRA_CA_CERTS, npm_config_cache: cache } = process.env;
     execFileSync('sh', ['-c', this.#localize(stage, text)], {
       cwd: this.rootOf(stage.name) + workdir,
-      env: { PATH, HOME, ...(cache !== undefined && { npm_config_cache: cache }), npm_config_prefer_offline: 'true' },
+      env: { PATH, HOME, NODE_EXTRA_CA_CERTS, npm_config_cache: cache, npm_config_prefer_offline: 'true' },
       stdio: 'pipe',
     });
   }
