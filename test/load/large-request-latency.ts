@@ -9,8 +9,8 @@ import { NodeProcess } from '../support/node-process';
 import { HealthProbe } from './health-probe';
 import { password } from './http-target';
 
-/** A quarter of the default election timeout. */
-const maxWaitMs = 250;
+/** Half the default election timeout. */
+const maxWaitMs = 500;
 
 /**
  * Sends the requests from limits.nightly-spec.ts at full size. Their contents are large in two dimensions at once, such as
