@@ -48,6 +48,14 @@ describe('nodes whose PostgreSQL is short of connections', () => {
     expect(warnings[0]).toMatch(/^PostgreSQL refused a new connection \(too many connections for role/);
   });
 
+  it('keep their last connection while attempts to open more are pending', async () => {
+    const node = await connectNode();
+    // Existing connections stay open, but a closed one cannot be replaced, as if another node had taken its slot.
+    await queryOnce(database.url, `ALTER ROLE ${role} CONNECTION LIMIT 0`);
+    const queries = Array.from({ length: 60 }, () => node.dataSource.query<unknown[]>('SELECT pg_sleep(0.005)'));
+    await expect(Promise.all(queries)).resolves.toHaveLength(60);
+  });
+
   it('report the cause when no connection becomes free in time', async () => {
     const node = await connectNode({ DATABASE_CONNECT_TIMEOUT: '300ms', DATABASE_POOL_MAX: '2' });
     const slow = [1, 2].map(() => node.dataSource.query('SELECT pg_sleep(2)'));

@@ -40,6 +40,7 @@ export const describeConnectionShortage = (error: unknown): string | undefined =
 export class AdaptivePool {
   readonly #configuredMax: number;
   readonly #pool: Pool & PoolInternals;
+  #checkedOutCount = 0;
   #refusedAt = -Infinity;
   #warnedAt = -Infinity;
   #growTimer: NodeJS.Timeout | undefined;
@@ -51,6 +52,8 @@ export class AdaptivePool {
   ) {
     this.#pool = pool as Pool & PoolInternals;
     this.#configuredMax = this.#pool.options.max;
+    pool.on('acquire', () => this.#checkedOutCount++);
+    pool.on('release', () => this.#checkedOutCount--);
     const connect = this.#pool.connect.bind(this.#pool) as PoolInternals['connect'];
     this.#pool.connect = ((callback?: OnClient) => {
       const deadline = performance.now() + this.timeoutMs;
@@ -81,9 +84,14 @@ export class AdaptivePool {
     });
   }
 
+  /** Trimming by `totalCount` could close the last connection, because it includes attempts that may yet be refused. */
+  get #openCount(): number {
+    return this.#checkedOutCount + this.#pool.idleCount;
+  }
+
   /** Closes released connections while the pool is above its current maximum. */
   #releaseAndTrim(release: Release): Release {
-    return (destroy) => release(destroy ?? (this.#pool.totalCount > this.#pool.options.max || undefined));
+    return (destroy) => release(destroy ?? (this.#openCount > this.#pool.options.max || undefined));
   }
 
   #shrink(error: Error): void {
