@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expandQuery } from '../../apps/server/src/delivery/rollouts/check-results.rules';
+import { expandQuery } from '../../apps/server/src/delivery/rollouts/rule/check-results.rules';
 import { sampleUnlessNightly } from '../support/cases';
 import { describeUnless, requiredInCi, withoutTools } from '../support/skip-reasons';
 import { rulesDirectory } from './rules';

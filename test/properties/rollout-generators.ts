@@ -13,7 +13,7 @@ import { setSafeguards } from '../../apps/server/src/delivery/rollouts/commands/
 import { startRollout } from '../../apps/server/src/delivery/rollouts/commands/start-rollout.command';
 import type { RolloutEntity } from '../../apps/server/src/content/write-gate/tables/rollout.entity';
 import { rollouts } from '../../apps/server/src/content/write-gate/tables/rollouts.table';
-import type { AppProgress } from '../../apps/server/src/delivery/rollouts/progress.rules';
+import type { AppProgress } from '../../apps/server/src/delivery/rollouts/rule/progress.rules';
 import {
   changesetOf,
   emergencyFields,

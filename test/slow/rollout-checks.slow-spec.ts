@@ -7,7 +7,7 @@ import type { Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
-import { expandQuery } from '../../apps/server/src/delivery/rollouts/check-results.rules';
+import { expandQuery } from '../../apps/server/src/delivery/rollouts/rule/check-results.rules';
 import { discount, initial, RolloutSuite } from '../e2e/rollouts/suite';
 import { eventually } from '../support/eventually';
 import { freePort } from '../support/free-port';

@@ -1,5 +1,5 @@
 import { Rejected } from '../../apps/server/src/common/problems/rejected';
-import { RolloutSurvey } from '../../apps/server/src/delivery/rollouts/rollout-survey';
+import { RolloutSurvey } from '../../apps/server/src/delivery/rollouts/conductor/rollout-survey';
 import { eventually } from '../support/eventually';
 import { freezeLogClock, inSeconds, skipSeconds } from '../support/frozen-clock';
 import { longStages } from '../support/rollouts';

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/rollouts.dto';
+import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
 import { eventually } from '../../support/eventually';
 import { freePort } from '../../support/free-port';
 import { createProject } from '../clients/workload';

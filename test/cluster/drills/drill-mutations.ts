@@ -8,13 +8,13 @@ export interface DrillMutation extends BuildMutation {
   readonly failure: RegExp;
 }
 
-const verdictRules = 'apps/server/src/delivery/rollouts/verdict.rules.js';
-const lossRules = 'apps/server/src/delivery/rollouts/losses.rules.js';
+const verdictRules = 'apps/server/src/delivery/rollouts/rule/verdict.rules.js';
+const lossRules = 'apps/server/src/delivery/rollouts/rule/losses.rules.js';
 
 export const drillMutations: readonly DrillMutation[] = [
   {
     name: 'no-rejection',
-    file: 'apps/server/src/delivery/rollouts/health-reports.js',
+    file: 'apps/server/src/delivery/rollouts/api/health-reports.js',
     original: 'const at = performance.now();',
     mutated: "if (status === 'rejected') return; const at = performance.now();",
     drill: 'listener',

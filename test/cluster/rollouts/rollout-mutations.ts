@@ -11,7 +11,7 @@ interface RolloutMutation extends BuildMutation {
 export const rolloutMutations: readonly RolloutMutation[] = [
   {
     name: 'candidates-for-everyone',
-    file: 'apps/server/src/delivery/rollouts/candidate-frames.js',
+    file: 'apps/server/src/delivery/rollouts/conductor/candidate-frames.js',
     original: 'offer.roleOf(name)',
     mutated: "offer.roleOf(name).replace('control', 'holder')",
     scenario: 'good',
@@ -19,7 +19,7 @@ export const rolloutMutations: readonly RolloutMutation[] = [
   },
   {
     name: 'halts-are-not-sent',
-    file: 'apps/server/src/delivery/rollouts/candidate-frames.js',
+    file: 'apps/server/src/delivery/rollouts/conductor/candidate-frames.js',
     original: 'offers.length !== previous.offers.length ||',
     mutated: '',
     scenario: 'rejected',

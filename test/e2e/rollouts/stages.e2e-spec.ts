@@ -1,6 +1,6 @@
 import { connect } from '@config-guardian/client';
 import type { LiveConfigs } from '@config-guardian/client';
-import { rankOf as serverRankOf } from '../../../apps/server/src/delivery/rollouts/cuts.rules';
+import { rankOf as serverRankOf } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
 import { rankOf } from '../../../libs/client/src/rollout-offer';
 import { eventually } from '../../support/eventually';
 import { expectProblem } from '../../support/problem';

@@ -1,11 +1,11 @@
 // Plays a scenario on a simulated clock, and records its processes as the nodes would see them.
-import { youthMs } from '../../../apps/server/src/delivery/rollouts/comparison.rules';
-import { rankOf } from '../../../apps/server/src/delivery/rollouts/cuts.rules';
-import type { Audience, RoleLookup } from '../../../apps/server/src/delivery/rollouts/cuts.rules';
-import { holds, keyOf, reports } from '../../../apps/server/src/delivery/rollouts/evidence.rules';
-import type { ObservedProcess } from '../../../apps/server/src/delivery/rollouts/evidence.rules';
-import { lossMemoryMs } from '../../../apps/server/src/delivery/rollouts/losses.rules';
-import { signalWindowsOf } from '../../../apps/server/src/delivery/rollouts/signals.rules';
+import { youthMs } from '../../../apps/server/src/delivery/rollouts/rule/comparison.rules';
+import { rankOf } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
+import type { Audience, RoleLookup } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
+import { holds, keyOf, reports } from '../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
+import type { ObservedProcess } from '../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
+import { lossMemoryMs } from '../../../apps/server/src/delivery/rollouts/rule/losses.rules';
+import { signalWindowsOf } from '../../../apps/server/src/delivery/rollouts/rule/signals.rules';
 import type { Random } from '../random';
 import type { AppEvent, AppPlan, Scenario } from './scenario';
 import { Traffic } from './traffic';

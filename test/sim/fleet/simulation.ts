@@ -1,11 +1,11 @@
 // Runs one rollout with the default stages over a simulated fleet, through the server's picking and judging rules.
 import { defaultStages } from '../../../apps/server/src/content/write-gate/stages.rules';
-import { cutStage, rolesOf } from '../../../apps/server/src/delivery/rollouts/cuts.rules';
-import { holds, silentAfterMs } from '../../../apps/server/src/delivery/rollouts/evidence.rules';
-import type { AppProgress, Progress } from '../../../apps/server/src/delivery/rollouts/progress.rules';
-import { UnreachableNodes } from '../../../apps/server/src/delivery/rollouts/unreachable-nodes';
-import { describeUntried } from '../../../apps/server/src/delivery/rollouts/untried.rules';
-import { judge } from '../../../apps/server/src/delivery/rollouts/verdict.rules';
+import { cutStage, rolesOf } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
+import { holds, silentAfterMs } from '../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
+import type { AppProgress, Progress } from '../../../apps/server/src/delivery/rollouts/rule/progress.rules';
+import { UnreachableNodes } from '../../../apps/server/src/delivery/rollouts/conductor/unreachable-nodes';
+import { describeUntried } from '../../../apps/server/src/delivery/rollouts/rule/untried.rules';
+import { judge } from '../../../apps/server/src/delivery/rollouts/rule/verdict.rules';
 import { Random } from '../random';
 import { Fleet } from './fleet';
 import type { Scenario } from './scenario';

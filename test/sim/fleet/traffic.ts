@@ -1,5 +1,5 @@
-import type { SignalCounts, Signals } from '../../../apps/server/src/delivery/rollouts/evidence.rules';
-import type { signalWindowsOf } from '../../../apps/server/src/delivery/rollouts/signals.rules';
+import type { SignalCounts, Signals } from '../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
+import type { signalWindowsOf } from '../../../apps/server/src/delivery/rollouts/rule/signals.rules';
 import type { Random } from '../random';
 
 export interface Rates {

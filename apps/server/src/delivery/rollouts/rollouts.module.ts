@@ -5,18 +5,18 @@ import { InstancesModule } from '../instances/instances.module';
 import { ProjectsModule } from '../../access/projects/projects.module';
 import { ReadModule } from '../read/read.module';
 import { SecretValuesModule } from '../../content/secret-values/secret-values.module';
-import { CandidateFrames } from './candidate-frames';
-import { HealthReports } from './health-reports';
-import { HealthReportsController } from './health-reports.controller';
-import { HolderTracker } from './holder-tracker';
-import { RolloutChecks } from './rollout-checks';
-import { RolloutConductor } from './rollout-conductor';
-import { RolloutPreviewsController } from './rollout-previews.controller';
-import { RolloutReader } from './rollout-reader';
-import { RolloutSurvey } from './rollout-survey';
-import { RolloutsController } from './rollouts.controller';
-import { RolloutsService } from './rollouts.service';
-import { SafeguardsController } from './safeguards.controller';
+import { CandidateFrames } from './conductor/candidate-frames';
+import { HealthReports } from './api/health-reports';
+import { HealthReportsController } from './api/health-reports.controller';
+import { HolderTracker } from './conductor/holder-tracker';
+import { RolloutChecks } from './conductor/rollout-checks';
+import { RolloutConductor } from './conductor/rollout-conductor';
+import { RolloutPreviewsController } from './api/rollout-previews.controller';
+import { RolloutReader } from './api/rollout-reader';
+import { RolloutSurvey } from './conductor/rollout-survey';
+import { RolloutsController } from './api/rollouts.controller';
+import { RolloutsService } from './api/rollouts.service';
+import { SafeguardsController } from './api/safeguards.controller';
 
 @Module({
   imports: [ChangeRequestsModule, ChangesetsModule, InstancesModule, ProjectsModule, ReadModule, SecretValuesModule],

@@ -3,8 +3,8 @@ import type { RequestEventType } from '../../content/write-gate/tables/request-e
 import { filterEventNote } from '../../changes/change-requests/event-notes';
 import { parseProtectionSummary, parseSafeguardsSummary } from '../../common/problems/released-messages';
 import type { RolloutEventType } from '../../content/write-gate/tables/rollout.entity';
-import { appsOf } from '../rollouts/progress.rules';
-import { describeUntried } from '../rollouts/untried.rules';
+import { appsOf } from '../rollouts/rule/progress.rules';
+import { describeUntried } from '../rollouts/rule/untried.rules';
 import type { EventChangeRequest, EventRollout, WebhookEvent } from './webhook-message';
 import type { EventType } from './webhook.rules';
 

@@ -1,5 +1,5 @@
 import { createHmac, randomBytes } from 'node:crypto';
-import type { Untried } from '../rollouts/untried.rules';
+import type { Untried } from '../rollouts/rule/untried.rules';
 import type { RevisionOperation } from '../../content/configs/tables/config-revision.entity';
 import type { EventType } from './webhook.rules';
 

@@ -7,7 +7,7 @@ import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import type { Rollout, RolloutEventEntity } from '../../content/write-gate/tables/rollout.entity';
 import { isActive, publicStateOf } from '../../content/write-gate/rollout.rules';
 import { rolloutEvents, rollouts } from '../../content/write-gate/tables/rollouts.table';
-import { stageEndOf } from '../../delivery/rollouts/progress.rules';
+import { stageEndOf } from '../../delivery/rollouts/rule/progress.rules';
 import { Metrics } from './metrics';
 
 const activeStates = ['running', 'paused'] as const;

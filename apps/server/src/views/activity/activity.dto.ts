@@ -5,7 +5,7 @@ import { IsTimestamp } from '../../storage/audit/is-timestamp';
 import { PersonDto } from '../../changes/change-requests/change-request.dto';
 import { ChangesetItemDto } from '../../changes/changesets/changesets.dto';
 import { PageOf } from '../../common/http/api-docs';
-import { RolloutSummaryDto } from '../../delivery/rollouts/rollouts.dto';
+import { RolloutSummaryDto } from '../../delivery/rollouts/api/rollouts.dto';
 import { IsFlag } from '../../common/http/validation/is-flag';
 import { PageQuery } from '../../common/http/pagination/page';
 import { nameProperty } from '../../common/http/stamped.dto';

@@ -11,11 +11,11 @@ import { reject } from '../../../common/problems/rejected';
 import { defineCommand, theSystem } from '../../../storage/consensus/command';
 import { activeRolloutOf, saveRollout } from '../../../content/write-gate/rollout.rules';
 import { stagedRollouts } from '../../../content/write-gate/stages.rules';
-import type { InstanceName } from '../evidence.rules';
-import { appsOf, isLastStage } from '../progress.rules';
-import type { AppProgress } from '../progress.rules';
-import { requireUnchanged, resultOf, rolloutAuditNote } from '../rollout-access.rules';
-import type { JudgedState, RolloutResult } from '../rollout-access.rules';
+import type { InstanceName } from '../rule/evidence.rules';
+import { appsOf, isLastStage } from '../rule/progress.rules';
+import type { AppProgress } from '../rule/progress.rules';
+import { requireUnchanged, resultOf, rolloutAuditNote } from './rollout-access.rules';
+import type { JudgedState, RolloutResult } from './rollout-access.rules';
 
 export interface UpdateRollout extends JudgedState {
   readonly apps: readonly AppProgress[];

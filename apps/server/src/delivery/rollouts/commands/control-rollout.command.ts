@@ -12,8 +12,8 @@ import { isActive, saveRollout } from '../../../content/write-gate/rollout.rules
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import { safeguardsOf } from '../../../content/write-gate/safeguards.rules';
 import { stagedRollouts } from '../../../content/write-gate/stages.rules';
-import { requireVisible, resultOf, rolloutAuditNote } from '../rollout-access.rules';
-import type { RolloutResult } from '../rollout-access.rules';
+import { requireVisible, resultOf, rolloutAuditNote } from './rollout-access.rules';
+import type { RolloutResult } from './rollout-access.rules';
 
 export type RolloutAction = 'pause' | 'resume' | 'halt' | 'finish';
 

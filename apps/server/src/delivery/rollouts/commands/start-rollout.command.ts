@@ -22,9 +22,9 @@ import { candidates, rollouts } from '../../../content/write-gate/tables/rollout
 import { safeguardsOf } from '../../../content/write-gate/safeguards.rules';
 import { checksOf, stagedRollouts } from '../../../content/write-gate/stages.rules';
 import type { Check } from '../../../content/write-gate/stages.rules';
-import type { AppProgress } from '../progress.rules';
-import { resultOf, rolloutAuditNote } from '../rollout-access.rules';
-import type { RolloutResult } from '../rollout-access.rules';
+import type { AppProgress } from '../rule/progress.rules';
+import { resultOf, rolloutAuditNote } from './rollout-access.rules';
+import type { RolloutResult } from './rollout-access.rules';
 
 export interface StartRollout extends ApplyChangeset {
   /** The cuts of the first stage. Empty if the change is published without stages, because no instance can take part. */

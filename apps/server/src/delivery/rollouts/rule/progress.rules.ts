@@ -1,7 +1,7 @@
 // The state of a rollout in the log. Times are in milliseconds since the epoch.
-import type { Rollout } from '../../content/write-gate/tables/rollout.entity';
-import { checksOf, stagesOf } from '../../content/write-gate/stages.rules';
-import type { Check, Stage } from '../../content/write-gate/stages.rules';
+import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
+import { checksOf, stagesOf } from '../../../content/write-gate/stages.rules';
+import type { Check, Stage } from '../../../content/write-gate/stages.rules';
 
 /** An instance that holds the candidates, whatever its rank. */
 export interface PickedInstance {

@@ -1,14 +1,19 @@
 import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
 import { ArrayMaxSize, IsArray, IsBoolean, IsIn, IsOptional, IsString, Length, MaxLength } from 'class-validator';
-import { DecideRequestDto } from '../../changes/change-requests/change-request-input.dto';
-import { ChangeIntentDto } from '../../content/write-gate/change-intent.dto';
-import { BooleanStringProperty } from '../../common/http/validation/boolean-string';
-import type { BooleanString } from '../../common/http/validation/boolean-string';
-import { PageQuery } from '../../common/http/pagination/page';
-import { nameProperty } from '../../common/http/stamped.dto';
-import { checkOutcomes } from './check-results.rules';
-import { ChecksProperty, PrometheusCheckDto, StageDto, StagesProperty } from '../../changes/change-requests/stages.dto';
-import { untriedCodes } from './untried.rules';
+import { DecideRequestDto } from '../../../changes/change-requests/change-request-input.dto';
+import { ChangeIntentDto } from '../../../content/write-gate/change-intent.dto';
+import { BooleanStringProperty } from '../../../common/http/validation/boolean-string';
+import type { BooleanString } from '../../../common/http/validation/boolean-string';
+import { PageQuery } from '../../../common/http/pagination/page';
+import { nameProperty } from '../../../common/http/stamped.dto';
+import { checkOutcomes } from '../rule/check-results.rules';
+import {
+  ChecksProperty,
+  PrometheusCheckDto,
+  StageDto,
+  StagesProperty,
+} from '../../../changes/change-requests/stages.dto';
+import { untriedCodes } from '../rule/untried.rules';
 
 const requestIdExample = { example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2' };
 const time = { type: String, format: 'date-time', example: '2026-01-31T12:00:00.000Z' };

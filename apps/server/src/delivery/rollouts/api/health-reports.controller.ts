@@ -1,8 +1,8 @@
 import { Body, Controller, HttpCode, Post, Req } from '@nestjs/common';
 import { ApiOperation, ApiResponse, ApiTags } from '@nestjs/swagger';
-import { Problems } from '../../common/http/problem-docs';
-import type { ContextRequest } from '../../common/http/request-context';
-import { Public } from '../../storage/consensus/access.decorators';
+import { Problems } from '../../../common/http/problem-docs';
+import type { ContextRequest } from '../../../common/http/request-context';
+import { Public } from '../../../storage/consensus/access.decorators';
 import { HealthReportDto } from './health-report.dto';
 import { HealthReports } from './health-reports';
 

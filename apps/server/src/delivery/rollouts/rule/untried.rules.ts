@@ -1,5 +1,5 @@
 // Names what a finished rollout has not shown to be safe. The API and webhooks both return these sentences.
-import { listNames } from '../../common/problems/list-names';
+import { listNames } from '../../../common/problems/list-names';
 import { nameOf } from './evidence.rules';
 import type { AppProgress, SignalName } from './progress.rules';
 

@@ -1,20 +1,20 @@
 import { Body, Controller, Get, Param, Put } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiProperty, ApiPropertyOptional, ApiTags } from '@nestjs/swagger';
 import { IsBoolean, IsOptional } from 'class-validator';
-import { ChangeRequestReader } from '../../changes/change-requests/change-request-reader';
-import { changeRequestsOf } from '../../content/write-gate/change-request.rules';
-import { mayMakeEmergency } from '../../content/write-gate/write-policy.rules';
-import { precheckAccess } from '../../changes/change-requests/precheck-access';
-import { Reads, Writes } from '../../common/http/api-docs';
-import { Ctx } from '../../common/http/decorators';
-import type { RequestContext } from '../../common/http/request-context';
-import { AllowApiTokens, Executes, Requires } from '../../storage/consensus/access.decorators';
-import { ConsensusService } from '../../storage/consensus/consensus.service';
-import { projectRole } from '../../access/roles/roles.permissions';
-import { setSafeguards } from './commands/set-safeguards.command';
-import { activeRolloutOf } from '../../content/write-gate/rollout.rules';
-import { safeguardsOf } from '../../content/write-gate/safeguards.rules';
-import type { Safeguards } from '../../content/write-gate/safeguards.rules';
+import { ChangeRequestReader } from '../../../changes/change-requests/change-request-reader';
+import { changeRequestsOf } from '../../../content/write-gate/change-request.rules';
+import { mayMakeEmergency } from '../../../content/write-gate/write-policy.rules';
+import { precheckAccess } from '../../../changes/change-requests/precheck-access';
+import { Reads, Writes } from '../../../common/http/api-docs';
+import { Ctx } from '../../../common/http/decorators';
+import type { RequestContext } from '../../../common/http/request-context';
+import { AllowApiTokens, Executes, Requires } from '../../../storage/consensus/access.decorators';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { projectRole } from '../../../access/roles/roles.permissions';
+import { setSafeguards } from '../commands/set-safeguards.command';
+import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
+import { safeguardsOf } from '../../../content/write-gate/safeguards.rules';
+import type { Safeguards } from '../../../content/write-gate/safeguards.rules';
 import {
   PrometheusCheckDto,
   ChecksProperty,
@@ -22,8 +22,8 @@ import {
   serializeStages,
   StageDto,
   StagesProperty,
-} from '../../changes/change-requests/stages.dto';
-import { checksOf, defaultStages, stagesOf } from '../../content/write-gate/stages.rules';
+} from '../../../changes/change-requests/stages.dto';
+import { checksOf, defaultStages, stagesOf } from '../../../content/write-gate/stages.rules';
 
 const descriptions = {
   stages: 'If set, updates need a rollout that is at least as cautious. Undo within the window and emergencies do not.',

@@ -1,12 +1,12 @@
-import type { InstanceIdentity } from '../instances/instance';
-import type { WatchedKeys } from '../read/watch/event-frames';
-import { youthMs } from './comparison.rules';
-import { maxReporters, rolesOf, selectionOf } from './cuts.rules';
-import type { RoleLookup } from './cuts.rules';
-import { processKeyOf, reports } from './evidence.rules';
-import type { HealthReport, ObservedProcess, Process } from './evidence.rules';
-import { lossMemoryMs } from './losses.rules';
-import type { Progress } from './progress.rules';
+import type { InstanceIdentity } from '../../instances/instance';
+import type { WatchedKeys } from '../../read/watch/event-frames';
+import { youthMs } from '../rule/comparison.rules';
+import { maxReporters, rolesOf, selectionOf } from '../rule/cuts.rules';
+import type { RoleLookup } from '../rule/cuts.rules';
+import { processKeyOf, reports } from '../rule/evidence.rules';
+import type { HealthReport, ObservedProcess, Process } from '../rule/evidence.rules';
+import { lossMemoryMs } from '../rule/losses.rules';
+import type { Progress } from '../rule/progress.rules';
 
 /** A stream on this node. Times in this file are from `performance.now`. */
 export interface Follower extends InstanceIdentity {

@@ -1,9 +1,9 @@
 import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
 import { IsBoolean, IsIn, IsInt, IsOptional, IsString, Length, Max, MaxLength, Min, ValidateBy } from 'class-validator';
-import { maxNameBytes } from '../instances/instance';
-import { AppliedDto } from '../instances/instances.dto';
-import { healthStatuses } from './evidence.rules';
-import type { HealthStatus } from './evidence.rules';
+import { maxNameBytes } from '../../instances/instance';
+import { AppliedDto } from '../../instances/instances.dto';
+import { healthStatuses } from '../rule/evidence.rules';
+import type { HealthStatus } from '../rule/evidence.rules';
 
 const maxReasonLength = 2_000;
 const milliseconds = { type: 'integer', minimum: 0, default: 0 } as const;

@@ -1,5 +1,5 @@
 // The parts of the comparison between holders and controls that all signals share.
-import type { VersionChain } from '../../storage/consensus/command';
+import type { VersionChain } from '../../../storage/consensus/command';
 import { groupBy } from './evidence.rules';
 import type { Progress } from './progress.rules';
 

@@ -1,6 +1,6 @@
 // Compares the losses of an app's holders with those of its controls. A loss is a process that ended without a goodbye
 // or went silent.
-import { listNames } from '../../common/problems/list-names';
+import { listNames } from '../../../common/problems/list-names';
 import { describeScope, excessOf, groupsOf, scaleToStage, youthMs } from './comparison.rules';
 import type { Finding } from './comparison.rules';
 import { groupBy, hasDropped, heardAtOf, instancesOf, isLive, isSilent, reports } from './evidence.rules';

@@ -1,12 +1,12 @@
-import type { Caller } from '../../common/caller';
-import { reject } from '../../common/problems/rejected';
-import type { AuditNote } from '../../storage/consensus/command';
-import type { StateView } from '../../storage/consensus/state/state';
-import { projects } from '../../access/projects/projects.table';
-import { roleOf } from '../../access/roles/roles.permissions';
-import { requireActor } from '../../access/users/users.permissions';
-import type { Rollout, RolloutEntity } from '../../content/write-gate/tables/rollout.entity';
-import { activeRolloutOf } from '../../content/write-gate/rollout.rules';
+import type { Caller } from '../../../common/caller';
+import { reject } from '../../../common/problems/rejected';
+import type { AuditNote } from '../../../storage/consensus/command';
+import type { StateView } from '../../../storage/consensus/state/state';
+import { projects } from '../../../access/projects/projects.table';
+import { roleOf } from '../../../access/roles/roles.permissions';
+import { requireActor } from '../../../access/users/users.permissions';
+import type { Rollout, RolloutEntity } from '../../../content/write-gate/tables/rollout.entity';
+import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
 
 export interface RolloutResult {
   readonly requestId: string;

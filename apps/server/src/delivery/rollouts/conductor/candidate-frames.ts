@@ -1,17 +1,17 @@
 import { Injectable } from '@nestjs/common';
-import { ConsensusService } from '../../storage/consensus/consensus.service';
-import type { WatchedKeys } from '../read/watch/event-frames';
-import { SecretValues } from '../../content/secret-values/secret-values';
-import type { CandidateEntity } from '../../content/write-gate/tables/rollout.entity';
-import { activeRolloutsIn } from '../../content/write-gate/rollout.rules';
-import { candidates } from '../../content/write-gate/tables/rollouts.table';
-import { comparingRollouts } from './comparison.rules';
-import { maxRank, rolesOf, selectionOf } from './cuts.rules';
-import type { RoleLookup } from './cuts.rules';
-import type { InstanceName, Role } from './evidence.rules';
-import { progressOf } from './progress.rules';
-import type { Progress } from './progress.rules';
-import { signalWindowsOf } from './signals.rules';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import type { WatchedKeys } from '../../read/watch/event-frames';
+import { SecretValues } from '../../../content/secret-values/secret-values';
+import type { CandidateEntity } from '../../../content/write-gate/tables/rollout.entity';
+import { activeRolloutsIn } from '../../../content/write-gate/rollout.rules';
+import { candidates } from '../../../content/write-gate/tables/rollouts.table';
+import { comparingRollouts } from '../rule/comparison.rules';
+import { maxRank, rolesOf, selectionOf } from '../rule/cuts.rules';
+import type { RoleLookup } from '../rule/cuts.rules';
+import type { InstanceName, Role } from '../rule/evidence.rules';
+import { progressOf } from '../rule/progress.rules';
+import type { Progress } from '../rule/progress.rules';
+import { signalWindowsOf } from '../rule/signals.rules';
 
 interface Offer {
   readonly rollout: Progress;

@@ -1,14 +1,14 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { reject } from '../../common/problems/rejected';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
-import { ConsensusService } from '../../storage/consensus/consensus.service';
-import { evaluate, expandQuery, unknownResult } from './check-results.rules';
-import type { CheckResult, Evaluation } from './check-results.rules';
-import type { Rollout } from '../../content/write-gate/tables/rollout.entity';
-import { checksOf } from '../../content/write-gate/stages.rules';
-import type { Check } from '../../content/write-gate/stages.rules';
-import { appsOf } from './progress.rules';
+import { reject } from '../../../common/problems/rejected';
+import { SETTINGS } from '../../../common/settings/settings';
+import type { Settings } from '../../../common/settings/settings';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { evaluate, expandQuery, unknownResult } from '../rule/check-results.rules';
+import type { CheckResult, Evaluation } from '../rule/check-results.rules';
+import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
+import { checksOf } from '../../../content/write-gate/stages.rules';
+import type { Check } from '../../../content/write-gate/stages.rules';
+import { appsOf } from '../rule/progress.rules';
 
 export interface CheckHistory {
   readonly name: string;

@@ -1,22 +1,22 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
-import { ConsensusService } from '../../storage/consensus/consensus.service';
-import { DomainEvents } from '../../storage/consensus/domain-events';
-import { permitsAny } from '../../access/projects/api-key-grant';
-import { identityOf, parseName } from '../instances/instance';
-import type { InstanceIdentity } from '../instances/instance';
-import { InstancesService } from '../instances/instances.service';
-import { WatchStreams } from '../read/watch/watch-streams';
-import { Watchers } from '../read/watch/watchers';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { DomainEvents } from '../../../storage/consensus/domain-events';
+import { permitsAny } from '../../../access/projects/api-key-grant';
+import { identityOf, parseName } from '../../instances/instance';
+import type { InstanceIdentity } from '../../instances/instance';
+import { InstancesService } from '../../instances/instances.service';
+import { WatchStreams } from '../../read/watch/watch-streams';
+import { Watchers } from '../../read/watch/watchers';
 import { CandidateFrames } from './candidate-frames';
-import type { Rollout } from '../../content/write-gate/tables/rollout.entity';
-import { rolloutChanged } from '../../content/write-gate/rollout.events';
-import { activeRolloutsIn, keysOf } from '../../content/write-gate/rollout.rules';
-import { holds } from './evidence.rules';
-import type { HealthReport, InstanceName, ObservedProcess, Process } from './evidence.rules';
+import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
+import { rolloutChanged } from '../../../content/write-gate/rollout.events';
+import { activeRolloutsIn, keysOf } from '../../../content/write-gate/rollout.rules';
+import { holds } from '../rule/evidence.rules';
+import type { HealthReport, InstanceName, ObservedProcess, Process } from '../rule/evidence.rules';
 import { follows, ProcessRecords, RecentEnds, toProcess } from './process-records';
 import type { Follower } from './process-records';
-import { progressOf } from './progress.rules';
+import { progressOf } from '../rule/progress.rules';
 
 /** The streams on one node, by how they relate to some configs. */
 export interface Followers {

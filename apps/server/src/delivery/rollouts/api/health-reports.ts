@@ -1,25 +1,25 @@
 import { Injectable } from '@nestjs/common';
-import type { ContextRequest } from '../../common/http/request-context';
-import { reject } from '../../common/problems/rejected';
-import { ConsensusService } from '../../storage/consensus/consensus.service';
-import { permitsAny } from '../../access/projects/api-key-grant';
-import { ApiKeys } from '../../access/projects/api-keys';
-import { SecretValues } from '../../content/secret-values/secret-values';
-import type { SecretEntity } from '../../content/secret-values/secret.entity';
-import { hasTemplates, secretVersionsOf } from '../../content/secret-values/secret.rules';
-import { secrets } from '../../content/secret-values/secrets.table';
-import { applyFilter, placeholdersIn } from '../../content/secret-values/templates';
-import { controlAttemptOf } from './candidate-frames';
-import { haltOnEvidence } from './commands/conduct-rollout.command';
-import type { Rollout } from '../../content/write-gate/tables/rollout.entity';
-import { activeRolloutOf, keysOf } from '../../content/write-gate/rollout.rules';
-import { candidates } from '../../content/write-gate/tables/rollouts.table';
+import type { ContextRequest } from '../../../common/http/request-context';
+import { reject } from '../../../common/problems/rejected';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { permitsAny } from '../../../access/projects/api-key-grant';
+import { ApiKeys } from '../../../access/projects/api-keys';
+import { SecretValues } from '../../../content/secret-values/secret-values';
+import type { SecretEntity } from '../../../content/secret-values/secret.entity';
+import { hasTemplates, secretVersionsOf } from '../../../content/secret-values/secret.rules';
+import { secrets } from '../../../content/secret-values/secrets.table';
+import { applyFilter, placeholdersIn } from '../../../content/secret-values/templates';
+import { controlAttemptOf } from '../conductor/candidate-frames';
+import { haltOnEvidence } from '../commands/conduct-rollout.command';
+import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
+import { activeRolloutOf, keysOf } from '../../../content/write-gate/rollout.rules';
+import { candidates } from '../../../content/write-gate/tables/rollouts.table';
 import type { HealthReportDto } from './health-report.dto';
-import { HolderTracker } from './holder-tracker';
-import { sanitizeReason, toPlainText } from '../instances/reason.rules';
-import { isOvertaken } from './rollout-conductor';
-import { maxNodeAgeMs } from './rollout-survey';
-import { describeRejection } from './verdict.rules';
+import { HolderTracker } from '../conductor/holder-tracker';
+import { sanitizeReason, toPlainText } from '../../instances/reason.rules';
+import { isOvertaken } from '../conductor/rollout-conductor';
+import { maxNodeAgeMs } from '../conductor/rollout-survey';
+import { describeRejection } from '../rule/verdict.rules';
 
 /** Accepts the reports of holders and controls. They stay on this node until the leader asks for them, except for a rejection. */
 @Injectable()

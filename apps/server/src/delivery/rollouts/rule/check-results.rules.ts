@@ -1,4 +1,4 @@
-import type { Check } from '../../content/write-gate/stages.rules';
+import type { Check } from '../../../content/write-gate/stages.rules';
 
 export const checkOutcomes = ['good', 'bad', 'unknown'] as const;
 

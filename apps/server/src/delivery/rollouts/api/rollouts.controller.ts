@@ -1,16 +1,16 @@
 import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { writePolicyProblems } from '../../content/write-gate/write-policy.rules';
-import { PageOf, Reads, Writes } from '../../common/http/api-docs';
-import { Ctx } from '../../common/http/decorators';
-import { ApiOptionalBody, OptionalBody } from '../../common/http/validation/optional-body';
-import type { RequestContext } from '../../common/http/request-context';
-import { CreatedAt, LongRunning } from '../../common/http/response.interceptor';
-import type { ProblemCode } from '../../common/problems/problems';
-import { AllowApiTokens, Executes, Requires } from '../../storage/consensus/access.decorators';
-import { anyUser } from '../../access/users/users.permissions';
-import { controlRollout } from './commands/control-rollout.command';
-import { startRollout } from './commands/start-rollout.command';
+import { writePolicyProblems } from '../../../content/write-gate/write-policy.rules';
+import { PageOf, Reads, Writes } from '../../../common/http/api-docs';
+import { Ctx } from '../../../common/http/decorators';
+import { ApiOptionalBody, OptionalBody } from '../../../common/http/validation/optional-body';
+import type { RequestContext } from '../../../common/http/request-context';
+import { CreatedAt, LongRunning } from '../../../common/http/response.interceptor';
+import type { ProblemCode } from '../../../common/problems/problems';
+import { AllowApiTokens, Executes, Requires } from '../../../storage/consensus/access.decorators';
+import { anyUser } from '../../../access/users/users.permissions';
+import { controlRollout } from '../commands/control-rollout.command';
+import { startRollout } from '../commands/start-rollout.command';
 import { RolloutReader } from './rollout-reader';
 import {
   ControlRolloutDto,

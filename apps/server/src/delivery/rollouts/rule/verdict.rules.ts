@@ -1,6 +1,6 @@
 // Decides from the evidence whether a stage has passed, must wait, or halts the rollout. Time alone passes nothing, and
 // a change is bad if the instances that have it do worse than those that do not.
-import { listNames } from '../../common/problems/list-names';
+import { listNames } from '../../../common/problems/list-names';
 import { requiredResults } from './check-results.rules';
 import type { Finding } from './comparison.rules';
 import { maxApps, newApp } from './cuts.rules';
