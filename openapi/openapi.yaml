@@ -31972,7 +31972,7 @@ info:
        (`GET /v1/read/{apiKey}/{key}`).
 
     Errors are RFC 9457 problem documents whose `type` links to a page that says what to do ([full list](/problems)).
-  version: 0.5.0
+  version: 0.6.0
   contact: {}
   license:
     name: Apache-2.0

@@ -42,7 +42,7 @@ const neverRejected = new Set([
 const neverApplied = new Set(['outcome.reject@1']);
 
 /** Where the golden log ended in the newest release, and that release's cluster version. */
-const released = { lastIndex: 506, clusterVersion: 4 };
+const released = { lastIndex: 524, clusterVersion: 5 };
 
 const lines = goldenLines();
 const entries = lines.filter(isEntry);

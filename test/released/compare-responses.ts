@@ -24,7 +24,7 @@ const ignoredFields: readonly {
   { path: /./, fields: /^nextCursor$/, reason: 'cursors are opaque' },
   { path: /^\/problems/, fields: /^items\.(title|explanation)$/, reason: 'it is human-readable text' },
   { path: /^\/v1\/requests/, fields: /^(items\.)?problem$/, reason: 'it is human-readable text' },
-  { path: /^\/v1\/rollouts\//, fields: /^waitingFor$/, reason: 'it is human-readable text' },
+  { path: /^\/v1\/rollouts\//, fields: /^(waitingFor|untried\.message)$/, reason: 'it is human-readable text' },
   { path: /\/promotions$/, fields: /^changesets\.items\.errors\.message$/, reason: 'it is human-readable text' },
   {
     path: /\/last-changes/,
@@ -47,7 +47,11 @@ const ignoredFields: readonly {
   { path: /^\/v1\/audit\/verify/, fields: /^(checked|headIndex|headHash)$/, reason: 'the audit log keeps growing' },
   { path: /\/(promotions|revert)$/, fields: /^(changesets\.)?createdAt$/, reason: 'a dry run has the current time' },
   { path: /^\/v1\/overview/, fields: /\.apiKeyUsedAt$/, reason: 'the recorded requests use the API keys' },
-  { path: /\/instances$/, fields: /^(index|startingNodes)$/, reason: 'it depends on when the node was started' },
+  {
+    path: /\/(instances|api-keys)$/,
+    fields: /^(index|startingNodes)$/,
+    reason: 'it depends on when the node was started',
+  },
   {
     path: /^\/v1\/cluster$/,
     fields:

@@ -82,7 +82,7 @@ function* requestsForEveryUser(scenario: Scenario, until: string): Generator<Rec
   for (const { id } of projects) {
     const project = `/v1/projects/${id}`;
     yield* get(project, ['', '/permissions', '/roles', '/environments', '/instances', '/webhooks']);
-    yield* get(project, ['/protection', '/secrets', '/group-roles', '/retention', '/safeguards']);
+    yield* get(project, ['/protection', '/secrets', '/group-roles', '/retention', '/safeguards', '/api-keys']);
     yield* get(`${project}/values`, ['?limit=200', '/revision']);
     yield* get(`${project}/configs`, ['', '?include=content&limit=200']);
     yield* get(`${project}/configs`, ['?prefix=a.&limit=1', '?q=%D0%9A%D0%B0', '?q=443']);
@@ -131,6 +131,7 @@ function* requestsForAdmin(
     }
     yield { path: '/v1/approvers', body: { changes: [{ projectId: id, operation: 'patch' }] } };
     yield { path: `${project}/promotions`, body: { dryRun: true } };
+    yield { path: `${project}/rollout-previews`, body: { keys: [] } };
     yield { path: `${project}/restorations`, body: { at: until } };
     yield { path: `/v1/compare?left=${id}@${until}&right=${id}` };
   }

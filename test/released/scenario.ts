@@ -14,6 +14,8 @@ import { seedBasics } from './scenario/basics';
 import { seedImports } from './scenario/imports';
 import type { RepeatableRequest } from './scenario/idempotent-requests';
 import { seedIdempotentRequests } from './scenario/idempotent-requests';
+import { seedNamedKeys } from './scenario/named-keys';
+import { seedPartialPromotions } from './scenario/partial-promotions';
 import { seedRestores } from './scenario/restores';
 import { seedRetention } from './scenario/retention';
 import { seedRollouts } from './scenario/rollouts';
@@ -111,6 +113,8 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
     const requests = await seedChangeRequests(seeder, basics, earlierRequests, dueAt);
     const rollouts = await seedRollouts(seeder, basics);
     const values = await seedValueChanges(seeder, basics, dueAt);
+    const namedKeys = await seedNamedKeys(seeder, basics);
+    const promotions = await seedPartialPromotions(seeder, basics, dueAt);
     const signedIn = await seedSso(seeder, sso, leaver);
     const restored = await seedRestores(seeder, basics);
     const webhooks = [
@@ -129,7 +133,8 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
       ...secrets.projects,
       ...requests.projects,
       ...values.projects,
-      ...[signedIn, restored, retention, rollouts, ...webhooks].map(({ projectId }) => projectId),
+      ...promotions.projects,
+      ...[signedIn, restored, retention, rollouts, namedKeys, ...webhooks].map(({ projectId }) => projectId),
     ]);
     for (const id of projects) await seeder.recordCurrentVersions(id);
     return {
@@ -145,8 +150,9 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
         ...secrets.apiKeys,
         ...values.apiKeys,
         rollouts.apiKey,
+        ...namedKeys.apiKeys,
       ],
-      changesets: [...changesets.changesets, ...tea.changesets, ...garden.changesets],
+      changesets: [...changesets.changesets, ...promotions.changesets, ...tea.changesets, ...garden.changesets],
       tokens: [...tokens, expired, signedIn.credentials.apiTokens.developer, signedIn.credentials.apiTokens.operator],
       tokenProjects: [tea.project, ...tea.environments.slice(1, 2), signedIn.projectId],
       webhooks,
@@ -155,7 +161,7 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
       rollouts: rollouts.rollouts,
       springApiKey: values.apiKeys[0]?.apiKey ?? '',
       activity: activity.items.map(({ index }) => index),
-      pendingChanges: [...requests.pending, ...values.pending],
+      pendingChanges: [...requests.pending, ...values.pending, promotions.pending],
       sso: signedIn.credentials,
     };
   } finally {

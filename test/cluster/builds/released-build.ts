@@ -9,6 +9,7 @@ export const releasedBuilds = {
   '0.2.0': { commit: 'a8c85aed', clusterVersion: 2 },
   '0.3.0': { commit: 'cbdeb5e4', clusterVersion: 3 },
   '0.4.0': { commit: 'd0421f13', clusterVersion: 4 },
+  '0.5.0': { commit: '46b5894d', clusterVersion: 5 },
 } as const;
 export type ReleasedBuild = keyof typeof releasedBuilds;
 

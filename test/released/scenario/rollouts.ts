@@ -14,13 +14,29 @@ const stagesOf = (seconds: number) => [50, 100].map((percent) => ({ percent, sec
 const weekSeconds = 7 * 24 * 3_600;
 const checks = [{ name: 'errors', query: 'sum(errors{pod=~"$holders"})', max: 0.05 }];
 
+function signalsOf(failedResponses: number): object {
+  const before = { responses: 1_000, failedResponses: 2, seconds: 60, stalledSeconds: 0 };
+  const total = { ...before, failedResponses };
+  return { before, total, recent: total };
+}
+
 /** Seeds a rollout in every state, and safeguards. Needs a Prometheus that finds every check good. */
 export async function seedRollouts(seeder: Seeder, { olga, anything }: SeededBasics) {
   const { admin } = seeder;
   const { id: fleet, apiKey } = await seeder.project('fleet');
   await seeder.grant(fleet, olga, 'viewer');
   await seeder.change('PUT', `/v1/projects/${fleet}/secrets/token`, { value: 'for the candidate' });
-  const keys = ['unstaged', 'finished', 'finished-early', 'rejected', 'halted', 'paused', 'running'];
+  const keys = [
+    'unstaged',
+    'finished',
+    'finished-early',
+    'rejected',
+    'halted',
+    'compared',
+    'failing',
+    'paused',
+    'running',
+  ];
   for (const key of keys) await seeder.create(fleet, key, anything, { limit: 1 });
 
   const rollouts: string[] = [];
@@ -37,12 +53,21 @@ export async function seedRollouts(seeder: Seeder, { olga, anything }: SeededBas
 
   await start('unstaged');
   const holders = await Promise.all(
-    ['a', 'б'].map((instance) => RolloutHolder.connect(admin.url, apiKey, { instance })),
+    ['a', 'б'].map((instance) => RolloutHolder.connect(admin.url, apiKey, { instance, group: 'eu' })),
   );
   await until(await start('finished', { stages: stagesOf(1) }), ({ state }) => state === 'finished');
   await control(await start('finished-early', { checks }), 'finish');
   const halted = await start('halted', { checks });
   for (const action of ['pause', 'resume', 'halt']) await control(halted, action);
+
+  for (const holder of holders) holder.signals = signalsOf(3);
+  await until(await start('compared', { stages: stagesOf(2) }), ({ state }) => state === 'finished');
+  const failing = await start('failing', { stages: stagesOf(50) });
+  const failingHolder = await eventually(() => holders.find(({ held }) => held?.id === failing));
+  failingHolder.signals = signalsOf(400);
+  await until(failing, ({ state }) => state === 'halted');
+  for (const holder of holders) holder.signals = undefined;
+
   const rejected = await start('rejected');
   await (await eventually(() => holders.find(({ held }) => held?.id === rejected))).reject('The limit is too high.');
   await until(rejected, ({ state }) => state === 'halted');

@@ -9,15 +9,15 @@ export interface SeededSecrets {
   readonly apiKeys: readonly ScenarioApiKey[];
 }
 
-/** Seeds secrets that were rotated, deleted, never used, or set separately for an environment. */
+/** Seeds secrets that were rotated, kept, undone, deleted, never used, or set separately for an environment. */
 export async function seedSecrets(seeder: Seeder, { olga, anything }: SeededBasics): Promise<SeededSecrets> {
   const cellar = await seeder.project('wine cellar');
   await seeder.grant(cellar.id, olga, 'viewer');
   const production = await seeder.change<CreatedProject>('POST', `/v1/projects/${cellar.id}/environments`, {
     name: 'production',
   });
-  const setSecret = ({ id }: CreatedProject, name: string, value: string): Promise<void> =>
-    seeder.change('PUT', `/v1/projects/${id}/secrets/${name}`, { value });
+  const setSecret = ({ id }: CreatedProject, name: string, value: string, fields: object = {}): Promise<void> =>
+    seeder.change('PUT', `/v1/projects/${id}/secrets/${name}`, { value, ...fields });
 
   await setSecret(cellar, 'db-password', 'the first password');
   await setSecret(cellar, 'certificate', '-----BEGIN EXAMPLE-----\r\nbm90IGEga2V5\n-----END EXAMPLE-----\n');
@@ -35,7 +35,9 @@ export async function seedSecrets(seeder: Seeder, { olga, anything }: SeededBasi
   );
   for (const { items } of changesets) seeder.recordVersions(items);
 
-  await setSecret(cellar, 'db-password', 'the rotated password');
+  await setSecret(cellar, 'db-password', 'the rotated password', { keepPrevious: true });
+  await setSecret(production, 'db-password', 'a mistaken password', { keepPrevious: true });
+  await seeder.admin.call('POST', `/v1/projects/${production.id}/secrets/db-password/undo`, {});
   return {
     projects: [cellar.id, production.id],
     apiKeys: [cellar, production].map(({ apiKey }) => ({ apiKey, configs: ['database', 'tls'] })),
