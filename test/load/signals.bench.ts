@@ -38,7 +38,7 @@ async function measureRound(isCounting: boolean): Promise<number> {
   const [before, startedAt] = [requests, performance.now()];
   await wait(roundMs);
   const [served, elapsedMs] = [requests - before, performance.now() - startedAt];
-  const counted = signals?.countSince(-Infinity).responses ?? served;
+  const counted = signals?.read().responses?.all ?? served;
   signals?.release();
   if (counted !== served) throw new Error(`the SDK counted ${counted} of ${served} responses`);
   return (served * 1_000) / elapsedMs;

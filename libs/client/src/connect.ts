@@ -20,16 +20,21 @@ import { Nodes } from './nodes';
 import { onNormalExit } from './normal-exit';
 import type { AnyConfigs, ConnectOptions, Settings } from './options';
 import { parseOptions } from './options';
+import { ProcessSignals } from './process-signals';
 import { ProjectReads } from './project-reads';
+import { Outcomes } from './signals/outcomes';
+import type { SignalSource } from './signals/signal-source';
 import { Trials } from './trials';
 
-/** Dependencies that tests can replace. */
+/** Dependencies that tests and the agent can replace. */
 export interface Runtime {
   readonly clock: Clock;
   readonly random: () => number;
+  /** Measures another process instead of this one, whatever the `signals` option is. */
+  readonly signalSource?: SignalSource | undefined;
 }
 
-const systemRuntime: Runtime = { clock: systemClock, random: Math.random };
+export const systemRuntime: Runtime = { clock: systemClock, random: Math.random };
 /** How long `connect` waits for the first stream's candidates. A proxy that buffers streams costs this much time. */
 const maxCandidateWaitMs = 2_000;
 
@@ -57,6 +62,7 @@ export async function connectWithRuntime<Configs extends object>(
 class Session implements ConfigSession {
   readonly values: LiveValues;
   readonly trials: Trials;
+  readonly outcomes: Outcomes;
   readonly #candidates: CandidateFeed | undefined;
   readonly #health: HealthReports;
   readonly #initialRead: InitialRead;
@@ -83,6 +89,7 @@ class Session implements ConfigSession {
     const applied = (this.#applied = new AppliedIndex(values, settings.reportsApplied));
     const reports = new AppliedReports(settings, requests, nodes, apiKey, runtime, applied);
     const trials = (this.trials = new Trials(values, warn));
+    this.outcomes = new Outcomes(warn);
     const identity = { app: settings.app, instance: settings.instance, client: reports.clientId };
     const { listeners } = values;
     this.#health = new HealthReports({ identity, trials, listeners, applied, requests, nodes, apiKey, clock });
@@ -198,7 +205,7 @@ class Session implements ConfigSession {
     });
     void this.#connection.run(this.#shutdown.signal);
     if (!this.settings.rollouts) return;
-    if (this.settings.signals) this.#health.countSignals();
+    this.#countSignals();
     // Without a goodbye, a rollout would count a job that has finished as a crash.
     const unregister = onNormalExit({
       beforeExit: () => {
@@ -212,6 +219,15 @@ class Session implements ConfigSession {
       },
     });
     this.#shutdown.signal.addEventListener('abort', unregister);
+  }
+
+  #countSignals(): void {
+    const { clock, signalSource } = this.runtime;
+    if (signalSource) return this.#health.countSignals(signalSource);
+    if (!this.settings.signals) return;
+    const signals = ProcessSignals.acquire(clock);
+    this.#shutdown.signal.addEventListener('abort', () => signals.release());
+    this.#health.countSignals({ read: () => ({ ...signals.read(), ...this.outcomes.read() }) });
   }
 
   /** Falls back to the cached values or the defaults when no node has sent newer ones. */

@@ -5,6 +5,7 @@ import { LiveValues } from './live-values';
 import type { AnyConfigs } from './options';
 import { toJsonText } from './options';
 import type { ReceivedConfig } from './received-config';
+import { Outcomes } from './signals/outcomes';
 import { Trials } from './trials';
 
 /** A frozen clock, so that test values never become stale, even with fake timers. */
@@ -20,6 +21,7 @@ export class SettableConfigs<Configs extends object = AnyConfigs> extends LiveCo
     const values = new LiveValues(frozenClock, new Map(), warn);
     super(values, {
       trials: new Trials(values, warn),
+      outcomes: new Outcomes(warn),
       confirm: () => Promise.resolve(),
       reportApplied: () => undefined,
       reportFailed: () => undefined,

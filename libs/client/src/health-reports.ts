@@ -4,9 +4,11 @@ import type { Clock } from './clock';
 import type { Listeners } from './listeners';
 import type { NodeRequests } from './node-requests';
 import type { Nodes } from './nodes';
-import { ProcessSignals } from './process-signals';
-import type { SignalCounts } from './process-signals';
 import { toReportText } from './report-text';
+import { SignalHistory } from './signals/signal-history';
+import type { SignalSource } from './signals/signal-source';
+import { TrialCounters } from './signals/trial-counters';
+import type { LastHeld } from './signals/trial-counters';
 import { sleep } from './sleep';
 import type { Trial, Trials } from './trials';
 
@@ -22,8 +24,7 @@ export interface HealthReportDependencies {
 }
 
 interface ReportState {
-  readonly offeredAt: number;
-  readonly countsBefore: SignalCounts | undefined;
+  readonly counters: TrialCounters | undefined;
   healthySince?: number;
   /** The status and use in the last report that a node accepted. */
   delivered?: string;
@@ -44,25 +45,25 @@ export class HealthReports {
   readonly #startedAt: number;
   /** The node that accepted the last report. Trying it first avoids waiting for an unresponsive node every time. */
   #lastNode: URL | undefined;
-  #signals: ProcessSignals | undefined;
-  /** When this process last held a candidate, and its counts from before that. */
-  #lastHeld: { readonly at: number; readonly countsBefore: SignalCounts | undefined } | undefined;
+  #history: SignalHistory | undefined;
+  #lastHeld: LastHeld | undefined;
   #isClosing = false;
 
   constructor(private readonly deps: HealthReportDependencies) {
     this.#startedAt = deps.clock.now();
   }
 
-  countSignals(): void {
-    this.#signals = ProcessSignals.acquire(this.deps.clock);
+  countSignals(source: SignalSource): void {
+    this.#history = new SignalHistory(source, this.deps.clock);
   }
 
   /** Sends a report for each trial whose status or use has changed. */
   update(): void {
     if (this.#isClosing) return;
     const trials = this.deps.trials.all;
-    for (const [trial, { cancelTimer, countsBefore }] of this.#states) {
-      if (trial.offer.texts.size > 0) this.#lastHeld = { at: this.deps.clock.now(), countsBefore };
+    for (const [trial, { cancelTimer, counters }] of this.#states) {
+      if (counters && trial.offer.texts.size > 0)
+        this.#lastHeld = { at: this.deps.clock.now(), before: counters.before };
       if (!trials.includes(trial)) {
         cancelTimer?.();
         this.#states.delete(trial);
@@ -80,7 +81,7 @@ export class HealthReports {
   /** Stops reporting. Resolves with false if a rejection could not be delivered within three seconds. */
   async close(): Promise<boolean> {
     this.#isClosing = true;
-    this.#signals?.release();
+    this.#history?.stop();
     for (const { cancelTimer } of this.#states.values()) cancelTimer?.();
     const rejections = [...this.#states].filter(([trial]) => trial.end?.status === 'rejected');
     if (rejections.length > 0) {
@@ -93,13 +94,8 @@ export class HealthReports {
   }
 
   #newState({ offer }: Trial): ReportState {
-    const offeredAt = this.deps.clock.now();
-    const { warmUpMs = 0, totalMs = Infinity } = offer.signals ?? {};
-    const from = Math.max(this.#startedAt + warmUpMs, offeredAt - totalMs);
-    // The failures that halted one rollout must not make failures look normal in the next.
-    const countsBefore =
-      this.#lastHeld && this.#lastHeld.at > from ? this.#lastHeld.countsBefore : this.#signals?.countSince(from);
-    return { offeredAt, countsBefore, isDue: true };
+    const counters = this.#history && new TrialCounters(this.#history, this.#startedAt, offer, this.#lastHeld);
+    return { counters, isDue: true };
   }
 
   /** With `reportsApplied`, a service that was told about the candidates is healthy once it has confirmed them. */
@@ -182,17 +178,7 @@ export class HealthReports {
       uptimeMs: Math.floor(now - this.#startedAt),
       healthyMs: end ? 0 : Math.floor(now - (state.healthySince ?? now)),
       ...(end && { reason: toReportText(end.reason, maxReasonLength) }),
-      signals: this.#describeSignals(trial, state, now),
-    };
-  }
-
-  #describeSignals({ offer }: Trial, { offeredAt, countsBefore }: ReportState, now: number): object | undefined {
-    if (!offer.signals || !this.#signals) return undefined;
-    const { warmUpMs, totalMs, recentMs } = offer.signals;
-    return {
-      before: countsBefore,
-      total: this.#signals.countSince(Math.max(offeredAt + warmUpMs, now - totalMs)),
-      recent: this.#signals.countSince(Math.max(offeredAt + warmUpMs, now - recentMs)),
+      ...state.counters?.describe(offer),
     };
   }
 }

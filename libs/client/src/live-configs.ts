@@ -4,6 +4,7 @@ import type { ConfigChange, Listener, GlobalListener } from './listeners';
 import type { LiveValues, Source } from './live-values';
 import { rejectOption } from './options';
 import type { AnyConfigs } from './options';
+import type { Outcomes } from './signals/outcomes';
 import type { Trials, Validator } from './trials';
 
 /** The result of `get` is deeply frozen. */
@@ -45,6 +46,7 @@ type Key<Configs> = keyof Configs & string;
 /** The connection behind a `LiveConfigs`. */
 export interface ConfigSession {
   readonly trials: Trials;
+  readonly outcomes: Outcomes;
   /** Resolves once the values are as recent as those of a quorum. */
   confirm(key: string): Promise<void>;
   reportApplied(index: number): void;
@@ -141,6 +143,15 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
   validate<K extends Key<Configs>>(key: K, validator: (value: Frozen<Configs[K]>) => unknown): () => void {
     if (typeof validator !== 'function') rejectOption('validate', validator, 'a function that checks a candidate');
     return this.#session.trials.addValidator(key, validator as Validator);
+  }
+
+  /**
+   * Counts the result of a job, or of other work that HTTP status codes do not show. A rollout halts if the work fails
+   * more often with its change, so record successes too, and outside rollouts. A client counts at most 10 names of up
+   * to 64 characters. An invalid call causes a warning, and never throws.
+   */
+  record(name: string, ok: boolean): void {
+    this.#session.outcomes.record(name, ok);
   }
 
   /** Calls the listener whenever this config changes. Returns a function that removes the listener. */

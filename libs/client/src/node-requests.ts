@@ -53,7 +53,8 @@ const connectTimeoutMs = 3_000;
 /** Nodes send a heartbeat every ten seconds. */
 export const idleTimeoutMs = 15_000;
 const maxProblemBytes = 64 * 1024;
-const userAgent = `config-guardian-client/${release} node/${process.versions.node}`;
+export const userAgentPrefix = 'config-guardian-client/';
+const userAgent = `${userAgentPrefix}${release} node/${process.versions.node}`;
 
 /** Sends requests to one node at a time. */
 export class NodeRequests {

@@ -45,7 +45,7 @@ export interface ConnectOptions<Configs extends object = AnyConfigs> {
   readonly saysApplied?: boolean;
   /** If false, this instance never gets the candidates of a staged rollout. Defaults to true. */
   readonly rollouts?: boolean;
-  /** If false, the client does not count this process's failed responses and stalls for rollouts. Defaults to true. */
+  /** If false, the client reports no requests, calls, stalls or recorded outcomes to rollouts. Defaults to true. */
   readonly signals?: boolean;
   /** Receives warnings that need attention. Defaults to `process.emitWarning`. */
   readonly warn?: (message: string) => void;

@@ -1,8 +1,19 @@
 import { createHash } from 'node:crypto';
 import { jsonFields, jsonItems } from './json-text';
 import type { Settings } from './options';
-import type { SignalWindows } from './process-signals';
 import { copyString } from './received-config';
+
+interface CounterWindows {
+  /** Counted from the start of the client. */
+  readonly warmUpMs: number;
+  readonly beforeMs: number;
+}
+
+interface SignalWindows {
+  readonly warmUpMs: number;
+  readonly recentMs: number;
+  readonly totalMs: number;
+}
 
 /** A rollout that has picked this instance. Without candidates, the instance is a control: it only reports. */
 export interface RolloutOffer {
@@ -11,7 +22,9 @@ export interface RolloutOffer {
   readonly attempt: number;
   /** The interval between health reports, or null if this instance only reports a rejection. */
   readonly reportMs: number | null;
-  /** Undefined unless the nodes accept counts. */
+  /** The periods to count, from cluster version 6. */
+  readonly counters: CounterWindows | undefined;
+  /** The periods to count in cluster version 5. */
   readonly signals: SignalWindows | undefined;
   /** The JSON text of each candidate, by key. */
   readonly texts: ReadonlyMap<string, string>;
@@ -31,6 +44,7 @@ interface CandidatesEvent {
     readonly everyone: boolean;
     readonly cuts: readonly { readonly app: string; readonly cut: number; readonly reportCut: number | null }[];
     readonly reportMs: number;
+    readonly counters?: CounterWindows;
     readonly signals?: SignalWindows;
   }[];
 }
@@ -50,12 +64,13 @@ export function parseOffers(text: string, name: InstanceName): RolloutOffers {
   const { index, rollouts } = JSON.parse(text) as CandidatesEvent;
   if (!Number.isSafeInteger(index)) throw new SyntaxError('not a log index');
   const ranges = [...jsonItems(text, findField(text, 0, 'rollouts').start)];
-  const offers = rollouts.flatMap(({ id, attempt, everyone, cuts, reportMs, signals }, n) => {
+  const offers = rollouts.flatMap(({ id, attempt, everyone, cuts, reportMs, counters, signals }, n) => {
     const rank = rankOf(id, name);
     const { cut = -1, reportCut = null } = cuts.find(({ app }) => app === name.app) ?? {};
     if (!everyone && rank > cut) return [];
     const texts = parseTexts(text, ranges[n]?.start ?? 0);
-    return { id, attempt, texts, signals, reportMs: reportCut === null || rank <= reportCut ? reportMs : null };
+    const isReporter = reportCut === null || rank <= reportCut;
+    return { id, attempt, texts, counters, signals, reportMs: isReporter ? reportMs : null };
   });
   return { index, offers };
 }

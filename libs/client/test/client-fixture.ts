@@ -2,6 +2,7 @@ import type { ServerOptions } from 'node:https';
 import type { ConnectOptions } from '../src/options';
 import { connectWithRuntime } from '../src/connect';
 import type { AnyConfigs, LiveConfigs } from '../src';
+import type { SignalSource } from '../src/signals/signal-source';
 import { ScriptedNode } from './scripted-node';
 import { SentRequests } from './sent-requests';
 import { SimulatedClock } from './simulated-clock';
@@ -23,7 +24,7 @@ export class ClientFixture {
     return node;
   }
 
-  async connect(options: Partial<ConnectOptions> = {}): Promise<LiveConfigs<AnyConfigs>> {
+  async connect(options: Partial<ConnectOptions> = {}, signalSource?: SignalSource): Promise<LiveConfigs<AnyConfigs>> {
     const client = await connectWithRuntime<AnyConfigs>(
       {
         urls: this.nodes.map(({ url }) => url),
@@ -36,7 +37,7 @@ export class ClientFixture {
         warn: (message: string) => void this.warnings.push(message),
         ...options,
       },
-      { clock: this.clock, random: () => this.randomValue },
+      { clock: this.clock, random: () => this.randomValue, signalSource },
     );
     this.#clients.push(client);
     return client;

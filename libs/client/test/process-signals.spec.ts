@@ -1,62 +1,252 @@
+import { channel } from 'node:diagnostics_channel';
 import { once } from 'node:events';
-import { createServer } from 'node:http';
-import { connect, createServer as createHttp2Server } from 'node:http2';
+import { createServer, get, request as sendRequest } from 'node:http';
+import type { ServerResponse } from 'node:http';
+import { connect, constants, createServer as createHttp2Server } from 'node:http2';
+import type { ServerHttp2Stream } from 'node:http2';
 import type { AddressInfo, Server } from 'node:net';
+import { finished } from 'node:stream/promises';
 import { itUnless } from '../../../test/support/skip-reasons';
+import { NodeRequests } from '../src/node-requests';
 import { ProcessSignals } from '../src/process-signals';
 import { SimulatedClock } from './simulated-clock';
 
-describe('the signals of a process', () => {
-  let clock: SimulatedClock;
-  let signals: ProcessSignals;
-  beforeEach(() => {
-    clock = new SimulatedClock();
-    signals = ProcessSignals.acquire(clock);
-  });
-  afterEach(() => signals.release());
+const server = createServer();
+let url: string;
+let clock: SimulatedClock;
+let signals: ProcessSignals;
+beforeAll(async () => void (url = await listen(server)));
+afterAll(() => server.close().closeAllConnections());
+beforeEach(() => {
+  clock = new SimulatedClock();
+  signals = ProcessSignals.acquire(clock);
+});
+afterEach(() => signals.release());
 
-  const requests = [
-    ['/200', 'curl'],
-    ['/404', 'curl'],
-    ['/503', 'curl'],
-    ['/503', 'kube-probe/1.31'],
-  ] as const;
+const ignore = (): void => undefined;
+const nextResponse = async (): Promise<ServerResponse> => (await once(server, 'request'))[1] as ServerResponse;
 
-  async function listen(server: Server): Promise<string> {
-    await once(server.listen(0, '127.0.0.1'), 'listening');
-    return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  }
+async function listen(listener: Server): Promise<string> {
+  await once(listener.listen(0, '127.0.0.1'), 'listening');
+  return `http://127.0.0.1:${(listener.address() as AddressInfo).port}`;
+}
 
-  it('count 5xx responses except to probes, also after another client has closed', async () => {
+async function open(userAgent = 'curl', body = '') {
+  const caller = sendRequest(url, { method: 'POST', agent: false, headers: { 'User-Agent': userAgent } });
+  const callerClosed = new Promise((resolve) => caller.once('close', resolve));
+  caller.on('error', ignore).end(body);
+  const response = await nextResponse();
+  return { caller, response, closed: Promise.all([callerClosed, once(response, 'close')]) };
+}
+
+async function serve(status: number, durationMs = 0, userAgent?: string): Promise<void> {
+  const { response, closed } = await open(userAgent);
+  clock.advance(durationMs);
+  response.writeHead(status).end();
+  await closed;
+}
+
+describe('incoming requests', () => {
+  it('count by their status, also after another client has closed', async () => {
     ProcessSignals.acquire(clock).release();
-    const server = createServer(({ url }, response) => response.writeHead(Number(url?.slice(1))).end());
-    const url = await listen(server);
-    for (const [path, agent] of requests) await fetch(url + path, { headers: { 'User-Agent': agent } });
-    server.close().closeAllConnections();
-    expect(signals.countSince(0)).toMatchObject({ responses: 3, failedResponses: 1 });
+    for (const status of [200, 304, 302, 401, 429, 503]) await serve(status, 7);
+    await serve(200, 20_000);
+    expect(signals.read()).toMatchObject({
+      responses: { all: 7, bad: 1 },
+      refusals: { all: 6, bad: 3 },
+      latency: { all: 3, totalMs: 10_014 },
+    });
+  });
+
+  it.each(['caller', 'response'] as const)('fail if the %s closes before the headers', async (side) => {
+    const request = await open();
+    request.response.once('close', () => request.response.end('too late'));
+    request[side].destroy();
+    await request.closed;
+    clock.advance(31_000);
+    expect(signals.read()).toMatchObject({ responses: { all: 1, bad: 1 }, refusals: { all: 0 } });
+  });
+
+  it('fail after 30 s without headers, even if an unread body hides that the caller has left', async () => {
+    const { caller, response, closed } = await open('curl', 'x'.repeat(1_000_000));
+    caller.destroy();
+    clock.advance(29_000);
+    expect(signals.read().responses).toEqual({ all: 0, bad: 0 });
+    clock.advance(1_000);
+    expect(signals.read().responses).toEqual({ all: 1, bad: 1 });
+    response.end();
+    await closed;
+    expect(signals.read().responses).toEqual({ all: 1, bad: 1 });
+  });
+
+  it.each([1_000, 60_000])('that stream for %i ms until the caller leaves are good, without latency', async (ms) => {
+    const { caller, response, closed } = await open();
+    response.write('event');
+    clock.advance(ms);
+    caller.destroy();
+    await closed;
+    expect(signals.read()).toMatchObject({ responses: { all: 1, bad: 0 }, latency: { all: 0 } });
+  });
+
+  it('leave room for as many listeners as without counting', async () => {
+    const measureRoom = async (): Promise<number> => {
+      const { response, closed } = await open();
+      const room = response.getMaxListeners() - response.listenerCount('close');
+      response.end();
+      await closed;
+      return room;
+    };
+    signals.release();
+    const room = await measureRoom();
+    signals = ProcessSignals.acquire(clock);
+    expect(await measureRoom()).toBe(room);
   });
 
   const withoutChannels = Number.parseInt(process.versions.node) < 24 ? 'its channels need Node 24' : undefined;
-  itUnless(withoutChannels, 'count HTTP/2 responses', async () => {
-    const server = createHttp2Server(({ url }, response) => response.writeHead(Number(url.slice(1))).end());
-    const session = connect(await listen(server));
-    for (const [path, agent] of requests)
-      await once(session.request({ ':path': path, 'user-agent': agent }).resume(), 'close');
+  itUnless(withoutChannels, 'include HTTP/2, with the status of gRPC in headers or trailers', async () => {
+    const http2Server = createHttp2Server();
+    const session = connect(await listen(http2Server));
+    const handle = async (handler: (stream: ServerHttp2Stream) => void, path = '/'): Promise<void> => {
+      session.request({ ':path': path }).on('error', ignore).resume();
+      const [stream] = (await once(http2Server, 'stream')) as [ServerHttp2Stream];
+      handler(stream.resume());
+      await once(stream, 'close');
+    };
+    for (const headers of [{}, { ':status': 404 }, { ':status': 503 }, { 'grpc-status': 14 }])
+      await handle((stream) => stream.respond(headers, { endStream: true }));
+    for (const status of ['0', '16', '13'])
+      await handle((stream) => {
+        stream.respond({}, { waitForTrailers: true });
+        stream.once('wantTrailers', () => stream.sendTrailers({ 'grpc-status': status })).end('message');
+      });
+    for (const path of ['/', '/grpc.health.v1.Health/Check'])
+      await handle((stream) => stream.close(constants.NGHTTP2_CANCEL), path);
     session.close();
-    server.close();
-    expect(signals.countSince(0)).toMatchObject({ responses: 3, failedResponses: 1 });
+    http2Server.close();
+    clock.advance(1_000);
+    expect(signals.read()).toMatchObject({
+      responses: { all: 8, bad: 4 },
+      refusals: { all: 4, bad: 2 },
+      latency: { all: 2 },
+      probes: { all: 1, bad: 1 },
+    });
+  });
+});
+
+describe('probes', () => {
+  it.each(['kube-probe/1.31', 'Edge Health Probe', 'Load Balancer Agent', 'HealthCheck/1.0'])(
+    'of %s count only as seconds, which are bad for 10 s after a failure',
+    async (agent) => {
+      await serve(302, 5_000, agent);
+      await serve(403, 3_000, agent);
+      await serve(503, 2_000, agent);
+      await serve(200, 1_000, agent);
+      clock.advance(14_000);
+      expect(signals.read()).toMatchObject({ probes: { all: 20, bad: 12 }, responses: { all: 0 } });
+    },
+  );
+
+  it.each([
+    ['are reset', 0],
+    ['hang', 35_000],
+  ])('fail if they %s', async (_, openMs) => {
+    const { response, closed } = await open('kube-probe/1.31');
+    clock.advance(openMs);
+    response.destroy();
+    await closed;
+    clock.advance(20_000);
+    expect(signals.read()).toMatchObject({ probes: { bad: 10 }, responses: { all: 0 } });
+  });
+
+  it('do not include scrapes, which are no responses either', async () => {
+    await serve(404, 0, 'Prometheus/3.5.0');
+    expect([signals.read().probes, signals.read().responses?.all]).toEqual([undefined, 0]);
+  });
+});
+
+/** Resolves at the response headers, with a function that reads the body. */
+type Call = (target: string, signal?: AbortSignal) => Promise<() => Promise<unknown>>;
+
+const callWithFetch: Call = async (target, signal) => {
+  const response = await fetch(target, { signal: signal ?? null });
+  return () => response.text();
+};
+const callWithHttp: Call = (target, signal) =>
+  new Promise((resolve, reject) => {
+    get(target, { signal, agent: false }, (response) => resolve(() => finished(response.resume()))).on('error', reject);
+  });
+
+describe.each([
+  ['fetch', callWithFetch],
+  ['node:http', callWithHttp],
+])('outgoing calls with %s', (_name, call) => {
+  it('fail with 5xx, 401 and 403, also after early hints', async () => {
+    for (const status of [200, 404, 429, 401, 403, 502]) {
+      const called = call(url);
+      const response = await nextResponse();
+      response.writeEarlyHints({ link: '</a.css>; rel=preload' });
+      response.writeHead(status).end();
+      const readBody = await called;
+      await readBody();
+    }
+    expect(signals.read().calls).toEqual({ all: 6, bad: 3 });
+  });
+
+  it('fail if the connection is refused', async () => {
+    const stopped = createServer();
+    const target = await listen(stopped);
+    await once(stopped.close(), 'close');
+    await call(target).catch(ignore);
+    expect(signals.read().calls).toEqual({ all: 1, bad: 1 });
+  });
+
+  it('count once if an error follows the headers', async () => {
+    const called = call(url);
+    const response = await nextResponse();
+    response.write('part');
+    const readBody = await called;
+    response.socket?.resetAndDestroy();
+    await readBody().catch(ignore);
+    expect(signals.read().calls).toEqual({ all: 1, bad: 0 });
+  });
+
+  it.each([
+    ['AbortError', 0],
+    ['TimeoutError', 1],
+  ])('that end with %s count as %i failures', async (name, failures) => {
+    const controller = new AbortController();
+    const called = call(url, controller.signal).catch(ignore);
+    await nextResponse();
+    controller.abort(new DOMException('ended', name));
+    await called;
+    expect(signals.read().calls).toEqual({ all: failures, bad: failures });
+  });
+});
+
+describe('the signals of a process', () => {
+  it("omit the SDK's own requests", async () => {
+    const requests = new NodeRequests({ tls: {}, proxies: new Map() }, clock);
+    const options = { path: '/', timeoutMs: 1_000, signal: new AbortController().signal };
+    const sent = requests.request(new URL(url), 'cfg_test', options);
+    (await nextResponse()).writeHead(503).end();
+    await expect(sent).rejects.toThrow('503');
+    expect(signals.read().calls).toEqual({ all: 0, bad: 0 });
+  });
+
+  it('survive malformed messages from other libraries', async () => {
+    for (const name of ['http.server.request.start', 'http2.server.stream.close', 'undici:request:error'])
+      channel(name).publish({});
+    await serve(200, 31_000);
+    expect(signals.read()).toMatchObject({ responses: { all: 1 }, calls: { all: 1 } });
   });
 
   it.each([
     [700, 0],
     [4_000, 4],
-  ])('count a block of %i ms as %i stalled seconds', (blockedMs, stalledSeconds) => {
+  ])('count a block of %i ms as %i stalled seconds', (blockedMs, bad) => {
     clock.advance(10_000);
     const now = clock.now();
     jest.spyOn(clock, 'now').mockReturnValue(now + blockedMs);
-    expect(signals.countSince(now - 5_000)).toMatchObject({
-      seconds: Math.round(5 + blockedMs / 1_000),
-      stalledSeconds,
-    });
+    expect(signals.read().stalls).toEqual({ all: expect.closeTo(10 + blockedMs / 1_000), bad });
   });
 });

@@ -1,4 +1,3 @@
-import { channel } from 'node:diagnostics_channel';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -36,8 +35,8 @@ const reported = (fields: Record<string, unknown>, path = 'health', from = node)
     `a report with ${JSON.stringify(fields)}`,
     (seen) => {
       const report = seen(bodies(path, from)).find((body) => expect.objectContaining(fields).asymmetricMatch(body));
-      // If an earlier report failed or timed out, this one waits for the retry delay.
-      if (!report && fixture.clock.hasTimer(1_000)) fixture.clock.advance(1_000);
+      // If an earlier report failed or timed out, this one waits for the retry delay. The other timer takes samples.
+      if (!report && fixture.clock.countTimers(1_000) > 1) fixture.clock.advance(1_000);
       return report;
     },
     20_000,
@@ -79,26 +78,34 @@ describe('a control', () => {
   });
 });
 
-describe('a candidate', () => {
-  it('that was halted is left out of the earlier counts of the next attempt', async () => {
-    const signals = { warmUpMs: 0, recentMs: 1_000, totalMs: 10_000 };
+describe('the counters', () => {
+  const counters = { warmUpMs: 0, beforeMs: 10_000 };
+
+  it('leave out a halted candidate from the time before the next attempt', async () => {
     const config = await connect();
-    const failuresBefore = async (attempt: number, delayMs: number): Promise<unknown> => {
+    const expectFailuresBefore = async (attempt: number, delayMs: number, bad: number): Promise<void> => {
       fixture.clock.advance(delayMs);
-      const message = { request: { rawHeaders: [] }, response: { statusCode: 503 } };
-      for (let n = 0; n < attempt; n++) channel('http.server.response.finish').publish(message);
-      node.offer(JSON.stringify([rollout({ a: 2 }, { attempt, signals })]));
-      const report = (await reported({ attempt })) as { signals: { before: { failedResponses: number } } };
-      channel('http.server.response.finish').publish(message);
-      node.offer('[]');
+      for (let n = 0; n < attempt; n++) config.record('jobs', false);
+      node.offer([rollout({ a: 2 }, { attempt, counters })]);
+      expect(await reported({ attempt })).toHaveProperty('counters.before.outcomes.jobs.bad', bad);
+      config.record('jobs', false);
+      node.offer([]);
       await eventually(() => !config.isCandidate('a'));
-      return report.signals.before.failedResponses;
     };
-    expect(await failuresBefore(1, 2_000)).toBe(1);
-    expect(await failuresBefore(2, 2_000)).toBe(1);
-    expect(await failuresBefore(3, 12_000)).toBe(3);
+    await expectFailuresBefore(1, 2_000, 1);
+    await expectFailuresBefore(2, 2_000, 1);
+    await expectFailuresBefore(3, 12_000, 3);
   });
 
+  it("come only from an agent's source if there is one", async () => {
+    node.offer([rollout({ a: 2 }, { counters })]);
+    const calls = { all: 0, bad: 0 };
+    await fixture.connect({ rollouts: true, signals: false }, { read: () => ({ calls }) });
+    expect(await reported({ attempt: 1 })).toHaveProperty('counters.before', { seconds: 0, calls });
+  });
+});
+
+describe('a candidate', () => {
   it('arrives with connect, with all digits, and reaches neither the version, confirm nor the cache file', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'candidates-'));
     const cacheFile = join(folder, 'cache.json');

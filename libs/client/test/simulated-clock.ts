@@ -35,8 +35,12 @@ export class SimulatedClock implements Clock {
     return this.#timers.size;
   }
 
+  countTimers(ms: number): number {
+    return [...this.#timers].filter((timer) => timer.ms === ms).length;
+  }
+
   hasTimer(ms: number): boolean {
-    return [...this.#timers].some((timer) => timer.ms === ms);
+    return this.countTimers(ms) > 0;
   }
 
   /** Resolves once a timer with exactly this duration is set. */

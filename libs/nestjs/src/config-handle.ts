@@ -31,6 +31,11 @@ export class ConfigHandle<Value = unknown> {
     return this.configs.reject(this.key, reason);
   }
 
+  /** Counts the result of a job for the rollouts of all configs; see `LiveConfigs.record`. */
+  record(name: string, ok: boolean): void {
+    this.configs.record(name, ok);
+  }
+
   /** Calls the listener after each change. Returns a function that removes the listener. */
   onChange(listener: (change: ConfigChange<Frozen<Value>>) => unknown): () => void {
     return this.configs.on(this.key, listener as (change: ConfigChange) => unknown);

@@ -65,11 +65,12 @@ describe('ConfigGuardianModule', () => {
     expect([await changed, config.value]).toEqual([{ port: 81 }, { port: 81 }]);
   });
 
-  it('lets a handle validate and reject the candidates of a rollout', async () => {
+  it('lets a handle validate and reject the candidates of a rollout, and record outcomes', async () => {
     const { config } = app.get(Checkout);
     const offer = (attempt: number, port: number): void => {
       const candidates = [{ key: 'checkout', content: { port } }];
-      node.offer([{ id: 'r', attempt, everyone: true, cuts: [], reportMs: 5_000, candidates }]);
+      const counters = { warmUpMs: 0, beforeMs: 600_000 };
+      node.offer([{ id: 'r', attempt, everyone: true, cuts: [], reportMs: 5_000, counters, candidates }]);
     };
     const reported = (reason: string) =>
       eventually(() => node.requestsTo('/v1/watch/health').some(({ body }) => body.includes(reason)));
@@ -79,8 +80,10 @@ describe('ConfigGuardianModule', () => {
     expect([config.value.port, config.isCandidate]).toEqual([80, false]);
     offer(2, 81);
     await eventually(() => config.isCandidate);
+    config.record('orders', false);
     expect([config.value.port, config.reject('The port is taken.'), config.value.port]).toEqual([81, true, 80]);
     await reported('checkout: The port is taken.');
+    await reported('"orders":{"all":1,"bad":1}');
   });
 
   it('reports its health in the Terminus format', async () => {

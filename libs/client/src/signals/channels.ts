@@ -1,0 +1,17 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+
+/** Subscribers by the name of their diagnostics channel. A channel that this Node version lacks stays silent. */
+export type Subscribers = Readonly<Record<string, (message: never) => void>>;
+
+/** Returns a function that unsubscribes. */
+export function subscribeSafely(channel: string, subscriber: Subscribers[string]): () => void {
+  const onMessage = (message: unknown): void => {
+    try {
+      subscriber(message as never);
+    } catch {
+      // Any library can publish a message of another shape, and Node would turn the error into an uncaught exception.
+    }
+  };
+  subscribe(channel, onMessage);
+  return () => void unsubscribe(channel, onMessage);
+}

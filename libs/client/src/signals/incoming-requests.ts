@@ -1,0 +1,143 @@
+import type { EventEmitter } from 'node:events';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
+import type { Clock } from '../clock';
+import type { Subscribers } from './channels';
+import { ProbeSeconds } from './probe-seconds';
+import { classifyResponse, maxLatencyMs } from './signal-source';
+import type { SignalTotals } from './signal-source';
+import { Tally } from './tally';
+
+type Response = ServerResponse | ServerHttp2Stream;
+
+interface OpenRequest {
+  readonly startedAt: number;
+  readonly isProbe: boolean;
+}
+
+const maxOpenMs = 30_000;
+/** A request that gets no response counts like the error that a proxy would return for it. */
+const unansweredStatus = 504;
+/** Probes would dilute the failures of a quiet service, and get a 503 from one that starts or drains. */
+const probeAgents = [
+  'kube-probe',
+  'ELB-HealthChecker',
+  'Amazon-Route53-Health',
+  'GoogleHC',
+  'Edge Health Probe',
+  'Load Balancer Agent',
+  'HealthCheck/',
+  'Envoy/HC',
+  'Consul Health Check',
+  'Blackbox',
+];
+/** A scrape is neither work nor a sign of readiness. */
+const scraperAgent = 'Prometheus';
+const monitorPattern = new RegExp(`^(?:${[...probeAgents, scraperAgent].join('|')})`);
+const grpcHealthPath = '/grpc.health.v1.Health/';
+/** UNKNOWN, DEADLINE_EXCEEDED, UNIMPLEMENTED, INTERNAL, UNAVAILABLE and DATA_LOSS. */
+const grpcServerErrors: ReadonlySet<number> = new Set([2, 4, 12, 13, 14, 15]);
+
+/** Counts each request to this process's HTTP, HTTP/2 and gRPC servers once: when it ends, or after 30 s. */
+export class IncomingRequests {
+  /** Ordered by start time. */
+  readonly #open = new Map<Response, OpenRequest>();
+  readonly #responses = new Tally();
+  readonly #refusals = new Tally();
+  readonly #latency = { all: 0, totalMs: 0 };
+  readonly #probes = new ProbeSeconds();
+  /** All responses share this listener, which saves a closure for each. */
+  readonly #onClose: (this: ServerResponse) => void;
+
+  readonly subscribers: Subscribers = {
+    'http.server.request.start': ({ request, response }: { request: IncomingMessage; response: ServerResponse }) => {
+      addListenerQuietly(response, 'close', this.#onClose);
+      this.#start(response, findUserAgent(request));
+    },
+    'http.server.response.finish': ({ response }: { response: ServerResponse }) => {
+      this.#end(response, response.statusCode, 'finished');
+    },
+    'http2.server.stream.start': ({ stream, headers }: { stream: ServerHttp2Stream; headers: IncomingHttpHeaders }) => {
+      const isServerPush = (stream.id ?? 0) % 2 === 0;
+      if (!isServerPush) this.#start(stream, headers['user-agent'], headers[':path']?.startsWith(grpcHealthPath));
+    },
+    'http2.server.stream.close': ({ stream }: { stream: ServerHttp2Stream }) => {
+      this.#end(stream, statusOf(stream), stream.aborted || stream.rstCode ? 'unfinished' : 'finished');
+    },
+  };
+
+  constructor(private readonly clock: Clock) {
+    const abandon = (response: ServerResponse): void => {
+      if (this.#open.has(response)) this.#end(response, statusOf(response), 'unfinished');
+    };
+    this.#onClose = function () {
+      abandon(this);
+    };
+  }
+
+  read(): SignalTotals {
+    const probes = this.#probes.read(this.clock.now());
+    return {
+      responses: this.#responses.read(),
+      refusals: this.#refusals.read(),
+      latency: { ...this.#latency },
+      ...(probes && { probes }),
+    };
+  }
+
+  /** Call it regularly. A hung handler that has not read its request's body never learns that the caller has left. */
+  endOverdue(): void {
+    const now = this.clock.now();
+    for (const [response, { startedAt }] of this.#open) {
+      if (now - startedAt < maxOpenMs) return;
+      this.#end(response, statusOf(response), 'unfinished');
+    }
+  }
+
+  #start(response: Response, userAgent = '', isHealthRoute = false): void {
+    const isMonitor = monitorPattern.test(userAgent);
+    if (isMonitor && userAgent.startsWith(scraperAgent)) return;
+    this.#open.set(response, { startedAt: this.clock.now(), isProbe: isMonitor || isHealthRoute });
+  }
+
+  #end(response: Response, status: number, state: 'finished' | 'unfinished'): void {
+    const request = this.#open.get(response);
+    if (!request) return;
+    this.#open.delete(response);
+    if (request.isProbe) return this.#probes.record(this.clock.now(), status >= 400);
+    const result = classifyResponse(status);
+    this.#responses.add(result === 'bad');
+    if (result !== 'bad') this.#refusals.add(result === 'refused');
+    if (result === 'good' && state === 'finished') {
+      this.#latency.all++;
+      this.#latency.totalMs += Math.min(this.clock.now() - request.startedAt, maxLatencyMs);
+    }
+  }
+}
+
+/** Raises the emitter's limit too, so that the listener cannot cause a MaxListenersExceededWarning in the service. */
+function addListenerQuietly(emitter: EventEmitter, event: string, listener: () => void): void {
+  const limit = emitter.getMaxListeners();
+  if (limit > 0) emitter.setMaxListeners(limit + 1);
+  emitter.on(event, listener);
+}
+
+/** Reading `headers` would make Node build that object. */
+function findUserAgent({ rawHeaders }: IncomingMessage): string | undefined {
+  for (let n = 0; n < rawHeaders.length; n += 2) {
+    const name = rawHeaders[n];
+    if (name === 'User-Agent' || name === 'user-agent') return rawHeaders[n + 1];
+  }
+  return undefined;
+}
+
+/** Returns the HTTP status that was sent, or its equivalent. */
+function statusOf(response: Response): number {
+  if (!response.headersSent) return unansweredStatus;
+  if ('statusCode' in response) return response.statusCode;
+  const { sentHeaders, sentTrailers } = response as Partial<ServerHttp2Stream>;
+  // The HTTP status of a gRPC response is 200 even if the call fails.
+  const grpcStatus = Number((sentTrailers ?? sentHeaders)?.['grpc-status'] ?? 0);
+  if (grpcStatus === 0) return Number(sentHeaders?.[':status']);
+  return grpcServerErrors.has(grpcStatus) ? 500 : 400;
+}

@@ -1,0 +1,30 @@
+import { probeFailureMs } from './signal-source';
+import type { Count } from './signal-source';
+import { Tally } from './tally';
+
+/** Counts seconds instead of probes, so that a passing liveness probe does not dilute a failing readiness probe. */
+export class ProbeSeconds {
+  readonly #seconds = new Tally();
+  #countedUntil: number | undefined;
+  #failedUntil = -Infinity;
+
+  record(now: number, hasFailed: boolean): void {
+    this.#countUntil(now);
+    if (hasFailed) this.#failedUntil = now + probeFailureMs;
+  }
+
+  /** Returns undefined until the first probe. */
+  read(now: number): Count | undefined {
+    if (this.#countedUntil === undefined) return undefined;
+    this.#countUntil(now);
+    return this.#seconds.read();
+  }
+
+  #countUntil(now: number): void {
+    const from = this.#countedUntil ?? now;
+    const failedMs = Math.max(0, Math.min(now, this.#failedUntil) - from);
+    this.#seconds.add(true, failedMs / 1_000);
+    this.#seconds.add(false, (now - from - failedMs) / 1_000);
+    this.#countedUntil = now;
+  }
+}

@@ -1,0 +1,89 @@
+import type { Clock } from '../clock';
+import type { Count, Latency, SignalSource, SignalTotals } from './signal-source';
+
+/** The work of one period, in whole numbers. */
+export interface Counters extends SignalTotals {
+  readonly seconds: number;
+}
+
+export interface Sample {
+  readonly at: number;
+  /** The signals that the source measured at this time. */
+  readonly measured: SignalTotals;
+  /** Also has the last totals of absent signals, so that their past does not count again when they return. */
+  readonly known: SignalTotals;
+}
+
+const sampleIntervalMs = 1_000;
+/** Covers ten minutes. */
+const maxSamples = 601;
+
+/** Samples a source's running totals, because a rollout asks about the time before it began. */
+export class SignalHistory {
+  readonly #samples: Sample[] = [];
+  #known: SignalTotals = {};
+  #cancelTick: () => void = () => undefined;
+
+  constructor(
+    private readonly source: SignalSource,
+    private readonly clock: Clock,
+  ) {
+    this.#tick();
+  }
+
+  sampleNow(): Sample {
+    const measured = this.source.read();
+    const outcomes = { ...this.#known.outcomes, ...measured.outcomes };
+    this.#known = { ...this.#known, ...measured, outcomes };
+    return { at: this.clock.now(), measured, known: this.#known };
+  }
+
+  /** Returns the first stored sample at or after this time. */
+  findSample(at: number): Sample | undefined {
+    return this.#samples.find((sample) => sample.at >= at);
+  }
+
+  /** Counts from a time in the last ten minutes until now. */
+  countSince(at: number): Counters {
+    const now = this.sampleNow();
+    return countBetween(this.findSample(at) ?? now, now);
+  }
+
+  stop(): void {
+    this.#cancelTick();
+  }
+
+  #tick(): void {
+    this.#samples.push(this.sampleNow());
+    if (this.#samples.length > maxSamples) this.#samples.shift();
+    this.#cancelTick = this.clock.after(sampleIntervalMs, () => this.#tick());
+  }
+}
+
+export function countBetween(first: Sample, last: Sample): Counters {
+  const { latency, outcomes, ...counts } = last.measured;
+  const { latency: firstLatency, outcomes: firstOutcomes = {}, ...firstCounts } = first.known;
+  return {
+    seconds: toWhole((last.at - first.at) / 1_000),
+    ...subtractEach(counts, firstCounts),
+    ...(latency && { latency: subtractLatency(latency, firstLatency) }),
+    ...(outcomes && { outcomes: subtractEach(outcomes, firstOutcomes) }),
+  };
+}
+
+function subtractEach(last: Record<string, Count>, first: Record<string, Count>): Record<string, Count> {
+  return Object.fromEntries(Object.entries(last).map(([name, count]) => [name, subtract(count, first[name])]));
+}
+
+/** Rounds the good and the bad part separately, so that neither decreases from one report to the next. */
+function subtract(last: Count, first: Count = { all: 0, bad: 0 }): Count {
+  const bad = last.bad - first.bad;
+  const good = last.all - first.all - bad;
+  return { all: toWhole(good) + toWhole(bad), bad: toWhole(bad) };
+}
+
+function subtractLatency(last: Latency, first: Latency = { all: 0, totalMs: 0 }): Latency {
+  return { all: toWhole(last.all - first.all), totalMs: toWhole(last.totalMs - first.totalMs) };
+}
+
+const toWhole = (value: number): number => (value > 0 ? Math.round(value) : 0);
