@@ -34993,6 +34993,21 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/PrometheusCheckDto"
+        ignore:
+          type: array
+          items:
+            type: string
+            enum:
+              - stalls
+              - outcomes
+              - calls
+              - probes
+              - refusals
+              - latency
+              - reads
+          example:
+            - refusals
+          description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
       required:
         - keys
     RolloutPreviewDto:
@@ -35041,6 +35056,21 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/StageDto"
+        ignore:
+          type: array
+          items:
+            type: string
+            enum:
+              - stalls
+              - outcomes
+              - calls
+              - probes
+              - refusals
+              - latency
+              - reads
+          example:
+            - refusals
+          description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
         stageStartedAt:
           type: string
           format: date-time
@@ -35370,6 +35400,21 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/StageDto"
+        ignore:
+          type: array
+          items:
+            type: string
+            enum:
+              - stalls
+              - outcomes
+              - calls
+              - probes
+              - refusals
+              - latency
+              - reads
+          example:
+            - refusals
+          description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
         stageStartedAt:
           type: string
           format: date-time
@@ -35844,6 +35889,21 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/PrometheusCheckDto"
+        ignore:
+          type: array
+          items:
+            type: string
+            enum:
+              - stalls
+              - outcomes
+              - calls
+              - probes
+              - refusals
+              - latency
+              - reads
+          example:
+            - refusals
+          description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
         rollout:
           description: Present from the start of its rollout until the change request is published, edited or withdrawn.
           allOf:
@@ -36216,6 +36276,21 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/PrometheusCheckDto"
+        ignore:
+          type: array
+          items:
+            type: string
+            enum:
+              - stalls
+              - outcomes
+              - calls
+              - probes
+              - refusals
+              - latency
+              - reads
+          example:
+            - refusals
+          description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
       required:
         - title
     OwnedValuesDto:
@@ -36531,6 +36606,21 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/PrometheusCheckDto"
+        ignore:
+          type: array
+          items:
+            type: string
+            enum:
+              - stalls
+              - outcomes
+              - calls
+              - probes
+              - refusals
+              - latency
+              - reads
+          example:
+            - refusals
+          description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
         rollout:
           description: Present from the start of its rollout until the change request is published, edited or withdrawn.
           allOf:
@@ -36742,6 +36832,21 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/PrometheusCheckDto"
+        ignore:
+          type: array
+          items:
+            type: string
+            enum:
+              - stalls
+              - outcomes
+              - calls
+              - probes
+              - refusals
+              - latency
+              - reads
+          example:
+            - refusals
+          description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
       required:
         - title
     DecideRequestDto:

@@ -1,7 +1,13 @@
 import { approveChangeRequest } from '../../apps/server/src/changes/change-requests/commands/approve-change-request.command';
 import { deleteProjectV3 } from '../../apps/server/src/changes/change-requests/commands/delete-project.command';
-import { editChangeRequestV2 } from '../../apps/server/src/changes/change-requests/commands/edit-change-request.command';
-import { openChangeRequestV2 } from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
+import {
+  editChangeRequestV2,
+  editChangeRequestV3,
+} from '../../apps/server/src/changes/change-requests/commands/edit-change-request.command';
+import {
+  openChangeRequestV2,
+  openChangeRequestV3,
+} from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
 import { removeProtection } from '../../apps/server/src/changes/change-requests/commands/remove-protection.command';
 import { restoreProjectV2 } from '../../apps/server/src/changes/change-requests/commands/restore-project.command';
 import { setProtection } from '../../apps/server/src/changes/change-requests/commands/set-protection.command';
@@ -199,4 +205,17 @@ export const rolloutSteps: readonly GoldenStep[] = steps;
 export const rolloutRecoverySteps: readonly GoldenStep[] = [
   step('succeed-during-rollout', succeedClusterV2, { clusterId: 'lost', succession: 'recovered', lastIndex: 500 }),
   start('rollout-start-after-recovery', last, 'fay'),
+];
+
+const ignoring = staged('fleet-ignoring', 7, 5, { ignore: '["refusals"]' });
+const ignoringMore = { ...ignoring, ignore: '["refusals","latency"]' };
+
+export const ignoredSignalSteps: readonly GoldenStep[] = [
+  control('ignore-halt-other', last, 'halt', 'fay'),
+  step('ignore-open-without-role', openChangeRequestV3, ignoring, 'eli'),
+  step('ignore-open', openChangeRequestV3, ignoring, 'fay'),
+  step('ignore-edit-by-other', editChangeRequestV3, ignoringMore, 'root'),
+  step('ignore-edit', editChangeRequestV3, ignoringMore, 'fay'),
+  approve('ignore-approve-earlier-list', ignoring),
+  start('ignore-start', ignoringMore, 'fay'),
 ];

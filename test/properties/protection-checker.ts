@@ -253,7 +253,7 @@ export class ProtectionChecker {
         content: contentOf(payload),
         approvalScope: json([
           contentOf(payload),
-          ...['publishAt', 'until', 'stages', 'checks', 'confirm'].map((name) => payload[name]),
+          ...['publishAt', 'until', 'stages', 'checks', 'ignore', 'confirm'].map((name) => payload[name]),
         ]),
       };
       const times = { publishAt: parseTime(payload['publishAt']), until: parseTime(payload['until']) };

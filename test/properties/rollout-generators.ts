@@ -1,5 +1,11 @@
-import { editChangeRequestV2 } from '../../apps/server/src/changes/change-requests/commands/edit-change-request.command';
-import { openChangeRequestV2 } from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
+import {
+  editChangeRequestV2,
+  editChangeRequestV3,
+} from '../../apps/server/src/changes/change-requests/commands/edit-change-request.command';
+import {
+  openChangeRequestV2,
+  openChangeRequestV3,
+} from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
 import { changeRequests } from '../../apps/server/src/content/write-gate/tables/change-request.table';
 import type { ChangeRequestInput } from '../../apps/server/src/changes/change-requests/write-change-request.rules';
 import { hashChangeRequest } from '../../apps/server/src/changes/changesets/publication.rules';
@@ -37,14 +43,18 @@ const randomApps = ({ pick, atMs }: GeneratorContext): readonly AppProgress[] =>
   { app: 'shop', cut: pick.below(1_000), reportCut: null, picked: [{ instance: 'pod-1', pickedAt: atMs }] },
 ];
 
-const randomStagedRequest = (context: GeneratorContext, requestId: string): ChangeRequestInput =>
+const randomStagedRequest = (context: GeneratorContext, requestId: string, fields = {}): ChangeRequestInput =>
   randomChangeRequest(context, requestId, {
     until: null,
     stages: randomStages(context),
     checks: randomChecks(context),
     ...context.maybe('confirm', () => true),
     ...(context.pick.chance(0.8) && { items: [randomChange(context, pickProtectedConfig(context))] }),
+    ...fields,
   });
+
+const randomIgnoringRequest = (context: GeneratorContext, requestId: string): ChangeRequestInput =>
+  randomStagedRequest(context, requestId, { ignore: context.pick.of(['["reads"]', '["refusals","latency"]']) });
 
 /** Includes halted rollouts, because a node may act on one that has just been halted. */
 function pickRollout({ state, pick }: GeneratorContext): RolloutEntity | undefined {
@@ -66,11 +76,13 @@ const aStagedRequest = generatorFor(openChangeRequestV2, (context) => {
   };
 });
 
-const aStagedEdit: ProposalGenerator = (context) => {
-  const { id = 'nothing', createdBy } = pickChangeRequest(context, ({ stages }) => Boolean(stages))?.request ?? {};
-  const proposal = generatorFor(editChangeRequestV2, () => randomStagedRequest(context, id))(context);
-  return { ...proposal, ...(createdBy && { actor: createdBy }) };
-};
+const editWith =
+  (command: typeof editChangeRequestV2, randomInput: typeof randomIgnoringRequest): ProposalGenerator =>
+  (context) => {
+    const { id = 'nothing', createdBy } = pickChangeRequest(context, ({ stages }) => Boolean(stages))?.request ?? {};
+    const proposal = generatorFor(command, () => randomInput(context, id))(context);
+    return { ...proposal, ...(createdBy && { actor: createdBy }) };
+  };
 
 const aStart = generatorFor(startRollout, (context) => {
   const picked =
@@ -99,6 +111,8 @@ const aFinish = generatorFor(finishRollout, (context) => {
 
 /** One generator for each rollout and safeguards command. */
 export const rolloutGenerators: readonly ProposalGenerator[] = [
+  generatorFor(openChangeRequestV3, (context) => randomIgnoringRequest(context, context.newId('request'))),
+  editWith(editChangeRequestV3, randomIgnoringRequest),
   aStart,
   aFinish,
   generatorFor(controlRollout, (context) => ({
@@ -135,8 +149,7 @@ export const frequentRolloutGenerators: readonly ProposalGenerator[] = [
   ...rolloutGenerators,
   aStagedRequest,
   aStagedRequest,
-  aStagedRequest,
-  aStagedEdit,
+  editWith(editChangeRequestV2, randomStagedRequest),
   aStart,
   aStart,
   aStart,

@@ -98,6 +98,20 @@ describe('--stages', () => {
     expect((await contentOf()).hosts).toContain('spare');
   });
 
+  it('repeats a halted change with --ignore, also with --strict, and shows the ignored signals', async () => {
+    await anInstance({ instance: 'web-1' });
+    const change = ['set', 'web#/port', '2', '--strict', '--stages', '--detach', '-o', 'json'];
+    const halted = JSON.parse((await shell.cg(...change)).out);
+    await shell.cg('rollout', 'halt', halted.id);
+
+    const repeated = await shell.cg(...change, '--ignore', 'latency,refusals');
+
+    expect(repeated).toMatchObject({ code: 0, err: like(/Started rollout.*\nIgnored signals: refusals, latency\./) });
+    const { id } = JSON.parse(repeated.out);
+    expect((await shell.cg('requests', 'show', id)).out).toContain('ignores these signals: refusals, latency');
+    expect((await shell.cg('rollout', 'status', id)).out).toContain('Ignored signals: refusals, latency.');
+  });
+
   it('leaves the start to the server with --at and --publish-on-approval', async () => {
     await anInstance({ instance: 'web-1' });
     const change = ['set', 'web#/port', '2', '--stages', '--detach', '-o', 'json'];

@@ -79,6 +79,7 @@ function startStage(
     isPaused: false,
     stateChangedAt: 0,
     checks: [],
+    ignore: [],
     apps: cutStage(apps, { ...audience, rolloutId, percent, now }),
   };
 }

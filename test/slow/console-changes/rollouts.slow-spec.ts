@@ -69,9 +69,12 @@ describeConsole('rollouts in the console', () => {
       await page.getByRole('option', { name: 'seconds' }).click();
       await page.getByRole('option', { name: 'seconds' }).waitFor({ state: 'hidden' });
     }
+    await page.getByText('Ignored signals: none').click();
+    await page.getByRole('checkbox', { name: 'latency' }).check();
     await press('Start rollout');
     const id = await rolloutId();
     await see('1 of 4 picked');
+    await see('Ignored signals: latency (slower responses).');
     await see('1 instance cannot take part');
     await see('have not proved healthy yet');
 
@@ -88,10 +91,12 @@ describeConsole('rollouts in the console', () => {
 
     await page.getByRole('link', { name: 'Fix the change' }).press('Enter');
     await field(page, 'port').fill('8081');
+    await page.getByRole('checkbox', { name: 'refusals' }).check();
     await press('Save');
     await see('Its last rollout was halted');
     await page.getByRole('list', { name: 'Timeline' }).getByText('Halted in stage 1').waitFor();
     await see('10% for 1 second, then 100% for 1 second');
+    await see('refusals (redirects and 4xx responses), latency (slower responses)');
     for (const instance of rollouts.instances) instance.status = 'healthy';
     await press('Start rollout');
     await see('All stages passed.');

@@ -9,6 +9,7 @@ export type Rollout = ApiSchemas['RolloutDto'];
 export type RolloutSummary = ApiSchemas['RolloutSummaryDto'];
 export type Safeguards = ApiSchemas['SafeguardsDto'];
 export type Stage = ApiSchemas['StageDto'];
+export type IgnorableSignal = NonNullable<ApiSchemas['RolloutDto']['ignore']>[number];
 export type Check = ApiSchemas['PrometheusCheckDto'];
 
 const livePollIntervalMs = 2_000;

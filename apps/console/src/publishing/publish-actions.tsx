@@ -9,6 +9,7 @@ import { hasCode } from '../api/problem';
 import type { InputError } from '../api/problem';
 import { queryClient } from '../api/queries';
 import { safeguardsQuery } from '../api/rollouts';
+import { IgnoreFields } from '../rollouts/ignored-signals';
 import { CheckFields, StageFields } from '../rollouts/plan-fields';
 import { fromPlan, toPlan, validatePlan } from '../rollouts/rollout-plan';
 import type { RolloutPlan } from '../rollouts/rollout-plan';
@@ -231,6 +232,7 @@ export function PublishActions({
         <>
           <StageFields plan={plan} onChange={setEditedPlan} error={failure} autoFocus={wantsStages} />
           <CheckFields plan={plan} onChange={setEditedPlan} error={failure} required={safeguards?.checks} />
+          <IgnoreFields plan={plan} onChange={setEditedPlan} />
         </>
       )}
       {isScheduled && (

@@ -1,5 +1,5 @@
 import { Problem } from '../api/problem';
-import type { Check, Stage } from '../api/rollouts';
+import type { Check, IgnorableSignal, Stage } from '../api/rollouts';
 
 export const secondsPerUnit = { days: 86_400, hours: 3_600, minutes: 60, seconds: 1 } as const;
 export type DurationUnit = keyof typeof secondsPerUnit;
@@ -13,10 +13,11 @@ export interface StageInput {
 
 export type CheckInput = Readonly<Record<keyof Check, string>>;
 
-/** The stages and checks of a rollout, as the user edits them. The server validates them. */
+/** The stages, checks and ignored signals of a rollout, as the user edits them. The server validates them. */
 export interface RolloutPlan {
   readonly stages: readonly StageInput[];
   readonly checks: readonly CheckInput[];
+  readonly ignore: readonly IgnorableSignal[];
 }
 
 function toStageInput({ percent, seconds }: Stage): StageInput {
@@ -25,12 +26,23 @@ function toStageInput({ percent, seconds }: Stage): StageInput {
   return { percent: String(percent), duration: String(seconds / secondsPerUnit[unit]), unit };
 }
 
-export const toPlan = (stages: readonly Stage[], checks: readonly Check[] = []): RolloutPlan => ({
+export const toPlan = (
+  stages: readonly Stage[],
+  checks: readonly Check[] = [],
+  ignore: readonly IgnorableSignal[] = [],
+): RolloutPlan => ({
   stages: stages.map(toStageInput),
   checks: checks.map(({ name, query, min, max }) => ({ name, query, min: String(min ?? ''), max: String(max ?? '') })),
+  ignore,
 });
 
-export const fromPlan = ({ stages, checks }: RolloutPlan): { stages: Stage[]; checks: Check[] } => ({
+interface PlanBody {
+  readonly stages: Stage[];
+  readonly checks: Check[];
+  readonly ignore?: IgnorableSignal[];
+}
+
+export const fromPlan = ({ stages, checks, ignore }: RolloutPlan): PlanBody => ({
   stages: stages.map(({ percent, duration, unit }) => ({
     percent: Number(percent),
     seconds: Math.round(Number(duration) * secondsPerUnit[unit]),
@@ -41,6 +53,8 @@ export const fromPlan = ({ stages, checks }: RolloutPlan): { stages: Stage[]; ch
     ...(max !== '' && { max: Number(max) }),
     ...(min !== '' && { min: Number(min) }),
   })),
+  // Nodes before 0.6.0 reject the field, even if it is empty.
+  ...(ignore.length > 0 && { ignore: [...ignore] }),
 });
 
 /** Finds only the inputs that JSON cannot carry: a bound that is not a number would be sent as no bound at all. */

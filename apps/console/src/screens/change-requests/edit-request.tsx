@@ -9,6 +9,7 @@ import { editPatch, patchBetween } from '../../json/json-patches';
 import { JsonText } from '../../json/json-text';
 import { PublishOnApproval, ScheduleFields, validateTimes, toScheduleFields } from '../../publishing/schedule-fields';
 import { useProtection } from '../../publishing/use-protection';
+import { IgnoreFields } from '../../rollouts/ignored-signals';
 import { CheckFields, StageFields } from '../../rollouts/plan-fields';
 import { fromPlan, toPlan, validatePlan } from '../../rollouts/rollout-plan';
 import { isExplained, SafeguardNotices, StagesRequired, useSafeguardErrors } from '../../rollouts/safeguard-notices';
@@ -75,7 +76,7 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
   const waitsOnlyForApproval = approvalsNeeded > 0 && times.publishAt === '';
   const [projectId = ''] = request.projectIds;
   const { safeguards } = useProtection(projectId);
-  const [plan, setPlan] = useState(request.stages && toPlan(request.stages, request.checks));
+  const [plan, setPlan] = useState(request.stages && toPlan(request.stages, request.checks, request.ignore));
   const [editedItems, setEditedItems] = useState<ReadonlyMap<string, EditedItem>>(new Map());
   const onEdited = useCallback(
     (item: Item, next: EditedItem) => setEditedItems((previous) => new Map(previous).set(idOf(item), next)),
@@ -178,7 +179,9 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
           checked={plan !== undefined}
           onChange={({ currentTarget }) =>
             setPlan(
-              currentTarget.checked ? toPlan(request.stages ?? safeguards.defaultStages, request.checks) : undefined,
+              currentTarget.checked
+                ? toPlan(request.stages ?? safeguards.defaultStages, request.checks, request.ignore)
+                : undefined,
             )
           }
         />
@@ -187,6 +190,7 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
         <>
           <StageFields plan={plan} onChange={setPlan} error={save.error} />
           <CheckFields plan={plan} onChange={setPlan} error={save.error} required={safeguards?.checks} />
+          <IgnoreFields plan={plan} onChange={setPlan} />
         </>
       )}
       <div className="below">

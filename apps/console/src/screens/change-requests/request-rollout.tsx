@@ -2,6 +2,7 @@ import { Alert } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { ChangeRequestDetail } from '../../api/change-requests';
 import { isActive, rolloutQuery } from '../../api/rollouts';
+import { formatIgnored } from '../../rollouts/ignored-signals';
 import { CheckList } from '../../rollouts/plan-fields';
 import { RolloutLink } from '../../rollouts/rollout-link';
 import { formatStages } from '../../rollouts/rollout-plan';
@@ -48,11 +49,21 @@ export function RequestRollout({ request }: { readonly request: ChangeRequestDet
 }
 
 /** Entries for the list of a change request's facts. */
-export const RolloutFacts = ({ request: { stages, checks = [] } }: { readonly request: ChangeRequestDetail }) =>
+export const RolloutFacts = ({
+  request: { stages, checks = [], ignore = [] },
+}: {
+  readonly request: ChangeRequestDetail;
+}) =>
   stages && (
     <>
       <dt>Stages</dt>
       <dd>{formatStages(stages)}</dd>
+      {ignore.length > 0 && (
+        <>
+          <dt>Ignored signals</dt>
+          <dd>{formatIgnored(ignore)}</dd>
+        </>
+      )}
       {checks.length > 0 && (
         <>
           <dt>Checks</dt>

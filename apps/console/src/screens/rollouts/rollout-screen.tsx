@@ -9,6 +9,7 @@ import { isActive, rolloutQuery } from '../../api/rollouts';
 import type { Rollout } from '../../api/rollouts';
 import { Empty } from '../../ui/empty';
 import { ErrorAlert } from '../../ui/error-alert';
+import { formatIgnored } from '../../rollouts/ignored-signals';
 import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
 import { Screen } from '../../ui/screen';
@@ -40,7 +41,7 @@ export function RolloutScreen() {
 }
 
 function RolloutView({ rollout, refreshError }: { readonly rollout: Rollout; readonly refreshError: Error | null }) {
-  const { requestId, projectId, title, state, earlierReason } = rollout;
+  const { requestId, projectId, title, state, earlierReason, ignore = [] } = rollout;
   const { data: request } = useQuery(changeRequestQuery(requestId));
   // The change request's actions and the lists depend on the rollout's state.
   useEffect(() => {
@@ -85,6 +86,7 @@ function RolloutView({ rollout, refreshError }: { readonly rollout: Rollout; rea
           <UserText>{rollout.waitingFor ?? 'Evaluating the stage.'}</UserText>
         </p>
       )}
+      {ignore.length > 0 && <p className="hint">Ignored signals: {formatIgnored(ignore)}.</p>}
       {earlierReason !== null && isActive(rollout) && (
         <p className="hint">
           The previous attempt was halted: <UserText>{earlierReason}</UserText>

@@ -18,7 +18,7 @@ import { BooleanStringProperty } from '../../common/http/validation/boolean-stri
 import type { BooleanString } from '../../common/http/validation/boolean-string';
 import { PageQuery } from '../../common/http/pagination/page';
 import { ExpectedConfigDto, PromoteDto } from '../environments/promotions.dto';
-import { ChecksProperty, StagesProperty } from './stages.dto';
+import { ChecksProperty, IgnoreProperty, StagesProperty } from './stages.dto';
 import { hashProperty, timestampProperty, changeRequestStates } from './change-request.dto';
 import type { PublicChangeRequestState } from './change-request.dto';
 import { ChangeIntentDto, ConfirmProperty } from '../../content/write-gate/change-intent.dto';
@@ -159,6 +159,9 @@ export class CreateRequestDto extends RequestTimesDto {
 
   @ChecksProperty('Prometheus queries that must stay within their bounds during the rollout. Requires `stages`.')
   readonly checks?: readonly unknown[];
+
+  @IgnoreProperty()
+  readonly ignore?: readonly unknown[];
 }
 
 export class EditRequestDto extends CreateRequestDto {}

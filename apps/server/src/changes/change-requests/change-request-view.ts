@@ -8,7 +8,7 @@ import { actorName } from '../../access/roles/actor-name.rules';
 import { roleIn } from '../../access/roles/role.rules';
 import { activeRolloutOf, publicStateOf } from '../../content/write-gate/rollout.rules';
 import { rollouts } from '../../content/write-gate/tables/rollouts.table';
-import { checksOf, stagesOf } from '../../content/write-gate/stages.rules';
+import { checksOf, ignoreOf, stagesOf } from '../../content/write-gate/stages.rules';
 import { requireActor } from '../../access/users/users.permissions';
 import { mayEdit, mayReopen, mayWithdraw } from './author-access.rules';
 import type { ChangeRequestAction, PersonDto, RequestDto } from './change-request.dto';
@@ -65,7 +65,7 @@ function commonFields(
     publishOnApproval: changeRequest.publishOnApproval ?? false,
     reverts: changeRequest.reverts ?? null,
     ...(changeRequest.confirm && { confirm: true }),
-    ...(stages && { stages, checks: checksOf(changeRequest) }),
+    ...(stages && { stages, checks: checksOf(changeRequest), ignore: ignoreOf(changeRequest) }),
     ...(rollout && { rollout: { state: publicStateOf(rollout), reason: rollout.reason } }),
   };
   return { id, title, hash, projectIds, ...people, publishAt, until, timeZone, ...options, emergency, ...creation };

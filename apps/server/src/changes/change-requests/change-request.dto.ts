@@ -9,7 +9,8 @@ import { ChangeDto } from '../../content/configs/history/config-revisions.dto';
 import { configContentProperty, keyProperty, versionProperty } from '../../content/configs/configs.dto';
 import { skippedProperty, unmergedProperty } from '../environments/promotions.dto';
 import type { SkippedConfigDto, UnmergedTextDto } from '../environments/promotions.dto';
-import { PrometheusCheckDto, StageDto } from './stages.dto';
+import type { IgnorableSignal } from '../../content/write-gate/stages.rules';
+import { ignoreSchema, PrometheusCheckDto, StageDto } from './stages.dto';
 import { AnyJson } from '../../content/schemas/any-json';
 import { NamedSchemaDto, previousSchemaProperty, schemaProperty } from '../../content/schemas/named-schema';
 import { requestEventTypes } from '../../content/write-gate/tables/request-event.entity';
@@ -196,6 +197,9 @@ export class RequestDto {
 
   @ApiPropertyOptional({ type: [PrometheusCheckDto], description: 'Present together with `stages`.' })
   readonly checks?: readonly PrometheusCheckDto[];
+
+  @ApiPropertyOptional(ignoreSchema)
+  readonly ignore?: readonly IgnorableSignal[];
 
   @ApiPropertyOptional({
     type: RequestRolloutDto,

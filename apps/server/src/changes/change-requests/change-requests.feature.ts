@@ -5,8 +5,8 @@ import { addComment } from './commands/add-comment.command';
 import { approveChangeRequest } from './commands/approve-change-request.command';
 import { deleteComment } from './commands/delete-comment.command';
 import { deleteProjectV3 } from './commands/delete-project.command';
-import { editChangeRequest, editChangeRequestV2 } from './commands/edit-change-request.command';
-import { openChangeRequest, openChangeRequestV2 } from './commands/open-change-request.command';
+import { editChangeRequest, editChangeRequestV2, editChangeRequestV3 } from './commands/edit-change-request.command';
+import { openChangeRequest, openChangeRequestV2, openChangeRequestV3 } from './commands/open-change-request.command';
 import { rejectChangeRequest } from './commands/reject-change-request.command';
 import { removeProtection } from './commands/remove-protection.command';
 import { restoreProjectV2 } from './commands/restore-project.command';
@@ -21,8 +21,10 @@ export const changeRequestsFeature: Feature = {
   commands: [
     openChangeRequest,
     openChangeRequestV2,
+    openChangeRequestV3,
     editChangeRequest,
     editChangeRequestV2,
+    editChangeRequestV3,
     approveChangeRequest,
     rejectChangeRequest,
     withdrawChangeRequest,

@@ -20,8 +20,13 @@ import { ChangeRequestPublisher } from './change-request-publisher';
 import { ChangeRequestReader, type ChangeRequestResponse } from './change-request-reader';
 import { ChangeRequestRebaser } from './change-request-rebaser';
 import { approveChangeRequest } from './commands/approve-change-request.command';
-import { editChangeRequest, editChangeRequestV2 } from './commands/edit-change-request.command';
-import { openChangeRequest, openChangeRequestV2, type Reopening } from './commands/open-change-request.command';
+import { editChangeRequest, editChangeRequestV2, editChangeRequestV3 } from './commands/edit-change-request.command';
+import {
+  openChangeRequest,
+  openChangeRequestV2,
+  openChangeRequestV3,
+  type Reopening,
+} from './commands/open-change-request.command';
 import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
 import { intentOf } from '../../content/write-gate/change-intent';
 import { optionsOf } from '../../content/write-gate/change-intent.rules';
@@ -46,6 +51,15 @@ const isServerFailure = ({ code }: Rejected): boolean => code === 'schema-change
 
 function ignoreRejection(error: unknown): void {
   if (!(error instanceof Rejected)) throw error;
+}
+
+/** Returns the oldest command versions that can carry the change request, because older nodes know only those. */
+function commandsFor(metadata: ChangeRequestMetadata & Reopening, items: readonly ChangeInput[]) {
+  if (metadata.ignore) return { open: openChangeRequestV3, edit: editChangeRequestV3 };
+  const hasOptions = Object.keys(optionsOf(metadata)).length > 0;
+  const hasPatches = items.some(({ operation }) => operation === 'patch');
+  if (hasOptions || hasPatches || metadata.reopens) return { open: openChangeRequestV2, edit: editChangeRequestV2 };
+  return { open: openChangeRequest, edit: editChangeRequest };
 }
 
 /**
@@ -315,14 +329,7 @@ export class ChangeRequestsService {
       // Drop `closure`, the schema versions used for validation, because they may change before publishing.
       return { ...metadata, items: validated.map((item) => Object.assign({}, item, { closure: undefined })) };
     };
-    // Older nodes know only version 1 of the commands, so version 2 is used only for the features that need it.
-    const needsV2 =
-      Object.keys(optionsOf(metadata)).length > 0 ||
-      metadata.reopens ||
-      items.some(({ operation }) => operation === 'patch');
-    const [v1, v2] =
-      action === 'open' ? [openChangeRequest, openChangeRequestV2] : [editChangeRequest, editChangeRequestV2];
-    return validateAndPropose(this.consensus, needsV2 ? v2 : v1, prepare, context);
+    return validateAndPropose(this.consensus, commandsFor(metadata, items)[action], prepare, context);
   }
 
   /** Fills in `expectedVersion` where it is optional (deleting or recreating), because an approval is for one version. */

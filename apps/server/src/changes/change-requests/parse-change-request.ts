@@ -2,7 +2,7 @@ import { parseRfc3339 } from '../../storage/audit/rfc3339';
 import type { StateView } from '../../storage/consensus/state/state';
 import { PromoteDto } from '../environments/promotions.dto';
 import type { PromotionScope } from '../environments/promotions.service';
-import { serializeChecks, serializeStages } from './stages.dto';
+import { serializeChecks, serializeIgnore, serializeStages } from './stages.dto';
 import { users } from '../../access/users/users.table';
 import type { CreateRequestDto } from './change-request-input.dto';
 import { confirmationOf } from '../../content/write-gate/change-intent';
@@ -24,6 +24,8 @@ export function parseMetadata(state: StateView, dto: CreateRequestDto): ChangeRe
   const [stages, checks] = [serializeStages(dto.stages), serializeChecks(dto.checks)];
   if (stages && until) rejectField('/until', 'cannot be combined with stages');
   if (checks && !stages) rejectField('/checks', 'requires stages');
+  const ignore = serializeIgnore(state, dto.ignore);
+  if (ignore && !stages) rejectField('/ignore', 'requires stages');
   // Co-authors are recorded so that they cannot approve. An address without an account cannot anyway, so it is ignored.
   const authorIds = authors.flatMap((email) => state.of(users).find('email', email.toLowerCase())?.id ?? []);
   return {
@@ -37,6 +39,7 @@ export function parseMetadata(state: StateView, dto: CreateRequestDto): ChangeRe
     ...(dto.publishOnApproval && { publishOnApproval: true }),
     ...confirmationOf(state, dto),
     ...(stages && { stages, checks }),
+    ...(ignore && { ignore }),
   };
 }
 

@@ -1,7 +1,11 @@
 import { applyDecorators } from '@nestjs/common';
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import type { ApiPropertyOptions } from '@nestjs/swagger';
 import { ArrayMaxSize, ArrayMinSize, IsArray, IsInt, IsNumber, IsOptional, Max, Min } from 'class-validator';
 import { IsName, nameSchema } from '../../common/http/validation/is-name';
+import { reject } from '../../common/problems/rejected';
+import type { StateView } from '../../storage/consensus/state/state';
+import { ignorableSignals, ignoringSignals } from '../../content/write-gate/stages.rules';
 import type { Check, Stage } from '../../content/write-gate/stages.rules';
 import { IsNonEmptyStringUpTo } from '../../common/http/validation/bounds';
 import { parseField, rejectField } from './body-fields';
@@ -79,6 +83,18 @@ export const ChecksProperty = (description: string) =>
     ArrayMaxSize(maxChecks),
   );
 
+export const ignoreSchema = {
+  type: 'array',
+  items: { type: 'string', enum: [...ignorableSignals] },
+  example: ['refusals'],
+  description:
+    'The signals that neither halt nor delay the rollout, because the change affects them on purpose. ' +
+    'With `reads`, a stage can pass although no instance has read the change.',
+} satisfies ApiPropertyOptions;
+
+export const IgnoreProperty = () =>
+  applyDecorators(ApiPropertyOptional(ignoreSchema), IsOptional(), IsArray({ message: 'must be a list of signals' }));
+
 /** Validates the `stages` of a request body, and returns them as they are stored and hashed. */
 export function serializeStages(input: readonly unknown[] | null | undefined): string | null {
   if (!input) return null;
@@ -110,4 +126,21 @@ export function serializeChecks(input: readonly unknown[] | null | undefined): s
     return { name, query, ...(max !== null && { max }), ...(min !== null && { min }) };
   });
   return JSON.stringify(checks);
+}
+
+/** Like `serializeStages`, for `ignore`. The order and any duplicates do not affect the result. */
+export function serializeIgnore(state: StateView, input: readonly unknown[] | null | undefined): string | null {
+  if (!input || input.length === 0) return null;
+  for (const [position, name] of input.entries()) {
+    const pointer = `/ignore/${position}`;
+    if (name === 'responses') rejectField(pointer, 'failed responses cannot be ignored');
+    if (!ignorableSignals.some((signal) => signal === name))
+      rejectField(pointer, `must be one of ${ignorableSignals.join(', ')}`);
+  }
+  if (state.clusterVersion < ignoringSignals.since)
+    reject('cluster-upgrading', {
+      detail: 'Signals can be ignored once every node runs release 0.6.0 or later. Finish the upgrade, or ignore none.',
+      retryAfterSeconds: 5,
+    });
+  return JSON.stringify(ignorableSignals.filter((signal) => input.includes(signal)));
 }

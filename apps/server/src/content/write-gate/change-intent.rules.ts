@@ -39,22 +39,26 @@ export interface RequestOptions {
   /** The stages and checks of its rollout, as JSON text. */
   readonly stages?: string | null | undefined;
   readonly checks?: string | null | undefined;
+  /** The signals that its rollout ignores, as JSON text. This needs cluster version 6. */
+  readonly ignore?: string | null | undefined;
 }
 
 /** Returns only the options that are set. */
-export const optionsOf = ({ reverts, publishOnApproval, confirm, stages, checks }: RequestOptions) => ({
+export const optionsOf = ({ reverts, publishOnApproval, confirm, stages, checks, ignore }: RequestOptions) => ({
   ...(reverts && { reverts }),
   ...(publishOnApproval && { publishOnApproval }),
   ...(confirm && { confirm }),
   ...(stages && { stages, checks: checks ?? null }),
+  ...(ignore && { ignore }),
 });
 
 /** Options count only if they are set, so that change requests from earlier releases keep their hashes. */
 export function optionsToHash(options: RequestOptions): string {
-  const { reverts = null, publishOnApproval = false, confirm, stages, checks } = optionsOf(options);
+  const { reverts = null, publishOnApproval = false, confirm, stages, checks, ignore } = optionsOf(options);
   let text = '';
   if (reverts || publishOnApproval) text += JSON.stringify({ reverts, publishOnApproval });
   if (confirm) text += JSON.stringify({ confirm });
   if (stages) text += JSON.stringify({ stages, checks });
+  if (ignore) text += JSON.stringify({ ignore });
   return text;
 }

@@ -60,7 +60,7 @@ describe('the intent in a request', () => {
 
 describe('the options of a change request', () => {
   it('add nothing to the hash or the row unless they are set', () => {
-    const unset = { reverts: null, publishOnApproval: false, confirm: null, stages: null, checks: null };
+    const unset = { reverts: null, publishOnApproval: false, confirm: null, stages: null, checks: null, ignore: null };
     expect([optionsOf(unset), optionsToHash(unset)]).toStrictEqual([{}, '']);
   });
 
@@ -73,6 +73,7 @@ describe('the options of a change request', () => {
       { confirm: true },
       { stages },
       { stages, checks: '[]' },
+      { stages, ignore: '["reads"]' },
     ];
     expect(new Set(options.map(optionsToHash)).size).toBe(options.length);
   });

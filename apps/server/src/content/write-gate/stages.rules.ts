@@ -3,6 +3,9 @@ import type { VersionChain } from '../../storage/consensus/command';
 /** Rollouts and safeguards need this cluster version. */
 export const stagedRollouts = { since: 4 } as const satisfies VersionChain;
 
+/** A change request can ignore signals from this cluster version on. */
+export const ignoringSignals = { since: 6 } as const satisfies VersionChain;
+
 export interface Stage {
   /** The share of each app's instances that use the candidates. The last stage has 100. */
   readonly percent: number;
@@ -17,6 +20,10 @@ export interface Check {
   readonly min?: number;
 }
 
+/** Every signal except failed responses. With `reads`, a stage does not wait for an instance to read the change. */
+export const ignorableSignals = ['stalls', 'outcomes', 'calls', 'probes', 'refusals', 'latency', 'reads'] as const;
+export type IgnorableSignal = (typeof ignorableSignals)[number];
+
 export const defaultStages: readonly Stage[] = [10, 50, 100].map((percent) => ({ percent, seconds: 600 }));
 
 export const stagesOf = ({ stages }: { readonly stages?: string | null }): readonly Stage[] | null =>
@@ -24,6 +31,9 @@ export const stagesOf = ({ stages }: { readonly stages?: string | null }): reado
 
 export const checksOf = ({ checks }: { readonly checks?: string | null }): readonly Check[] =>
   checks ? (JSON.parse(checks) as Check[]) : [];
+
+export const ignoreOf = ({ ignore }: { readonly ignore?: string | null }): readonly IgnorableSignal[] =>
+  ignore ? (JSON.parse(ignore) as IgnorableSignal[]) : [];
 
 /** Formats stages as `cg --stages` accepts them. */
 export const formatStages = (stages: readonly Stage[]): string =>

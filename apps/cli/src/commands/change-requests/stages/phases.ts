@@ -51,7 +51,7 @@ export async function requirePossible(
   change: PlannedChange,
   options: ChangeOptions,
 ): Promise<void> {
-  const { stages, check: checks, unstaged, at, detach, emergency } = options;
+  const { stages, check: checks, ignore, unstaged, at, detach, emergency } = options;
   const phases = toPhases(change.items);
   const resumed = stages && (await findResumable(context, change, options));
   const ownIds = [resumed?.id, ...(change.replacedIds ?? [])];
@@ -71,7 +71,7 @@ export async function requirePossible(
     abortCommand('differs', describeHaltedCommit(resumed, context.targetFlags));
   const updates = phases.find(({ operation }) => operation === 'update');
   if (updates && !resumed?.rollout) {
-    const body = { keys: startsNow ? updates.keys : [], ...(stages !== true && { stages }), checks, unstaged };
+    const body = { keys: startsNow ? updates.keys : [], ...(stages !== true && { stages }), checks, ignore, unstaged };
     await context.api.check(`/v1/projects/${change.projectId}/rollout-previews`, body).catch((error: unknown) => {
       if (!(error instanceof ApiError) || error.code !== 'route-not-found') throw error;
       warnAboutFailedCheck(context, 'obstacles to the rollout')(error);

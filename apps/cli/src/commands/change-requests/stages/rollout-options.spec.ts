@@ -40,6 +40,13 @@ describe('--stages', () => {
   });
 });
 
+describe('--ignore', () => {
+  it('takes lists and can be repeated', () => {
+    const options = parse('--stages', '--ignore', 'refusals, latency', '--ignore=reads');
+    expect(options).toMatchObject({ ignore: ['refusals', 'latency', 'reads'] });
+  });
+});
+
 describe('--check', () => {
   it.each([
     [

@@ -8,6 +8,8 @@ export interface RolloutOptions {
   /** `true` selects the project's default stages. */
   readonly stages?: true | readonly Stage[];
   readonly check?: readonly Check[];
+  /** The server checks the names. */
+  readonly ignore?: readonly string[];
   readonly detach?: true;
   readonly unstaged?: true;
 }
@@ -38,6 +40,15 @@ export const checkOption = (description: string): Option =>
     (text: string, earlier: readonly Check[] | undefined) => [...(earlier ?? []), parseCheck(text)],
   );
 
+const ignoreOption = (): Option =>
+  new Option(
+    '--ignore <signals>',
+    'Do not halt or wait for these signals, separated by commas: refusals, latency, calls, probes, outcomes, stalls, reads',
+  ).argParser((text: string, earlier: readonly string[] | undefined) => {
+    const names = text.split(',').map((name) => name.trim());
+    return [...(earlier ?? []), ...names];
+  });
+
 export const detachOption = (): Option => new Option('--detach', 'Do not wait for the rollout to end');
 
 export const unstagedOption = (): Option =>
@@ -61,6 +72,7 @@ export function withRolloutOptions(command: Command): Command {
     .helpGroup(heading);
   const dependentOptions = [
     checkOption('Halt if a Prometheus query is out of bounds'),
+    ignoreOption(),
     detachOption(),
     // The server starts these rollouts itself, and never without stages.
     unstagedOption().conflicts(['at', 'publishOnApproval']),

@@ -95,6 +95,9 @@ const describeChecks = (rollout: Rollout): readonly string[] =>
     ];
   });
 
+export const describeIgnored = ({ ignore = [] }: Rollout): readonly string[] =>
+  ignore.length === 0 ? [] : [`Ignored signals: ${ignore.join(', ')}.`];
+
 export const describeEarlierHalt = ({ earlierReason }: Rollout): readonly string[] =>
   earlierReason === null ? [] : [`An earlier attempt was halted: ${earlierReason}`];
 
@@ -113,6 +116,7 @@ export function describeRollout(rollout: Rollout, projectLabel: string, targetFl
     `${title} (${rolloutId(rollout)}): ${state}`,
     `  ${listNames(keys)} in ${projectLabel}, in stages ${formatStages(stages)}`,
     `  started${startedByName ? ` by ${startedByName}` : ''} on ${formatTime(startedAt)}`,
+    ...describeIgnored(rollout),
     ...describeEarlierHalt(rollout),
     ...progress,
     ...describeChecks(rollout),

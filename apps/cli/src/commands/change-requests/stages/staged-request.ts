@@ -4,10 +4,11 @@ import { formatCheck, formatStages } from './stages';
 
 type ChangeRequest = ApiSchemas['RequestDto'];
 
-/** Reviewers approve the stages, checks and confirmation together with the diff. */
-export const describeStaging = ({ stages, checks = [], confirm }: ChangeRequest): readonly string[] => [
+/** Reviewers approve the stages, checks, ignored signals and confirmation together with the diff. */
+export const describeStaging = ({ stages, checks = [], ignore = [], confirm }: ChangeRequest): readonly string[] => [
   ...(stages ? [`in stages ${formatStages(stages)}`] : []),
   ...checks.map((check) => `check ${formatCheck(check)}`),
+  ...(ignore.length > 0 ? [`ignores these signals: ${ignore.join(', ')}`] : []),
   ...(confirm ? ['confirmed by its author, so the size guard does not apply'] : []),
 ];
 

@@ -22,6 +22,7 @@ import {
   describeBystanders,
   describeEarlierHalt,
   describeEnd,
+  describeIgnored,
   hasEnded,
   rethrowIfUnsupported,
   rolloutId,
@@ -34,22 +35,26 @@ export type Safeguards = ApiSchemas['SafeguardsDto'];
 export const fetchSafeguards = (api: Api, projectId: string): Promise<Safeguards> =>
   api.get<Safeguards>(`/v1/projects/${projectId}/safeguards`).catch(rethrowIfUnsupported);
 
-/** Returns the `stages` and `checks` of a new change request. */
+/** Returns the `stages`, `checks` and `ignore` of a new change request. */
 export async function toRolloutFields(
   api: Api,
   projectId: string | undefined,
-  { stages, check: checks }: RolloutOptions,
-): Promise<Pick<ChangeRequestDetails, 'stages' | 'checks'>> {
+  { stages, check: checks, ignore }: RolloutOptions,
+): Promise<Pick<ChangeRequestDetails, 'stages' | 'checks'> & Pick<RolloutOptions, 'ignore'>> {
   if (stages === undefined || projectId === undefined) return {};
   const { defaultStages } = await fetchSafeguards(api, projectId);
-  return { stages: stages === true ? defaultStages : stages, ...(checks && { checks }) };
+  return { stages: stages === true ? defaultStages : stages, ...(checks && { checks }), ...(ignore && { ignore }) };
 }
 
-/** Whether an existing change request has the stages and checks that the options ask for. */
-export const hasRequestedStages = (request: ChangeRequestDetails, { stages, check = [] }: RolloutOptions): boolean =>
+/** Whether an existing change request has the stages, checks and ignored signals that the options ask for. */
+export const hasRequestedStages = (
+  request: ChangeRequestDetails,
+  { stages, check = [], ignore }: RolloutOptions,
+): boolean =>
   request.stages !== undefined &&
   (stages === true || isDeepStrictEqual(request.stages, stages)) &&
-  isDeepStrictEqual(request.checks, check);
+  isDeepStrictEqual(request.checks, check) &&
+  isDeepStrictEqual(new Set(request.ignore), new Set(ignore));
 
 export const startRollout = (
   { api }: RolloutContext,
@@ -71,7 +76,11 @@ export async function reportStarted(
   const { out, targetFlags } = context;
   const id = rolloutId(rollout);
   if (!hasEnded(rollout))
-    out.message([`Started rollout ${id} in stages ${formatStages(rollout.stages)}.`, ...describeEarlierHalt(rollout)]);
+    out.message([
+      `Started rollout ${id} in stages ${formatStages(rollout.stages)}.`,
+      ...describeIgnored(rollout),
+      ...describeEarlierHalt(rollout),
+    ]);
   if (!detachedResult) return followRollout(context, rollout);
   out.object(detachedResult, '');
   if (rollout.state === 'halted') abortCommand('differs', describeEnd(rollout, targetFlags));

@@ -2,6 +2,7 @@ import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
 import { anyUser } from '../../../access/users/users.permissions';
 import { recordEvent, requiredRolesOf, requireChangeRequest } from '../../../content/write-gate/change-request.rules';
+import { ignoringSignals } from '../../../content/write-gate/stages.rules';
 import { valueChanges } from '../../../content/write-gate/temporary-values.rules';
 import { changeRequestAuditNote, requireAuthor, resultOf, writeChangeRequest } from '../write-change-request.rules';
 import type { ChangeRequestResult, ChangeRequestInput } from '../write-change-request.rules';
@@ -27,3 +28,6 @@ export const editChangeRequest = defineCommand<ChangeRequestInput, ChangeRequest
 
 /** Like version 1, but the payload may have patches, `reverts` and `publishOnApproval`. */
 export const editChangeRequestV2 = defineCommand({ ...editChangeRequest, version: 2, since: valueChanges.since });
+
+/** Like version 2, but the payload may have `ignore`. */
+export const editChangeRequestV3 = defineCommand({ ...editChangeRequestV2, version: 3, since: ignoringSignals.since });

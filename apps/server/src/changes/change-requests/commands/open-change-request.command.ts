@@ -5,6 +5,7 @@ import { anyUser } from '../../../access/users/users.permissions';
 import { findSuperseded, requireReopenable } from '../author-access.rules';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import { closeChangeRequest, recordEvent, requiredRolesOf } from '../../../content/write-gate/change-request.rules';
+import { ignoringSignals } from '../../../content/write-gate/stages.rules';
 import { valueChanges } from '../../../content/write-gate/temporary-values.rules';
 import { changeRequestAuditNote, resultOf, writeChangeRequest } from '../write-change-request.rules';
 import type { ChangeRequestResult, ChangeRequestInput } from '../write-change-request.rules';
@@ -47,6 +48,9 @@ export const openChangeRequestV2 = defineCommand<ChangeRequestInput & Reopening,
     return openChangeRequest.apply(state, payload, context);
   },
 });
+
+/** Like version 2, but the payload may have `ignore`. */
+export const openChangeRequestV3 = defineCommand({ ...openChangeRequestV2, version: 3, since: ignoringSignals.since });
 
 function withdraw(state: WritableState, changeRequest: ChangeRequestEntity, note: string, context: ApplyContext): void {
   recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), { type: 'withdrawn', note }, context);

@@ -108,6 +108,9 @@ export class ChangeRequestEntity {
   @Column({ type: 'text', nullable: true, comment: 'JSON list of the checks of its rollout.' })
   readonly checks?: string | null;
 
+  @Column({ type: 'text', nullable: true, comment: 'JSON list of the signals that the rollout ignores.' })
+  readonly ignore?: string | null;
+
   /** Approvals given below cluster version 4 have no entry. */
   @Column({
     name: 'approval_scopes',

@@ -69,4 +69,7 @@ export class ClosedRequestEntity {
 
   @Column({ type: 'text', nullable: true, comment: 'JSON list of the checks of its rollout.' })
   readonly checks?: string | null;
+
+  @Column({ type: 'text', nullable: true, comment: 'JSON list of the signals that the rollout ignores.' })
+  readonly ignore?: string | null;
 }

@@ -29,6 +29,9 @@ export abstract class RolloutColumns {
   @Column({ type: 'text', nullable: true, comment: 'JSON list of the checks, including those of the safeguards.' })
   readonly checks: string | null;
 
+  @Column({ type: 'text', nullable: true, comment: 'JSON list of the signals that the rollout ignores.' })
+  readonly ignore?: string | null;
+
   @Column({ type: 'integer', comment: 'The current stage, starting at 1.' })
   readonly stage: number;
 

@@ -15,7 +15,7 @@ import { RolloutEventEntity } from '../../../content/write-gate/tables/rollout.e
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { activeRolloutOf, isActive, keysOf, publicStateOf } from '../../../content/write-gate/rollout.rules';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
-import { checksOf, stagedRollouts, stagesOf } from '../../../content/write-gate/stages.rules';
+import { checksOf, ignoreOf, stagedRollouts, stagesOf } from '../../../content/write-gate/stages.rules';
 import { rolesOf } from '../rule/cuts.rules';
 import { groupBy, holds, isLive, keyOf, reportOf } from '../rule/evidence.rules';
 import type { Evidence, InstanceName, ObservedProcess } from '../rule/evidence.rules';
@@ -144,6 +144,7 @@ export class RolloutReader {
       state: publicStateOf(rollout),
       stage,
       stages: stagesOf(rollout) ?? [],
+      ignore: ignoreOf(rollout),
       stageStartedAt,
       stageEndsAt: new Date(stageEndOf(rollout)).toISOString(),
       reason,

@@ -9,10 +9,13 @@ import { nameProperty } from '../../../common/http/stamped.dto';
 import { checkOutcomes } from '../rule/check-results.rules';
 import {
   ChecksProperty,
+  IgnoreProperty,
+  ignoreSchema,
   PrometheusCheckDto,
   StageDto,
   StagesProperty,
 } from '../../../changes/change-requests/stages.dto';
+import type { IgnorableSignal } from '../../../content/write-gate/stages.rules';
 import { untriedCodes } from '../rule/untried.rules';
 
 const requestIdExample = { example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2' };
@@ -53,6 +56,9 @@ export class PreviewRolloutDto extends PickType(StartRolloutDto, ['unstaged']) {
 
   @ChecksProperty('The checks to run in addition to those of the safeguards.')
   readonly checks?: readonly unknown[];
+
+  @IgnoreProperty()
+  readonly ignore?: readonly unknown[];
 }
 
 export class RolloutPreviewDto {
@@ -106,6 +112,9 @@ export class RolloutSummaryDto {
 
   @ApiProperty({ type: [StageDto] })
   readonly stages: readonly StageDto[];
+
+  @ApiPropertyOptional(ignoreSchema)
+  readonly ignore?: readonly IgnorableSignal[];
 
   @ApiProperty(time)
   readonly stageStartedAt: string;

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
 import { ChangeRequestPublisher } from '../../../changes/change-requests/change-request-publisher';
-import { serializeChecks, serializeStages } from '../../../changes/change-requests/stages.dto';
+import { serializeChecks, serializeIgnore, serializeStages } from '../../../changes/change-requests/stages.dto';
 import { allowsStages, safeguardsOf, stagesRequiredError } from '../../../content/write-gate/safeguards.rules';
 import { defaultStages, stagesOf } from '../../../content/write-gate/stages.rules';
 import { enforceIntentLimits } from '../../../content/write-gate/change-intent';
@@ -71,7 +71,8 @@ export class RolloutsService implements OnModuleInit {
     const safeguards = safeguardsOf(this.consensus.state, projectId);
     const stages = serializeStages(dto.stages) ?? safeguards?.stages ?? JSON.stringify(defaultStages);
     if (safeguards && !allowsStages(safeguards, stages)) throw stagesRequiredError(safeguards);
-    const changeRequest = { id: randomUUID(), projectId, stages, checks: serializeChecks(dto.checks) };
+    const ignore = serializeIgnore(this.consensus.state, dto.ignore);
+    const changeRequest = { id: randomUUID(), projectId, stages, checks: serializeChecks(dto.checks), ignore };
     if (keys.length > 0) await this.#cutFirstStage(changeRequest, keys, unstaged);
     return { stages: stagesOf(changeRequest) ?? [] };
   }

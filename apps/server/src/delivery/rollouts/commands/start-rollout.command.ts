@@ -60,7 +60,7 @@ export const startRollout = defineCommand<StartRollout, RolloutResult>({
   apply(state, { apps, ...changeset }, context) {
     const { index, at, actorId } = context;
     const changeRequest = requirePublishable(state, changeset, context);
-    const { id: requestId, projectId, role, title, stages } = changeRequest;
+    const { id: requestId, projectId, role, title, stages, ignore } = changeRequest;
     const { items, request: _request, ...pending } = changeset;
     if (!stages) return reject('request-not-ready', 'It has no stages. Publish it, or edit it to add stages.');
     if (activeRolloutOf(state, requestId)) reject('rollout-not-ready', 'Its rollout is in progress already.');
@@ -96,6 +96,7 @@ export const startRollout = defineCommand<StartRollout, RolloutResult>({
       keys: JSON.stringify(items.map(({ key }) => key)),
       stages,
       checks: checks.length === 0 ? null : JSON.stringify(checks),
+      ...(ignore && { ignore }),
       stage: 1,
       apps: JSON.stringify(apps),
       reason: null,

@@ -1,7 +1,7 @@
 // The state of a rollout in the log. Times are in milliseconds since the epoch.
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
-import { checksOf, stagesOf } from '../../../content/write-gate/stages.rules';
-import type { Check, Stage } from '../../../content/write-gate/stages.rules';
+import { checksOf, ignoreOf, stagesOf } from '../../../content/write-gate/stages.rules';
+import type { Check, IgnorableSignal, Stage } from '../../../content/write-gate/stages.rules';
 
 /** An instance that holds the candidates, whatever its rank. */
 export interface PickedInstance {
@@ -60,6 +60,7 @@ export interface Progress {
   readonly isPaused: boolean;
   readonly stateChangedAt: number;
   readonly checks: readonly Check[];
+  readonly ignore: readonly IgnorableSignal[];
   readonly apps: readonly AppProgress[];
 }
 
@@ -83,5 +84,6 @@ export const progressOf = (rollout: Rollout): Progress => ({
   isPaused: rollout.state === 'paused',
   stateChangedAt: Date.parse(rollout.stateChangedAt),
   checks: checksOf(rollout),
+  ignore: ignoreOf(rollout),
   apps: appsOf(rollout),
 });

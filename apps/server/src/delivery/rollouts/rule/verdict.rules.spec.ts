@@ -18,6 +18,7 @@ const aRollout = (instances: string, fields: Partial<Progress> = {}, app: Partia
   isPaused: false,
   stateChangedAt: 0,
   checks: [],
+  ignore: [],
   apps: [
     {
       app: 'shop',
