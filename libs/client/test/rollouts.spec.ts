@@ -30,13 +30,15 @@ const rollout = (contents: object, fields: object = {}) => ({
 });
 const bodies = (path: string, from = node) =>
   from.requestsTo(`/v1/watch/${path}`).map(({ body }) => JSON.parse(body) as Record<string, unknown>);
+/** While the client measures its process every 200 ms, it also has a timer of one second for its samples. */
+const isWaitingToRetry = (): boolean => fixture.clock.countTimers(1_000) > fixture.clock.countTimers(200);
 const reported = (fields: Record<string, unknown>, path = 'health', from = node) =>
   eventually(
     `a report with ${JSON.stringify(fields)}`,
     (seen) => {
       const report = seen(bodies(path, from)).find((body) => expect.objectContaining(fields).asymmetricMatch(body));
-      // If an earlier report failed or timed out, this one waits for the retry delay. The other timer takes samples.
-      if (!report && fixture.clock.countTimers(1_000) > 1) fixture.clock.advance(1_000);
+      // If an earlier report failed or timed out, this one waits for the retry delay.
+      if (!report && isWaitingToRetry()) fixture.clock.advance(1_000);
       return report;
     },
     20_000,
