@@ -3033,7 +3033,7 @@ metadata:
     helm.sh/chart: "config-guardian-0.6.0"
     app.kubernetes.io/component: member
   annotations:
-    checksum/pods: "37e966a0d701f44e0f031c180a25bc170c68db6f6a45cb5d81e8a4eef26aaa3c"
+    checksum/pods: "e4f3d8e0261a8b382d116a18fa2536b8737f03ded8bb7d31c9e9b693bd022cec"
 spec:
   replicas: 3
   serviceName: config-guardian-peers
