@@ -41,7 +41,7 @@ export class TextSequence {
   readonly #temporary = new Map<number, { readonly until: number; readonly original: number | undefined }>();
   readonly #undoable: (Edit & { readonly index: number })[] = [];
   readonly #pending: Proposal[] = [];
-  #environment = { promoted: this.#slots, slots: this.#slots };
+  #environment = { promoted: this.#slots, slots: this.#slots, ending: '\n' };
 
   constructor(
     private readonly node: ControlledNode,
@@ -68,8 +68,10 @@ export class TextSequence {
     await this.#compare();
   }
 
-  #contentOf(slots: Slots): unknown {
-    return this.seed % 2 === 0 ? render(slots) : { $template: render(slots) };
+  #contentOf(slots: Slots, projectId = this.#ids.base): unknown {
+    const ending = projectId === this.#ids.base ? '\n' : this.#environment.ending;
+    const text = render(slots).replaceAll('\n', ending);
+    return this.seed % 2 === 0 ? text : { $template: text };
   }
 
   async #compare(): Promise<void> {
@@ -77,7 +79,7 @@ export class TextSequence {
       [this.#ids.base, this.#slots],
       [this.#ids.environment, this.#environment.slots],
     ] as const)
-      assert.deepEqual((await this.#read(id)).content, this.#contentOf(slots));
+      assert.deepEqual((await this.#read(id)).content, this.#contentOf(slots, id));
   }
 
   #anEdit(name: string): Edit {
@@ -91,7 +93,7 @@ export class TextSequence {
   }
 
   #itemsFor(slots: Slots, projectId = this.#ids.base): object[] {
-    const patch = [{ op: 'replace', path: '', value: this.#contentOf(slots) }];
+    const patch = [{ op: 'replace', path: '', value: this.#contentOf(slots, projectId) }];
     return [{ projectId, key: 'conf', operation: 'patch', patch }];
   }
 
@@ -182,7 +184,9 @@ export class TextSequence {
   async #override(): Promise<void> {
     this.steps.push('override');
     const { promoted, slots } = this.#environment;
-    this.#environment = { promoted, slots: slots.with(5, this.#nextValue++) };
+    // Promotions must keep the line endings of the environment.
+    const ending = this.#nextValue % 2 === 0 ? '\r\n' : '\n';
+    this.#environment = { promoted, slots: slots.with(5, this.#nextValue++), ending };
     const items = this.#itemsFor(this.#environment.slots, this.#ids.environment);
     await this.#call('POST', '/v1/changesets', { title: 'Override', items });
   }
@@ -201,7 +205,7 @@ export class TextSequence {
     assert.equal(unmerged[0]?.reason, reason);
     if (reason || incoming.length === 0) return;
     const merged = this.#slots.map((value, n) => (overridden.includes(n) ? slots[n] : value));
-    this.#environment = { promoted: this.#slots, slots: merged };
+    this.#environment = { ...this.#environment, promoted: this.#slots, slots: merged };
   }
 
   #open(items: object[], options = {}): Promise<{ id: string; hash: string }> {

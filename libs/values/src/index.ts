@@ -95,6 +95,7 @@ export type { FormatName } from './formats/file-names';
 export { FileFormatError } from './formats/file-format-error';
 export { moveLines, textWriteOf } from './merge/inverse';
 export { mergeTextContents } from './merge/merge-lines';
+export { promoteLines } from './merge/promote-lines';
 export { mergesByLines } from './merge/text-values';
 export { storedInverseOf } from './merge/stored-inverse';
 export { parseContent, parseInverse, serializeOrNull } from './merge/stored-values';

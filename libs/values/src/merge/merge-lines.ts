@@ -28,14 +28,23 @@ export interface MergeOptions {
    * are then compared one by one, and insertions at one position are both kept, theirs first.
    */
   readonly overwrites?: boolean;
+  /** Lines that one side adds next to lines that the other removes conflict, because they may belong to that block. */
+  readonly guardsRemovals?: boolean;
 }
+
+const growthOf = ({ start, end, newStart, newEnd }: LineEdit): number => newEnd - newStart - (end - start);
+
+/** Whether the edits touch, and one adds lines while the other removes some. */
+const addsAtRemoval = (first: LineEdit | undefined, second: LineEdit): boolean =>
+  first?.end === second.start && growthOf(first) * growthOf(second) < 0;
 
 /**
  * Three-way merge of texts by lines. Edits conflict if they overlap, or if one inserts lines directly next to the
  * other, because their order is then unclear. Unlike in git, replacements of adjacent lines do not conflict. Edits of
  * PEM blocks always conflict, unless they are the same.
  */
-export function mergeLines(base: string, ours: string, theirs: string, { overwrites }: MergeOptions = {}): MergedLines {
+export function mergeLines(base: string, ours: string, theirs: string, options: MergeOptions = {}): MergedLines {
+  const { overwrites, guardsRemovals } = options;
   const baseLines = splitLines(base);
   const sides = [splitLines(ours), splitLines(theirs)] as const;
   const edits = ([1, 0] as const)
@@ -53,14 +62,17 @@ export function mergeLines(base: string, ours: string, theirs: string, { overwri
   const linesOf = ({ side, newStart, newEnd }: (typeof edits)[number]): string =>
     sides[side].slice(newStart, newEnd).join('');
   const groups: { start: number; end: number; endsWithInsertion: boolean; edits: typeof edits }[] = [];
+  const lastEditBySide: LineEdit[] = [];
   for (const edit of edits) {
+    const isAtRemoval = guardsRemovals === true && addsAtRemoval(lastEditBySide[1 - edit.side], edit);
+    lastEditBySide[edit.side] = edit;
     const group = groups.at(-1);
     const isInsertion = edit.start === edit.end;
     const isRepeated = (other: typeof edit): boolean => other.start === edit.end && linesOf(other) === linesOf(edit);
     // Not evaluated inside PEM blocks, whose group can hold an edit for every line.
     const touches = (): boolean =>
       edit.start === group?.end && (overwrites ? group.edits.some(isRepeated) : isInsertion || group.endsWithInsertion);
-    if (group && (edit.start < group.end || (isInPem(group) && isInPem(edit)) || touches())) {
+    if (group && (edit.start < group.end || isAtRemoval || (isInPem(group) && isInPem(edit)) || touches())) {
       if (edit.end >= group.end) [group.end, group.endsWithInsertion] = [edit.end, isInsertion];
       group.edits.push(edit);
     } else groups.push({ start: edit.start, end: edit.end, endsWithInsertion: isInsertion, edits: [edit] });

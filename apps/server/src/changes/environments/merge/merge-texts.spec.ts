@@ -23,3 +23,33 @@ it('a value is shared only if every environment has the config and agrees', () =
   expect(findShared({ pointers, contents })).toEqual([true, false, true]);
   expect(findShared({ pointers, contents: [...contents, null] })).toEqual([false, false, false]);
 });
+
+describe('promoting an edited text', () => {
+  function promote(...texts: readonly string[]): { text: string; hasConflict: boolean } {
+    const [ancestor = null, current = null, incoming] = texts.map((text) => JSON.stringify(text));
+    const { content } = mergeTexts({ ancestor, current, incoming, textMode: 'keep-conflicts' });
+    const { unmerged } = mergeTexts({ ancestor, current, incoming, textMode: 'merge' });
+    return { text: JSON.parse(content!), hasConflict: unmerged?.reason === 'conflict' };
+  }
+  const lines = (letters: string): string => letters.replace(/./g, '$&\n');
+
+  it.each([
+    ['the base appends to a section that the target removed', 'AaCc', 'AaBbxCz', 'AaCz'],
+    ['the base inserts above that section', 'AaCc', 'AaxBbCz', 'AaCz'],
+    ['the target also edited the line above it', 'AyCc', 'AaBbxCz', 'AyCz'],
+    ['the base also edited the line below it', 'AaCc', 'AaBbxDc', 'AaCc'],
+    ['the target appended to a section that the base removes', 'AaBbxCc', 'AaCz', 'AaBbxCz'],
+  ])("keeps the target's block if %s", (_name, target, base, merged) => {
+    expect(promote(lines('AaBbCc'), lines(target), lines(base))).toEqual({ text: lines(merged), hasConflict: true });
+  });
+
+  it.each([
+    ['both append without a final newline', 'a\n', 'a\nx', 'a\ny', 'a\ny\nx'],
+    ['only the target has a final newline', 'a\nb', 'a\nb\nx\n', 'a\nb\ny', 'a\nb\ny\nx\n'],
+    ['the target has CRLF', 'a\nb\n', 'A\r\nb\r\n', 'a\nb\ny\n', 'A\r\nb\r\ny\r\n'],
+    ['the base has CRLF', 'a\nb\n', 'A\nb\n', 'a\r\nb\r\ny\r\n', 'A\nb\ny\n'],
+    ['the target has mixed endings', 'a\nb\nc', 'A\r\nb\nc', 'a\nb\nc\ny', 'A\r\nb\nc\r\ny'],
+  ])('keeps the lines of both sides if %s', (_name, original, target, base, merged) => {
+    expect(promote(original, target, base).text).toBe(merged);
+  });
+});

@@ -13,6 +13,7 @@ import {
   mergeTextContents,
   overridesIn,
   parseContent,
+  promoteLines,
   StructuralIds,
   textOf,
   tokensOf,
@@ -115,14 +116,12 @@ function promoteText({ textMode, temporary }: MergeRequest, values: readonly May
     return overridesIn(ancestor, permanent).length === 0 ? {} : { unmerged: { reason: 'not-requested' } };
   // The expiry could restore lines of the old base version.
   if (temporary) return { unmerged: { reason: 'temporary' } };
-  const merged = mergeTextContents(ancestor, current, incoming);
-  const conflict = merged?.conflicts[0];
-  if (merged && !conflict) return { content: jsonText(merged.content), keptOverrides: [] };
-  if (textMode === 'merge')
-    return { unmerged: conflict ? { reason: 'conflict', line: conflict.line } : { reason: 'not-mergeable' } };
-  const resolved = mergeTextContents(ancestor, current, incoming, { overwrites: true });
-  if (!resolved) return {};
-  return { content: jsonText(resolved.content), keptOverrides: overridesIn(incoming, resolved.content).map(toText) };
+  const merged = promoteLines({ ancestor, current, incoming });
+  if (!merged) return textMode === 'merge' ? { unmerged: { reason: 'not-mergeable' } } : {};
+  const { content, conflictLine } = merged;
+  if (conflictLine === undefined) return { content: jsonText(content), keptOverrides: [] };
+  if (textMode === 'merge') return { unmerged: { reason: 'conflict', line: conflictLine } };
+  return { content: jsonText(content), keptOverrides: overridesIn(incoming, content).map(toText) };
 }
 
 /**
