@@ -47,6 +47,7 @@ export { nodeHealthOf } from './text/node-health';
 export { describeNotUtf8 } from './text/not-utf8';
 export { maxQuotedLength, shorten, sliceWellFormed } from './text/shorten';
 export { describeOuterWhitespace } from './text/outer-whitespace';
+export { spellingDistance } from './text/spelling-distance';
 export { isProductionName } from './text/production-name';
 export { specialSpaceInName, specialSpaceInValue } from './text/special-spaces';
 export { chatEventTypes } from './text/chat-events';

@@ -18,9 +18,12 @@ export function ExpiryWarnings({
   return (
     <Alert color="orange" icon={<Icon name="alert" />} role="status" title="This affects temporary values">
       <ul className="changes">
-        {warnings.slice(0, maxListed).map(({ projectId, message, undoIndex }) => (
+        {warnings.slice(0, maxListed).map(({ projectId, message, unsetPath, undoIndex }) => (
           <li key={`${projectId} ${message}`}>
             <UserText>{message}</UserText>
+            {unsetPath !== undefined && (
+              <UserText>{` That includes ${unsetPath || 'other lines'}, which you did not change.`}</UserText>
+            )}
             {undoIndex !== undefined &&
               ' To keep the expiry, undo the change that removed the value instead, under Activity.'}
           </li>

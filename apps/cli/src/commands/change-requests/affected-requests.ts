@@ -1,8 +1,9 @@
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Context } from '../shared/command';
+import { confirmRisks } from '../shared/risky-changes';
 import type { ChangeOptions } from './change-options';
 import { shortId } from './change-request';
-import { confirmRevival, warnAboutExpiries } from './expiry-warnings';
+import { confirmRevival, describeLostExpiries, warnAboutExpiries } from './expiry-warnings';
 import { ignoreUnsupported, warnAboutFailedCheck } from './failed-checks';
 import { formatTime } from '../../terminal/time-arguments';
 
@@ -14,6 +15,8 @@ type PreviewedItem = Pick<ApiSchemas['DryRunItemDto'], 'key' | 'affectedRequests
 export interface PendingWrite {
   readonly config: Required<Scope>;
   readonly item: () => ChangesetItem | Promise<ChangesetItem>;
+  /** The same write as a patch, which can also name values that it leaves unchanged. */
+  readonly patch?: ChangesetItem | undefined;
   /** Set for a rollback or restore, which may bring back a value that was temporary. */
   readonly isRollback?: true;
 }
@@ -120,14 +123,15 @@ export const previewItems = async (context: Pick<Context, 'api' | 'out'>, items:
 export async function checkPendingRequests(
   context: WarningContext,
   options: ChangeOptions,
-  { config, item, isRollback }: PendingWrite,
+  { config, item, patch, isRollback }: PendingWrite,
 ): Promise<void> {
-  if (!isRollback && !(await hasActiveRequests(context, config).catch(warnAboutFailedCheck(context, checkSubject))))
-    return;
-  const onFailure = warnAboutFailedCheck(context, checkSubject, isRollback ? options : undefined);
+  const onFailure = warnAboutFailedCheck(context, checkSubject, options);
+  if (!isRollback && !(await hasActiveRequests(context, config).catch(onFailure))) return;
   const previews = (await dryRunItems(context, [await item()]).catch(onFailure)) ?? [];
   warnAboutAffectedRequests(context, previews);
   warnAboutExpiries(context, previews, options);
+  const patchPreviews = patch && (await dryRunItems(context, [patch]).catch(onFailure));
+  await confirmRisks(describeLostExpiries(patchPreviews ?? previews, options), options);
   if (isRollback) await confirmRevival(previews, options);
 }
 

@@ -113,7 +113,6 @@ export function approvalHint(
 }
 
 interface ConfigChange extends RequestSummary, PendingWrite {
-  readonly patch?: ChangesetItem | undefined;
   /** The name of an inferred schema that a type error suggests widening. */
   readonly inferredSchema?: string | undefined;
   /** Returns the file and line that a value of the content came from, if they are known. */
@@ -130,7 +129,7 @@ export async function applyOneOrOpenRequest<Result>(
   { config, item, isRollback, patch, locate, inferredSchema, ...summary }: ConfigChange,
   applyDirectly: () => Promise<Result>,
 ): Promise<Result | undefined> {
-  await checkPendingRequests(context, options, { config, item, isRollback });
+  await checkPendingRequests(context, options, { config, item, patch, isRollback });
   const buildDraft = async () => ({ ...summary, items: [await item()], patches: [patch] });
   const schedules =
     options.emergency === undefined
@@ -211,7 +210,7 @@ const rejectsPatches = (error: unknown): boolean =>
     (error.status === 400 &&
       error.errors.some(({ pointer = '' }) => /^\/items\/\d+\/(?:operation|patch)$/.test(pointer))));
 
-function describeOpened(request: ChangeRequestDetails, targetFlags: string): readonly string[] {
+export function describeOpened(request: ChangeRequestDetails, targetFlags: string): readonly string[] {
   // `others` holds the IDs of the other change requests if the server had to split the change.
   const { state, approvalsNeeded, others = [] } = request;
   const id = shortId(request);

@@ -31,6 +31,7 @@ import type { Project } from '../../api/find-project';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { withChangeOptions } from '../change-requests/change-options';
 import { applyOneOrOpenRequest } from '../change-requests/open-request';
+import { describeMisspelledFields } from './misspelled-fields';
 import { confirmRisks, describeEmptying, yesOption } from '../shared/risky-changes';
 import { describeReplacedSecrets, warnAboutExposedValues } from '../secrets/reference-changes';
 import { describePlainPlaceholder } from '../shared/templates';
@@ -149,6 +150,7 @@ async function saveEdit({ context, project, original, options }: EditSession, ed
   const { note, emergency, confirm } = options;
   const replacedSecrets = await describeReplacedSecrets(api, project, original, edited);
   await confirmRisks([...describeEmptying(original.key, original.content, edited), ...replacedSecrets], options);
+  out.message(describeMisspelledFields(original.key, original.content, edited));
   for (let [current, content] = [original, edited]; ;) {
     if (isSameJsonValue(current.content, content)) return out.message('Nothing was changed.');
     try {

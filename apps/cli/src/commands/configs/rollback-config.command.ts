@@ -21,7 +21,7 @@ import { abortCommand } from '../../terminal/command-error';
 import { remindToPromote } from '../shared/sibling-environments';
 import type { Project } from '../../api/find-project';
 import { removalLabels } from '../shared/removed-content';
-import { reportChangedSecrets, requireNoLaterRotation, warnAboutChangedSecrets } from '../secrets/changed-secrets';
+import { describeChangedSecrets, reportChangedSecrets, requireNoLaterRotation } from '../secrets/changed-secrets';
 import { describeReplacedSecrets } from '../secrets/reference-changes';
 import { requireKey } from '../../api/config-path';
 import { changesBetween, describeChanges } from '../shared/describe-changes';
@@ -104,10 +104,15 @@ export function rollbackCommand(): Command {
         }
         const targetVersion = requestedVersion ?? (await choosePreviousVersion(context, project, current, options));
         const { version: expectedVersion } = current;
-        const { content, schemaId } = await api.get<ApiSchemas['RevisionDto']>(
+        const { content, schemaId, createdAt } = await api.get<ApiSchemas['RevisionDto']>(
           `${configUrlPath(project, key)}/revisions/${targetVersion}`,
         );
-        await confirmRisks(await describeReplacedSecrets(api, project, current, content ?? null), options);
+        const target = { key, version: targetVersion, content: content ?? null, createdAt };
+        const replacedSecrets = await describeReplacedSecrets(api, project, current, target.content);
+        const changedSecrets = await describeChangedSecrets(context, project, target).catch(
+          warnAboutFailedCheck(context, 'rotated secrets', options),
+        );
+        await confirmRisks([...replacedSecrets, ...(changedSecrets ?? [])], options);
         const item = (): ChangesetItem => ({
           ...config,
           operation: 'update',
@@ -137,7 +142,6 @@ export function rollbackCommand(): Command {
           out.message(
             'Rolled-back values that came from the base project return with the next promotion, unless you change them there.',
           );
-        await warnAboutChangedSecrets(context, project, updatedConfig, targetVersion);
         await remindToPromote({ api, out }, project, [key]);
       }),
     );

@@ -33,7 +33,7 @@ import {
   requireNoneActive,
 } from '../change-requests/stages/active-rollouts';
 import { requireSecret } from '../shared/missing-secrets';
-import { confirmRisks, describeEmptying, yesOption } from '../shared/risky-changes';
+import { confirmRisks, describeEmptying, refuseIfStrict, yesOption } from '../shared/risky-changes';
 import {
   describeReplacedSecrets,
   hasUnresolvedReferences,
@@ -53,6 +53,7 @@ import type { StoredConfig } from '../shared/stored-config';
 import { describeDeletion, findConfig, configUrlPath, requireConfig, holdsPlainData } from '../shared/stored-config';
 import { changesBetween, describeChanges } from '../shared/describe-changes';
 import { describeUnquotedJson } from './consul-warnings';
+import { describeMisspelledFields } from './misspelled-fields';
 import { describeNewCiphers } from './spring-warnings';
 import type { ValueDestination } from './infer-types';
 import { wholeContent } from './infer-types';
@@ -249,6 +250,7 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   await confirmRisks([...emptied, ...replacedSecrets], options);
   for (const warning of describeDuplicateProperties(key, content)) out.message(`Warning: ${warning}`);
   out.message(describeNewCiphers(key, content, current.content));
+  out.message(describeMisspelledFields(key, current.content, content));
   out.message(describeUnquotedJson(current.content, configPath, value));
   const changesSchema = schemaId !== undefined && schemaId !== current.schemaId;
   const isEqual = !changesSchema && isSameJsonValue(current.content, content);
@@ -325,7 +327,7 @@ async function reportUnchanged(
   context: Context,
   projectId: string,
   current: StoredConfig,
-  { emergency }: Options,
+  options: Options,
 ): Promise<void> {
   const { out, targetFlags } = context;
   const { key, version, until } = current;
@@ -333,8 +335,9 @@ async function reportUnchanged(
   if (until !== undefined) out.message(`A temporary change of ${key} still expires on ${formatTime(until)}.`);
   out.object(current, '');
   const rollouts = await listActiveRollouts(context, projectId, key);
-  if (emergency !== undefined) requireNoneActive(context, rollouts);
+  if (options.emergency !== undefined) requireNoneActive(context, rollouts);
   out.message(rollouts.map((rollout) => describeCandidateWarning(rollout, targetFlags)));
+  if (rollouts.length > 0) refuseIfStrict(options);
 }
 
 /** Explains the effect of a scheduled or temporary change that sets the current value. */

@@ -4,7 +4,6 @@ import type { Context } from '../shared/command';
 import { abortCommand, exitCodes } from '../../terminal/command-error';
 import { listRevisions } from '../shared/revisions';
 import type { StoredConfig } from '../shared/stored-config';
-import { configUrlPath } from '../shared/stored-config';
 import type { Project } from '../../api/find-project';
 
 type SecretsContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
@@ -32,18 +31,17 @@ async function findChangedSince(
   return (await api.check<ApiSchemas['RestorationDto']>(`/v1/projects/${id}/restorations`, body)).changedSecrets ?? [];
 }
 
-/** Warns about the secrets whose value has changed since the version that a config was rolled back to. */
-export async function warnAboutChangedSecrets(
-  { api, out, targetFlags }: SecretsContext,
+/** Returns a warning for each secret whose value has changed since the version that a rollback returns to. */
+export async function describeChangedSecrets(
+  { api, targetFlags }: SecretsContext,
   project: Project,
-  config: Config,
-  targetVersion: number,
-): Promise<void> {
-  if (!referencesSecrets(config)) return;
-  const path = `${configUrlPath(project, config.key)}/revisions/${targetVersion}`;
-  const { createdAt } = await api.get<ApiSchemas['RevisionDto']>(path);
-  for (const name of await findChangedSince(api, project, config.key, createdAt))
-    out.message(`The secret ${name} has changed since version ${targetVersion}. ${describeRemedy(name, targetFlags)}`);
+  target: Config & { readonly createdAt: string },
+): Promise<readonly string[]> {
+  if (!referencesSecrets(target)) return [];
+  const names = await findChangedSince(api, project, target.key, target.createdAt);
+  return names.map(
+    (name) => `The secret ${name} has changed since version ${target.version}. ${describeRemedy(name, targetFlags)}`,
+  );
 }
 
 /** Fails if a secret was rotated after the last edit. Rolling back would then discard an unrelated, older change. */

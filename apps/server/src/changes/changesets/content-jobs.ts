@@ -4,6 +4,7 @@ import { findOwnedPaths } from './owned-paths';
 import { findOverlaps, patchContent } from './patches/patch-content';
 import { repeatsValue } from './warnings/repeated-values';
 import { findSpringWarnings } from './warnings/spring-warnings';
+import { findUnsetPath } from './warnings/unset-values';
 import { findRevivedPath, findTakenPath } from './temporary-paths';
 
 /** Pure computations on config contents, which run in a worker thread if the input is large. */
@@ -15,6 +16,7 @@ export const contentJobs = defineJobs(
     findRevivedPath,
     findSpringWarnings,
     findTakenPath,
+    findUnsetPath,
     patchContent,
     planExpiry,
     planUndo,

@@ -18,6 +18,12 @@ export class ExpiryWarningDto {
   readonly message: string;
 
   @ApiPropertyOptional({
+    example: '/limits/acme',
+    description: 'The first value that loses its expiry although the item does not set it. Empty for lines of a text.',
+  })
+  readonly unsetPath?: string;
+
+  @ApiPropertyOptional({
     type: 'integer',
     example: 42,
     description: 'The log index of the change whose undo brings the value back together with its expiry.',

@@ -100,12 +100,15 @@ export class ExpiryWarnings {
     for (const { requestId, inverse, promotedVersion } of temporaryValuesOf(state, item)) {
       const undoesThisChange = requestId === item.planned?.releases;
       if (undoesThisChange) continue;
-      const path = await contentJobs.findTakenPath({ inverse, before, after, writtenPaths });
+      const write = { inverse, before, after, writtenPaths };
+      const path = await contentJobs.findTakenPath(write);
       // Promoting on top of a temporary promotion makes its values permanent, even without overwriting any of them.
       const replacesPromotion = isPromotion && promotedVersion !== null && promotedVersion === baseVersion;
       if (path === null && !replacesPromotion) continue;
       const change = describeChange(requestId, state.of(changeRequests).get(requestId)?.title ?? '');
-      const warn = (message: string) => warnings.push({ requestId, kind: 'takes-over', message });
+      const unsetPath = await contentJobs.findUnsetPath(write);
+      const warn = (message: string) =>
+        warnings.push({ requestId, kind: 'takes-over', message, ...(unsetPath !== null && { unsetPath }) });
       if (after === null)
         warn(
           `Deleting ${item.key} ends ${change}. Restoring the config makes the temporary value permanent; undoing the deletion keeps its expiry.`,

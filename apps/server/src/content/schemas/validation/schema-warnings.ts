@@ -1,4 +1,4 @@
-import { appendToken, isJsonObject } from '@config-guardian/values';
+import { appendToken, isJsonObject, spellingDistance } from '@config-guardian/values';
 import { shortenError } from '../../../common/problems/input-errors';
 import { drafts } from './validation.types';
 import type { ValidationError } from './validation.types';
@@ -77,15 +77,4 @@ function suggestKeyword(keyword: string, knownKeywords: Iterable<string>): strin
     .filter(({ name, distance }) => distance <= 2 && name.length >= distance + 2)
     .sort((a, b) => a.distance - b.distance);
   return nearest ? `. Did you mean ${nearest.name}?` : '';
-}
-
-/** A cheap edit distance: the length of the longer text after removing the common prefix and suffix. */
-function spellingDistance(a: string, b: string): number {
-  const longer = Math.max(a.length, b.length);
-  const shorter = Math.min(a.length, b.length);
-  let prefixLength = 0;
-  while (prefixLength < shorter && a[prefixLength] === b[prefixLength]) prefixLength++;
-  let suffixLength = 0;
-  while (suffixLength < shorter - prefixLength && a.at(-1 - suffixLength) === b.at(-1 - suffixLength)) suffixLength++;
-  return longer - prefixLength - suffixLength;
 }
