@@ -37485,6 +37485,10 @@ components:
           type: string
           example: "This ends the expiry of menu#/discount: the temporary change 3f0b3c0e (Sale) will not restore it."
           description: The warning to show.
+        unsetPath:
+          type: string
+          example: /limits/acme
+          description: The first value that loses its expiry although the item does not set it. Empty for lines of a text.
         undoIndex:
           type: integer
           example: 42
@@ -39491,6 +39495,13 @@ components:
             - temporary
             - template
           description: Why it must not be copied.
+        risk:
+          type: string
+          enum:
+            - stops-following
+            - replaces-override
+            - unknown-overrides
+          description: "Why copying it to the left side is probably a mistake: it would stop following the base project, it would replace an overridden list or text, or you need a role in the base project to rule that out."
       required:
         - pointer
         - kind

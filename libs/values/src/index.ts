@@ -71,7 +71,7 @@ export { patchesForReplacement } from './diff/replacement-patches';
 export { StructuralIds } from './diff/structural-ids';
 export { fieldOf, hasFields, mergeDocuments, overridesIn } from './merge/merge-documents';
 export type { MaybeJson, Merged, Override } from './merge/merge-documents';
-export { fieldObstacles, isRoutineField, toPromotionItem } from './merge/promoted-fields';
+export { fieldObstacles, fieldRisks, toPromotionItem } from './merge/promoted-fields';
 export type { FieldMarks } from './merge/promoted-fields';
 export { mergeLists } from './merge/merge-lists';
 export { applyPatch, PatchMismatch } from './diff/apply-patch';

@@ -60,7 +60,8 @@ describeConsole('the promotion dialog', () => {
     expect(await checkbox('flags', 'Whole config Older than in production').isChecked()).toBe(false);
     await checkbox('flags', 'sale true → false Older than in production').check();
     await see('Promote fields and whole configs separately');
-    await press('Select all fields');
+    await press('Clear');
+    await checkbox('pool', 'size 1 → 2').check();
     await see('Override in production');
     expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
     await press('Promote to production');

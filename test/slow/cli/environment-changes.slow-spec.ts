@@ -130,9 +130,9 @@ describe('promoting from staging', () => {
     for (const [argument, message] of [
       ['app', /cannot be mixed/],
       ['app#/typo', /exists in neither/],
-      ['app#/list/0', /Promote app#\/list\./],
+      ['app#/list/0', /is part of one value/],
       ['app#/sale', /is temporary/],
-      ['new#/a', /production has no config "new"/],
+      ['new#/a', /new was created in staging/],
       ['--strict', /app#\/on gets an older value/],
     ] as const)
       expect(await shell.cg(...fromStaging, 'app#/on', argument)).toMatchObject({ code: 2, err: like(message) });

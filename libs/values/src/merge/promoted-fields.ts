@@ -7,16 +7,23 @@ export const fieldObstacles = {
   template: 'A copy could change whether this "$template" is a template or plain data. Promote the whole config.',
 } as const;
 
+/** The reasons why copying a field is probably a mistake. */
+export const fieldRisks = {
+  'stops-following':
+    'This value comes from the base project. Its copy is an override, so it will stop following the base. Promote the whole config instead.',
+  'replaces-override':
+    'The target overrides this list or text, and the copy replaces all of it. Edit it in the target instead.',
+  'unknown-overrides':
+    'Without a role in the base project, you cannot see whether the copy replaces an override or stops following the base.',
+} as const;
+
 export interface FieldMarks {
   readonly isOlder: boolean;
   readonly isLeftOverride: boolean;
   readonly isRightOverride: boolean;
   readonly obstacle?: keyof typeof fieldObstacles;
+  readonly risk?: keyof typeof fieldRisks;
 }
-
-/** Returns whether "select all" takes the field. Any other field needs a deliberate choice. */
-export const isRoutineField = ({ isOlder, isLeftOverride, isRightOverride, obstacle }: FieldMarks): boolean =>
-  !isOlder && !isLeftOverride && !isRightOverride && obstacle === undefined;
 
 interface ComparedTarget {
   readonly projectId: string;

@@ -6,7 +6,7 @@ import { errorMessage, isDirectWriteError } from '../../api/policy-errors';
 import { reportStoppedSchedules, warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import { withChangeOptions } from '../change-requests/change-options';
 import type { ChangeOptions } from '../change-requests/change-options';
-import { warnAboutExpiries } from '../change-requests/expiry-warnings';
+import { describeLostExpiries, warnAboutExpiries } from '../change-requests/expiry-warnings';
 import { warnAboutFailedCheck } from '../change-requests/failed-checks';
 import {
   type RequestDraft,
@@ -28,11 +28,18 @@ import { describeInstances } from '../deletions/deletion-preview';
 import { findEnvironment } from '../../api/find-project';
 import type { Project } from '../../api/find-project';
 import { missingSecretHints } from '../shared/missing-secrets';
-import { confirmRisks, isStrict, refuseIfStrict, yesOption } from '../shared/risky-changes';
+import { confirmRisks, isStrict, yesOption } from '../shared/risky-changes';
 import { describePlainReplacements } from '../secrets/reference-changes';
 import { listSecrets } from '../shared/secrets';
-import { planFields } from './promoted-fields';
-import { type Promotion, describeBlockedIncludes, reportTargetOverrides, reportUnpromoted } from './promotion-report';
+import { type Sides, compareFields, planFields } from './promoted-fields';
+import { describeRemainingExpiries } from './remaining-expiries';
+import {
+  type Promotion,
+  describeBlockedIncludes,
+  describeSkippedKeys,
+  reportTargetOverrides,
+  reportUnpromoted,
+} from './promotion-report';
 import { findBaseProject } from './environments.command';
 import { inPromotionOrder, listEnvironments } from '../shared/sibling-environments';
 
@@ -64,6 +71,8 @@ export const promoteCommand = (): Command =>
       'cg promote production --from staging --stages',
       '# Make an override of staging the default',
       "cg promote production --from staging --include 'flags#/newCheckout'",
+      '# Promote a config that was created in staging',
+      'cg promote production --from staging banner --include banner',
     ]),
   )
     .argument('<environment>', 'Target environment')
@@ -95,7 +104,7 @@ export const promoteCommand = (): Command =>
         if (include && options.stages)
           abortCommand(
             'failed',
-            '--include changes three projects, but a rollout is for one. Name the path without --include.',
+            '--include changes three projects, but a rollout is for one. Name the path without --include, or omit --stages for a new config.',
           );
         const baseProject = await findBaseProject(context);
         const environment = await findEnvironment(api, baseProject, name);
@@ -107,6 +116,7 @@ export const promoteCommand = (): Command =>
         const sides = { source: source ?? baseProject, target: environment };
         if (isByField && source?.id === environment.id) abortCommand('failed', '--from must name another environment.');
         const fields = isByField ? await planFields(context, sides, paths, options) : undefined;
+        if (fields) await confirmRisks(fields.risks, options);
         const selection = { from: source?.id, ...(keys.length > 0 && { keys }), include, mergeText, keepConflicts };
         const title = `Promote ${keys.length > 0 ? keys.join(', ') : (from ?? baseProject.name)} to ${name}`;
         const send = async (intent: object): Promise<Promotion> => {
@@ -133,10 +143,17 @@ export const promoteCommand = (): Command =>
           if (!(error instanceof ApiError)) throw error;
           if (isStrict(options) && !dryRun) onFailedPreview(error);
         });
-        await confirmRisks(fields?.risks ?? describeBlockedIncludes(preview ?? noChanges, selection, names), options);
-        for (const key of preview?.older ?? [])
-          out.message(`Warning: ${key} gets older values, because ${sides.source.name} is behind ${name}.`);
-        if (preview?.older?.length) refuseIfStrict(options);
+        const findConfigRisks = async (planned: Promotion): Promise<readonly string[]> => [
+          ...describeBlockedIncludes(planned, selection, names),
+          ...describeSkippedKeys(planned, keys, names),
+          ...(planned.older ?? []).map(
+            (key) => `Warning: ${key} gets older values, because ${sides.source.name} is behind ${name}.`,
+          ),
+          ...(pending.some(({ isLive }) => isLive)
+            ? await describeExpiringKeys(context, sides, keys, planned, options)
+            : []),
+        ];
+        if (preview && !fields) await confirmRisks(await findConfigRisks(preview), options);
         if (preview) await reviewPreview(context, environment, itemsOf(preview), options);
         requireOneRollout(options, (preview?.changesets.length ?? 0) > 1);
         const submit = async (): Promise<Promotion | undefined> => {
@@ -165,11 +182,12 @@ export const promoteCommand = (): Command =>
         };
         if (!promotion) return preview && report(preview).then(requireMerged);
         const items = itemsOf(promotion);
+        const showsDiffs = preview !== undefined && (isByField || mergesText);
         const labels = new Map([baseProject, source].map((other) => [other?.id, `  (${other?.name})`]));
         out.object(
           promotion,
-          (fields && preview ? itemsOf(preview) : items).flatMap((item, position) =>
-            describeItem({ ...item, ...items[position] }, labels.get(item.projectId)),
+          (showsDiffs ? withPreviewedChanges(items, preview) : items).flatMap((item) =>
+            describeItem(item, labels.get(item.projectId)),
           ),
         );
         await report(promotion);
@@ -180,6 +198,9 @@ export const promoteCommand = (): Command =>
           if (operation === 'delete' && !dryRun)
             out.message(`Deleted ${key} from ${name}. To restore it, run: cg restore ${key} -p ${projectArgument}`);
         requireMerged();
+        // A config can change between the preview and the promotion.
+        if (isStrict(options) && describeSkippedKeys(promotion, keys, names).length > 0)
+          abortCommand('differs', 'Incomplete: a config that you named was skipped.');
         if (items.length === 0) return;
         if (!items.some(({ projectId }) => projectId === environment.id))
           return out.message(`${dryRun ? 'Dry run: nothing would be' : 'Nothing was'} promoted to ${name}.`);
@@ -199,6 +220,32 @@ export const promoteCommand = (): Command =>
 const itemsOf = ({ changesets }: Promotion): readonly PromotedItem[] =>
   changesets.flatMap((changeset): readonly PromotedItem[] => changeset.items);
 
+/** Only a dry run returns diffs. A config that has changed since then gets none. */
+function withPreviewedChanges(items: readonly PromotedItem[], preview: Promotion): readonly PromotedItem[] {
+  const idOf = ({ projectId, key, version }: PromotedItem): string => `${projectId} ${key} ${version}`;
+  const previewed = new Map(itemsOf(preview).map((item) => [idOf(item), item]));
+  return items.map((item) => ({ ...previewed.get(idOf(item)), ...item }));
+}
+
+/** Warns of the named configs that are up to date only until a temporary change expires. */
+async function describeExpiringKeys(
+  context: Context,
+  sides: Sides,
+  keys: readonly string[],
+  preview: Promotion,
+  options: Options,
+): Promise<readonly string[]> {
+  const writtenKeys = new Set(itemsOf(preview).map(({ key }) => key));
+  const warnings: string[] = [];
+  for (const key of keys.filter((each) => !writtenKeys.has(each))) {
+    const [compared] = (await compareFields(context, sides, key)) ?? [];
+    if (!compared) continue;
+    const selection = { key, named: [''], differing: compared.fields ?? [] };
+    warnings.push(...(await describeRemainingExpiries(context, sides.target, selection, options)));
+  }
+  return warnings;
+}
+
 async function reviewPreview(
   context: Context,
   environment: Project,
@@ -210,7 +257,10 @@ async function reviewPreview(
   warnAboutExpiries(context, items, options);
   const targetItems = items.filter(({ projectId }) => projectId === environment.id);
   out.message(targetItems.flatMap(({ springWarnings = [] }) => springWarnings.map((text) => `Warning: ${text}`)));
-  const risks = [...(await describePlainReplacements(api, environment, targetItems))];
+  const risks = [
+    ...describeLostExpiries(items, options),
+    ...(await describePlainReplacements(api, environment, targetItems)),
+  ];
   const cutItems = targetItems.filter(
     ({ operation, changes }) => operation === 'update' && changes?.some(({ isCut }) => isCut),
   );

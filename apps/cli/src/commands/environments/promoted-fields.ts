@@ -1,15 +1,17 @@
-import { fieldObstacles, isAtOrBelow, pointerOf, toPromotionItem, valueAt } from '@config-guardian/values';
+import { fieldObstacles, fieldRisks, isAtOrBelow, pointerOf, toPromotionItem, valueAt } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { ConfigPath } from '../../api/config-path';
 import type { Project } from '../../api/find-project';
 import { abortCommand } from '../../terminal/command-error';
-import { formatTime } from '../../terminal/time-arguments';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { ignoreUnsupported } from '../change-requests/failed-checks';
 import type { ChangesetItem } from '../change-requests/open-request';
 import type { Context } from '../shared/command';
 import { type Revision, fetchRecentRevisions } from '../shared/revisions';
 import { requireConfig } from '../shared/stored-config';
+import { describeRemainingExpiries } from './remaining-expiries';
+
+type Field = ApiSchemas['ComparedFieldDto'];
 
 export interface Sides {
   readonly source: Project;
@@ -41,31 +43,55 @@ export async function planFields(
       (await compareFields(context, sides, key)) ??
       abortCommand('failed', 'This server cannot promote single fields. Upgrade it, or copy the value with cg set.');
     const { left, right, fields = [], omittedFields } = config ?? {};
+    if (!left && right && source.parentId !== null && right.baseVersion === undefined)
+      abortCommand('failed', `${key} was created in ${source.name}. Instead of the path, use: ${key} --include ${key}`);
     if (!left || !right)
       abortCommand('failed', `${(right ? target : source).name} has no config "${key}". Promote the whole config.`);
     if (omittedFields) abortCommand('failed', `${key} has too many differences to list. Copy the value with cg set.`);
-    const chosen = new Set<ApiSchemas['ComparedFieldDto']>();
-    for (const path of paths.filter((each) => each.key === key)) {
+    const namedPaths = paths.filter((each) => each.key === key);
+    const chosen = new Set<Field>();
+    for (const path of namedPaths) {
       const requested = pointerOf(path.tokens);
       const outer = fields.find(({ pointer }) => requested.startsWith(`${pointer}/`));
-      if (outer) abortCommand('failed', `${key}#${requested} is part of one value. Promote ${key}#${outer.pointer}.`);
+      if (outer)
+        abortCommand(
+          'failed',
+          `${key}#${requested} is part of one value, ${key}#${outer.pointer}. To change only this part, use cg set in ${target.name}.`,
+        );
       const matches = fields.filter(({ pointer }) => isAtOrBelow(pointer, requested));
       if (matches.length === 0) await reportEqual(context, sides, path, options);
       for (const field of matches) chosen.add(field);
     }
-    for (const { pointer, obstacle, isOlder, isLeftOverride } of chosen) {
-      const path = `${key}#${pointer}`;
-      if (obstacle) abortCommand('failed', `Cannot promote ${path} from ${source.name}. ${fieldObstacles[obstacle]}`);
-      if (isOlder) risks.push(`Warning: ${path} gets an older value, because ${source.name} is behind ${target.name}.`);
-      if (isLeftOverride) context.out.message(`This replaces the override of ${path} in ${target.name}.`);
-    }
+    const named = namedPaths.map(({ tokens }) => pointerOf(tokens));
+    for (const field of chosen) risks.push(...reviewField(context, sides, key, field, named.includes(field.pointer)));
+    risks.push(...(await describeRemainingExpiries(context, target, { key, named, differing: [...chosen] }, options)));
     if (chosen.size > 0)
       items.push(toPromotionItem({ projectId: target.id, key, expectedVersion: left.version }, [...chosen]));
   }
   return { items, risks };
 }
 
-/** A path without differences may be a typo, be removed already, or have the value only until an expiry or a scheduled change. */
+/** Fails if the field cannot be copied, and otherwise returns its risks. `isNamed` is false below a named path. */
+function reviewField(
+  { out }: Context,
+  { source, target }: Sides,
+  key: string,
+  field: Field,
+  isNamed: boolean,
+): readonly string[] {
+  const { pointer, obstacle, risk, isOlder, isLeftOverride } = field;
+  const path = `${key}#${pointer}`;
+  if (obstacle) abortCommand('failed', `Cannot promote ${path} from ${source.name}. ${fieldObstacles[obstacle]}`);
+  const risks: string[] = [];
+  if (isOlder) risks.push(`Warning: ${path} gets an older value, because ${source.name} is behind ${target.name}.`);
+  const replacement = `This replaces the override of ${path} in ${target.name}.`;
+  if (risk) risks.push(`Warning: ${path}: ${fieldRisks[risk]}`);
+  else if (isLeftOverride && !isNamed) risks.push(`Warning: ${replacement} Name only the fields to copy.`);
+  else if (isLeftOverride) out.message(replacement);
+  return risks;
+}
+
+/** A path without differences may be a typo, be removed already, or have the value only until a scheduled change. */
 async function reportEqual(
   { api, out }: Context,
   { source, target }: Sides,
@@ -80,8 +106,4 @@ async function reportEqual(
   out.message(`${name} is already the same in ${source.name} and ${target.name}.`);
   if (options.at !== undefined || options.until !== undefined)
     abortCommand('failed', 'Nothing was changed: --at and --until need a difference. Omit this path, or use cg set.');
-  if (config.until)
-    out.message(
-      `A temporary change of ${path.key} still expires on ${formatTime(config.until)}. To keep a value, use cg set.`,
-    );
 }

@@ -10,6 +10,7 @@ import { describeKeptOverride, describeLeftBehind, describeRemovedOverride } fro
 import type { Override } from './describe-overrides';
 import { compareFields } from './promoted-fields';
 import type { Sides } from './promoted-fields';
+import { overlap } from './remaining-expiries';
 
 /** `kept` lists the overrides that survive the promotion, and `ended` lists those that it removes. */
 export type Promotion = WithOptional<
@@ -77,12 +78,30 @@ export function describeBlockedIncludes(
   { target }: Names,
 ): readonly string[] {
   const advice = 'To replace it, promote that path. To merge a text, use --merge-text.';
-  const overlap = (one: string, other: string): boolean => isAtOrBelow(one, other) || isAtOrBelow(other, one);
   return kept
     .filter(({ pointer }) => !(keepConflicts && pointer === ''))
     .filter(({ key, pointer }) => include.some((each) => each.key === key && overlap(each.pointer, pointer)))
     .map(({ key, pointer }) => `Warning: Despite --include, ${target} keeps its own ${key}#${pointer}. ${advice}`);
 }
+
+/** Warns of each named config that the promotion skips. A failed merge is left out, because it fails the command. */
+export function describeSkippedKeys(
+  { skipped = [], unmerged = [], kept }: Promotion,
+  keys: readonly string[],
+  { target, source, base }: Names,
+): readonly string[] {
+  const reasons = new Map<string, string>();
+  for (const { key } of kept.filter(isMissingInBase))
+    reasons.set(key, `the base project deleted it, but ${target} has overrides. Use cg delete there.`);
+  for (const { key } of skipped)
+    reasons.set(key, `it holds a temporary value in ${source ?? base}. Wait until that expires, or make it permanent.`);
+  for (const { key, reason } of unmerged)
+    if (reason === 'not-requested') reasons.set(key, `${target} has edited this text.${unmergedHints[reason]}`);
+  return keys.filter((key) => reasons.has(key)).map((key) => `Warning: This skips ${key}: ${reasons.get(key)}`);
+}
+
+const isMissingInBase = ({ pointer, value, parentValue }: Override): boolean =>
+  pointer === '' && value !== undefined && parentValue === undefined;
 
 /** Reports everything that does not reach the target, and why there is nothing to promote if that is so. */
 export function reportUnpromoted({ out }: Context, promotion: Promotion, names: Names): void {
@@ -97,7 +116,9 @@ export function reportUnpromoted({ out }: Context, promotion: Promotion, names: 
   for (const { reason, message } of unmerged) out.message(`${message}${unmergedHints[reason]}`);
   const [shared, own] = [leftBehind.filter(({ isShared }) => isShared), leftBehind.filter(({ isShared }) => !isShared)];
   out.message(listOverrides(`These overrides stay in ${source}:`, own));
-  if (own.length > 0) out.message("To take one along, promote it by its path: 'KEY#/path'.");
+  if (!own.every(isMissingInBase)) out.message("To take one along, promote it by its path: 'KEY#/path'.");
+  const created = own.find(isMissingInBase);
+  if (created) out.message(`To take along a config that was created in ${source}, add --include ${created.key}.`);
   out.message(listOverrides('All environments share these overrides:', shared));
   if (shared.length > 0) out.message("To make one the default, add --include 'KEY#/path'.");
   if (changesets.length === 0) out.message(describeEmptyPromotion(promotion, names));
@@ -107,7 +128,7 @@ function describeEmptyPromotion(
   { kept, skipped = [], leftBehind = [], isSourceEmpty }: Promotion,
   { target, source, base }: Names,
 ): string {
-  if (isSourceEmpty)
+  if (isSourceEmpty && leftBehind.length === 0)
     return source === undefined
       ? `Nothing to promote: ${base} has no configs.`
       : `Nothing to promote: ${source} has no configs from ${base} yet. Run first: cg promote ${quoteForShell(source)}`;

@@ -1,13 +1,14 @@
-import { fieldObstacles, formatCount } from '@config-guardian/values';
-import { Button, Checkbox, Paper, Stack } from '@mantine/core';
+import { fieldObstacles, fieldRisks, formatCount } from '@config-guardian/values';
+import { Alert, Button, Checkbox, Paper, Stack } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { useState } from 'react';
+import { Fragment, useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { revisionQuery } from '../../api/queries';
 import { formatPointer } from '../../json/pointer-labels';
 import { ChangeLine, isSchemaChanged } from '../../ui/change-list';
 import { environmentNameOf } from '../../ui/environment';
+import { Icon } from '../../ui/icons';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
 import { StatusBadge } from '../../ui/status-badge';
@@ -93,20 +94,26 @@ export function ConfigDifference({ scope, difference, choice, preview, onChange,
           </div>
         ) : (
           fields.slice(0, visibleCount).map((field) => (
-            <Checkbox
-              key={field.pointer}
-              {...checkboxProps('fields', field.pointer)}
-              disabled={field.obstacle !== undefined}
-              description={field.obstacle && fieldObstacles[field.obstacle]}
-              label={
-                <span className="changes">
-                  {field.pointer === '' && 'Copy without merging: '}
-                  {changeLine(field)} {field.isOlder && olderBadge}{' '}
-                  {field.isRightOverride && <StatusBadge tone="gray">Override in {from}</StatusBadge>}{' '}
-                  {field.isLeftOverride && <StatusBadge tone="violet">Override in {to}</StatusBadge>}
-                </span>
-              }
-            />
+            <Fragment key={field.pointer}>
+              <Checkbox
+                {...checkboxProps('fields', field.pointer)}
+                disabled={field.obstacle !== undefined}
+                description={field.obstacle && fieldObstacles[field.obstacle]}
+                label={
+                  <span className="changes">
+                    {field.pointer === '' && 'Copy without merging: '}
+                    {changeLine(field)} {field.isOlder && olderBadge}{' '}
+                    {field.isRightOverride && <StatusBadge tone="gray">Override in {from}</StatusBadge>}{' '}
+                    {field.isLeftOverride && <StatusBadge tone="violet">Override in {to}</StatusBadge>}
+                  </span>
+                }
+              />
+              {field.risk && choice?.pointers.includes(field.pointer) && (
+                <Alert color="orange" icon={<Icon name="alert" />} role="status">
+                  {fieldRisks[field.risk]}
+                </Alert>
+              )}
+            </Fragment>
           ))
         )}
         {!isWhole && visibleCount < fields.length && (
@@ -134,6 +141,7 @@ function describeWhole({ item, unmerged, isTemporary, left, right }: Difference,
   if (unmerged) return unmerged.message;
   if (isTemporary) return `Holds a temporary value in ${from}, whose copy would never expire`;
   if (!item && left === null) return `Deleted in ${to}. To create it again, promote this config alone`;
+  if (!item && right?.isOlder) return `Has no changes to promote, because ${from} is behind base`;
   if (!item) return right === null ? `Does not exist in ${from}` : 'Has no changes from base to promote';
   if (item.operation !== 'update') return `It ${operationLabels[item.operation]} in ${to}`;
   if (isSchemaChanged(item.previousSchema, item.schema)) return 'Promotes the changes from base, with the schema';

@@ -1,4 +1,3 @@
-import { isRoutineField } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import type { Compared } from '../../api/comparison';
@@ -58,12 +57,8 @@ export async function fetchDifferences(scope: PromotionScope): Promise<readonly 
   return [...byKey.values()];
 }
 
-/** Selects everything of one type, except older values and overrides. */
-export const selectAll = (differences: readonly Difference[], type: Choice['type']): Choices =>
-  new Map(
-    differences.flatMap(({ key, fields = [], item, unmerged, isOlder }) => {
-      const pointers = type === 'fields' ? fields.filter(isRoutineField).map(({ pointer }) => pointer) : [];
-      const isSelected = type === 'fields' ? pointers.length > 0 : (item ?? unmerged) && !isOlder;
-      return isSelected ? [[key, { type, pointers }] as const] : [];
-    }),
-  );
+/** Selects every config that has changes from base, except older ones. */
+export function selectAllConfigs(differences: readonly Difference[]): Choices {
+  const selected = differences.filter(({ item, unmerged, isOlder }) => (item ?? unmerged) && !isOlder);
+  return new Map(selected.map(({ key }) => [key, { type: 'whole', pointers: [] }]));
+}

@@ -40,7 +40,13 @@ export function PromoteDialog({ family, configKey, onPromoted, onClose, ...props
           <Select label="From" {...selectProps(sources)} value={source.id} onChange={setSourceId} />
           <Select label="To" {...selectProps(targets)} value={target.id} onChange={setTargetId} />
         </Group>
-        <PromotionForm key={`${source.id} ${target.id}`} scope={scope} onPromoted={onPromoted} onClose={onClose} />
+        <PromotionForm
+          key={`${source.id} ${target.id}`}
+          scope={scope}
+          onChooseBase={() => setSourceId(target.parentId)}
+          onPromoted={onPromoted}
+          onClose={onClose}
+        />
       </Stack>
     </Modal>
   );

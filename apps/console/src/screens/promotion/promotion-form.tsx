@@ -21,12 +21,14 @@ import { UserText } from '../../ui/user-text';
 import { ConfigDifference } from './config-difference';
 import { canRollOut, needsApproval, rejectionReasons, wouldBeRejected } from './config-preview';
 import { DeletionWarning } from './deletion-warning';
-import { selectAll } from './differences';
+import { selectAllConfigs } from './differences';
 import type { Choices, PromotionScope } from './differences';
+import { SourceBehind } from './source-behind';
 import { usePromotion } from './use-promotion';
 
 interface PromotionFormProps {
   readonly scope: PromotionScope;
+  readonly onChooseBase: () => void;
   /** Called only for whole configs, because copying fields does not promote a version. */
   readonly onPromoted: ((target: Project) => void) | undefined;
   readonly onClose: () => void;
@@ -40,7 +42,7 @@ function refreshPreviews(): void {
 }
 
 /** Lists the differences between two environments, and promotes the selected fields or whole configs. */
-export function PromotionForm({ scope, onPromoted, onClose }: PromotionFormProps) {
+export function PromotionForm({ scope, onChooseBase, onPromoted, onClose }: PromotionFormProps) {
   const { source, target, configKey } = scope;
   const [choices, setChoices] = useState<Choices>(new Map());
   const [keepConflicts, setKeepConflicts] = useState(false);
@@ -85,20 +87,29 @@ export function PromotionForm({ scope, onPromoted, onClose }: PromotionFormProps
       {label}
     </Button>
   );
-  if (list.data?.length === 0) return <p>Nothing to promote. The published values are the same.</p>;
+  const sourceBehind = list.data && <SourceBehind scope={scope} differences={list.data} onChooseBase={onChooseBase} />;
+  if (list.data?.length === 0)
+    return (
+      <>
+        {sourceBehind}
+        <p>Nothing to promote. The published values are the same.</p>
+      </>
+    );
   return (
     <>
+      {sourceBehind}
       <QueryView query={list}>
         {() =>
           !scope.canReadBase ? (
             <span className="hint">Overrides are not marked, because you have no role in base.</span>
           ) : (
-            <Group gap="xs">
-              {shortcut('Select all fields', selectAll(differences, 'fields'))}
-              {!configKey && shortcut('Select all configs', selectAll(differences, 'whole'))}
-              {shortcut('Clear', new Map(), false)}
-              <span className="hint">Selecting all skips older values and overrides.</span>
-            </Group>
+            !configKey && (
+              <Group gap="xs">
+                {shortcut('Select all configs', selectAllConfigs(differences))}
+                {shortcut('Clear', new Map(), false)}
+                <span className="hint">Selecting all skips older values and overrides.</span>
+              </Group>
+            )
           )
         }
       </QueryView>

@@ -219,11 +219,17 @@ export class PromotionsService {
     for (const [position, key] of (keys ?? []).entries()) {
       const isIncluded = include?.some((override) => override.key === key);
       if (!isIncluded && sourceVersionOf(this.consensus.state, promotion, key) === null)
-        errors.add({ pointer: `/keys/${position}`, message: `there is no config ${key} to promote` });
+        errors.add({ pointer: `/keys/${position}`, message: this.#describeMissing(fromId, key) });
       await slicer.next();
     }
     if (!errors.isEmpty) reject('config-not-found', { errors: errors.toArray() });
     return { ...promotion, textMode: keepConflicts ? 'keep-conflicts' : mergeText ? 'merge' : 'whole' };
+  }
+
+  #describeMissing(fromId: string, key: string): string {
+    return this.consensus.state.of(configs).get(fromId, key)
+      ? `${key} was created in the source environment; to promote it, also name it in "include" (cg: --include)`
+      : `there is no config ${key} to promote`;
   }
 
   /** `from` is an ID or a name. The error does not reveal whether an inaccessible environment exists. */

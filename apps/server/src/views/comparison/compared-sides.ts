@@ -117,6 +117,7 @@ export class ComparedSides {
     return {
       content,
       base: parentId === null ? content : (contents.baseOf(config)?.content ?? null),
+      isBaseHidden: parentId === null && environmentOf(state, projectId) !== undefined,
       baseVersion: config.baseVersion,
       hasTemplates: hasTemplates === true,
       temporary: isAllTemporary ? null : { content: current.content, inverses: inversesOf(state, current) },

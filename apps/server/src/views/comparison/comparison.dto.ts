@@ -1,6 +1,6 @@
 import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
 import { IsOptional } from 'class-validator';
-import { fieldObstacles } from '@config-guardian/values';
+import { fieldObstacles, fieldRisks } from '@config-guardian/values';
 import { IsFlag } from '../../common/http/validation/is-flag';
 import { PageQuery } from '../../common/http/pagination/page';
 import { nameProperty } from '../../common/http/stamped.dto';
@@ -65,6 +65,15 @@ export class ComparedFieldDto extends PickType(ChangeDto, ['pointer', 'kind', 'b
 
   @ApiPropertyOptional({ type: String, enum: Object.keys(fieldObstacles), description: 'Why it must not be copied.' })
   readonly obstacle?: keyof typeof fieldObstacles;
+
+  @ApiPropertyOptional({
+    type: String,
+    enum: Object.keys(fieldRisks),
+    description:
+      'Why copying it to the left side is probably a mistake: it would stop following the base project, it would ' +
+      'replace an overridden list or text, or you need a role in the base project to rule that out.',
+  })
+  readonly risk?: keyof typeof fieldRisks;
 }
 
 export class ComparedSideDto {

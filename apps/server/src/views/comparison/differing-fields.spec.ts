@@ -1,4 +1,4 @@
-import { applyPatch, isRoutineField, toPromotionItem } from '@config-guardian/values';
+import { applyPatch, toPromotionItem } from '@config-guardian/values';
 import type { PatchStep } from '@config-guardian/values';
 import type { ComparedFieldDto } from './comparison.dto';
 import { listFields } from './differing-fields';
@@ -28,15 +28,27 @@ it('lists fields whose patch turns the target into the source, without splitting
 });
 
 it.each([
-  [1, ['/plain', '/left'], []],
-  [2, [], ['/plain']],
-])('with base version %i against 2, marks %j as older and selects %j by default', (baseVersion, older, routine) => {
+  [1, ['/plain', '/left']],
+  [2, []],
+])('with base version %i against 2, marks %j as older', (baseVersion, older) => {
   const fields = compare(
     aSide({ plain: 2, left: 9, right: 2 }, { base: '{"plain":2,"left":2,"right":2}', baseVersion: 2 }),
     aSide({ plain: 1, left: 1, right: 9 }, { base: '{"plain":1,"left":1,"right":1}', baseVersion }),
   );
   expect(fields.filter(({ isOlder }) => isOlder).map(({ pointer }) => pointer)).toEqual(older);
-  expect(fields.filter(isRoutineField).map(({ pointer }) => pointer)).toEqual(routine);
+});
+
+it.each([
+  ['a value that neither side overrides', aSide(false), aSide(true, { baseVersion: 2 }), 'stops-following'],
+  ['a value of the base project itself', aSide(false), aSide(true, { baseVersion: null }), 'stops-following'],
+  ['a list that only the source overrides', aSide([1]), aSide([2], { base: '[1]' }), undefined],
+  ['over an overridden number', aSide(2, { base: '1' }), aSide(1), undefined],
+  ['over an overridden list', aSide([2], { base: '[1]' }), aSide([3], { base: '[1]' }), 'replaces-override'],
+  ['over an edited text', aSide('a\nb', { base: '"a"' }), aSide('a'), 'replaces-override'],
+  ['within one hidden base version', aSide(1, { isBaseHidden: true }), aSide(2), undefined],
+  ['across hidden base versions', aSide(1, { isBaseHidden: true }), aSide(2, { baseVersion: 2 }), 'unknown-overrides'],
+])('rates the risk of copying %s', (_name, target, source, risk) => {
+  expect(compare(target, source).map((field) => field.risk)).toEqual([risk]);
 });
 
 it('blocks a temporary removal, but not the other fields of its config', () => {
@@ -52,6 +64,6 @@ it('blocks plain data that its copy would turn into a template', () => {
 });
 
 it('counts the fields that exceed the limit', () => {
-  const { text, omitted } = listFields({ left: aSide({}), right: aSide({ a: 1, b: 1, c: 1 }), maxBytes: 150 });
+  const { text, omitted } = listFields({ left: aSide({}), right: aSide({ a: 1, b: 1, c: 1 }), maxBytes: 200 });
   expect([JSON.parse(text).length, omitted]).toEqual([1, 2]);
 });

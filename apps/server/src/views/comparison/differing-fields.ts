@@ -1,5 +1,14 @@
 // Lists the fields that could be promoted from the right side of a comparison (the source) to the left (the target).
-import { appendToken, fieldOf, hasFields, jsonText, parseContent, StructuralIds } from '@config-guardian/values';
+import {
+  appendToken,
+  fieldOf,
+  hasFields,
+  isJsonArray,
+  jsonText,
+  mergesByLines,
+  parseContent,
+  StructuralIds,
+} from '@config-guardian/values';
 import type { FieldMarks, MaybeJson } from '@config-guardian/values';
 import { defineJobs } from '../../common/threads/jobs';
 import { permanentContentOf } from '../../content/configs/permanent-content';
@@ -11,6 +20,8 @@ export interface FieldSide {
   readonly content: string | null;
   /** The content without overrides, or null if the whole config is an override. */
   readonly base: string | null;
+  /** True if the caller has no role in the base project. `base` then equals `content`. */
+  readonly isBaseHidden?: boolean;
   readonly baseVersion: number | null;
   readonly hasTemplates: boolean;
   /** Null if the whole config is temporary. */
@@ -41,13 +52,16 @@ export function listFields({ left, right, maxBytes }: FieldsJob): { readonly tex
     }
     count += 1;
     if (bytes > maxBytes) return;
+    const isLeftOverride = left.base === null || !ids.isSame(before, leftBase);
     const isRightOverride = right.base === null || !ids.isSame(after, rightBase);
     // An ordinary write takes a new `$template` for a template only if it has a placeholder.
     const changesKind = templatesIn(jsonText(after ?? null)).some((text) => hasConstructs(text) !== right.hasTemplates);
+    const risk = findRisk({ left, right }, before, { isLeftOverride, isRightOverride });
     const marks: FieldMarks = {
       isOlder: isRightBehind && !isRightOverride,
-      isLeftOverride: left.base === null || !ids.isSame(before, leftBase),
+      isLeftOverride,
       isRightOverride,
+      ...(risk && { risk }),
       ...(changesKind && { obstacle: 'template' }),
       ...((permanentText === null || !ids.isSame(after, permanent)) && { obstacle: 'temporary' }),
     };
@@ -59,6 +73,19 @@ export function listFields({ left, right, maxBytes }: FieldsJob): { readonly tex
   const permanentText = right.temporary && permanentContentOf(right.temporary);
   visit([left.content, right.content, left.base, right.base, permanentText].map(parseContent), '');
   return { text: `[${fields.join()}]`, omitted: count - fields.length };
+}
+
+function findRisk(
+  { left, right }: Pick<FieldsJob, 'left' | 'right'>,
+  before: MaybeJson,
+  { isLeftOverride, isRightOverride }: Pick<FieldMarks, 'isLeftOverride' | 'isRightOverride'>,
+): FieldMarks['risk'] {
+  const hasParts = isJsonArray(before) || mergesByLines(before);
+  // On the same base version, a difference can only come from an override.
+  if (left.isBaseHidden) return hasParts || left.baseVersion !== right.baseVersion ? 'unknown-overrides' : undefined;
+  if (isLeftOverride) return hasParts ? 'replaces-override' : undefined;
+  const followsBase = left.baseVersion !== null;
+  return followsBase && !isRightOverride ? 'stops-following' : undefined;
 }
 
 export const fieldJobs = defineJobs(__filename, { listFields });

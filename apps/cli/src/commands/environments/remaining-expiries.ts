@@ -1,0 +1,60 @@
+import { isAtOrBelow } from '@config-guardian/values';
+import type { Project } from '../../api/find-project';
+import { formatTime } from '../../terminal/time-arguments';
+import type { ChangeRequest } from '../change-requests/change-request';
+import { ignoreUnsupported, warnAboutFailedCheck } from '../change-requests/failed-checks';
+import { findRequest } from '../change-requests/find-request';
+import type { Context } from '../shared/command';
+import type { RiskOptions } from '../shared/risky-changes';
+
+interface Selection {
+  readonly key: string;
+  /** The JSON Pointers that the user asked to promote. */
+  readonly named: readonly string[];
+  /** The fields at or below them that differ from the source. */
+  readonly differing: readonly { readonly pointer: string }[];
+}
+
+interface TemporaryValue {
+  readonly pointer: string;
+  readonly until: string;
+}
+
+export const overlap = (one: string, other: string): boolean => isAtOrBelow(one, other) || isAtOrBelow(other, one);
+
+/** A promotion skips the values that the target already has. This warns of those that it has only temporarily. */
+export async function describeRemainingExpiries(
+  context: Context,
+  target: Project,
+  { key, named, differing }: Selection,
+  options: RiskOptions,
+): Promise<readonly string[]> {
+  const values = await listTemporaryValues(context, target.id, key)
+    .catch(ignoreUnsupported)
+    .catch(warnAboutFailedCheck(context, 'temporary values', options));
+  return (values ?? [])
+    .filter(({ pointer }) => named.some((path) => overlap(path, pointer)))
+    .filter(({ pointer }) => !differing.some((field) => overlap(field.pointer, pointer)))
+    .map(
+      ({ pointer, until }) =>
+        `Warning: ${key}#${pointer} is temporary in ${target.name}, and still expires on ${formatTime(until)}. ` +
+        'To keep or extend it, use cg set there.',
+    );
+}
+
+async function listTemporaryValues(
+  { api }: Context,
+  projectId: string,
+  key: string,
+): Promise<readonly TemporaryValue[]> {
+  const values: TemporaryValue[] = [];
+  const active = await api.list<ChangeRequest>('/v1/requests', { projectId, key, only: 'active' });
+  for (const { id, isLive, until } of active) {
+    if (!isLive || until === null) continue;
+    const { items } = await findRequest(api, id);
+    const owned = items.find((item) => item.projectId === projectId && item.key === key)?.owned;
+    // The server returns no paths if there are too many, so the whole config counts.
+    if (owned) values.push(...(owned.paths ?? ['']).map((pointer) => ({ pointer, until })));
+  }
+  return values;
+}
