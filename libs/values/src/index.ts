@@ -68,6 +68,7 @@ export { alignItems } from './diff/item-alignment';
 export { diffJson } from './diff/json-diff';
 export type { Change, JsonDiff, PatchOperation } from './diff/json-patch';
 export { patchesForReplacement } from './diff/replacement-patches';
+export { findStagedProjects, splitByStages } from './diff/staged-parts';
 export { StructuralIds } from './diff/structural-ids';
 export { fieldOf, hasFields, mergeDocuments, overridesIn } from './merge/merge-documents';
 export type { MaybeJson, Merged, Override } from './merge/merge-documents';

@@ -32,7 +32,7 @@ it('sets up a project for a team: schema, config, user, role and token', async (
 
   shell.write('schema.yaml', 'properties:\n  port:\n    type: string\n');
   const breaking = await shell.cg('schema', 'change', schema, '-f', 'schema.yaml');
-  const broken = /^1 config would no longer be valid\.\n  web#\/port must be string, is integer\n$/;
+  const broken = /^1 config would no longer be valid\.\n  .+ web#\/port must be string, is integer\n$/;
   expect(breaking).toMatchObject({ code: 1, out: '', err: like(broken) });
   shell.write('schema.yaml', 'properties:\n  port:\n    type: integer\n    minimum: 1\n');
   expect(await cg('schema', 'change', schema, '-f', 'schema.yaml')).toMatch(/^Updated schema .* to version 2\.$/);

@@ -3,6 +3,7 @@ import { sampleUnlessNightly } from '../../support/cases';
 import { ConsoleUser, field } from '../../support/console-page';
 import { describeConsole, setUpConsole } from '../../support/console-suite';
 import { Rollouts } from '../../support/rollouts';
+import { unique } from '../../support/world';
 import type { TestProject, World } from '../../support/world';
 
 describeConsole('environments in the console', () => {
@@ -23,6 +24,60 @@ describeConsole('environments in the console', () => {
   const see = ({ page }: ConsoleUser, text: string | RegExp) => page.getByText(text).first().waitFor();
   const flagsPath = ({ id }: TestProject): string => `/v1/projects/${id}/configs/flags`;
   const flagsOf = async (project: TestProject) => (await world.asAdmin('get', flagsPath(project)).expect(200)).body;
+
+  async function aFamily(
+    content: object,
+    names: readonly [string, string],
+  ): Promise<readonly [TestProject, TestProject, TestProject]> {
+    const base = await world.aProject();
+    await world.aConfig(base, await world.aSchema(true), 'flags', content);
+    const create = async (name: string): Promise<TestProject> => {
+      const { body } = await world.asAdmin('post', `/v1/projects/${base.id}/environments`).send({ name }).expect(201);
+      await world.asAdmin('post', `/v1/projects/${body.id}/promotions`).send({}).expect(200);
+      return body;
+    };
+    return [base, await create(names[0]), await create(names[1])];
+  }
+
+  it('offers base if the source is behind it, and warns of a field that would stop following it', async () => {
+    const [base, , staging] = await aFamily({ old: true }, ['dev', 'staging']);
+    const content = { old: true, sale: true };
+    await world.asAdmin('put', flagsPath(base)).send({ content, expectedVersion: 1 }).expect(200);
+    await author.navigate(`/projects/${base.id}/configs`);
+    await press(author, 'Promote to staging');
+    await see(author, 'dev is behind base');
+    await press(author, 'Use base as the source');
+    const dialog = author.page.getByRole('dialog');
+    await dialog.getByRole('checkbox', { name: 'sale' }).check();
+    await see(author, 'it will stop following the base');
+    await dialog.getByRole('checkbox', { name: 'Whole config' }).check();
+    await dialog.getByRole('button', { name: 'Promote to staging', disabled: false }).click();
+    await see(author, 'flags promoted to staging');
+    expect(await flagsOf(staging)).toMatchObject({ content, baseVersion: 2 });
+  });
+
+  it('splits a replacement that reaches an environment with required stages', async () => {
+    const host = `${unique('db')}.internal`;
+    const [base, staging, production] = await aFamily({ host }, ['staging', 'production']);
+    const stages = [{ percent: 100, seconds: 3_600 }];
+    await world.asAdmin('put', `/v1/projects/${production.id}/safeguards`).send({ stages }).expect(200);
+    await author.navigate(`/search?q=${host}`);
+    await author.page.getByRole('button', { name: 'Replace' }).click();
+    await field(author.page, 'Replace with').fill('new');
+    await press(author, 'Preview changes');
+    const dialog = author.page.getByRole('dialog');
+    await dialog.getByRole('checkbox', { name: /^\d of 3 configs/ }).check();
+    await dialog.getByRole('status', { name: 'require a rollout' }).getByText('production').waitFor();
+    await press(author, 'Open change requests');
+    await see(author, 'Not live yet in 1 environment');
+    expect(await Promise.all([base, staging, production].map(flagsOf))).toMatchObject([
+      { content: { host: 'new' } },
+      { content: { host: 'new' }, baseVersion: 2 },
+      { content: { host } },
+    ]);
+    const { body } = await world.asAdmin('get', `/v1/requests?projectId=${production.id}`).expect(200);
+    expect(body.items).toMatchObject([{ title: 'Find and replace', state: 'approved', stages }]);
+  });
 
   const widths = [
     [1400, 390],

@@ -75,6 +75,10 @@ interface PublishActionsProps {
    * are offered only after the server has required them.
    */
   readonly canRollOut?: boolean;
+  /** Set if `buildRequest` returns several change requests that have their own stages. None of them is started. */
+  readonly isSplit?: boolean;
+  /** Replaces the notice that this project requires stages. */
+  readonly stagesNotice?: ReactNode;
   /** The errors of the change's dry run. If set, they decide whether stages are required, not the project's safeguards. */
   readonly previewErrors?: readonly InputError[];
   readonly disabledReason?: string | undefined;
@@ -101,6 +105,7 @@ export function PublishActions({
     disabledReason,
     disabled = false,
     isValidated = true,
+    isSplit = false,
     children = <PublishTarget projectId={projectId} targetIds={targetIds} />,
   } = props;
   const { isLoaded, approvals, safeguards, canMakeEmergency } = useProtection(projectId);
@@ -163,14 +168,16 @@ export function PublishActions({
   const needsApproval =
     wasApprovalRequired || ((isScheduled || isStaged ? undefined : props.needsApproval) ?? approvals > 0);
   const isImmediate = isEmergency || (mode === 'normal' && !needsApproval && !isStaged);
-  const waitsOnlyForApproval = needsApproval && !isEmergency && times.publishAt === '' && requiredTime !== 'publishAt';
-  const startsRollout = isStaged && !needsApproval && !isScheduled;
+  const waitsOnlyForApproval =
+    needsApproval && !isSplit && !isEmergency && times.publishAt === '' && requiredTime !== 'publishAt';
+  const startsRollout = isStaged && !isSplit && !needsApproval && !isScheduled;
   const isRestricted = needsApproval || needsStages || safeguardErrors.rolloutConflicts.length > 0;
   const findInputError = (): string | undefined => {
     if (isEmergency) return reason.trim() === '' ? 'Enter a reason' : undefined;
-    if (isStaged && !hasPlan) return 'A rollout only updates existing configs in one environment';
+    if (isSplit && safeguardErrors.rolloutConflicts.length > 0) return 'A selected config is in a rollout';
+    if (isStaged && !hasPlan && !isSplit) return 'A rollout only updates existing configs in one environment';
     if (isStaged && times.until !== '') return 'A rollout cannot expire';
-    return (isStaged ? validatePlan(plan) : undefined) ?? (isScheduled ? validateSchedule(times) : undefined);
+    return (hasPlan ? validatePlan(plan) : undefined) ?? (isScheduled ? validateSchedule(times) : undefined);
   };
   const blockedReason = disabledReason ?? findInputError() ?? safeguardErrors.disabledReason;
   const isBlocked = disabled || blockedReason !== undefined;
@@ -182,9 +189,9 @@ export function PublishActions({
       startsRollout,
       ...confirmation,
       ...toScheduleFields(times),
-      ...(isStaged && fromPlan(plan)),
+      ...(hasPlan && fromPlan(plan)),
       // The project may have been protected since its settings were loaded, so this is sent even if it seems unneeded.
-      ...(times.publishAt === '' && publishOnApproval && !startsRollout && { publishOnApproval }),
+      ...(times.publishAt === '' && publishOnApproval && !startsRollout && !isSplit && { publishOnApproval }),
     });
   });
   const switchMode = (next: PublishMode): void => {
@@ -215,6 +222,12 @@ export function PublishActions({
   const goBack =
     mode !== initialMode ? () => switchMode('normal') : wantsStages ? () => chooseStages(false) : undefined;
   const onlyTime = requiredTime ?? (isStaged && times.until === '' ? 'publishAt' : undefined);
+  const chooseRequestLabel = (): string => {
+    if (isSplit) return 'Open change requests';
+    if (needsApproval) return 'Request approval';
+    if (startsRollout) return 'Start rollout';
+    return requiredTime ? label : 'Schedule';
+  };
   const buttonProps = {
     // A submit button, so that Enter in a form field triggers it.
     type: 'submit' as const,
@@ -227,7 +240,9 @@ export function PublishActions({
   };
   return (
     <>
-      {needsStages && !isEmergency && <StagesRequired projectId={projectId} isRejected={wereStagesRequired} />}
+      {needsStages &&
+        !isEmergency &&
+        (props.stagesNotice ?? <StagesRequired projectId={projectId} isRejected={wereStagesRequired} />)}
       {hasPlan && (
         <>
           <StageFields plan={plan} onChange={setEditedPlan} error={failure} autoFocus={wantsStages} />
@@ -280,7 +295,12 @@ export function PublishActions({
       )}
       {needsAlert(submitRequest.error) && <ErrorAlert error={submitRequest.error} />}
       <Group justify="flex-end" gap="sm" className="foot" ref={footer}>
-        <div className="audience">{children}</div>
+        <div className="audience">
+          {children}
+          {isSplit && mode === 'normal' && (
+            <div>Changes that need no rollout or approval are published immediately.</div>
+          )}
+        </div>
         {mode === 'normal' && isRestricted && canMakeEmergency && (
           <Button
             className="alternative"
@@ -326,9 +346,7 @@ export function PublishActions({
               {isEmergency ? `${label} ${needsApproval ? 'without approval' : 'immediately'}` : label}
             </PublishButton>
           ) : (
-            <ChangeButton {...buttonProps}>
-              {needsApproval ? 'Request approval' : startsRollout ? 'Start rollout' : requiredTime ? label : 'Schedule'}
-            </ChangeButton>
+            <ChangeButton {...buttonProps}>{chooseRequestLabel()}</ChangeButton>
           )}
         </Group>
       </Group>

@@ -1,20 +1,27 @@
-import { formatCount, patchesForReplacement, shorten } from '@config-guardian/values';
+import {
+  findStagedProjects,
+  formatCount,
+  patchesForReplacement,
+  shorten,
+  splitByStages,
+} from '@config-guardian/values';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
-import { isPolicyError } from '../../api/policy-errors';
+import { errorMessage, isPolicyError } from '../../api/policy-errors';
 import { reportStoppedSchedules, warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import { opensChangeRequest } from '../change-requests/change-options';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { describeItems } from '../change-requests/change-request';
-import { confirmRevival, warnAboutExpiries } from '../change-requests/expiry-warnings';
+import { confirmRevival, describeLostExpiries, warnAboutExpiries } from '../change-requests/expiry-warnings';
 import { approvalHint, applyOrOpenRequest, isApprovalError } from '../change-requests/open-request';
 import type { RequestDraft } from '../change-requests/open-request';
 import type { Context } from '../shared/command';
 import { describePlainReplacements } from '../secrets/reference-changes';
 import { confirmRisks } from '../shared/risky-changes';
 import { abortCommand, exitCodes } from '../../terminal/command-error';
-import { loadProjectLabels } from '../projects/project-labels';
+import { loadProjectLabels, loadQualifiedNames } from '../projects/project-labels';
 import { requireOneRollout } from '../change-requests/stages/start-rollout';
+import { openSplitRequests } from './split-requests';
 
 /** Changes that the server has computed but not applied. */
 export type Proposal = ApiSchemas['ProposedChangesDto'];
@@ -28,6 +35,10 @@ interface ProposalOptions {
   readonly proposeRest?: (after?: Proposal['items'][number]) => Promise<Proposal>;
   /** The proposal only replaces values, so a change request gets patches instead of whole documents. */
   readonly isReplacement?: true;
+  /** Each project that requires stages gets its own change request. */
+  readonly isSplit?: true | undefined;
+  /** Names the project even if there is only one, because it may not be the current one. */
+  readonly namesProjects?: true | undefined;
   /** Printed after the preview, before anything is changed. */
   readonly warnings?: readonly string[];
   /** The change that the proposal undoes. */
@@ -70,7 +81,7 @@ export async function applyProposal(
   requireOneRollout(options, proposal.hasMore || batchCount > 1);
   // Otherwise these errors would appear only when the rollout has ended.
   if (options.stages && validCount < proposal.items.length) {
-    out.message(await describePreview(context, proposal.preview.filter(isInvalid)));
+    out.message(await describePreview(context, plan, proposal.preview.filter(isInvalid)));
     abortCommand('differs', 'Nothing was changed: a rollout needs all of its changes to be valid.');
   }
   // Opening a change request prints its changes, so do not print them twice.
@@ -86,23 +97,30 @@ export async function applyProposal(
         plan.batches ?? (isConfirmed && needsRequest ? await fetchAllBatches(round, plan, rounds) : [round]);
       round = mergeBatches(round, batches);
       rounds.push(round);
-      if (!opensRequest && isText(out)) out.differences(round, await describePreview(context, round.preview));
+      if (!opensRequest && isText(out)) out.differences(round, await describePreview(context, plan, round.preview));
       if (plan.warnings?.length) out.message(plan.warnings);
       warnAboutAffectedRequests(context, round.preview);
       warnAboutExpiries(context, round.preview, options);
-      const risks: string[] = [];
+      const stagesHint = await describeRequiredStages(context, options, plan, round);
+      const risks = [...describeLostExpiries(round.preview, options)];
       for (const item of round.preview)
         risks.push(...(await describePlainReplacements(context.api, { id: item.projectId }, [item])));
       if (!isConfirmed) {
         out.message(risks);
         const count = `${formatCount(validCount, 'config')}${proposal.hasMore ? ', and more that are not shown' : ''}`;
-        const hint = `Nothing was changed. Add --yes to change ${count}.${approvalHint(proposal.preview, options)}`;
+        const nextStep = stagesHint ?? `Add --yes to change ${count}.${approvalHint(proposal.preview, options)}`;
+        const hint = `Nothing was changed. ${nextStep}`;
         if (!previewsByDefault) abortCommand('failed', hint);
         out.message(hint);
         return requireAllValid(proposal.preview);
       }
+      if (stagesHint) abortCommand('failed', stagesHint);
       await confirmRisks(risks, options);
       await confirmRevival(round.preview, options);
+      if (plan.isSplit) {
+        await submitSplit(context, options, plan, batches);
+        break;
+      }
       const changedBefore = counts.changed;
       // Start with the batches that the write policy restricts, so that a refusal comes before anything is changed.
       for (const batch of batches.toSorted((a, b) => Number(isRestricted(b)) - Number(isRestricted(a))))
@@ -123,7 +141,8 @@ export async function applyProposal(
   }
   if (counts.changed > 0) out.message(`Changed ${formatCount(counts.changed, 'config')}.`);
   const { preview, hasMore } = mergeBatches(proposal, rounds);
-  if (opensRequest && preview.some(isInvalid)) out.message(await describePreview(context, preview.filter(isInvalid)));
+  if (opensRequest && preview.some(isInvalid))
+    out.message(await describePreview(context, plan, preview.filter(isInvalid)));
   if (hasMore) {
     out.message(`More configs remain. ${resumeHint}`);
     process.exitCode = exitCodes.differs;
@@ -176,7 +195,49 @@ async function submitBatch(
   return (await applyOrOpenRequest(context, options, buildDraft, apply)) ? 'changed' : 'requested';
 }
 
-function toPatchItems(items: Proposal['items'], { preview }: Proposal): RequestDraft['patches'] {
+async function submitSplit(
+  context: ProposalContext,
+  options: ChangeOptions,
+  { title }: ProposalOptions,
+  batches: readonly Proposal[],
+): Promise<void> {
+  const previews = batches.flatMap(({ preview }) => preview);
+  // A refusal must come before the first change request is opened.
+  const blockers = previews
+    .flatMap(({ errors }) => errors)
+    .filter(({ keyword }) => keyword === 'rollout-running' || (keyword === 'suspicious-change' && !options.confirm));
+  if (blockers.length > 0) abortCommand('failed', [...new Set(blockers.map(errorMessage)), 'Nothing was changed.']);
+  const previewByName = new Map(previews.map((preview) => [nameOf(preview), preview]));
+  const parts = splitByStages(batches.map(validItemsOf), findStagedProjects(previews)).map(({ stagedId, items }) => {
+    const preview = items.flatMap((item) => previewByName.get(nameOf(item)) ?? []);
+    return { stagedId, draft: { title, note: options.note, items, patches: toPatchItems(items, { preview }) } };
+  });
+  await openSplitRequests(context, parts, options);
+  if (parts.length > 1)
+    context.out.message(
+      'Once all are published, promote these configs. Until then, a value that was replaced apart from its base is an override.',
+    );
+}
+
+/** Names the projects whose required stages block the change, unless the server's "this project" is clear. */
+async function describeRequiredStages(
+  { api }: ProposalContext,
+  { emergency, stages }: ChangeOptions,
+  { isSplit, isReplacement, namesProjects }: ProposalOptions,
+  { preview }: Proposal,
+): Promise<string | undefined> {
+  const stagedIds = findStagedProjects(preview);
+  if (stagedIds.length === 0 || isSplit || emergency !== undefined) return undefined;
+  const isOneProject = preview.every(({ projectId }) => projectId === stagedIds[0]);
+  if (isOneProject && (stages || !namesProjects)) return undefined;
+  const names = stagedIds.map(await loadQualifiedNames(api)).sort();
+  const remedy = isReplacement
+    ? 'Use --split to open a staged change request for each, and one for the rest.'
+    : 'Use cg rollback --stages in each, or --emergency "REASON" to skip the stages.';
+  return `Updates require a rollout in ${names.join(', ')}. ${remedy}`;
+}
+
+function toPatchItems(items: Proposal['items'], { preview }: Pick<Proposal, 'preview'>): RequestDraft['patches'] {
   const patches = patchesForReplacement(
     items,
     preview.filter((item) => !isInvalid(item)),
@@ -192,12 +253,20 @@ const isText = ({ format }: Context['out']): boolean => format === undefined || 
 const validItemsOf = ({ items, preview }: Proposal): Proposal['items'] =>
   items.filter((_item, index) => preview[index] !== undefined && !isInvalid(preview[index]));
 
-const describePreview = async ({ api }: ProposalContext, preview: Proposal['preview']): Promise<readonly string[]> =>
-  describeItems(preview.map(withoutPolicyErrors), await loadProjectLabels(api, preview));
+async function describePreview(
+  { api }: ProposalContext,
+  { namesProjects }: ProposalOptions,
+  preview: Proposal['preview'],
+): Promise<readonly string[]> {
+  const projectLabelOf = await (namesProjects ? loadQualifiedNames(api) : loadProjectLabels(api, preview));
+  return describeItems(preview.map(withoutPolicyErrors), projectLabelOf);
+}
+
+const nameOf = ({ projectId, key }: { readonly projectId: string; readonly key: string }): string =>
+  `${projectId} ${key}`;
 
 /** Invalid items return in every batch, and no config is written twice. */
 function withoutSeen(batch: Proposal, earlier: readonly Proposal[]): Proposal {
-  const nameOf = ({ projectId, key }: { readonly projectId: string; readonly key: string }) => `${projectId} ${key}`;
   const seen = new Set(earlier.flatMap(({ items }) => items.map(nameOf)));
   return {
     ...batch,

@@ -1,12 +1,13 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { formatCount } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
-import { type ChangeOptions, withChangeOptions } from '../change-requests/change-options';
+import { type ChangeOptions, opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
 import { shortId } from '../change-requests/change-request';
 import { formatTime } from '../../terminal/time-arguments';
 import { defineCommand, withContext } from '../shared/command';
 import { formatShortValue } from '../shared/output';
+import { confirmRisks } from '../shared/risky-changes';
 import { hangingIndent } from '../../terminal/terminal-text';
 import { placeholderNames } from '../shared/templates';
 import { applyProposal } from './proposal';
@@ -14,6 +15,7 @@ import { applyProposal } from './proposal';
 interface Options extends ChangeOptions {
   readonly everywhere?: true;
   readonly whole?: true;
+  readonly split?: true;
 }
 
 /** Older servers send neither field. */
@@ -27,6 +29,8 @@ export const replaceCommand = (): Command =>
       'cg replace db-old.internal db.internal',
       '# Apply them in all your projects and environments',
       'cg replace db-old.internal db.internal --everywhere --yes',
+      '# Do the same if some environments require stages',
+      'cg replace db-old.internal db.internal --everywhere --split',
       '# Leave 10.0.0.12 alone',
       'cg replace 10.0.0.1 10.0.0.9 --whole --yes',
     ]),
@@ -35,6 +39,14 @@ export const replaceCommand = (): Command =>
     .argument('<replacement>', 'Replacement string')
     .option('--everywhere', 'Search all projects and environments in which you have a role')
     .option('--whole', 'Skip matches inside a longer word or number')
+    .addOption(
+      new Option(
+        '--split',
+        'Open a staged change request for each environment that requires stages, and one for the rest',
+      )
+        .implies({ request: true })
+        .conflicts(['emergency', 'until', 'stages']),
+    )
     .option('--yes', 'Apply the changes instead of previewing them')
     .action(
       withContext(async (context, find: string, replace: string, options: Options) => {
@@ -43,6 +55,9 @@ export const replaceCommand = (): Command =>
         const proposal = mergePages(pages);
         const exception = replace.includes(find) ? `, except as part of ${formatShortValue(replace)}` : '';
         const emptyMessage = `No value contains ${formatShortValue(find)}${options.whole ? ' as a whole word or number' : ''}${exception}.`;
+        const returning = (proposal.returningMatches ?? []).map((match) => describeReturningMatch(match, find));
+        // A direct replacement needs --yes, which confirms this risk.
+        if (opensChangeRequest(options)) await confirmRisks(returning, options);
         try {
           await applyProposal(context, options, {
             // A title cannot be erased from the audit log, and either text may be a password.
@@ -53,10 +68,12 @@ export const replaceCommand = (): Command =>
             previewsByDefault: true,
             emptyMessage,
             isReplacement: true,
+            isSplit: options.split,
+            namesProjects: options.everywhere,
             warnings: [...describePartialMatches(proposal.partialMatches), ...describePlaceholder(replace)],
           });
         } finally {
-          for (const match of proposal.returningMatches ?? []) context.out.message(describeReturningMatch(match, find));
+          if (!opensChangeRequest(options)) context.out.message(returning);
         }
       }),
     );

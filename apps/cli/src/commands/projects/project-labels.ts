@@ -7,6 +7,11 @@ export async function loadProjectLabels(
   items: readonly { readonly projectId: string }[],
 ): Promise<((projectId: string) => string) | undefined> {
   if (new Set(items.map(({ projectId }) => projectId)).size < 2) return undefined;
+  return loadQualifiedNames(api);
+}
+
+/** Returns a lookup of names such as `shop/production`, for results that may lie outside the current project. */
+export async function loadQualifiedNames(api: Api): Promise<(projectId: string) => string> {
   const projectList = await api.list<Project>('/v1/projects', { include: 'environments' });
   const projects = new Map(projectList.map((project) => [project.id, project]));
   return (projectId) => {

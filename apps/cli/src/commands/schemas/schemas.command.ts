@@ -12,7 +12,7 @@ import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-
 import { describeRestore, findDeleted, listDeleted, restoreAs } from '../deletions/deleted-resources';
 import { confirmDeletion } from '../deletions/deletion-preview';
 import type { Project } from '../../api/find-project';
-import { loadProjectLabels } from '../projects/project-labels';
+import { loadQualifiedNames } from '../projects/project-labels';
 
 /** A stored JSON Schema. Older servers do not send `projectId`. */
 type Schema = WithOptional<ApiSchemas['SchemaDto'], 'projectId'>;
@@ -129,12 +129,11 @@ function printWarnings({ out }: Context, { warnings = [] }: WrittenSchema): void
 /** Rethrows the error with a list of the configs that the new schema would reject. */
 async function rethrowWithBrokenConfigs(api: Api, error: unknown): Promise<never> {
   if (!(error instanceof ApiError) || error.breaks.length === 0) throw error;
-  const projectLabelOf = await loadProjectLabels(api, error.breaks);
+  const projectLabelOf = await loadQualifiedNames(api);
   const lines = error.breaks.flatMap(({ projectId, key, errors }) =>
     errors.map(({ pointer = '', message }) => {
-      const prefix = projectLabelOf ? `${projectLabelOf(projectId)} ` : '';
       const path = stripContentPrefix(pointer);
-      return `  ${prefix}${key}${path && `#${path}`} ${message}`;
+      return `  ${projectLabelOf(projectId)} ${key}${path && `#${path}`} ${message}`;
     }),
   );
   const omittedCount = lines.length - maxErrorLines;

@@ -1,4 +1,4 @@
-import { formatCount, truncate } from '@config-guardian/values';
+import { findStagedProjects, formatCount, splitByStages, truncate } from '@config-guardian/values';
 import { Alert, Stack } from '@mantine/core';
 import type { QueryKey } from '@tanstack/react-query';
 import { useMutation, useQueries, useQuery } from '@tanstack/react-query';
@@ -11,6 +11,7 @@ import type { ApiSchemas } from '../../api/client';
 import { messageOf } from '../../api/problem';
 import { queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
+import { safeguardsQuery } from '../../api/rollouts';
 import {
   AffectedRequestsWarning,
   DryRunFailure,
@@ -35,6 +36,7 @@ import { canRollOut, wouldBeRejected, needsApproval } from '../promotion/config-
 import { DeletionWarning } from '../promotion/deletion-warning';
 import { ItemList } from './item-list';
 import { SkippedConfigs } from './skipped-configs';
+import { StagedProjects } from './staged-projects';
 
 type Item = ApiSchemas['DryRunItemDto'];
 type ConfigRef = Pick<Item, 'projectId' | 'key'>;
@@ -222,22 +224,22 @@ function ItemSelection({
   const selectedBatches = batches
     .map((batch) => batch.filter((item) => selectedIds.has(idOf(item))))
     .filter((batch) => batch.length > 0);
-  const buildChangesets = () =>
-    selectedBatches.map((batch) => ({
-      title: truncateTitle(title),
-      note: note || truncate(title, 500),
-      items: batch,
-      ...(reverts && { reverts }),
-    }));
+  const isUndo = leftAlone !== undefined;
+  // The footer handles the stages of a single project.
+  const stagedIds = affectedProjectIds.length > 1 ? findStagedProjects(selectedItems) : [];
+  const isSplit = stagedIds.length > 0 && !isUndo;
+  const summary = { title: truncateTitle(title), note: note || truncate(title, 500), ...(reverts && { reverts }) };
+  const buildChangesets = () => selectedBatches.map((batch) => ({ ...summary, items: batch }));
   const buildRequests = () => {
     const patchOf = new Map(items.map((item, position) => [idOf(item), patches?.[position]]));
-    return buildChangesets().map((body) => ({
-      ...body,
-      items: body.items.map((item) => ({ ...item, patch: patchOf.get(idOf(item)) })),
+    const requests = splitByStages(selectedBatches, stagedIds).map(async ({ stagedId, items: partItems }) => ({
+      ...summary,
+      items: partItems.map((item) => ({ ...item, patch: patchOf.get(idOf(item)) })),
+      ...(stagedId && { stages: (await queryClient.fetchQuery(safeguardsQuery(stagedId)))?.defaultStages }),
     }));
+    return Promise.all(requests);
   };
   const affectedQueryKeys = [...projectIds.map((id) => ['project', id]), ['activity'], ['found']];
-  const isUndo = leftAlone !== undefined;
   // Leaving a config out is a choice, except in an undo, where it leaves a state that never existed before.
   const omittedCount = previews.length - (isUndo ? selectedItems : selectableItems).length;
   // The proposal's warnings describe all of its items, so a subset needs a dry run. A partial undo has its own warning.
@@ -278,6 +280,14 @@ function ItemSelection({
       report(outcome);
     },
   });
+  const finishRequests = (): void => {
+    onClose();
+    if (!isSplit) return;
+    for (const queryKey of affectedQueryKeys) void queryClient.invalidateQueries({ queryKey });
+    notifyWarning(
+      `Not live yet in ${formatCount(stagedIds.length, 'environment')} with required stages. Continue under Change requests.`,
+    );
+  };
   const selectedCount = formatCount(selectedItems.length, isUndo ? 'change' : 'config');
   return (
     <>
@@ -309,6 +319,8 @@ function ItemSelection({
         onOutdated={onOutdated}
         needsApproval={selectedItems.some(needsApproval)}
         canRollOut={selectedBatches.length <= 1 && canRollOut(selectedItems)}
+        isSplit={isSplit}
+        stagesNotice={stagedIds.length > 0 ? <StagedProjects projectIds={stagedIds} isSplit={isSplit} /> : undefined}
         previewErrors={selectedItems.flatMap(({ errors }) => errors)}
         disabledReason={
           selectableItems.length === 0
@@ -320,7 +332,7 @@ function ItemSelection({
         disabled={selectedItems.length === 0}
         changes={selectedItems}
         buildRequest={buildRequests}
-        onRequested={onClose}
+        onRequested={finishRequests}
         onBack={onClose}
       />
     </>
