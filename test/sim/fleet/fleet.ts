@@ -7,8 +7,9 @@ import type { ObservedProcess } from '../../../apps/server/src/delivery/rollouts
 import { lossMemoryMs } from '../../../apps/server/src/delivery/rollouts/rule/losses.rules';
 import { signalWindowsOf } from '../../../apps/server/src/delivery/rollouts/rule/signals.rules';
 import type { Random } from '../random';
-import type { AppEvent, AppPlan, Scenario } from './scenario';
+import type { AppEvent, AppPlan, Damage, Scenario } from './scenario';
 import { Traffic } from './traffic';
+import { Workload } from './workload';
 
 /** A place in an app's deployment, which one process after another fills. */
 interface Slot {
@@ -17,6 +18,7 @@ interface Slot {
   pod?: Pod;
   isRemoved?: true;
   otherRolloutUntil?: number;
+  backoffMs?: number;
 }
 
 interface Pod {
@@ -24,13 +26,12 @@ interface Pod {
   readonly seen: { -readonly [Field in keyof ObservedProcess]: ObservedProcess[Field] };
   readonly rank: number;
   readonly traffic: Traffic;
-  errorShare: number;
+  readonly workload: Workload;
   isRunning: boolean;
   tookAt: number;
 }
 
 const beginning = -900_000;
-const warmUpMs = 25_000;
 const reportMs = 5_000;
 const windows = signalWindowsOf({ stageMs: 600_000 });
 
@@ -38,6 +39,8 @@ export class Fleet {
   now = beginning;
   /** The processes that the change has crashed or hung. */
   readonly victims: { readonly instance: string; readonly at: number }[] = [];
+  /** When the change first reached a process that it harms. */
+  damagedAt = Infinity;
   #pods: Pod[] = [];
   #startCount = 0;
   #roleOf: RoleLookup = () => 'none';
@@ -58,7 +61,7 @@ export class Fleet {
     this.#after(scenario.nodeDownAt - beginning, () => {
       this.#pods = this.#pods.filter(({ isRunning, seen }) => isRunning || seen.hasLeft || random.happens(2 / 3));
     });
-    for (const time of [-600_000, -300_000, 0]) this.advanceTo(time);
+    for (let time = -600_000; time <= 0; time += 60_000) this.advanceTo(time);
   }
 
   advanceTo(time: number): void {
@@ -71,7 +74,7 @@ export class Fleet {
     for (const pod of this.#pods) {
       if (pod.seen.isConnected) pod.seen.lastSeenAt = time;
       if (!pod.isRunning) continue;
-      if (pod.slot.plan.sendsSignals) this.#serve(pod);
+      if (pod.slot.plan.client !== 'unmeasured') this.#serve(pod);
       this.#report(pod, time);
     }
   }
@@ -127,14 +130,13 @@ export class Fleet {
       triesOtherChange: false,
       report: null,
     };
-    const errorShare = plan.errorShare * 2 ** (2 * random.next() - 1);
     const traffic = new Traffic(now, random);
     const pod = {
       slot,
       seen,
       rank: rankOf(this.rolloutId, seen),
       traffic,
-      errorShare,
+      workload: new Workload(slot, seen.startedAt, this.scenario.noiseFactor, random),
       isRunning: true,
       tookAt: Infinity,
     };
@@ -165,6 +167,14 @@ export class Fleet {
   #restart(pod: Pod, saysGoodbye: boolean): void {
     this.#end(pod, saysGoodbye);
     this.#replace(pod, pod.slot.plan.restartMs);
+  }
+
+  /** The kubelet sends SIGTERM after failed liveness probes, and doubles the delay of each restart. */
+  #restartWithBackoff(pod: Pod): void {
+    const { backoffMs = 10_000 } = pod.slot;
+    pod.slot.backoffMs = Math.min(300_000, 2 * backoffMs);
+    this.#end(pod, true);
+    this.#replace(pod, backoffMs);
   }
 
   #replace(pod: Pod, delayMs: number): void {
@@ -205,7 +215,7 @@ export class Fleet {
         }
         return;
       case 'bad-pod':
-        if (anySlot.pod) anySlot.pod.errorShare += event.errorShare;
+        if (anySlot.pod) anySlot.pod.workload.errorShare += event.errorShare;
         return;
       case 'other-rollout':
         anySlot.otherRolloutUntil = this.now + 60_000;
@@ -231,8 +241,15 @@ export class Fleet {
     pod.seen.roleSince = this.now;
     if (!holds(role) || pod.tookAt <= this.now) return;
     pod.tookAt = this.now;
-    const { effect, delayMs = 0 } = this.#damageOf(pod) ?? {};
-    if (effect === undefined || effect === 'responses' || effect === 'stalls') return;
+    const damage = this.#damageOf(pod);
+    if (damage) this.#inflict(pod, damage);
+  }
+
+  #inflict(pod: Pod, { effect, delayMs }: Damage): void {
+    this.damagedAt = Math.min(this.damagedAt, this.now);
+    if (effect === 'clean-exit') this.#whileRunning(pod, delayMs, () => this.#end(pod, true));
+    if (effect === 'liveness') this.#whileRunning(pod, delayMs, () => this.#restartWithBackoff(pod));
+    if (!['crash', 'exit', 'hang', 'hang-until-killed'].includes(effect)) return;
     this.#whileRunning(pod, 10 + delayMs * (0.5 + this.random.next()), () => {
       this.victims.push({ instance: pod.seen.instance, at: this.now });
       this.#hang(pod);
@@ -244,25 +261,17 @@ export class Fleet {
 
   #damageOf({ slot, tookAt }: Pod): Scenario['damage'] {
     const { apps, damage } = this.scenario;
-    return tookAt <= this.now && slot.plan === apps[0] && damage?.hits(slot.number) ? damage : undefined;
+    // An overloaded database fails the controls too.
+    const isExposed = tookAt <= this.now || (damage?.effect === 'overload' && this.damagedAt <= this.now);
+    return isExposed && slot.plan === apps[0] && damage?.hits(slot.number) ? damage : undefined;
   }
 
   #serve(pod: Pod): void {
-    const { plan } = pod.slot;
-    const from = pod.traffic.countedUntil;
+    const { traffic, workload, tookAt } = pod;
+    const from = traffic.countedUntil;
     if (from === this.now) return;
-    const overlap = (at: number, durationMs: number): number =>
-      Math.max(0, Math.min(this.now, at + durationMs) - Math.max(from, at)) / (this.now - from);
-    const effect = this.#damageOf(pod)?.effect;
-    const warmUp = Math.max(overlap(pod.seen.startedAt, warmUpMs), plan.reads ? overlap(pod.tookAt, warmUpMs) : 0);
-    let errorShare = pod.errorShare + warmUp * plan.warmUpErrorShare + (effect === 'responses' ? 0.2 : 0);
-    for (const event of plan.events)
-      if (event.kind === 'incident') errorShare += event.errorShare * overlap(event.at, event.durationMs);
-    pod.traffic.countUntil(this.now, {
-      responsesPerSecond: plan.responsesPerSecond,
-      errorShare: Math.min(1, errorShare),
-      stallShare: plan.stallShare + (effect === 'stalls' ? 0.2 : 0),
-    });
+    const damage = this.#damageOf(pod);
+    traffic.countUntil(this.now, workload.ratesIn({ from, to: this.now, tookAt, damage }));
   }
 
   #report({ seen, slot: { plan }, traffic }: Pod, at: number): void {
@@ -275,7 +284,7 @@ export class Fleet {
       reason: null,
       at,
       healthySince: roleSince,
-      signals: plan.sendsSignals ? traffic.report(roleSince, windows) : undefined,
+      signals: plan.client === 'sdk' || plan.client === 'released' ? traffic.report(roleSince, windows) : undefined,
     };
   }
 }

@@ -1,8 +1,35 @@
 // Draws a fleet, its everyday events and a change from a seed. All frequencies here are assumptions, not measurements.
 // Times are in milliseconds from the start of the rollout.
 import { Random } from '../random';
+import { drawWork, logUniform, minute, rolloutMs } from './noise';
+import type { WorkPlan } from './noise';
 
-const changes = ['good', 'ambiguous', 'every-holder', 'group', 'fifth', 'responses', 'stalls'] as const;
+/** Changes that spoil an app's work without crashing it. `workload.ts` and `fleet.ts` have their effects. */
+export const workFaults = [
+  'outage',
+  'unready',
+  'liveness',
+  'timeouts',
+  'refusals',
+  'slowness',
+  'calls',
+  'jobs',
+  'overload',
+  'clean-exit',
+  'agent-errors',
+] as const;
+/** These have tighter goals, and so get twice as many fleets. */
+const mainChanges = [
+  'good',
+  'long-noise',
+  'ambiguous',
+  'every-holder',
+  'group',
+  'fifth',
+  'responses',
+  'stalls',
+] as const;
+const changes = [...mainChanges, ...mainChanges, ...workFaults] as const;
 export type Change = (typeof changes)[number];
 
 export type AppEvent = { readonly at: number } & (
@@ -22,7 +49,9 @@ export interface AppPlan {
   readonly reads: boolean;
   readonly saysGoodbye: boolean;
   readonly keepsNames: boolean;
-  readonly sendsSignals: boolean;
+  /** `released` is the SDK of 0.5.0, and `unmeasured` an agent without metrics. */
+  readonly client: 'sdk' | 'released' | 'agent' | 'unmeasured';
+  readonly work: WorkPlan;
   readonly restartMs: number;
   readonly responsesPerSecond: number;
   readonly errorShare: number;
@@ -38,7 +67,14 @@ export interface AppPlan {
 
 /** The effect of the change on the first app. After `exit` and `hang`, nothing restarts the process. */
 export interface Damage {
-  readonly effect: 'crash' | 'exit' | 'hang' | 'hang-until-killed' | 'responses' | 'stalls';
+  readonly effect:
+    | 'crash'
+    | 'exit'
+    | 'hang'
+    | 'hang-until-killed'
+    | 'responses'
+    | 'stalls'
+    | (typeof workFaults)[number];
   readonly delayMs: number;
   readonly hits: (slot: number) => boolean;
 }
@@ -48,16 +84,14 @@ export interface Scenario {
   readonly change: Change;
   readonly apps: readonly AppPlan[];
   readonly damage: Damage | undefined;
+  /** Multiplies the duration of all noise. */
+  readonly noiseFactor: number;
   readonly hasAmbiguousEvent: boolean;
   readonly leaderChangeAt: number;
   readonly nodeDownAt: number;
 }
 
-const minute = 60_000;
-const rolloutMs = 30 * minute;
 const maxInstances = 2_000;
-
-const logUniform = (random: Random, low: number, high: number): number => low * (high / low) ** random.next();
 
 export function drawScenario(seed: number): Scenario {
   const [change, random] = [changes[seed % changes.length]!, new Random(seed).fork()];
@@ -76,20 +110,25 @@ export function drawScenario(seed: number): Scenario {
     change,
     apps: [...apps, ...drawNeighbors(random)],
     damage,
+    noiseFactor: change === 'long-noise' ? 2 : 1,
     hasAmbiguousEvent,
     leaderChangeAt: random.happens(0.2) ? random.below(rolloutMs) : Infinity,
     nodeDownAt: random.happens(0.1) ? random.between(-10 * minute, rolloutMs) : Infinity,
   };
 }
 
-const drawApp = (name: string, size: number, random: Random): AppPlan => ({
+const drawClient = (random: Random): AppPlan['client'] =>
+  random.pick(['sdk', 'sdk', 'released', 'agent', 'unmeasured'] as const)!;
+
+const drawApp = (name: string, size: number, random: Random, client = drawClient(random)): AppPlan => ({
   name,
   size,
   groups: random.happens(0.3) ? random.between(2, 4) : 0,
   reads: random.happens(0.7),
   saysGoodbye: random.happens(0.5),
   keepsNames: random.happens(0.5),
-  sendsSignals: random.happens(0.8),
+  client,
+  work: drawWork(size, client === 'agent', random),
   restartMs: logUniform(random, 1_000, 40_000),
   responsesPerSecond: random.happens(0.2) ? 0 : logUniform(random, 0.01, 500),
   errorShare: logUniform(random, 0.000_5, 0.05),
@@ -104,7 +143,29 @@ const drawApp = (name: string, size: number, random: Random): AppPlan => ({
 function toTarget(plan: AppPlan, change: Change, random: Random): AppPlan {
   const app = { ...plan, reads: true };
   const groups = random.between(2, 5);
+  const busy = (work: Partial<WorkPlan>, client: AppPlan['client'] = 'sdk'): AppPlan => ({
+    ...app,
+    client,
+    responsesPerSecond: logUniform(random, 1, 500),
+    work: { ...drawWork(app.size, client === 'agent', random), ...work },
+  });
   switch (change) {
+    case 'outage':
+    case 'timeouts':
+    case 'refusals':
+    case 'overload':
+      return busy({});
+    case 'unready':
+    case 'liveness':
+      return busy({ removalMs: random.between(2_000, 30_000) });
+    case 'slowness':
+      return busy({ latencyMs: logUniform(random, 20, 500) });
+    case 'calls':
+      return busy({ callsPerResponse: 1 });
+    case 'jobs':
+      return { ...busy({ jobsPerSecond: logUniform(random, 1, 50) }), responsesPerSecond: 0 };
+    case 'agent-errors':
+      return busy({}, 'agent');
     case 'group':
       return { ...app, groups, size: Math.max(app.size, 2 * groups) };
     case 'fifth':
@@ -112,7 +173,8 @@ function toTarget(plan: AppPlan, change: Change, random: Random): AppPlan {
     case 'responses':
     case 'stalls': {
       const minRate = 200 / 600 / Math.ceil(app.size / 10);
-      return { ...app, sendsSignals: true, responsesPerSecond: logUniform(random, minRate, 500) };
+      const client = random.happens(0.5) ? 'sdk' : 'released';
+      return { ...busy({}, client), responsesPerSecond: logUniform(random, minRate, 500) };
     }
     default:
       return app;
@@ -179,6 +241,7 @@ function drawDamage(change: Change, { groups }: AppPlan, random: Random): Damage
   const delayMs = random.happens(0.5) ? 0 : logUniform(random, 1_000, 5 * minute);
   switch (change) {
     case 'good':
+    case 'long-noise':
     case 'ambiguous':
       return undefined;
     case 'every-holder':
@@ -187,8 +250,13 @@ function drawDamage(change: Change, { groups }: AppPlan, random: Random): Damage
       return { effect, delayMs, hits: (slot) => slot % groups === 0 };
     case 'fifth':
       return { effect, delayMs, hits: (slot) => slot % 5 === 0 };
-    case 'responses':
-    case 'stalls':
+    case 'timeouts':
+      return { effect: change, delayMs: random.pick([0, 5_000, 30_000, 30_000, 30_000])!, hits: () => true };
+    case 'liveness':
+      return { effect: change, delayMs: random.between(30_000, 90_000), hits: () => true };
+    case 'clean-exit':
+      return { effect: change, delayMs: logUniform(random, 10, 30_000), hits: () => true };
+    default:
       return { effect: change, delayMs: 0, hits: () => true };
   }
 }

@@ -10,13 +10,14 @@ import type { AppEvent, Scenario } from './scenario';
 import { simulate } from './simulation';
 import type { Result } from './simulation';
 
-const usage = `npm run sim:fleet -- [--fleets 10000] [--first 2000000] [--ambiguous | --mutants [--only TEXT]]
+const usage = `npm run sim:fleet -- [--fleets 20000] [--first 2000000] [--changes NAME,...] [--ambiguous | --mutants [--only TEXT]]
   --fleets 1  also prints the scenario and its result
+  --changes   runs only the fleets with these changes, such as good,outage
   --ambiguous runs only the good changes that meet an ambiguous event, and counts the halts by event and stage
   --mutants   removes each part of the rule in turn, and requires a goal to fail
 Tune the rule on seeds below 2000000, so that the default ones remain a fair test.`;
 
-const fullRun = 10_000;
+const fullRun = 20_000;
 const { load } = createRequire(__filename)('../register.cjs') as {
   load(program: string, mutant: FleetMutant): { simulate: typeof simulate };
 };
@@ -26,8 +27,19 @@ function checkGoals(scenarios: readonly Scenario[]): boolean {
   if (results.length === 1) console.dir(results[0], { depth: null });
   const scores = goals.map((goal) => score(goal, results, results.length < fullRun));
   for (const { isMet, line } of scores) console.log(`${isMet ? 'met   ' : 'FAILED'} ${line}`);
+  printMedians(results);
   printAmbiguous(results.filter(({ scenario }) => scenario.hasAmbiguousEvent));
   return scores.every(({ isMet }) => isMet);
+}
+
+function printMedians(results: readonly Result[]): void {
+  const bad = results.filter(({ scenario }) => scenario.damage);
+  for (const [change, own] of groupBy(bad, ({ scenario }) => scenario.change)) {
+    const times = own.flatMap(({ end, exposureMs }) => (end === 'halted' ? exposureMs : [])).sort((a, b) => a - b);
+    const medianMs = times[Math.floor(times.length / 2)];
+    const median = medianMs === undefined ? '' : `, after a median of ${Math.round(medianMs / 1_000)} s`;
+    console.log(`${change}: ${times.length} of ${own.length} halted${median}`);
+  }
 }
 
 const isAmbiguous = (event: AppEvent): boolean =>
@@ -66,14 +78,18 @@ function isCaught(mutant: FleetMutant, scenarios: readonly Scenario[]): boolean 
 
 function main(): number {
   const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const;
-  const { values } = parseArgs({ options: { fleets: text, first: text, only: text, mutants: flag, ambiguous: flag } });
+  const { values } = parseArgs({
+    options: { fleets: text, first: text, changes: text, only: text, mutants: flag, ambiguous: flag },
+  });
   const [count, first] = [Number(values.fleets ?? fullRun), Number(values.first ?? 2_000_000)];
   const mutants = fleetMutants.filter(({ name }) => name.includes(values.only ?? ''));
   if (![count, first, mutants.length].every((number) => Number.isInteger(number) && number > 0)) {
     console.error(usage);
     return 2;
   }
-  const scenarios = Array.from({ length: count }, (_, n) => drawScenario(first + n));
+  const scenarios = Array.from({ length: count }, (_, n) => drawScenario(first + n)).filter(
+    ({ change }) => values.changes?.split(',').includes(change) ?? true,
+  );
   if (values.ambiguous) {
     printAmbiguous(scenarios.filter(({ hasAmbiguousEvent }) => hasAmbiguousEvent).map(simulate));
     return 0;

@@ -16,6 +16,8 @@ export interface Result {
   readonly end: 'finished' | 'halted' | 'stuck';
   readonly stage: number;
   readonly endedAt: number;
+  /** The time from the first damage to the end. */
+  readonly exposureMs: number;
   readonly reason: string;
   /** The connected instances of the first app at the start. */
   readonly size: number;
@@ -57,7 +59,18 @@ export function simulate(scenario: Scenario): Result {
       const end = outcome.kind === 'pass' ? 'finished' : reason.startsWith('Waited for an hour') ? 'stuck' : 'halted';
       const isNamed = describeUntried(apps).some((entry) => entry.code === 'lost' && entry.apps.includes('app-0'));
       const hidesLosses = end === 'finished' && !isNamed && victims.some(({ at }) => now - at >= silentAfterMs);
-      return { scenario, end, stage, endedAt: now, reason, size, grownShare, wasSuspected, hidesLosses };
+      return {
+        scenario,
+        end,
+        stage,
+        endedAt: now,
+        exposureMs: now - fleet.damagedAt,
+        reason,
+        size,
+        grownShare,
+        wasSuspected,
+        hidesLosses,
+      };
     }
   }
 }

@@ -3,12 +3,40 @@ import type { signalWindowsOf } from '../../../apps/server/src/delivery/rollouts
 import type { Random } from '../random';
 
 export interface Rates {
-  readonly responsesPerSecond: number;
-  readonly errorShare: number;
-  readonly stallShare: number;
+  responsesPerSecond: number;
+  notFoundPerSecond: number;
+  errorShare: number;
+  /** Release 0.5.0 counts only finished responses. */
+  isFailureUnfinished: boolean;
+  refusedShare: number;
+  latencyMs: number;
+  stallShare: number;
+  callsPerResponse: number;
+  callErrorShare: number;
+  jobsPerSecond: number;
+  jobErrorShare: number;
+  unreadyShare: number;
 }
 
-type Sample = SignalCounts & { readonly at: number };
+const emptySample = {
+  at: 0,
+  good: 0,
+  goodMs: 0,
+  refused: 0,
+  failed: 0,
+  unfinished: 0,
+  seconds: 0,
+  stalledSeconds: 0,
+  unreadySeconds: 0,
+  goodCalls: 0,
+  failedCalls: 0,
+  goodJobs: 0,
+  failedJobs: 0,
+};
+
+type Sample = Readonly<typeof emptySample>;
+
+const maxLatencyMs = 10_000;
 
 /** The running counts of one simulated process. */
 export class Traffic {
@@ -19,25 +47,46 @@ export class Traffic {
     private readonly startedAt: number,
     private readonly random: Random,
   ) {
-    this.#samples = [{ at: startedAt, responses: 0, failedResponses: 0, seconds: 0, stalledSeconds: 0 }];
+    this.#samples = [{ ...emptySample, at: startedAt }];
   }
 
   get countedUntil(): number {
     return this.#samples.at(-1)!.at;
   }
 
-  countUntil(at: number, { responsesPerSecond, errorShare, stallShare }: Rates): void {
+  countUntil(at: number, rates: Rates): void {
     const last = this.#samples.at(-1)!;
     const seconds = Math.round((at - last.at) / 1_000);
-    const failed = this.#poisson(responsesPerSecond * seconds * errorShare);
+    const requests = rates.responsesPerSecond * seconds;
+    const answered = requests * Math.max(0, 1 - rates.errorShare);
+    const calls = requests * rates.callsPerResponse;
+    const jobs = rates.jobsPerSecond * seconds;
+    const good = this.#poisson(answered * (1 - rates.refusedShare));
+    const failed = this.#poisson(requests - answered);
     this.#samples.push({
       at,
-      responses: last.responses + failed + this.#poisson(responsesPerSecond * seconds * (1 - errorShare)),
-      failedResponses: last.failedResponses + failed,
+      good: last.good + good,
+      goodMs: last.goodMs + this.#drawTotalMs(good, rates.latencyMs),
+      refused: last.refused + this.#poisson(answered * rates.refusedShare + rates.notFoundPerSecond * seconds),
+      failed: last.failed + (rates.isFailureUnfinished ? 0 : failed),
+      unfinished: last.unfinished + (rates.isFailureUnfinished ? failed : 0),
       seconds: last.seconds + seconds,
       // A stall lasts two seconds.
-      stalledSeconds: last.stalledSeconds + Math.min(seconds, 2 * this.#poisson((seconds * stallShare) / 2)),
+      stalledSeconds: last.stalledSeconds + Math.min(seconds, 2 * this.#poisson((seconds * rates.stallShare) / 2)),
+      unreadySeconds: last.unreadySeconds + Math.round(seconds * rates.unreadyShare),
+      goodCalls: last.goodCalls + this.#poisson(calls * (1 - rates.callErrorShare)),
+      failedCalls: last.failedCalls + this.#poisson(calls * Math.min(1, rates.callErrorShare)),
+      goodJobs: last.goodJobs + this.#poisson(jobs * (1 - rates.jobErrorShare)),
+      failedJobs: last.failedJobs + this.#poisson(jobs * Math.min(1, rates.jobErrorShare)),
     });
+  }
+
+  /** One response in fifty takes twenty times as long as the others. */
+  #drawTotalMs(count: number, meanMs: number): number {
+    const slowCount = Math.min(count, this.#poisson(count / 50));
+    const typicalMs = (meanMs / 1.38) * (0.7 + 0.6 * this.random.next());
+    const slowMs = Math.min(maxLatencyMs, 20 * typicalMs);
+    return Math.round((count - slowCount) * Math.min(maxLatencyMs, typicalMs) + slowCount * slowMs);
   }
 
   report(roleSince: number, { warmUpMs, recentMs, totalMs }: ReturnType<typeof signalWindowsOf>): Signals {
@@ -57,8 +106,8 @@ export class Traffic {
     const first = this.#firstFrom(from);
     const last = this.#firstFrom(to);
     return {
-      responses: last.responses - first.responses,
-      failedResponses: last.failedResponses - first.failedResponses,
+      responses: last.good + last.refused + last.failed - (first.good + first.refused + first.failed),
+      failedResponses: last.failed - first.failed,
       seconds: last.seconds - first.seconds,
       stalledSeconds: last.stalledSeconds - first.stalledSeconds,
     };
