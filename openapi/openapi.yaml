@@ -34856,6 +34856,96 @@ components:
         - before
         - total
         - recent
+    CountDto:
+      type: object
+      properties:
+        all:
+          type: integer
+          minimum: 0
+          example: 200
+          description: All events.
+        bad:
+          type: integer
+          minimum: 0
+          example: 1
+          description: The bad events among them.
+      required:
+        - all
+        - bad
+    LatencyCountDto:
+      type: object
+      properties:
+        all:
+          type: integer
+          minimum: 0
+          example: 190
+          description: The finished responses that neither failed nor were refused.
+        totalMs:
+          type: integer
+          minimum: 0
+          example: 3800
+          description: Their total time, with each capped at 10 seconds.
+      required:
+        - all
+        - totalMs
+    CountersDto:
+      type: object
+      properties:
+        seconds:
+          type: integer
+          minimum: 0
+          example: 60
+          description: The length of the period.
+        responses:
+          description: "Requests, except probes. Bad: 5xx, a gRPC server error, or no headers before the close or within 30 seconds."
+          allOf:
+            - $ref: "#/components/schemas/CountDto"
+        stalls:
+          description: "Seconds. Bad: the process was blocked."
+          allOf:
+            - $ref: "#/components/schemas/CountDto"
+        calls:
+          description: "Outgoing requests. Bad: an error, 5xx, 401 or 403."
+          allOf:
+            - $ref: "#/components/schemas/CountDto"
+        probes:
+          description: "Seconds. Bad: a health probe failed in the last 10 seconds."
+          allOf:
+            - $ref: "#/components/schemas/CountDto"
+        refusals:
+          description: "Responses that did not fail. Bad: 4xx, and 3xx other than 304."
+          allOf:
+            - $ref: "#/components/schemas/CountDto"
+        latency:
+          description: The time taken by good responses.
+          allOf:
+            - $ref: "#/components/schemas/LatencyCountDto"
+        outcomes:
+          type: object
+          additionalProperties:
+            $ref: "#/components/schemas/CountDto"
+          maxProperties: 10
+          example:
+            invoices:
+              all: 40
+              bad: 0
+          description: Results that the program records itself, by names of up to 64 characters.
+      required:
+        - seconds
+    ReportedCountersDto:
+      type: object
+      properties:
+        before:
+          description: The `beforeMs` before the instance received this attempt.
+          allOf:
+            - $ref: "#/components/schemas/CountersDto"
+        since:
+          description: All the time since then. These counts never decrease.
+          allOf:
+            - $ref: "#/components/schemas/CountersDto"
+      required:
+        - before
+        - since
     HealthReportDto:
       type: object
       properties:
@@ -34915,6 +35005,10 @@ components:
           description: Send this only if the `candidates` event has `signals`.
           allOf:
             - $ref: "#/components/schemas/SignalsDto"
+        counters:
+          description: Send this in place of `signals` if the `candidates` event has `counters`. Leave out the first `warmUpMs` of the client, and any signal that it cannot measure. Unknown signals are ignored.
+          allOf:
+            - $ref: "#/components/schemas/ReportedCountersDto"
       required:
         - app
         - instance
@@ -35180,6 +35274,9 @@ components:
             - bystanders
             - few-responses
             - no-stall-data
+            - not-measured
+            - stopped-working
+            - failing-before
           example: unread
         apps:
           example:

@@ -45,8 +45,7 @@ describe('a good rollout', () => {
     expect((await rollouts.get(id)).untried).toMatchObject([
       { code: 'unread', apps: ['cron'], message: 'Never read the change: cron.' },
       { code: 'bystanders', apps: ['legacy'] },
-      { code: 'few-responses', apps: ['mail', 'shop'] },
-      { code: 'no-stall-data' },
+      { code: 'not-measured', apps: ['mail', 'shop'] },
     ]);
     expect(only.stream.events.map(({ event }) => event).slice(-2)).toEqual(['change', 'candidates']);
     expect(old.stream.events).toMatchObject([{ event: 'change', data: { version: 2, content: changed } }]);
@@ -119,14 +118,21 @@ describe('a bad rollout', () => {
   it('is tried in every group, whose failed responses are compared with those of its controls', async () => {
     const { rollouts } = suite;
     for (const n of [0, 1, 2, 3]) await rollouts.connect({ instance: `pod-${n}`, group: n < 2 ? 'eu/1' : 'us/1' });
-    const id = await suite.roll();
+    const id = await suite.roll(20, {
+      stages: [
+        { percent: 10, seconds: 60 },
+        { percent: 100, seconds: 60 },
+      ],
+    });
     expect(await rollouts.holdersOf(id)).toHaveLength(2);
     const counts = (failedResponses: number) => ({ responses: 200, failedResponses, seconds: 60, stalledSeconds: 0 });
     for (const [n, instance] of rollouts.instances.entries()) {
-      const total = counts(instance.held && n < 2 ? 19 : 1);
+      const total = counts(instance.held && n < 2 ? 40 : 0);
       instance.signals = { before: counts(0), total, recent: total };
     }
-    const waitingFor = containing('shop (eu/1): 19 of 200 responses failed with the change, 1 of 200 without.');
+    const waitingFor = expect.stringMatching(
+      /^shop \(eu\/1\): \d+ of \d+ responses failed with the change, 0 of \d+ without/,
+    );
     const { apps } = await rollouts.waitFor(id, { waitingFor });
     const states = apps[0].instances.map(({ state }: { state: string }) => state);
     expect(states.sort()).toEqual(['candidate', 'candidate', 'value', 'value']);

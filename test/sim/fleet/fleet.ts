@@ -5,7 +5,6 @@ import type { Audience, RoleLookup } from '../../../apps/server/src/delivery/rol
 import { holds, keyOf, reports } from '../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
 import type { ObservedProcess } from '../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
 import { lossMemoryMs } from '../../../apps/server/src/delivery/rollouts/rule/losses.rules';
-import { signalWindowsOf } from '../../../apps/server/src/delivery/rollouts/rule/signals.rules';
 import type { Random } from '../random';
 import type { AppEvent, AppPlan, Damage, Scenario } from './scenario';
 import { Traffic } from './traffic';
@@ -33,7 +32,6 @@ interface Pod {
 
 const beginning = -900_000;
 const reportMs = 5_000;
-const windows = signalWindowsOf({ stageMs: 600_000 });
 
 export class Fleet {
   now = beginning;
@@ -277,6 +275,7 @@ export class Fleet {
   #report({ seen, slot: { plan }, traffic }: Pod, at: number): void {
     const { role, roleSince } = seen;
     if (!reports(role)) return;
+    const { counters, signals } = traffic.report(roleSince, plan);
     seen.report = {
       role,
       status: role === 'holder' ? 'healthy' : 'starting',
@@ -284,7 +283,8 @@ export class Fleet {
       reason: null,
       at,
       healthySince: roleSince,
-      signals: plan.client === 'sdk' || plan.client === 'released' ? traffic.report(roleSince, windows) : undefined,
+      counters,
+      signals,
     };
   }
 }

@@ -1,3 +1,4 @@
+import { workFaults } from './scenario';
 import type { AppEvent, AppPlan, Change, Scenario } from './scenario';
 import type { Result } from './simulation';
 
@@ -14,7 +15,7 @@ const is =
   (change: Change) =>
   (scenario: Scenario): boolean =>
     scenario.change === change;
-const isGood = ({ damage }: Scenario): boolean => damage === undefined;
+const isGood = ({ change }: Scenario): boolean => change === 'good' || change === 'ambiguous';
 const isHalted = ({ end }: Result): boolean => end === 'halted';
 /** A halt that blames another app is luck. */
 const isCaught = (result: Result): boolean => isHalted(result) && result.reason.includes('app-0');
@@ -33,6 +34,13 @@ const haltsInFirstStage = (change: Change, maxPercent: number): Goal => ({
   maxPercent,
   appliesTo: ({ size }) => size > 1,
   isWrong: (result) => !isCaught(result) || result.stage > 1,
+});
+
+const haltsInMedianOf = (change: Change, seconds: number): Goal => ({
+  name: `${change}: not halted in ${seconds} s`,
+  selects: is(change),
+  maxPercent: 50,
+  isWrong: (result) => !isCaught(result) || result.exposureMs > seconds * 1_000,
 });
 
 /** A rare kind of app could be blamed every time without exceeding the overall limits. */
@@ -56,7 +64,8 @@ const hasWithControls =
     app.size > 1 && app.events.some((event) => event.at < 1_100_000 && matches(event));
 
 export const goals: readonly Goal[] = [
-  { name: 'good: halted', selects: is('good'), maxPercent: 1.5, isWrong: isHalted },
+  { name: 'good: halted', selects: is('good'), maxPercent: 1, isWrong: isHalted },
+  { name: 'long-noise: halted', selects: is('long-noise'), maxPercent: 2, isWrong: isHalted },
   { name: 'ambiguous: halted', selects: is('ambiguous'), maxPercent: 6, isWrong: isHalted },
   { name: 'good: stuck', selects: isGood, maxPercent: 1, isWrong: ({ end }) => end === 'stuck' },
   {
@@ -68,7 +77,7 @@ export const goals: readonly Goal[] = [
   },
   {
     name: 'good: halted for responses or stalls',
-    selects: ({ damage, hasAmbiguousEvent }) => !damage && !hasAmbiguousEvent,
+    selects: (scenario) => isGood(scenario) && !scenario.hasAmbiguousEvent,
     maxPercent: 0.2,
     isWrong: ({ reason }) => /responses failed|were stalled/.test(reason),
   },
@@ -137,6 +146,11 @@ export const goals: readonly Goal[] = [
   haltsInFirstStage('responses', 5),
   halts('stalls', 1),
   haltsInFirstStage('stalls', 5),
+  ...workFaults.flatMap((fault) =>
+    fault === 'jobs' ? [halts(fault, 3), haltsInFirstStage(fault, 10)] : [halts(fault, 1), haltsInFirstStage(fault, 5)],
+  ),
+  haltsInMedianOf('outage', 30),
+  haltsInMedianOf('timeouts', 60),
 ];
 
 export interface Score {

@@ -11,6 +11,9 @@ const without = (name: string, file: string, find: string, replace: string, goal
   goal,
 });
 
+const withoutSignal = (signal: string, goal: string): FleetMutant =>
+  without(`the signal ${signal}`, 'rule/failures.rules', '!rollout.ignore.some', `!['${signal}'].some`, goal);
+
 const lateHalt = 'every-holder: not halted in stage 1';
 const falseHalt = 'good: halted';
 const falseSignal = 'good: halted for responses or stalls';
@@ -66,43 +69,36 @@ export const fleetMutants: readonly FleetMutant[] = [
   without('trying single instances', 'rule/verdict.rules', 'view === joining', 'false', 'good: stuck'),
   without('ignoring an unreachable node', 'conductor/unreachable-nodes', '75_000', 'Infinity', lateHalt),
   without('naming losses', 'rule/untried.rules', 'lostAt === undefined', 'true', 'fifth: losses not named'),
+  withoutSignal('responses', 'responses: not halted'),
+  withoutSignal('stalls', 'stalls: not halted'),
+  withoutSignal('outcomes', 'jobs: not halted'),
+  withoutSignal('calls', 'calls: not halted'),
+  withoutSignal('probes', 'unready: not halted'),
+  withoutSignal('refusals', 'refusals: not halted'),
+  withoutSignal('latency', 'slowness: not halted'),
+  without('clean exits', 'rule/verdict.rules', '...judgeExits(view)', '', 'clean-exit: not halted'),
+  without('the tolerated share', 'rule/signals.rules', 'goodShare - ', '1 - ', 'good: stuck'),
+  without('the earlier share', 'rule/signals.rules', 'toleratedFactor = 1.5', 'toleratedFactor = 0', falseHalt),
   without(
-    'failed responses',
-    'rule/signals.rules',
-    'app.isRead &&',
-    "app.isRead && name !== 'responses' &&",
-    'responses: not halted',
-  ),
-  without('stalls', 'rule/signals.rules', 'app.isRead &&', "app.isRead && name !== 'stalls' &&", 'stalls: not halted'),
-  without('the tolerated share', 'rule/signals.rules', 'toleratedShare = 0.03', 'toleratedShare = 0', falseHalt),
-  without(
-    'the share of controls',
-    'rule/signals.rules',
-    'Math.max(controlShare, ',
-    'Math.max(',
+    'the debt of controls',
+    'rule/failures.rules',
+    'DebtShare = 0.25',
+    'DebtShare = 99',
     'good: blamed an incident, despite controls',
   ),
-  without('the earlier share', 'rule/signals.rules', ', shareOf(holders.before), earlierShare', '', falseHalt),
   without(
-    'the threshold for signals',
-    'rule/signals.rules',
-    "excessOf(holders.total[bad], allowedIn('total'))",
-    "holders.total[bad] > allowedIn('total') ? 9 : 0",
-    falseSignal,
-  ),
-  without('sustained failures', 'rule/signals.rules', 'now - since >=', 'Infinity >=', falseSignal),
-  without(
-    'recovery',
-    'rule/signals.rules',
-    "holders.recent[bad] < allowedIn('recent')",
-    'false',
-    'good: blamed an incident',
-  ),
-  without(
-    'the warm-up',
-    'rule/signals.rules',
-    'scaleToStage(30_000, rollout)',
-    '0',
+    'the threshold for debts',
+    'rule/debt.rules',
+    'failingDebt = 20',
+    'failingDebt = 5',
     'good: suspected an app that warms up',
+  ),
+  without('the waits', 'rule/failures.rules', ' + waitMsOf(view, account)', '', falseSignal),
+  without(
+    'the wait for a partial failure',
+    'rule/failures.rules',
+    'WaitMs = 30_000',
+    'WaitMs = 0',
+    'long-noise: halted',
   ),
 ];

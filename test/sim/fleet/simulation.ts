@@ -2,6 +2,8 @@
 import { defaultStages } from '../../../apps/server/src/content/write-gate/stages.rules';
 import { cutStage, rolesOf } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
 import { holds, silentAfterMs } from '../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
+import type { Evidence } from '../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
+import { openLedger, stepLedger } from '../../../apps/server/src/delivery/rollouts/rule/ledger.rules';
 import type { AppProgress, Progress } from '../../../apps/server/src/delivery/rollouts/rule/progress.rules';
 import { UnreachableNodes } from '../../../apps/server/src/delivery/rollouts/conductor/unreachable-nodes';
 import { describeUntried } from '../../../apps/server/src/delivery/rollouts/rule/untried.rules';
@@ -30,6 +32,7 @@ export interface Result {
 
 /** A real leader judges twice a second, which would make a run 30 times as long. */
 const roundMs = 15_000;
+const stepMs = 5_000;
 
 export function simulate(scenario: Scenario): Result {
   const rolloutId = `rollout-${scenario.seed}`;
@@ -40,12 +43,27 @@ export function simulate(scenario: Scenario): Result {
   let grownShare: number | undefined;
   let wasSuspected = false;
   let rollout = startStage(fleet, rolloutId, 1, []);
+  let ledger = openLedger(rollout, 0);
+
+  /** Steps the ledger until a round is over, or until some holders are failing. */
+  function collectEvidence(): Evidence {
+    for (;;) {
+      fleet.advanceTo(fleet.now + stepMs);
+      const { now, observed: processes } = fleet;
+      const evidence = { now, processes, gap: gapAt(now), checkResults: new Map() };
+      const isLeaderNew = now >= scenario.leaderChangeAt && now - stepMs < scenario.leaderChangeAt;
+      ledger = isLeaderNew ? openLedger(rollout, now) : stepLedger(ledger, rollout, evidence);
+      const isFailing = ledger.accounts.some(({ episode }) => episode?.failingSince !== undefined);
+      if (now % roundMs === 0 || isFailing) return evidence;
+    }
+  }
+
   for (;;) {
     const roleOf = rolesOf(rollout);
     fleet.assign(roleOf);
-    fleet.advanceTo(fleet.now + roundMs);
-    const { now, observed: processes, victims } = fleet;
-    const { outcome, apps } = judge(rollout, { now, processes, gap: gapAt(now), checkResults: new Map() });
+    const evidence = collectEvidence();
+    const { now, victims } = fleet;
+    const { outcome, apps } = judge(rollout, evidence, ledger.accounts);
     wasSuspected ||= apps.some(({ app, failingSince }) => app === 'app-0' && failingSince?.responses !== undefined);
     const { stage } = rollout;
     if (outcome.kind === 'wait') rollout = { ...rollout, apps };
@@ -56,7 +74,7 @@ export function simulate(scenario: Scenario): Result {
       rollout = startStage(fleet, rolloutId, stage + 1, apps);
     } else {
       const reason = outcome.kind === 'halt' ? outcome.reason : '';
-      const end = outcome.kind === 'pass' ? 'finished' : reason.startsWith('Waited for an hour') ? 'stuck' : 'halted';
+      const end = outcome.kind === 'pass' ? 'finished' : outcome.isTimeout ? 'stuck' : 'halted';
       const isNamed = describeUntried(apps).some((entry) => entry.code === 'lost' && entry.apps.includes('app-0'));
       const hidesLosses = end === 'finished' && !isNamed && victims.some(({ at }) => now - at >= silentAfterMs);
       return {

@@ -1,6 +1,12 @@
-import type { SignalCounts, Signals } from '../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
-import type { signalWindowsOf } from '../../../apps/server/src/delivery/rollouts/rule/signals.rules';
+import type {
+  Count,
+  Counters,
+  Measurements,
+  SignalCounts,
+} from '../../../apps/server/src/delivery/rollouts/rule/counters.rules';
+import { counterPeriodsOf, signalWindowsOf } from '../../../apps/server/src/delivery/rollouts/rule/signals.rules';
 import type { Random } from '../random';
+import type { AppPlan } from './scenario';
 
 export interface Rates {
   responsesPerSecond: number;
@@ -37,11 +43,39 @@ const emptySample = {
 type Sample = Readonly<typeof emptySample>;
 
 const maxLatencyMs = 10_000;
+const windows = signalWindowsOf({ stageMs: 600_000 });
+const periods = counterPeriodsOf({ stageMs: 600_000 });
+
+const toCount = (good: number, bad: number): Count => ({ all: good + bad, bad });
+
+function toCounters(first: Sample, last: Sample, { client, work }: AppPlan): Counters {
+  const seconds = last.seconds - first.seconds;
+  const good = last.good - first.good;
+  const refused = last.refused - first.refused;
+  const counts: Record<string, Count> = {
+    responses: toCount(good + refused, last.failed + last.unfinished - first.failed - first.unfinished),
+    refusals: toCount(good, refused),
+    latency: { all: good, bad: last.goodMs - first.goodMs },
+  };
+  if (client === 'sdk') counts.stalls = { all: seconds, bad: last.stalledSeconds - first.stalledSeconds };
+  if (work.removalMs !== undefined) counts.probes = { all: seconds, bad: last.unreadySeconds - first.unreadySeconds };
+  if (work.callsPerResponse > 0)
+    counts.calls = toCount(last.goodCalls - first.goodCalls, last.failedCalls - first.failedCalls);
+  if (work.jobsPerSecond > 0)
+    counts['outcomes:jobs'] = toCount(last.goodJobs - first.goodJobs, last.failedJobs - first.failedJobs);
+  return { seconds, counts };
+}
+
+const toWindow = (first: Sample, last: Sample): SignalCounts => ({
+  responses: last.good + last.refused + last.failed - (first.good + first.refused + first.failed),
+  failedResponses: last.failed - first.failed,
+  seconds: last.seconds - first.seconds,
+  stalledSeconds: last.stalledSeconds - first.stalledSeconds,
+});
 
 /** The running counts of one simulated process. */
 export class Traffic {
   readonly #samples: Sample[];
-  #before: { readonly roleSince: number; readonly counts: SignalCounts } | undefined;
 
   constructor(
     private readonly startedAt: number,
@@ -89,34 +123,36 @@ export class Traffic {
     return Math.round((count - slowCount) * Math.min(maxLatencyMs, typicalMs) + slowCount * slowMs);
   }
 
-  report(roleSince: number, { warmUpMs, recentMs, totalMs }: ReturnType<typeof signalWindowsOf>): Signals {
-    const now = this.countedUntil;
-    if (this.#before?.roleSince !== roleSince) {
-      const from = Math.max(this.startedAt + warmUpMs, roleSince - totalMs);
-      this.#before = { roleSince, counts: this.#between(Math.min(from, roleSince), roleSince) };
-    }
+  /** Returns the counts that the app's client would send. */
+  report(roleSince: number, plan: AppPlan): Measurements {
+    if (plan.client === 'unmeasured') return {};
+    const last = this.#samples.at(-1)!;
+    const warmAt = this.startedAt + periods.warmUpMs;
+    const earliest = this.#firstFrom(Math.max(warmAt, roleSince - periods.beforeMs));
+    const offered = this.#firstFrom(Math.max(warmAt, roleSince));
+    if (plan.client !== 'released')
+      return { counters: { before: toCounters(earliest, offered, plan), since: toCounters(offered, last, plan) } };
+    const windowOf = (lengthMs: number): SignalCounts =>
+      toWindow(this.#firstFrom(Math.max(roleSince + windows.warmUpMs, last.at - lengthMs)), last);
     return {
-      before: this.#before.counts,
-      total: this.#between(Math.max(roleSince + warmUpMs, now - totalMs), now),
-      recent: this.#between(Math.max(roleSince + warmUpMs, now - recentMs), now),
+      signals: {
+        before: toWindow(earliest, offered),
+        total: windowOf(windows.totalMs),
+        recent: windowOf(windows.recentMs),
+      },
     };
   }
 
-  #between(from: number, to: number): SignalCounts {
-    const first = this.#firstFrom(from);
-    const last = this.#firstFrom(to);
-    return {
-      responses: last.good + last.refused + last.failed - (first.good + first.refused + first.failed),
-      failedResponses: last.failed - first.failed,
-      seconds: last.seconds - first.seconds,
-      stalledSeconds: last.stalledSeconds - first.stalledSeconds,
-    };
-  }
-
+  /** Returns the last sample if there is none from that time on. */
   #firstFrom(at: number): Sample {
-    let position = this.#samples.length - 1;
-    while (position > 0 && this.#samples[position - 1]!.at >= at) position--;
-    return this.#samples[position]!;
+    let low = 0;
+    let high = this.#samples.length - 1;
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (this.#samples[middle]!.at < at) low = middle + 1;
+      else high = middle;
+    }
+    return this.#samples[low]!;
   }
 
   #poisson(mean: number): number {

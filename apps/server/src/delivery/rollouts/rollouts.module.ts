@@ -11,6 +11,7 @@ import { HealthReportsController } from './api/health-reports.controller';
 import { HolderTracker } from './conductor/holder-tracker';
 import { RolloutChecks } from './conductor/rollout-checks';
 import { RolloutConductor } from './conductor/rollout-conductor';
+import { RolloutLedgers } from './conductor/rollout-ledgers';
 import { RolloutPreviewsController } from './api/rollout-previews.controller';
 import { RolloutReader } from './api/rollout-reader';
 import { RolloutSurvey } from './conductor/rollout-survey';
@@ -27,6 +28,7 @@ import { SafeguardsController } from './api/safeguards.controller';
     HolderTracker,
     RolloutChecks,
     RolloutConductor,
+    RolloutLedgers,
     RolloutReader,
     RolloutSurvey,
     RolloutsService,

@@ -4,24 +4,22 @@ import { maxNameBytes } from '../../instances/instance';
 import { AppliedDto } from '../../instances/instances.dto';
 import { healthStatuses } from '../rule/evidence.rules';
 import type { HealthStatus } from '../rule/evidence.rules';
+import { CountProperty, findCountersProblem, ReportedCountersDto } from './counters.dto';
 
 const maxReasonLength = 2_000;
 const milliseconds = { type: 'integer', minimum: 0, default: 0 } as const;
 
-const Count = (example: number, description: string): PropertyDecorator =>
-  ApiProperty({ type: 'integer', minimum: 0, example, description });
-
 export class SignalCountsDto {
-  @Count(200, 'The HTTP responses that the process sent.')
+  @CountProperty(200, 'The HTTP responses that the process sent.')
   readonly responses: number;
 
-  @Count(1, 'The responses with a 5xx status.')
+  @CountProperty(1, 'The responses with a 5xx status.')
   readonly failedResponses: number;
 
-  @Count(60, 'The length of the period.')
+  @CountProperty(60, 'The length of the period.')
   readonly seconds: number;
 
-  @Count(0, 'The time spent in stalls of a second or more.')
+  @CountProperty(0, 'The time spent in stalls of a second or more.')
   readonly stalledSeconds: number;
 }
 
@@ -124,4 +122,17 @@ export class HealthReportDto extends PickType(AppliedDto, ['app', 'instance']) {
     { message: `must have ${windowNames.join(', ')}, each with the counts ${countNames.join(', ')}` },
   )
   readonly signals?: SignalsDto;
+
+  @ApiPropertyOptional({
+    type: ReportedCountersDto,
+    description:
+      'Send this in place of `signals` if the `candidates` event has `counters`. Leave out the first `warmUpMs` of the ' +
+      'client, and any signal that it cannot measure. Unknown signals are ignored.',
+  })
+  @IsOptional()
+  @ValidateBy(
+    { name: 'isCounters', validator: { validate: (value: unknown) => findCountersProblem(value) === undefined } },
+    { message: ({ value }) => findCountersProblem(value) ?? '' },
+  )
+  readonly counters?: ReportedCountersDto;
 }

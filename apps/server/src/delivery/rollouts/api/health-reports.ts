@@ -14,6 +14,7 @@ import { haltOnEvidence } from '../commands/conduct-rollout.command';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { activeRolloutOf, keysOf } from '../../../content/write-gate/rollout.rules';
 import { candidates } from '../../../content/write-gate/tables/rollouts.table';
+import { toReportedCounters } from './counters.dto';
 import type { HealthReportDto } from './health-report.dto';
 import { HolderTracker } from '../conductor/holder-tracker';
 import { sanitizeReason, toPlainText } from '../../instances/reason.rules';
@@ -68,7 +69,8 @@ export class HealthReports {
       reason,
       at,
       healthySince: at - healthyMs,
-      signals: dto.signals,
+      signals: dto.signals ?? undefined,
+      counters: dto.counters ? toReportedCounters(dto.counters) : undefined,
     } as const;
     this.tracker.record(rollout, { app, instance, client }, report, at - uptimeMs);
     if (status !== 'rejected') return;

@@ -19,6 +19,7 @@ import { checksOf, ignoreOf, stagedRollouts, stagesOf } from '../../../content/w
 import { rolesOf } from '../rule/cuts.rules';
 import { groupBy, holds, isLive, keyOf, reportOf } from '../rule/evidence.rules';
 import type { Evidence, InstanceName, ObservedProcess } from '../rule/evidence.rules';
+import { isSuspicious } from '../rule/failures.rules';
 import { appsOf, progressOf, stageEndOf } from '../rule/progress.rules';
 import type { PickedInstance, Progress } from '../rule/progress.rules';
 import { requireVisible } from '../commands/rollout-access.rules';
@@ -163,10 +164,8 @@ export class RolloutReader {
       this.survey.audienceOf({ projectId: rollout.projectId, keys: keysOf(rollout) }, { withPolling: true }),
     ]);
     const progress = progressOf(rollout);
-    const verdict = judge(progress, survey);
-    const failingApps = verdict.apps.flatMap(({ app, failingSince = {} }) =>
-      Object.keys(failingSince).length > 0 ? app : [],
-    );
+    const verdict = judge(progress, survey, survey.accounts);
+    const failingApps = survey.accounts.filter((account) => isSuspicious(account, progress)).map(({ app }) => app);
     return {
       waitingFor: 'waitingFor' in verdict.outcome ? verdict.outcome.waitingFor : null,
       apps: describeApps(progress, survey, participants, new Set(failingApps)),

@@ -6,12 +6,13 @@ import type { CandidateEntity } from '../../../content/write-gate/tables/rollout
 import { activeRolloutsIn } from '../../../content/write-gate/rollout.rules';
 import { candidates } from '../../../content/write-gate/tables/rollouts.table';
 import { comparingRollouts } from '../rule/comparison.rules';
+import { countingRollouts } from '../rule/counters.rules';
 import { maxRank, rolesOf, selectionOf } from '../rule/cuts.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
 import type { InstanceName, Role } from '../rule/evidence.rules';
 import { progressOf } from '../rule/progress.rules';
 import type { Progress } from '../rule/progress.rules';
-import { signalWindowsOf } from '../rule/signals.rules';
+import { counterPeriodsOf, reportIntervalOf, signalWindowsOf } from '../rule/signals.rules';
 
 interface Offer {
   readonly rollout: Progress;
@@ -32,8 +33,6 @@ interface ProjectFrames {
   readonly offers: readonly Offer[];
   readonly byContent: Map<string, Buffer>;
 }
-
-const maxReportIntervalMs = 5_000;
 
 /**
  * Controls get an attempt of their own. Otherwise a client of 0.4.0 would keep its candidates when it becomes a control,
@@ -139,10 +138,10 @@ export class CandidateFrames {
       attempt: role === 'control' ? controlAttemptOf(attempt) : attempt,
       everyone: rollout.percent === 100,
       cuts: [{ app, cut: maxRank, reportCut: role === 'unjudged-holder' ? -1 : null }],
-      // A short stage would otherwise spend most of its time waiting for the next report.
-      reportMs: Math.min(maxReportIntervalMs, rollout.stageMs / 2),
+      reportMs: reportIntervalOf(rollout),
       // Older nodes reject a report with counts.
       ...(this.consensus.state.clusterVersion >= comparingRollouts.since && { signals: signalWindowsOf(rollout) }),
+      ...(this.consensus.state.clusterVersion >= countingRollouts.since && { counters: counterPeriodsOf(rollout) }),
     };
   }
 }

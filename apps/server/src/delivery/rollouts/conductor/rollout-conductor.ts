@@ -21,6 +21,7 @@ import { isLastStage, progressOf, stageOf } from '../rule/progress.rules';
 import type { AppProgress } from '../rule/progress.rules';
 import { toPlainText } from '../../instances/reason.rules';
 import { RolloutChecks } from './rollout-checks';
+import { RolloutLedgers } from './rollout-ledgers';
 import { RolloutSurvey } from './rollout-survey';
 import { judge } from '../rule/verdict.rules';
 
@@ -35,6 +36,7 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
     private readonly tasks: LeaderTasks,
     private readonly survey: RolloutSurvey,
     private readonly checks: RolloutChecks,
+    private readonly ledgers: RolloutLedgers,
     private readonly validator: ItemValidator,
     private readonly logger: PinoLogger,
   ) {}
@@ -54,6 +56,7 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
     this.survey.leadershipMs();
     const active = [...this.consensus.state.of(rollouts).all()].filter(isActive);
     this.checks.retain(new Set(active.map(({ requestId }) => requestId)));
+    this.ledgers.retain(new Set(active.map(({ attempt }) => attempt)));
     for (const rollout of active) {
       const { requestId } = rollout;
       if (this.#steps.has(requestId)) continue;
@@ -115,8 +118,9 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
     }
     if (rollout.state === 'finishing') return this.finish(rollout);
     this.checks.runIfDue(rollout);
-    const { outcome, apps } = judge(progressOf(rollout), await this.survey.survey(rollout));
+    const survey = await this.survey.survey(rollout);
     if (activeRolloutOf(this.consensus.state, requestId) !== rollout) return;
+    const { outcome, apps } = judge(progressOf(rollout), survey, this.ledgers.step(rollout, survey));
     const hasNews = JSON.stringify(apps) !== rollout.apps;
     switch (outcome.kind) {
       case 'halt':

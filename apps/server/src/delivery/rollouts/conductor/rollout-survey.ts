@@ -9,6 +9,7 @@ import { InstancesService } from '../../instances/instances.service';
 import { projects } from '../../../access/projects/projects.table';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { keysOf } from '../../../content/write-gate/rollout.rules';
+import type { Account } from '../rule/account.rules';
 import { comparingRollouts } from '../rule/comparison.rules';
 import type { Audience } from '../rule/cuts.rules';
 import { groupBy, keyOf, mergeObserved, mergeProcess, processKeyOf } from '../rule/evidence.rules';
@@ -17,6 +18,7 @@ import { HolderTracker } from './holder-tracker';
 import type { Followers } from './holder-tracker';
 import { RolloutChecks } from './rollout-checks';
 import type { CheckHistory } from './rollout-checks';
+import { RolloutLedgers } from './rollout-ledgers';
 import { UnreachableNodes } from './unreachable-nodes';
 import { fromVersion4Holder, fromVersion4Participant, toVersion4Holder, version4Methods } from './version-4-survey';
 
@@ -37,10 +39,16 @@ interface NodeStatus {
 interface NodeHolders extends NodeStatus {
   readonly processes: readonly ObservedProcess[];
   /** Only the leader sends this. */
-  readonly leader?: { readonly sinceMs: number; readonly checks: readonly CheckHistory[] };
+  readonly leader?: {
+    readonly sinceMs: number;
+    readonly checks: readonly CheckHistory[];
+    /** A leader of 0.5.0 or earlier has none. */
+    readonly accounts?: readonly Account[];
+  };
 }
 
 export interface Survey extends Evidence {
+  readonly accounts: readonly Account[];
   readonly checks: readonly CheckHistory[];
 }
 
@@ -73,6 +81,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     private readonly instances: InstancesService,
     private readonly tracker: HolderTracker,
     private readonly checks: RolloutChecks,
+    private readonly ledgers: RolloutLedgers,
   ) {}
 
   onModuleInit(): void {
@@ -139,6 +148,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
         mergeObserved,
       ),
       gap: gaps.find((gap) => gap !== false) ?? null,
+      accounts: leader?.accounts ?? [],
       checks,
       checkResults: new Map(
         checks.map(({ name, results }) => [name, results.filter((result) => result.stage === stage)]),
@@ -218,7 +228,9 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     return {
       processes: this.tracker.processesOf(query),
       ...this.#statusFor(query.projectId),
-      ...(sinceMs !== undefined && { leader: { sinceMs, checks: this.checks.historiesOf(query) } }),
+      ...(sinceMs !== undefined && {
+        leader: { sinceMs, checks: this.checks.historiesOf(query), accounts: this.ledgers.accountsOf(query) },
+      }),
     };
   }
 

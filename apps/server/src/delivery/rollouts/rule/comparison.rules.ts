@@ -33,6 +33,9 @@ export function groupsOf<Member extends { readonly group: string; readonly insta
 export interface Finding {
   readonly isConclusive: boolean;
   readonly text: string;
+  readonly advice?: string | undefined;
+  /** When it becomes conclusive, unless the holders recover. */
+  readonly haltsAt?: number | undefined;
 }
 
 export const describeScope = (app: string, group: string): string => (group === '' ? app : `${app} (${group})`);

@@ -1,5 +1,6 @@
 // Describes the nodes' observations of the processes in a rollout. Times are in milliseconds.
 import type { CheckResult } from './check-results.rules';
+import type { Measurements } from './counters.rules';
 
 export interface InstanceName {
   readonly app: string;
@@ -20,24 +21,13 @@ export const reports = (role: Role): boolean => role === 'holder' || role === 'c
 export const healthStatuses = ['healthy', 'starting', 'rejected', 'dropped'] as const;
 export type HealthStatus = (typeof healthStatuses)[number];
 
-export interface SignalCounts {
-  readonly responses: number;
-  readonly failedResponses: number;
-  readonly seconds: number;
-  readonly stalledSeconds: number;
-}
-
-/** The counts from before the process got its role, since then, and from the most recent part of that time. */
-export type Signals = Readonly<Record<'before' | 'total' | 'recent', SignalCounts>>;
-
-export interface HealthReport {
+export interface HealthReport extends Measurements {
   readonly role: Role;
   readonly status: HealthStatus;
   readonly isUsed: boolean;
   readonly reason: string | null;
   readonly at: number;
   readonly healthySince: number;
-  readonly signals?: Signals | undefined;
 }
 
 /** Processes that share a name are one instance. */
@@ -77,6 +67,8 @@ export const reportOf = ({ report, role }: ObservedProcess): HealthReport | unde
   report?.role === role ? report : undefined;
 
 export const heardAtOf = (process: ObservedProcess): number => reportOf(process)?.at ?? process.roleSince;
+
+export const hasReadChange = ({ report }: ObservedProcess): boolean => report?.role === 'holder' && report.isUsed;
 
 export const hasDropped = (process: ObservedProcess): boolean => reportOf(process)?.status === 'dropped';
 

@@ -29,7 +29,7 @@ export interface AppView {
 export const lossMemoryMs = 1_800_000;
 export const replacementMs = 180_000;
 /** A loss this soon after taking the candidate counts until it is replaced. */
-const earlyMs = 60_000;
+export const earlyMs = 60_000;
 /** A loss this soon counts even then: a change can crash running processes and spare new ones. */
 const immediateMs = 10_000;
 /** A restart can reach one node shortly before another node notices that the old connection has closed. */

@@ -17,6 +17,8 @@ export interface PickedInstance {
 
 export type SignalName = 'responses' | 'stalls';
 
+type BySignal<Value> = Readonly<Partial<Record<string, Value>>>;
+
 /** Release 0.4.0 wrote none of the optional fields except `raisedInStage`. */
 export interface AppProgress {
   readonly app: string;
@@ -40,13 +42,21 @@ export interface AppProgress {
   readonly isRead?: boolean;
   /** The holders that were not healthy when the last stage passed. */
   readonly unhealthy?: readonly string[];
-  /** The one instance whose failed responses or stalls are not blamed on the change. */
+  /** The one instance whose failures are not blamed on the change. */
   readonly outlier?: string | undefined;
   /** The signals for which the holders have reported enough data. */
   readonly measured?: readonly SignalName[];
-  /** The shares from before the change. Holders that started with it have no past of their own. */
-  readonly earlierShares?: Readonly<Partial<Record<SignalName, number>>>;
-  readonly failingSince?: Readonly<Partial<Record<SignalName, number>>>;
+  /** Whether a holder has sent counts. Undefined until one has reported. */
+  readonly sendsCounts?: boolean | undefined;
+  /** The bad share of each signal before the change. Holders that started with it have no past of their own. */
+  readonly earlierShares?: BySignal<number>;
+  /** The good events per second of one process before the change. */
+  readonly earlierRates?: BySignal<number>;
+  readonly failingSince?: BySignal<number>;
+  /** The group to which each time in `failingSince` belongs. Empty for the whole app. */
+  readonly failingGroups?: BySignal<string>;
+  readonly hasStoppedWorking?: true | undefined;
+  readonly wasFailingBefore?: true | undefined;
 }
 
 /** An active rollout, parsed for the rules. */

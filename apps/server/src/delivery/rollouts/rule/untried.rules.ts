@@ -11,6 +11,9 @@ export const untriedCodes = [
   'bystanders',
   'few-responses',
   'no-stall-data',
+  'not-measured',
+  'stopped-working',
+  'failing-before',
 ] as const;
 
 export interface Untried {
@@ -19,8 +22,8 @@ export interface Untried {
   readonly message: string;
 }
 
-const lacks = ({ isRead, measured }: AppProgress, signal: SignalName): boolean =>
-  isRead === true && !measured?.includes(signal);
+const lacks = ({ isRead, sendsCounts, measured }: AppProgress, signal: SignalName): boolean =>
+  isRead === true && sendsCounts !== false && !measured?.includes(signal);
 
 const kinds: Record<Untried['code'], readonly [label: string, namesIn: (app: AppProgress) => readonly string[]]> = {
   lost: [
@@ -45,6 +48,15 @@ const kinds: Record<Untried['code'], readonly [label: string, namesIn: (app: App
   bystanders: ['Could not take part', ({ app, bystanders }) => (bystanders ? [`${bystanders} of ${app}`] : [])],
   'few-responses': ['Too few responses to compare', (app) => (lacks(app, 'responses') ? [app.app] : [])],
   'no-stall-data': ['Stalls not measured', (app) => (lacks(app, 'stalls') ? [app.app] : [])],
+  'not-measured': [
+    'Not measured (needs `cg agent --metrics`, or a current SDK with signals on)',
+    ({ app, isRead, sendsCounts }) => (isRead && sendsCounts === false ? [app] : []),
+  ],
+  'stopped-working': [
+    'Stopped handling requests or jobs during the rollout',
+    (app) => (app.hasStoppedWorking ? [app.app] : []),
+  ],
+  'failing-before': ['Already failing before the change', (app) => (app.wasFailingBefore ? [app.app] : [])],
 };
 
 export const describeUntried = (apps: readonly AppProgress[]): readonly Untried[] =>

@@ -2,7 +2,7 @@
 import type { CheckResult } from './check-results.rules';
 import { rolesOf } from './cuts.rules';
 import { mergeObserved } from './evidence.rules';
-import type { Evidence, HealthReport, ObservedProcess, Role, SignalCounts } from './evidence.rules';
+import type { Evidence, HealthReport, ObservedProcess, Role } from './evidence.rules';
 import type { AppProgress, Progress } from './progress.rules';
 import { describeUntried } from './untried.rules';
 import { judge } from './verdict.rules';
@@ -60,11 +60,14 @@ const verdictAt = (
   rollout: Progress,
   processes: readonly ObservedProcess[],
   evidence: Partial<Evidence> = {},
-) => judge(rollout, { now: seconds * 1_000, processes, gap: null, checkResults: new Map(), ...evidence });
+) => judge(rollout, { now: seconds * 1_000, processes, gap: null, checkResults: new Map(), ...evidence }, []);
 
 /** Returns the outcome as one line. */
-const outcomeAt = (...parameters: Parameters<typeof verdictAt>): string =>
-  Object.values(verdictAt(...parameters).outcome).join(' ');
+function outcomeAt(...parameters: Parameters<typeof verdictAt>): string {
+  const { outcome } = verdictAt(...parameters);
+  if (outcome.kind === 'pass') return 'pass';
+  return outcome.kind === 'halt' ? `halt ${outcome.reason}` : `wait ${outcome.waitingFor}`;
+}
 
 /** Returns the rollout after the leader has logged its verdict. */
 const noted = (...parameters: Parameters<typeof verdictAt>): Progress => ({
@@ -191,46 +194,19 @@ describe('holders that exit together', () => {
   });
 });
 
-describe('failed responses without controls', () => {
-  const counts = (failedResponses: number) => ({ failedResponses, responses: 200, seconds: 60, stalledSeconds: 0 });
-  const serving = (at: number, failing: string, report: Partial<HealthReport> = {}): ObservedProcess[] =>
-    [...'abc'].map((instance) => {
-      const total = counts(failing.includes(instance) ? 100 : 0);
-      return alive(instance, -5, at, { signals: { before: counts(0), total, recent: total }, ...report });
-    });
-  const failingSince = (seconds: number, app: Partial<AppProgress> = {}): Progress =>
-    aRollout('abc', { percent: 100 }, { failingSince: { responses: seconds * 1_000 }, ...app });
-
-  it('halt later if they began long after the last pick', () => {
-    expect(outcomeAt(340, failingSince(40), serving(340, 'abc'))).toMatch(/^halt/);
-    expect(outcomeAt(999, failingSince(400), serving(999, 'abc'))).toMatch(/^wait .*not conclusive/);
-    expect(outcomeAt(1_300, failingSince(400), serving(1_300, 'abc'))).toMatch(/^halt/);
-  });
-
-  it('do not count in an app that has not read the change', () => {
-    expect(outcomeAt(340, failingSince(40), serving(340, 'abc', { isUsed: false }))).toMatch(/full time/);
-  });
-
-  it('are excused and named for one instance that did well at first', () => {
-    const { outcome, apps } = verdictAt(601, noted(600, failingSince(400), serving(600, 'a')), serving(601, 'a'));
-    expect([outcome.kind, describeUntried(apps)[0]?.message]).toEqual(['pass', 'Did not prove healthy: shop/a.']);
-    expect(outcomeAt(340, failingSince(40), serving(340, 'a'))).toMatch(/^halt/);
-    expect(outcomeAt(1_300, failingSince(400, { outlier: 'a' }), serving(1_300, 'ab'))).toMatch(/^halt/);
-  });
-
-  it('are not excused until another holder has had the change for as long', () => {
-    const at = (time: number) => serving(time, 'a').map((it, n) => ({ ...it, roleSince: n * 300_000 }));
-    expect(noted(879, failingSince(400), at(879)).apps[0]?.outlier).toBeUndefined();
-    expect(noted(880, failingSince(400), at(880)).apps[0]?.outlier).toBe('a');
-  });
-
-  it('are reported with the only failing group', () => {
-    const processes = serving(340, 'ab').map((process, n) => ({ ...process, group: n < 2 ? 'eu' : 'us' }));
-    expect(outcomeAt(340, failingSince(40), processes)).toMatch(/^halt shop \(eu\): 200 of 400/);
-  });
-});
-
 describe('a clean shutdown', () => {
+  it('right after the change halts if the app stays away for three minutes, unless it is short-lived', () => {
+    const at = (time: number, exitAt = 10) => [left('a', -900, exitAt), { ...alive('a', -5, time), app: 'mail' }];
+    const rollout = aRollout('a', { percent: 100 });
+    expect(outcomeAt(189, rollout, at(189))).toMatch(/^wait shop: every instance/);
+    expect(outcomeAt(190, rollout, at(190))).toBe(
+      'halt shop: every instance that took the change exited within a minute: a.',
+    );
+    expect(outcomeAt(700, rollout, at(700, 61))).toBe('pass');
+    expect(outcomeAt(700, rollout, [...at(700), alive('a', 20, 700)])).toBe('pass');
+    expect(outcomeAt(700, aRollout('a', { percent: 100 }, { isShortLived: true }), at(700))).toBe('pass');
+  });
+
   it('of the last holder picks an older instance once in a stage', () => {
     const processes = (at: number) => [left('a', -5, 10), ...all('b', at, 'control')];
     expect(noted(12, aRollout('a'), processes(12)).apps[0]?.picked).toHaveLength(1);
@@ -251,26 +227,6 @@ describe('a clean shutdown', () => {
 });
 
 describe('controls', () => {
-  it('are the measure for failed responses, which halt after two minutes', () => {
-    const counts = (failedResponses: number, responses: number): SignalCounts => ({
-      failedResponses,
-      responses,
-      seconds: 60,
-      stalledSeconds: 0,
-    });
-    const signalsOf = (total: SignalCounts) => ({ before: counts(0, 0), total, recent: total });
-    const at = (time: number, failed = 1) => [
-      alive('a', -5, time, { signals: signalsOf(counts(41, 200)) }),
-      alive('b', -5, time, { signals: signalsOf(counts(failed, 1_800)), role: 'control' }),
-    ];
-    const rollout = noted(590, aRollout('a'), at(590));
-    expect(outcomeAt(709, rollout, at(709))).toMatch(/^wait/);
-    expect(outcomeAt(710, rollout, at(710))).toBe(
-      'halt shop: 41 of 200 responses failed with the change, 1 of 1,800 without.',
-    );
-    expect(outcomeAt(710, rollout, at(710, 300))).toBe('pass');
-  });
-
   it('are thinned out when an app grows', () => {
     const controls = Array.from({ length: 300 }, (_, n) => alive(`pod-${n}`, 1, 2, { role: 'control' }));
     const roleOf = rolesOf(noted(2, aRollout('a', {}, { controlCut: 0 }), [...all('a', 2), ...controls]));

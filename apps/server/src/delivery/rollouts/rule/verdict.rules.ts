@@ -1,20 +1,42 @@
 // Decides from the evidence whether a stage has passed, must wait, or halts the rollout. Time alone passes nothing, and
 // a change is bad if the instances that have it do worse than those that do not.
 import { listNames } from '../../../common/problems/list-names';
+import type { Account } from './account.rules';
+import { takeBaseline } from './baseline.rules';
 import { requiredResults } from './check-results.rules';
 import type { Finding } from './comparison.rules';
+import { findBlindSpots, findMeasured } from './coverage.rules';
 import { maxApps, newApp } from './cuts.rules';
-import { groupBy, hasDropped, heardAtOf, instancesOf, isLive, isSilent, nameOf, reportOf } from './evidence.rules';
+import {
+  groupBy,
+  hasDropped,
+  hasReadChange,
+  heardAtOf,
+  instancesOf,
+  isLive,
+  isSilent,
+  nameOf,
+  reportOf,
+} from './evidence.rules';
 import type { Evidence, InstanceName, ObservedProcess } from './evidence.rules';
+import { judgeExits } from './exits.rules';
+import { findOutlier, isSuspicious, judgeDebts, summarizeFailures } from './failures.rules';
 import { limitControls, nextWaitingApp, pickSuccessors, updatePicked, withMissingHolders } from './holders.rules';
 import { findLosses, judgeLosses } from './losses.rules';
 import type { AppView } from './losses.rules';
 import type { AppProgress, Progress } from './progress.rules';
-import { judgeSignals } from './signals.rules';
+
+/** The reason why a stage has not passed. */
+interface Obstacle {
+  readonly cause: 'pause' | 'gap' | 'finding' | 'no-holder' | 'time' | 'health' | 'no-reader' | 'check';
+  readonly waitingFor: string;
+  /** When the rollout halts if nothing changes, if that is known. */
+  readonly haltsAt?: number | undefined;
+}
 
 export type Outcome =
-  | { readonly kind: 'halt'; readonly reason: string }
-  | { readonly kind: 'wait'; readonly waitingFor: string }
+  | { readonly kind: 'halt'; readonly reason: string; readonly isTimeout?: true }
+  | ({ readonly kind: 'wait' } & Obstacle)
   | { readonly kind: 'pass' };
 
 export interface Verdict {
@@ -24,47 +46,66 @@ export interface Verdict {
 }
 
 interface JudgedApp extends AppView {
+  readonly accounts: readonly Account[];
   readonly findings: readonly Finding[];
 }
 
 const maxWaitMs = 3_600_000;
-const noReader = 'No instance has read the changed configs yet.';
+/** No rank is this low, so an app with this cut takes part only with the instances that are picked by name. */
+const pickedOnlyCut = -1;
 
 export const describeRejection = (holder: InstanceName, reason: string | null | undefined): string =>
   `${nameOf(holder)} rejected the change${reason ? `: ${reason}` : '.'}`;
 
-export function judge(rollout: Progress, evidence: Evidence): Verdict {
-  const { now, gap } = evidence;
-  const byApp = groupBy(evidence.processes, ({ app }) => app);
+export function judge(rollout: Progress, evidence: Evidence, accounts: readonly Account[]): Verdict {
+  const { gap } = evidence;
+  const accountsByApp = groupBy(accounts, ({ app }) => app);
+  const judged = viewsOf(rollout, evidence).map((view): JudgedApp =>
+    gap === null ? judgeApp(view, accountsByApp.get(view.app.app) ?? []) : { ...view, accounts: [], findings: [] },
+  );
+  const reason = findHaltReason(rollout, judged, evidence);
+  if (reason) return { outcome: { kind: 'halt', reason }, apps: judged.map(({ app }) => app) };
+  const outcome = findProgress(rollout, judged, evidence);
+  if (gap !== null) return { outcome, apps: rollout.apps };
+  if (outcome.kind === 'pass' && rollout.percent === 100) return { outcome, apps: judged.map(toFinishedApp) };
+  // The only reader may be an app with a single instance.
+  const joining = outcome.kind === 'wait' && outcome.cause === 'no-reader' ? nextWaitingApp(judged) : undefined;
+  const views = judged.map((view) => (view === joining ? { ...view, app: { ...view.app, cut: pickedOnlyCut } } : view));
+  return { outcome, apps: views.map(pickSuccessors) };
+}
+
+/** Includes the apps that have appeared since the stage began. */
+function viewsOf(rollout: Progress, { processes, now }: Evidence): readonly AppView[] {
+  const byApp = groupBy(processes, ({ app }) => app);
   const known = new Set(rollout.apps.map(({ app }) => app));
   // A goodbye does not tell which configs the process followed.
   const lateApps = [...byApp].flatMap(([app, own]) =>
     known.has(app) || own.every(({ hasLeft }) => hasLeft) ? [] : newApp(app),
   );
-  const judged = [...rollout.apps, ...lateApps].slice(0, maxApps).map((app): JudgedApp => {
-    const view = { rollout, app, processes: withMissingHolders(app, byApp.get(app.app) ?? [], now), now };
-    return gap === null ? judgeApp(view) : { ...view, findings: [] };
-  });
-  const reason = findHaltReason(rollout, judged, evidence);
-  if (reason) return { outcome: { kind: 'halt', reason }, apps: judged.map(({ app }) => app) };
-  const outcome = findProgress(rollout, judged, evidence);
-  if (gap !== null) return { outcome, apps: rollout.apps };
-  if (outcome.kind === 'pass' && rollout.percent === 100) return { outcome, apps: judged.map(withUnhealthy) };
-  // The only reader may be an app with a single instance.
-  const joining = outcome.kind === 'wait' && outcome.waitingFor === noReader ? nextWaitingApp(judged) : undefined;
-  const views = judged.map((view) => (view === joining ? { ...view, app: { ...view.app, cut: -1 } } : view));
-  return { outcome, apps: views.map(pickSuccessors) };
+  return [...rollout.apps, ...lateApps]
+    .slice(0, maxApps)
+    .map((app) => ({ rollout, app, processes: withMissingHolders(app, byApp.get(app.app) ?? [], now), now }));
 }
 
-function judgeApp(view: AppView): JudgedApp {
+function judgeApp(view: AppView, accounts: readonly Account[]): JudgedApp {
   const { rollout, processes, now } = view;
-  const isRead = view.app.isRead || processes.some(({ report }) => report?.role === 'holder' && report.isUsed);
   const losses = findLosses(view);
-  const { findings, ...signalState } = judgeSignals({ ...view, app: { ...view.app, isRead } });
-  const picked = updatePicked(view, losses);
-  const app = { ...view.app, picked, controlCut: limitControls(view), isRead, ...signalState };
-  return { rollout, app, processes, now, findings: judgeLosses(view, losses).concat(findings) };
+  const suspicious = accounts.filter((account) => isSuspicious(account, rollout));
+  const app: AppProgress = {
+    ...view.app,
+    picked: updatePicked(view, losses),
+    controlCut: limitControls(view),
+    isRead: view.app.isRead || processes.some(hasReadChange),
+    outlier: findOutlier(view, suspicious),
+    ...takeBaseline(view),
+    ...findMeasured(view),
+    ...summarizeFailures(suspicious),
+  };
+  const findings = [...judgeLosses(view, losses), ...judgeDebts(view, suspicious), ...judgeExits(view)];
+  return { rollout, app, processes, now, accounts, findings };
 }
+
+const joinSentences = (...sentences: (string | undefined)[]): string => sentences.filter(Boolean).join(' ');
 
 function findHaltReason(
   { checks }: Progress,
@@ -78,7 +119,7 @@ function findHaltReason(
   if (holders.filter(hasDropped).length > holders.filter((holder) => isLive(holder, now)).length)
     return 'An outage interrupted the rollout: its instances reached no working node for a minute, and returned to the published values. Check the nodes and the network, then start it again.';
   const finding = apps.flatMap(({ findings }) => findings).find(({ isConclusive }) => isConclusive);
-  if (finding) return finding.text;
+  if (finding) return joinSentences(finding.text, finding.advice);
   for (const { name } of checks) {
     const bad = checkResults.get(name)?.filter(({ outcome }) => outcome === 'bad') ?? [];
     if (bad.length >= requiredResults)
@@ -89,21 +130,32 @@ function findHaltReason(
 
 function findProgress(rollout: Progress, apps: readonly JudgedApp[], evidence: Evidence): Outcome {
   const { now, gap } = evidence;
-  if (rollout.isPaused) return { kind: 'wait', waitingFor: 'The rollout is paused.' };
-  const finding = apps.find(({ findings }) => findings.length > 0)?.findings[0];
-  const deserted = apps.find(isDeserted)?.app.app;
-  const obstacle =
-    gap ??
-    (finding && `${finding.text} That is not conclusive yet.`) ??
-    (deserted &&
-      `Every instance of ${deserted} that had the change is gone. If the change is the cause, halt the rollout.`);
+  if (rollout.isPaused) return { kind: 'wait', cause: 'pause', waitingFor: 'The rollout is paused.' };
+  const doubt: Obstacle | undefined = gap === null ? findDoubt(apps) : { cause: 'gap', waitingFor: gap };
   if (now < rollout.stageEndsAt)
-    return { kind: 'wait', waitingFor: obstacle ?? 'The stage has not run for its full time yet.' };
-  const waitingFor = obstacle ?? findMissingEvidence(rollout, apps, evidence);
-  if (waitingFor === undefined) return { kind: 'pass' };
-  return now - Math.max(rollout.stageEndsAt, rollout.stateChangedAt) >= maxWaitMs
-    ? { kind: 'halt', reason: `Waited for an hour. ${waitingFor}` }
-    : { kind: 'wait', waitingFor };
+    return {
+      kind: 'wait',
+      ...(doubt ?? { cause: 'time', waitingFor: 'The stage has not run for its full time yet.' }),
+    };
+  const obstacle = doubt ?? findMissingEvidence(rollout, apps, evidence);
+  if (!obstacle) return { kind: 'pass' };
+  const timeoutAt = Math.max(rollout.stageEndsAt, rollout.stateChangedAt) + maxWaitMs;
+  if (now >= timeoutAt) return { kind: 'halt', reason: `Waited for an hour. ${obstacle.waitingFor}`, isTimeout: true };
+  return { kind: 'wait', ...obstacle, haltsAt: Math.min(timeoutAt, obstacle.haltsAt ?? Infinity) };
+}
+
+/** Returns the finding that will halt the rollout first, or an app that has lost all its holders. */
+function findDoubt(apps: readonly JudgedApp[]): Obstacle | undefined {
+  const haltTimeOf = ({ haltsAt }: Finding): number => haltsAt ?? Number.MAX_SAFE_INTEGER;
+  const [finding] = apps.flatMap(({ findings }) => findings).sort((a, b) => haltTimeOf(a) - haltTimeOf(b));
+  if (finding) {
+    const waitingFor = joinSentences(finding.text, 'That is not conclusive yet.', finding.advice);
+    return { cause: 'finding', waitingFor, haltsAt: finding.haltsAt };
+  }
+  const deserted = apps.find(isDeserted)?.app.app;
+  if (deserted === undefined) return undefined;
+  const waitingFor = `Every instance of ${deserted} that had the change is gone. If the change is the cause, halt the rollout.`;
+  return { cause: 'no-holder', waitingFor };
 }
 
 /** Includes a holder whose stream has just closed, until it returns or counts as lost. */
@@ -113,9 +165,10 @@ const isCurrentHolder = (process: ObservedProcess, now: number): boolean =>
 const isHealthy = (holder: ObservedProcess): boolean => holder.isConnected && reportOf(holder)?.status === 'healthy';
 
 /** A stage can pass without a tenth of its holders, so the result has to name them. */
-function withUnhealthy({ app, processes, now }: AppView): AppProgress {
+function toFinishedApp(view: JudgedApp): AppProgress {
+  const { app, processes, accounts, now } = view;
   const unhealthy = processes.filter((process) => isCurrentHolder(process, now) && !isHealthy(process));
-  return { ...app, unhealthy: instancesOf(unhealthy) };
+  return { ...app, unhealthy: instancesOf(unhealthy), ...findBlindSpots(view, accounts) };
 }
 
 /** The candidate may be why an app has shut down entirely. In the last stage, programs may come and go. */
@@ -126,17 +179,21 @@ function isDeserted({ rollout, app, processes, now }: AppView): boolean {
   return hasInstances || hasDied || (rollout.percent < 100 && app.isRead === true);
 }
 
-function findMissingEvidence(
-  { checks }: Progress,
-  apps: readonly JudgedApp[],
-  { processes, checkResults, now }: Evidence,
-): string | undefined {
+function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evidence: Evidence): Obstacle | undefined {
   const unproven = apps.map(findMissingHealth).find((text) => text !== undefined);
-  if (unproven) return unproven;
-  const live = processes.filter((process) => isLive(process, now));
-  if (live.length === 0) return 'No connected instance can try the change.';
-  if (!live.map(reportOf).some((report) => report?.role === 'holder' && report.status === 'healthy' && report.isUsed))
-    return noReader;
+  if (unproven) return { cause: 'health', waitingFor: unproven };
+  const live = evidence.processes.filter((process) => isLive(process, evidence.now));
+  if (live.length === 0) return { cause: 'no-holder', waitingFor: 'No connected instance can try the change.' };
+  const hasReader = live.some((process) => isHealthy(process) && hasReadChange(process));
+  if (!hasReader && !rollout.ignore.includes('reads')) {
+    const advice = 'If they are rarely read, repeat the change with --ignore reads.';
+    return { cause: 'no-reader', waitingFor: `No instance has read the changed configs yet. ${advice}` };
+  }
+  const pendingCheck = findPendingCheck(rollout, evidence);
+  return pendingCheck === undefined ? undefined : { cause: 'check', waitingFor: pendingCheck };
+}
+
+function findPendingCheck({ checks }: Progress, { checkResults }: Evidence): string | undefined {
   for (const { name } of checks) {
     const latest = checkResults.get(name)?.slice(-requiredResults) ?? [];
     const notGood = latest.findLast(({ outcome }) => outcome !== 'good');

@@ -1,0 +1,69 @@
+// The counts that processes report, in one form for every signal and every release of the clients.
+import type { VersionChain } from '../../../storage/consensus/command';
+
+/** Older nodes reject a report with counters. */
+export const countingRollouts = { since: 6 } as const satisfies VersionChain;
+
+export interface Count {
+  readonly all: number;
+  /** For latency, this is the total time in milliseconds, so that `bad / all` is the mean. */
+  readonly bad: number;
+}
+
+/** The work of one process in one period. */
+export interface Counters {
+  readonly seconds: number;
+  /** The counts by signal. A signal that the process cannot measure is missing. */
+  readonly counts: Readonly<Partial<Record<string, Count>>>;
+}
+
+/** The counters from before the process got its role, and the running ones since then. */
+export type ReportedCounters = Readonly<Record<'before' | 'since', Counters>>;
+
+export interface SignalCounts {
+  readonly responses: number;
+  readonly failedResponses: number;
+  readonly seconds: number;
+  readonly stalledSeconds: number;
+}
+
+/** Clients of 0.5.0 report two sliding windows in place of running counters. */
+export type Signals = Readonly<Record<'before' | 'total' | 'recent', SignalCounts>>;
+
+export interface Measurements {
+  readonly counters?: ReportedCounters | undefined;
+  readonly signals?: Signals | undefined;
+}
+
+export const noCount: Count = { all: 0, bad: 0 };
+export const noCounters: Counters = { seconds: 0, counts: {} };
+
+export const addCounts = (a: Count, b: Count): Count => ({ all: a.all + b.all, bad: a.bad + b.bad });
+
+const fromWindow = (window: SignalCounts, factor = 1): Counters => ({
+  seconds: window.seconds * factor,
+  counts: {
+    responses: { all: window.responses * factor, bad: window.failedResponses * factor },
+    stalls: { all: window.seconds * factor, bad: window.stalledSeconds * factor },
+  },
+});
+
+export const countersOf = ({ counters, signals }: Measurements): ReportedCounters | undefined =>
+  counters ?? (signals && { before: fromWindow(signals.before), since: fromWindow(signals.total) });
+
+/** Returns the work of a process in one step. `previous` has its running counters from the step before. */
+export function workInStep({ counters, signals }: Measurements, previous: Counters, stepSeconds: number): Counters {
+  if (counters) return subtract(counters.since, previous);
+  if (!signals) return noCounters;
+  return fromWindow(signals.recent, stepSeconds / Math.max(stepSeconds, signals.recent.seconds));
+}
+
+function subtract(current: Counters, previous: Counters): Counters {
+  const counts: Record<string, Count> = {};
+  for (const signal in current.counts) {
+    const { all, bad } = current.counts[signal] ?? noCount;
+    const earlier = previous.counts[signal] ?? noCount;
+    counts[signal] = { all: Math.max(0, all - earlier.all), bad: Math.max(0, bad - earlier.bad) };
+  }
+  return { seconds: Math.max(0, current.seconds - previous.seconds), counts };
+}

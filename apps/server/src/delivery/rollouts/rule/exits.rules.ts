@@ -1,0 +1,25 @@
+// A goodbye is no evidence against a change, unless every process that takes the change soon exits.
+import { listNames } from '../../../common/problems/list-names';
+import { scaleToStage } from './comparison.rules';
+import type { Finding } from './comparison.rules';
+import { instancesOf } from './evidence.rules';
+import { earlyMs, replacementMs } from './losses.rules';
+import type { AppView } from './losses.rules';
+
+const establishedMs = 120_000;
+
+export function judgeExits({ rollout, app, processes, now }: AppView): readonly Finding[] {
+  const holders = processes.filter(({ role }) => role === 'holder');
+  const haveAllExited = holders.every(
+    ({ hasLeft, lastSeenAt, roleSince }) => hasLeft && lastSeenAt - roleSince <= earlyMs,
+  );
+  if (app.isShortLived || !haveAllExited) return [];
+  // A process that had only just started may be a job that has simply finished.
+  const established = holders.filter(
+    ({ startedAt, roleSince }) => roleSince - startedAt >= scaleToStage(establishedMs, rollout),
+  );
+  if (established.length === 0) return [];
+  const haltsAt = Math.max(...established.map(({ lastSeenAt }) => lastSeenAt)) + replacementMs;
+  const text = `${app.app}: every instance that took the change exited within a minute: ${listNames(instancesOf(holders))}.`;
+  return [{ isConclusive: now >= haltsAt, text, haltsAt }];
+}

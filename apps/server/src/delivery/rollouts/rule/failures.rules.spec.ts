@@ -1,0 +1,207 @@
+// Plays steady traffic through the ledger and the verdict. The fleet simulator tests the same rule under noise.
+import type { Count, Counters } from './counters.rules';
+import type { ObservedProcess } from './evidence.rules';
+import { openLedger, stepLedger } from './ledger.rules';
+import type { Progress } from './progress.rules';
+import { describeUntried } from './untried.rules';
+import { judge } from './verdict.rules';
+
+interface Pod extends Partial<Pick<ObservedProcess, 'role' | 'group' | 'roleSince'>> {
+  /** The bad share, or the mean latency, in the five seconds up to a time. Null means that there was no work. */
+  readonly shareAt: (seconds: number) => number | null;
+  readonly earlierShare?: number;
+  readonly isUnread?: true;
+  readonly client?: 'released' | 'unmeasured';
+}
+
+interface Story extends Partial<Progress> {
+  readonly signal?: string;
+  readonly newLeaderAt?: number;
+}
+
+const well: Pod = { shareAt: () => 0 };
+const failing = (from = 0, to = Infinity, share = 1): Pod => ({ shareAt: (at) => (at > from && at <= to ? share : 0) });
+const control = (pod = well): Pod => ({ ...pod, role: 'control' });
+
+/** A pod handles ten events a second. */
+function countBetween({ shareAt }: Pod, from: number, to: number): Count {
+  const count = { all: 0, bad: 0 };
+  for (let at = Math.max(0, from) + 5; at <= to; at += 5) {
+    count.all += shareAt(at) === null ? 0 : 50;
+    count.bad += 50 * (shareAt(at) ?? 0);
+  }
+  return count;
+}
+
+function observe(pod: Pod, instance: string, signal: string, seconds: number): ObservedProcess {
+  const { role = 'holder', group = '', roleSince = 0, earlierShare = 0 } = pod;
+  const at = seconds * 1_000;
+  const past = { all: 6_000, bad: 6_000 * earlierShare };
+  const toCounters = (count: Count, length: number): Counters => ({ seconds: length, counts: { [signal]: count } });
+  const toWindow = ({ all, bad }: Count) => ({
+    responses: all,
+    failedResponses: bad,
+    seconds: all / 10,
+    stalledSeconds: 0,
+  });
+  const total = countBetween(pod, 0, seconds);
+  const measurements = {
+    current: { counters: { before: toCounters(past, 600), since: toCounters(total, seconds) } },
+    released: {
+      signals: {
+        before: toWindow(past),
+        total: toWindow(total),
+        recent: toWindow(countBetween(pod, seconds - 60, seconds)),
+      },
+    },
+    unmeasured: {},
+  }[pod.client ?? 'current'];
+  return {
+    app: 'shop',
+    instance,
+    client: '',
+    group,
+    startedAt: -900_000,
+    lastSeenAt: at,
+    isConnected: true,
+    hasLeft: false,
+    role,
+    roleSince,
+    triesOtherChange: false,
+    report: { role, status: 'healthy', isUsed: !pod.isUnread, reason: null, at, healthySince: 0, ...measurements },
+  };
+}
+
+/** Runs a last stage until it ends. Times are in seconds. */
+function play(pods: readonly Pod[], { signal = 'responses', newLeaderAt, stageMs = 600_000, ...fields }: Story = {}) {
+  let rollout: Progress = {
+    rolloutId: 'r',
+    startedAt: 0,
+    stage: 1,
+    percent: 100,
+    stageMs,
+    stageEndsAt: stageMs,
+    isPaused: false,
+    stateChangedAt: 0,
+    checks: [],
+    ignore: [],
+    apps: [{ app: 'shop', cut: 0, reportCut: null, picked: [], size: pods.length }],
+    ...fields,
+  };
+  let ledger = openLedger(rollout, 0);
+  let announced: number | undefined;
+  const logged = new Set<string>();
+  for (let at = 5; at < 5_000; at += 5) {
+    const processes = pods.map((pod, n) => observe(pod, `pod-${n}`, signal, at));
+    const evidence = { now: at * 1_000, processes, gap: null, checkResults: new Map() };
+    ledger = at === newLeaderAt ? openLedger(rollout, evidence.now) : stepLedger(ledger, rollout, evidence);
+    const { outcome, apps } = judge(rollout, evidence, ledger.accounts);
+    if (outcome.kind !== 'wait') {
+      const untried = describeUntried(apps).map(({ code }) => code);
+      return { ...outcome, at, announced, untried, logEntries: logged.size };
+    }
+    announced = outcome.haltsAt && outcome.haltsAt / 1_000;
+    logged.add(JSON.stringify(apps));
+    rollout = { ...rollout, apps };
+  }
+  throw new Error('The stage did not end.');
+}
+
+describe('failing holders', () => {
+  it.each([
+    ['early, while the controls are well', [failing(), control()], 20, 200],
+    ['early, in the only instance', [failing()], 20, 200],
+    ['early, along with the controls', [failing(), control(failing())], 320, 320],
+    ['early, without controls', [failing(), failing()], 320, 320],
+    ['early, while the controls are idle', [failing(), control({ shareAt: () => null })], 320, 320],
+    ['later, while the controls are well', [failing(100), control()], 240, 720],
+    ['later, along with the controls', [failing(100), control(failing(100))], 720, 720],
+  ])('halt after the wait for a failure that began %s', (_name, pods, fast, slow) => {
+    expect(play(pods)).toMatchObject({ kind: 'halt', at: fast });
+    expect(play(pods, { signal: 'calls' })).toMatchObject({ kind: 'halt', at: slow, announced: slow });
+  });
+
+  it('get 30 seconds to warm up if much of their work succeeds', () => {
+    expect(play([failing(0, 60, 0.5), control()]).kind).toBe('pass');
+    expect(play([failing(0, Infinity, 0.5), control()])).toMatchObject({ kind: 'halt', at: 75 });
+  });
+
+  it('halt sooner in a short stage only for a fast signal', () => {
+    expect(play([failing(), failing()], { stageMs: 5_000 })).toMatchObject({ kind: 'halt', at: 45 });
+    expect(play([failing(), failing()], { stageMs: 5_000, signal: 'calls' })).toMatchObject({ kind: 'halt', at: 320 });
+  });
+
+  it('halt with their counts, and name the flag that ignores the signal', () => {
+    expect(play([failing(), control()])).toMatchObject({
+      reason: 'shop: 200 of 200 responses failed with the change, 0 of 200 without.',
+    });
+    expect(play([{ shareAt: () => 400, earlierShare: 20 }], { signal: 'latency' })).toMatchObject({
+      reason: expect.stringMatching(
+        /^shop: 400 ms per response with the change, 20 ms before\. .* --ignore latency\.$/,
+      ),
+    });
+    expect(play([failing()], { signal: 'outcomes:mail' })).toMatchObject({
+      reason: expect.stringMatching(/^shop: 200 of 200 "mail" outcomes failed .* --ignore outcomes\.$/),
+    });
+  });
+
+  it('pass only if their own signal is ignored', () => {
+    expect(play([failing()], { signal: 'outcomes:mail', ignore: ['outcomes'] }).kind).toBe('pass');
+    expect(play([failing()], { signal: 'refusals', ignore: ['latency', 'reads'] }).kind).toBe('halt');
+  });
+
+  it('do not count in an app that has not read the change', () => {
+    const pods: Pod[] = [{ ...failing(), isUnread: true }];
+    expect(play(pods)).toMatchObject({ isTimeout: true, reason: expect.stringContaining('--ignore reads') });
+    expect(play(pods, { ignore: ['reads'] })).toMatchObject({ kind: 'pass', untried: ['unread'] });
+  });
+
+  it('halt with the windows of a released client', () => {
+    expect(play([{ ...failing(), client: 'released' }, control()])).toMatchObject({ kind: 'halt', at: 20 });
+  });
+
+  it('are reported with the only failing group', () => {
+    const pods = [failing(), control(), well, control()].map((pod, n) => ({ ...pod, group: n < 2 ? 'eu' : 'us' }));
+    expect(play(pods)).toMatchObject({ reason: expect.stringMatching(/^shop \(eu\): 200 of 200/) });
+  });
+
+  it('add one entry to the log, however long they fail', () => {
+    expect(play([failing(100), failing(100)]).logEntries).toBe(play([well, well]).logEntries + 1);
+  });
+});
+
+describe('a new leader', () => {
+  it('keeps the time since which the holders have been failing', () => {
+    expect(play([failing(100), control()], { newLeaderAt: 150 })).toMatchObject({ kind: 'halt', at: 240 });
+  });
+
+  it('does not take failing controls for healthy ones before it has watched them', () => {
+    expect(play([failing(100, 500), control(failing(100, 500))], { newLeaderAt: 400 }).kind).toBe('pass');
+  });
+});
+
+describe('one bad pod', () => {
+  it('is excused and named if it did well at first', () => {
+    expect(play([failing(400), well, well])).toMatchObject({ kind: 'pass', untried: ['unhealthy', 'no-stall-data'] });
+    expect(play([failing(), well, well]).kind).toBe('halt');
+  });
+
+  it('does not excuse a second one', () => {
+    expect(play([failing(200), failing(500), well]).kind).toBe('halt');
+  });
+
+  it('is not excused until another holder has had the change for as long', () => {
+    const { at } = play([failing(400), well]);
+    expect(play([failing(400), { ...well, roleSince: 300_000 }])).toMatchObject({ kind: 'pass', at: at + 300 });
+  });
+});
+
+describe('the result names an app', () => {
+  it.each<[string, Pod, string[]]>([
+    ['whose work stopped', { shareAt: (at) => (at < 100 ? 0 : null) }, ['no-stall-data', 'stopped-working']],
+    ['that was failing before', { ...failing(), earlierShare: 0.9 }, ['no-stall-data', 'failing-before']],
+    ['that sends no counts', { ...well, client: 'unmeasured' }, ['not-measured']],
+  ])('%s', (_name, pod, untried) => {
+    expect(play([pod])).toMatchObject({ kind: 'pass', untried });
+  });
+});
