@@ -325,3 +325,10 @@ it('expires only the lines of a temporary change of a text', async () => {
   await cg('requests', 'expire', /(?<=cg requests expire )\w+/.exec(err)?.[0] ?? '');
   expect(await contentOf('site')).toBe(site.replace('srv', 'www'));
 });
+
+it('keeps a text a text if its file has an unknown extension', async () => {
+  await create('relay.cf', 'host = a\nport = 25\n');
+  shell.write('relay.cf', 'host = b\nport = 25\n');
+  await cg('set', 'relay.cf', '-f', 'relay.cf');
+  expect(await contentOf('relay.cf')).toBe('host = b\nport = 25\n');
+});

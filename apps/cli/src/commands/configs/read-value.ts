@@ -26,17 +26,22 @@ interface ReadOptions {
   readonly template?: true | undefined;
   /** Release 0.3.0 lacks this flag, so no pipeline that has it relies on how that release read an invalid file. */
   readonly inferSchema?: true | undefined;
+  /** Whether the value replaces a multiline string. Called only for a file whose name implies no format. */
+  readonly replacesText?: () => Promise<boolean>;
 }
 
 /** Reads a value from an argument or a file. */
 export async function readValue(
   text: string | undefined,
   file: string | undefined,
-  { format, template, inferSchema }: ReadOptions = {},
+  { format, template, inferSchema, replacesText }: ReadOptions = {},
 ): Promise<InputValue> {
   if (file !== undefined && text !== undefined) abortCommand('failed', 'Specify either a value or a file, not both.');
   const chosenFormat = format ?? (template && (formatOfFileName(file ?? '') ?? 'text'));
-  const input = file === undefined ? readArgument(text, chosenFormat) : await readFile(file, chosenFormat, inferSchema);
+  const input =
+    file === undefined
+      ? readArgument(text, chosenFormat)
+      : await readFile(file, { format: chosenFormat, inferSchema, replacesText });
   if (!template) return input;
   const $template =
     textOf(input.value) ??
@@ -55,12 +60,24 @@ function readArgument(text: string | undefined, format: FormatName | undefined):
   return parseFile('the value', Buffer.from(text), format);
 }
 
-async function readFile(file: string, format: FormatName | undefined, isStrict = false): Promise<InputValue> {
+async function readFile(file: string, { format, inferSchema, replacesText }: ReadOptions): Promise<InputValue> {
   const name = file === '-' ? 'standard input' : file;
   const bytes = await (file === '-' ? buffer(process.stdin) : readFileBytes(file)).catch((error: unknown) =>
     abortCommand('failed', `Cannot read ${name}: ${systemErrorReason(error as Error)}.`),
   );
-  return parseFile(name, bytes, format, isStrict);
+  const hasUnknownFormat = file !== '-' && (format ?? formatOfFileName(file)) === undefined;
+  const isText = hasUnknownFormat && !holdsEncodedText(name, bytes) && (await replacesText?.());
+  return parseFile(name, bytes, isText ? 'text' : format, inferSchema);
+}
+
+/** Whether the file holds a multiline text in JSON or YAML syntax, as the output of `cg get` does. */
+function holdsEncodedText(name: string, bytes: Buffer): boolean {
+  try {
+    return textOf(readConfigFile(name, bytes).value)?.includes('\n') === true;
+  } catch (error) {
+    if (error instanceof FormatError) return false;
+    throw error;
+  }
 }
 
 function parseFile(name: string, bytes: Buffer, requestedFormat: FormatName | undefined, isStrict = false): InputValue {

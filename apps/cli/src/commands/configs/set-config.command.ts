@@ -125,7 +125,7 @@ export const setCommand = (): Command =>
 async function setValue(context: Context, target: string, text: string | undefined, flags: Options): Promise<void> {
   const { api, out, currentProject } = context;
   const configPath = { ...parseConfigPath(target), createsParents: flags.parents };
-  const requested = await readInput(text, flags);
+  const requested = await readInput(text, flags, () => holdsMultilineString(context, configPath));
   out.message(requested.describeLostSyntax?.() ?? []);
   const project = await currentProject();
   const templateSource = flags.template && textOf(requested.value);
@@ -350,9 +350,19 @@ function describeEqualValue({ target, current }: Assignment, request: ChangeRequ
   return [`${verb} the temporary value of ${target}. It still returns to its original value.`];
 }
 
-function readInput(text: string | undefined, options: Options): Promise<InputValue> {
+async function holdsMultilineString({ api, currentProject }: Context, { key, tokens }: ConfigPath): Promise<boolean> {
+  const config = await findConfig(api, await currentProject(), key);
+  const value = config && valueAt(config.content, tokens);
+  return typeof value === 'string' && value.includes('\n');
+}
+
+function readInput(
+  text: string | undefined,
+  options: Options,
+  replacesText: () => Promise<boolean>,
+): Promise<InputValue> {
   const { file, secret } = options;
-  if (secret === undefined) return readValue(text, file, options);
+  if (secret === undefined) return readValue(text, file, { ...options, replacesText });
   if (text !== undefined || file !== undefined) abortCommand('failed', 'Specify either a value or --secret, not both.');
   return Promise.resolve({ value: { $secret: secret }, isUntyped: false });
 }
