@@ -11,6 +11,7 @@ import { type Validation, type WriteResult, FileSync } from './file-sync';
 import { HealthCheck } from './health-check';
 import { openPort } from './http/open-port';
 import { CommandAction } from './reload/command-action';
+import { describeMissingProc } from './reload/processes';
 import { type ReloadAction, ReloadScheduler } from './reload/reload-scheduler';
 import { SignalAction } from './reload/signal-action';
 import { createValidation } from './reload/validation';
@@ -125,6 +126,8 @@ class Agent {
         const { port: portSettings, consul, service, commands } = this.settings;
         const warning = initWarning();
         if (warning !== undefined && (service || commands.length > 0)) this.#log.warn(warning);
+        const procWarning = describeMissingProc();
+        if (procWarning !== undefined && this.settings.signals.length > 0) this.#log.warn(procWarning);
         // Open the port first, so that health probes get a response before the configs are loaded.
         const onSpringRead = (): void => void (this.#hasSpringClient = true);
         const port = portSettings && (await openPort(portSettings, this.#served, onSpringRead));

@@ -8,6 +8,7 @@ import { Backoff, formatCount } from '@config-guardian/values';
 import { Overrides } from '../../../../libs/client/src/overrides';
 import { isKey } from '../api/config-path';
 import { abortCommand } from '../terminal/command-error';
+import { decodeFile } from '../files/file-text';
 import { systemErrorReason } from '../files/system-error';
 import type { AgentLog } from './agent-log';
 import type { AgentConfig, AgentValues } from './agent-values';
@@ -217,7 +218,7 @@ export class WatchedProjects implements AgentValues {
       await copyIfNewer(join(cacheDir, cacheFileName(project.apiKeyFile)), options.cacheFile);
     // The check needs the key that the values were read with, although the file may already hold a wider one.
     let apiKey = '';
-    const loadKey = async (): Promise<string> => (apiKey = await readFile(project.apiKeyFile, 'utf8'));
+    const loadKey = async (): Promise<string> => (apiKey = await readKeyFile(project.apiKeyFile));
     const check = createSpringAccessCheck(project.urls, () => apiKey, this.settings.tls);
     const live = await connect({ ...options, apiKey: loadKey });
     this.#springChecks.set(live, check);
@@ -302,12 +303,15 @@ async function copyIfNewer(source: string, target: string): Promise<void> {
   if (from && from.mtimeMs > (to?.mtimeMs ?? 0)) await copyFile(source, target).catch(() => undefined);
 }
 
+/** Windows PowerShell writes redirected output as UTF-16. */
+const readKeyFile = async (path: string): Promise<string> => decodeFile(await readFile(path)).text;
+
 /**
  * Checks the API key file at startup, so that a wrong path gets a clear error. It is not checked later, because
  * the file may briefly be missing during key rotation.
  */
 async function hasApiKey(path: string): Promise<boolean> {
-  const text = await readFile(path, 'utf8').catch((error: unknown) =>
+  const text = await readKeyFile(path).catch((error: unknown) =>
     abortCommand('failed', `Cannot read the API key file ${path}: ${systemErrorReason(error as Error)}.`),
   );
   if (text.trim() === '') return false;

@@ -37,6 +37,12 @@ it('exits with 2 for a misspelled key, even if its file exists', async () => {
   ]).toEqual([2, 2, 2]);
 });
 
+it('reads key and settings files in UTF-16, as Windows PowerShell writes them', async () => {
+  writeFileSync(pathOf('key'), '\ufeffcfg_any\r\n', 'utf16le');
+  writeFileSync(pathOf('agent.yaml'), '\ufefflog: text\r\n', 'utf16le');
+  expect(await run({ config: pathOf('agent.yaml') })).toBe(0);
+});
+
 it('waits for an empty API key file until --wait is over', async () => {
   writeFileSync(pathOf('key'), '');
   await expect(run({ wait: '1ms' })).rejects.toThrow('is still empty');

@@ -6,6 +6,7 @@ import { gunzipSync } from 'node:zlib';
 import { beginRequest, type OutgoingOptions } from '../../../../libs/client/src/outgoing-request';
 import { findProxy } from '../../../../libs/client/src/proxies';
 import { version } from '../../package.json';
+import { decodeFile } from '../files/file-text';
 import { abortCommand } from '../terminal/command-error';
 import { ConnectionError } from './connection-error';
 
@@ -111,7 +112,7 @@ function proxyFor(url: URL): URL | undefined {
 function readTlsFiles({ ca, cert, key }: Server): { ca?: Buffer; cert?: Buffer; key?: Buffer } {
   const read = (path: string): Buffer => {
     try {
-      return readFileSync(path);
+      return Buffer.from(decodeFile(readFileSync(path)).text);
     } catch (error) {
       return abortCommand('failed', `Cannot read a TLS file: ${(error as Error).message}`);
     }

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 
@@ -18,12 +19,20 @@ const maxNameLength = 15;
 /** /proc reports times in hundredths of a second, regardless of the kernel's tick rate. */
 const tickMs = 10;
 
+/** macOS and Windows have no /proc. */
+export const describeMissingProc = (folder = '/proc'): string | undefined =>
+  existsSync(folder)
+    ? undefined
+    : `--signal cannot find processes, because this system has no ${folder}. Use --reload with a command that sends the signal.`;
+
 /**
  * Finds processes by their `ps` name or the start of their command line. Omits a match whose parent also matches,
  * because only the master process should be signaled: nginx forwards signals to its workers itself, and the workers of
  * some other servers would be killed by the signal.
  */
 export async function findProcesses(name: string, folder = '/proc'): Promise<readonly FoundProcess[]> {
+  const problem = describeMissingProc(folder);
+  if (problem !== undefined) throw new Error(problem);
   const uptimeMs = await readUptimeMs(folder);
   const entries = await Promise.all(
     (await readdir(folder)).map((pid) => readEntry(join(folder, pid), Number(pid), uptimeMs)),

@@ -64,6 +64,10 @@ describe('ReloadScheduler', () => {
 });
 
 describe('findProcesses', () => {
+  it('advises --reload on a system without /proc', async () => {
+    await expect(findProcesses('nginx', join(__dirname, 'no-proc'))).rejects.toThrow('Use --reload');
+  });
+
   it('matches only the topmost process of a tree, and matches truncated names', async () => {
     const proc = join(folder, 'proc');
     const add = (pid: number, parent: number, name: string, command: string, state = 'S'): void => {

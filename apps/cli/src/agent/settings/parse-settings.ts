@@ -7,6 +7,7 @@ import { parseDurationMs } from '../../terminal/define-command';
 import { abortCommand } from '../../terminal/command-error';
 import { isKey } from '../../api/config-path';
 import { canonicalPath } from '../../files/link-target';
+import { decodeFile } from '../../files/file-text';
 import { systemErrorReason } from '../../files/system-error';
 import { isEnvFormat, outputPathSyntax, parseOutputPath } from '../../files/output-formats';
 import type { ConsulSettings } from '../consul/consul-port';
@@ -169,7 +170,7 @@ function readPem(name: 'ca' | 'cert' | 'key', input: RawOption | undefined): Age
   const path = parsePath(input);
   if (path === undefined) return {};
   try {
-    return { [name]: readFileSync(path, 'utf8') };
+    return { [name]: decodeFile(readFileSync(path)).text };
   } catch (error) {
     return abortCommand('failed', `${input?.source}: cannot read ${path}: ${systemErrorReason(error as Error)}.`);
   }

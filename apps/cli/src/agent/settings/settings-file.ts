@@ -3,6 +3,7 @@ import { isJsonArray, isJsonObject } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { abortCommand } from '../../terminal/command-error';
 import { FormatError } from '../../files/file-format';
+import { decodeFile } from '../../files/file-text';
 import { systemErrorReason } from '../../files/system-error';
 import { yamlFile } from '../../files/yaml-file';
 import type { OptionName } from './agent-options';
@@ -51,7 +52,7 @@ export function readOptionsFile(path: string): RawOptions {
 function readSettings(path: string): { readonly text: string; readonly value: JsonObject } {
   let text: string;
   try {
-    text = readFileSync(path, 'utf8').replace(/^\ufeff/, '');
+    text = decodeFile(readFileSync(path)).text;
   } catch (error) {
     return abortCommand('failed', `Cannot read ${path}: ${systemErrorReason(error as Error)}.`);
   }

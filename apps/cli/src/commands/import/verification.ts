@@ -6,6 +6,7 @@ import type { ConfigSet } from '@config-guardian/protocols';
 import { sendRequest } from '../../api/send-request';
 import { resolveAccess, resolveServer } from '../../api/access';
 import type { Context } from '../shared/command';
+import { decodeFile } from '../../files/file-text';
 import { abortCommand } from '../../terminal/command-error';
 import { readConfigs } from '../shared/stored-config';
 import { readDirectory, unwrapPlainTemplate } from '../gitops/local-configs';
@@ -65,7 +66,7 @@ export async function readVerifyTarget(
 
 /** Users cannot read secrets, so only this shows what a service gets. The values stay in memory. */
 async function readAsService(context: Context, apiKeyFile: string): Promise<ReadonlyMap<string, JsonValue>> {
-  const apiKey = readFileSync(apiKeyFile, 'utf8').trim();
+  const apiKey = decodeFile(readFileSync(apiKeyFile)).text.trim();
   if (!/^[!-~]+$/.test(apiKey)) abortCommand('failed', `${apiKeyFile} must contain only the project's API key.`);
   const { env, sessions, profile } = context;
   const server = env['CG_URL'] ? resolveServer(env, env['CG_URL']) : resolveAccess(env, sessions, profile).server;
