@@ -37,6 +37,15 @@ const base64 = (text: string): string => Buffer.from(text).toString('base64');
 describe('cg import consul', () => {
   const command = ['import', 'consul', 'export.json', '--out', 'configs', '--depth', '2'];
 
+  it('writes nothing in strict mode if it would skip a key', async () => {
+    const binary = { key: 'config/bill/logo', value: '//79' };
+    shell.write('export.json', JSON.stringify([{ key: 'config/bill/port', value: base64('80') }, binary]));
+    const run = (...flags: string[]) => shell.with({ CG_STRICT: '1' }, '', ...command, ...flags);
+    expect(await run()).toMatchObject({ code: 2, err: like(/Skipped config\/bill\/logo/) });
+    expect(existsSync(join(shell.folder, 'configs'))).toBe(false);
+    expect(await run('--yes')).toMatchObject({ code: 0 });
+  });
+
   it('turns a document with fields into text only on request', async () => {
     const importText = (text: string, ...args: readonly string[]) => {
       shell.write('export.json', JSON.stringify([{ key: 'config/bill/data', value: base64(text) }]));

@@ -5,7 +5,10 @@ import { join } from 'node:path';
 import { GitFolder } from '../../../apps/cli/src/commands/gitops/git-folder';
 
 let root: string;
+let failures: string[];
+const onFailure = (reason: string): void => void failures.push(reason);
 beforeEach(() => {
+  failures = [];
   root = mkdtempSync(join(tmpdir(), 'cg-git-'));
   git('init', '--quiet');
   mkdirSync(join(root, 'configs'));
@@ -25,7 +28,7 @@ const commit = (): string => {
   return git('rev-parse', 'HEAD').trim();
 };
 const openFolder = async (folder = 'configs'): Promise<GitFolder> => {
-  const checkout = await GitFolder.open(join(root, folder));
+  const checkout = await GitFolder.open(join(root, folder), onFailure);
   if (typeof checkout === 'string') throw new Error(checkout);
   return checkout;
 };
@@ -95,6 +98,9 @@ it('detects ancestors and unknown commits', async () => {
   expect(await folder.isAncestor(first, second)).toBe(true);
   expect(await folder.isAncestor(second, first)).toBe(false);
   expect(await folder.isAncestor('0123456789012345678901234567890123456789', second)).toBeUndefined();
+  expect(await folder.findMergeBase('1'.repeat(40))).toBeUndefined();
+  expect(await valuesAt(folder, '1'.repeat(40))).toEqual({});
+  expect(failures).toEqual([]);
 });
 
 it('lists missing files that are ignored or excluded by a sparse checkout', async () => {
@@ -121,8 +127,79 @@ it('works inside a git hook, where GIT_DIR is set', async () => {
   expect(await valuesAt(checkout, hash)).toEqual({ web: 1 });
 });
 
-it('returns the reason if there is no checkout', async () => {
-  expect(await GitFolder.open(join(root, 'configs'))).toMatch(/^git failed: /);
+it('reports no failure without a commit, a repository or git', async () => {
+  expect(await GitFolder.open(root, onFailure)).toMatch(/no commit/);
+  rmSync(join(root, '.git'), { recursive: true });
+  expect(await GitFolder.open(root, onFailure)).toMatch(/not in a repository/);
+  const variables = jest.replaceProperty(process, 'env', { PATH: root });
+  expect(await GitFolder.open(root, onFailure).finally(() => variables.restore())).toMatch(/not installed/);
+  expect(failures).toEqual([]);
+});
+
+it('does not depend on the settings of git log and git diff', async () => {
+  write('configs/web.json', '1');
+  write('configs/own.env', 'a=1');
+  const first = commit();
+  git('mv', 'configs', 'settings');
+  commit();
+  git('rm', '--quiet', '--cached', 'settings/own.env');
+  write('.gitignore', '*.env\n');
+  const signature = '\ngpgsig -----BEGIN SSH SIGNATURE-----\n AAAA\n -----END SSH SIGNATURE-----\n\n';
+  write('signed', git('cat-file', 'commit', commit()).replace('\n\n', signature));
+  git('update-ref', 'HEAD', git('hash-object', '-w', '-t', 'commit', 'signed').trim());
+  for (const setting of ['log.showSignature', 'log.follow', 'diff.relative']) git('config', setting, 'true');
+  const folder = await openFolder('settings');
+  expect(await valuesAt(folder, first)).toEqual({ web: 1, own: { a: '1' } });
+  expect([...(await folder.findExcludedFiles(['own.env']))]).toEqual(['own.env']);
+  expect(await folder.authorsSince(first)).toEqual(['ada@example.com']);
+  expect(failures).toEqual([]);
+});
+
+describe('in an incomplete repository', () => {
+  let first: string;
+  beforeEach(() => {
+    [first = ''] = ['1', '2', '3'].map((value) => {
+      write('configs/web.json', value);
+      return commit();
+    });
+  });
+  const removeObject = (name: string): void => {
+    const hash = git('rev-parse', name).trim();
+    rmSync(join(root, '.git/objects', hash.slice(0, 2), hash.slice(2)));
+  };
+
+  it.each(['blob:none', 'tree:0'])('stops if a clone with the filter %s cannot fetch', async (filter) => {
+    git('config', 'uploadpack.allowFilter', 'true');
+    git('clone', '--quiet', `--filter=${filter}`, `file://${root}`, 'clone');
+    git('-C', 'clone', 'remote', 'set-url', 'origin', join(root, 'gone'));
+    await expect(valuesAt(await openFolder('clone/configs'), first)).rejects.toThrow('Cannot read');
+  });
+
+  it('stops if the content of a file is missing', async () => {
+    removeObject(`${first}:configs/web.json`);
+    await expect(valuesAt(await openFolder(), first)).rejects.toThrow('configs/web.json is missing');
+  });
+
+  it('reports a HEAD that cannot be read', async () => {
+    removeObject('HEAD');
+    expect([await GitFolder.open(root, onFailure)]).toEqual(failures);
+  });
+
+  it.each<[string, (folder: GitFolder) => Promise<unknown>]>([
+    ['isAncestor', (folder) => folder.isAncestor(first, folder.head)],
+    ['findMergeBase', (folder) => folder.findMergeBase(first)],
+    ['listCommitsAfter', (folder) => folder.listCommitsAfter(undefined)],
+    ['authorsSince', (folder) => folder.authorsSince(undefined)],
+    ['listUnmergedFiles', (folder) => folder.listUnmergedFiles()],
+    ['findExcludedFiles', (folder) => folder.findExcludedFiles(['web.json'])],
+    ['findConvertedFiles', (folder) => folder.findConvertedFiles(['web.json'])],
+  ])('reports a failure of %s', async (_name, query) => {
+    const folder = await openFolder();
+    removeObject('HEAD~1');
+    write('.git/index', 'damaged');
+    await query(folder);
+    expect(failures[0]).toMatch(/^git failed: /);
+  });
 });
 
 it('identifies repository, branch and directory consistently across clones, without credentials', async () => {

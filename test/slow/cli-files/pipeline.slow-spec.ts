@@ -1,7 +1,7 @@
-import { readFileSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { parse } from 'yaml';
 import { CommandLine, like } from '../../support/command-line';
+import { runWorkflowJob } from '../../support/gitops-workflow';
 import { sharedWorld } from '../../support/shared-node';
 import type { TestProject, World } from '../../support/world';
 import { unique } from '../../support/world';
@@ -86,6 +86,46 @@ describe('apply, in a working copy', () => {
     },
   );
 
+  it('refuses in strict mode if git cannot open the checkout, and otherwise warns', async () => {
+    await commit();
+    shell.write('configs/web.json', '{"port": 2}');
+    const apply = (...flags: string[]) =>
+      shell.with({ GIT_TEST_ASSUME_DIFFERENT_OWNER: '1' }, '', 'apply', 'configs', ...flags);
+    expect(await apply('--strict')).toMatchObject({ code: 2, err: like(/safe\.directory/) });
+    expect(await apply()).toMatchObject({ code: 0, err: like(/^Warning: Could not check/) });
+  });
+
+  it('refuses in strict mode to skip a named key', async () => {
+    rmSync(join(shell.folder, 'configs/old.json'));
+    expect(await shell.cg('apply', 'configs', 'old', '--strict')).toMatchObject({
+      code: 2,
+      err: like(/old is not applied/),
+    });
+    expect(await applyWith('old', '--strict')).toMatchObject({ code: 0 });
+  });
+
+  it('refuses in strict mode to ignore an edit of .schemas.yaml', async () => {
+    const name = unique('other');
+    await world.aSchema(true, name);
+    await commit();
+    // This leaves an outdated entry, which is not an edit.
+    await shell.cg('set', 'mail#/port', '1', '--schema', name);
+    shell.write('configs/.schemas.yaml', shell.read('configs/.schemas.yaml').replace(/^web: .*/m, `web: ${name}`));
+    for (const flags of [[], ['--base', 'HEAD']])
+      expect(await applyWith('--strict', ...flags)).toMatchObject({
+        code: 2,
+        err: like(/^Warning: web keeps the schema/),
+      });
+    await shell.cg('set', 'web', '-f', 'configs/web.json', '--schema', name);
+    expect(await applyWith('--strict')).toMatchObject({ code: 0 });
+  });
+
+  it('refuses in strict mode an --until that moves no expiry', async () => {
+    shell.write('configs/web.json', '{"port": 2}');
+    expect(await applyWith('--strict', '--until', '+1h')).toMatchObject({ code: 0 });
+    expect(await applyWith('--strict', '--until', '+2h')).toMatchObject({ code: 2, err: like(/web keeps its expiry/) });
+  });
+
   it('requests a further uncommitted edit with --base HEAD', async () => {
     await world.asAdmin('put', `/v1/projects/${project.id}/protection`).send({ approvals: 1 }).expect(200);
     await commit();
@@ -155,33 +195,16 @@ describe('apply --base, in a pipeline', () => {
   });
 
   it('previews a pull request and applies the merge with the workflow of examples/gitops', async () => {
-    const workflowYaml = readFileSync('examples/gitops/.github/workflows/configs.yml', 'utf8');
-    const { jobs } = parse(workflowYaml) as { jobs: Record<string, { steps: readonly { run?: string }[] }> };
-    const lastScript = (job: string): string => jobs[job]?.steps.at(-1)?.run ?? '';
     const largeConfig = (value: number) =>
       JSON.stringify(Object.fromEntries(Array.from({ length: 2_000 }, (_, index) => [`member-${index}`, value])));
     await world.aConfig(project, await world.aSchema(true), 'many', JSON.parse(largeConfig(1)));
     expect(await shell.cg('pull', 'configs')).toMatchObject({ code: 0 });
     const first = await commit();
     const token = await aToken();
-    // Mock of `gh`: prints a new comment, remembers its URL, and returns the commit of the last successful run.
-    const gh = {
-      gh: `case "$*" in
-        "pr comment 1 --body-file comment.md") cat comment.md; echo https://api.example.com/comments/7 > known;;
-        "api --paginate repos/shop/configs/issues/1/comments --jq "*'startswith("<!-- configs -->")'*) cat known || :;;
-        "api --silent -X PATCH https://api.example.com/comments/7 -F body=@comment.md") echo edited;;
-        "run list --workflow configs.yml --branch main --event push --status success --limit 1 "*) cat succeeded || :;;
-      esac 2> /dev/null`,
-    };
     const run = { GITHUB_SERVER_URL: 'https://example.com', GITHUB_REPOSITORY: 'shop/configs', GITHUB_RUN_ID: '5' };
     const summary = { GITHUB_WORKFLOW: 'configs', GITHUB_STEP_SUMMARY: join(shell.folder, 'summary') };
-    const show = () => shell.bash(lastScript('show'), { ...run, ...summary, CG_TOKEN: token, PULL_REQUEST: '1' }, gh);
-    const apply = async (before: string) => {
-      const head = await shell.git('rev-parse', 'HEAD');
-      const result = await shell.bash(lastScript('apply'), { CG_TOKEN: token, BEFORE: before, GITHUB_SHA: head }, gh);
-      if (result.code === 0) shell.write('succeeded', `${head}\n`);
-      return result;
-    };
+    const show = () => runWorkflowJob(shell, 'show', { ...run, ...summary, CG_TOKEN: token, PULL_REQUEST: '1' });
+    const apply = () => runWorkflowJob(shell, 'apply', { CG_TOKEN: token, FIRST_COMMIT: first });
 
     shell.write('configs/web.json', '{"port": 2}');
     const second = await commit();
@@ -190,21 +213,21 @@ describe('apply --base, in a pipeline', () => {
     expect(await show()).toEqual({ code: 0, out: `<!-- configs -->\n${diff}${link}`, err: '' });
     expect(shell.read('summary')).toBe(diff);
     expect(await portOf('web')).toBe('1');
-    expect(await apply(first)).toMatchObject({ code: 0, out: '~ web\n    /port 1 → 2\n' });
+    expect(await apply()).toMatchObject({ code: 0, out: '~ web\n    /port 1 → 2\n' });
     expect((await shell.cg('history', 'web')).out).toContain(`Commit ${second}`);
 
     shell.write('configs/web.json', '{"port": 0}');
-    const invalidCommit = await commit();
+    await commit();
     expect(await show()).toMatchObject({ code: 1, out: 'edited\n' });
     expect(shell.read('comment.md')).toMatch(/web\.json:1: \/port/);
-    expect(await apply(second)).toMatchObject({ code: 1, err: like(/web\.json:1: \/port/) });
+    expect(await apply()).toMatchObject({ code: 1, err: like(/web\.json:1: \/port/) });
     // The next merge fixes the value, and also applies what the failed run skipped.
     shell.write('configs/web.json', '{"port": 3}');
     shell.write('configs/mail.json', '{"port": 3}');
     rmSync(join(shell.folder, 'configs', 'old.json'));
     await commit();
     const all = '~ mail\n    /port 1 → 3\n- old  (file removed)\n    - {"port":1}\n~ web\n    /port 2 → 3\n';
-    expect(await apply(invalidCommit)).toMatchObject({ code: 0, out: all });
+    expect(await apply()).toMatchObject({ code: 0, out: all });
     // A diff that is too long for a comment is complete in the job summary.
     shell.write('configs/many.json', largeConfig(2));
     await commit();
@@ -212,6 +235,61 @@ describe('apply --base, in a pipeline', () => {
     expect(shell.read('comment.md').length).toBeLessThan(65_536);
     expect(shell.read('summary')).toMatch(/\/member-1999 1 → 2\n/);
   });
+
+  it('loses no merge if the first run of the workflow fails, or if earlier runs are no longer listed', async () => {
+    const first = await commit();
+    const merge = async (key: string, port: number, variables = {}) => {
+      shell.write(`configs/${key}.json`, JSON.stringify({ port }));
+      await commit();
+      return runWorkflowJob(shell, 'apply', { FIRST_COMMIT: first, BEFORE: 'HEAD~1', ...variables });
+    };
+    expect(await merge('web', 2, { CG_TOKEN: 'cgt_wrong' })).toMatchObject({ code: 4 });
+    expect(await merge('mail', 2)).toMatchObject({ code: 0 });
+    expect([await portOf('web'), await portOf('mail')]).toEqual(['2', '2']);
+
+    rmSync(join(shell.folder, 'succeeded'));
+    await shell.cg('set', 'web#/port', '9');
+    expect(await merge('old', 2, { FIRST_COMMIT: '' })).toMatchObject({ code: 1, err: like(/FIRST_COMMIT/) });
+    expect(await merge('mail', 1)).toMatchObject({ code: 0 });
+    expect([await portOf('web'), await portOf('mail'), await portOf('old')]).toEqual(['9', '1', '2']);
+  });
+
+  it('refuses to infer a schema for a renamed config, and prints the entry that keeps its own', async () => {
+    const flags = ['--base', await commit(), '--strict', '--infer-schema'];
+    await shell.git('mv', 'configs/old.json', 'configs/new.json');
+    shell.write('configs/new.json', '{"port": 2}');
+    const refused = await applyWith(...flags);
+    expect(refused).toMatchObject({ code: 2, err: like(/old seems to be renamed to new/) });
+    shell.write('configs/.schemas.yaml', /^new: .*\n/m.exec(refused.err)?.[0] ?? '');
+    expect(await applyWith(...flags)).toMatchObject({ code: 0 });
+    expect(await shell.cg('set', 'new#/port', '0')).toMatchObject({ code: 1 });
+  });
+
+  it.each([
+    ['a value', 'web', '{"port": 2}', '{"port": 2}'],
+    ['a value next to another edit', 'web', '{"port": 2}', '{"port": 2, "host": "a"}'],
+    ['a line', 'text', '"x\\nb\\nc\\n"', '"x\\nb\\nc\\n"'],
+    ['a line next to another edit', 'text', '"x\\nb\\nc\\n"', '"x\\nb\\nz\\n"'],
+    ['a new config', 'sale', '{"on": true}', '{"on": true}'],
+  ])(
+    'refuses to commit %s that still expires, until the advised command keeps it',
+    async (_name, key, hotfix, file) => {
+      await world.aConfig(project, await world.aSchema(true), 'text', 'a\nb\nc\n');
+      await shell.cg('pull', 'configs');
+      const base = await commit();
+      await shell.cg('set', key, hotfix, '--until', '+1h', '--infer-schema');
+      shell.write(`configs/${key}.json`, file);
+      await commit();
+      const refused = await applyWith('--base', base, '--strict');
+      expect(refused).toMatchObject({ code: 2, err: like(/still expires/) });
+      expect(await applyWith('--base', 'HEAD', '--strict')).toMatchObject({ code: 0 });
+      expect(await shell.bash(/run: (.*)/.exec(refused.err)?.[1] ?? 'false', {})).toMatchObject({ code: 0 });
+      expect(await applyWith('--base', base, '--strict')).toMatchObject({
+        code: 0,
+        err: expect.not.stringMatching(/expire/),
+      });
+    },
+  );
 
   /** Creates the token that the guide asks for: owned by a project admin, and limited to that project. */
   const aToken = async (): Promise<string> => {

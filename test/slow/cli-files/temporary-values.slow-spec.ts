@@ -251,7 +251,7 @@ describe('a directory of config files', () => {
       });
     await matchTemporaryChanges();
     expect(await cg('apply', directory, '--base', 'HEAD', '--prune')).toMatch(
-      /sale matches .*cg set after.*\n.*menu matches .*cg delete after/,
+      /deletion of menu is temporary.*\n.*change to sale is temporary/,
     );
   });
 

@@ -11,6 +11,8 @@ env:
   CG_URL: https://config.example.com
   CG_PROJECT: shop
   CG_TOKEN: ${{ secrets.CG_TOKEN }}
+  # The commit of your first cg pull. It is the base whenever GitHub lists no successful run.
+  FIRST_COMMIT: ''
   # Any value rolls updates out in the project's stages.
   ROLL_OUT: ''
   GH_TOKEN: ${{ github.token }}
@@ -58,11 +60,9 @@ jobs:
           fetch-depth: 0
       - run: npm install --global --allow-remote=root "$CG_URL/downloads/config-guardian-cli.tgz"
       - name: Apply what was merged
-        env:
-          BEFORE: ${{ github.event.before }}
         run: |
           applied=$(gh run list --workflow configs.yml --branch main --event push --status success --limit 1 --json headSha --jq '.[].headSha')
-          base=${applied:-$BEFORE}
+          base=${applied:-${FIRST_COMMIT:?Set it in the workflow to the commit of your first cg pull.}}
           # After a force-push, start from the common ancestor.
           git fetch --quiet origin "$base" || true
           base=$(git merge-base "$base" HEAD || echo "$base")

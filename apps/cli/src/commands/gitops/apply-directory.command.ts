@@ -20,7 +20,7 @@ import { previewItems, reportStoppedSchedules, warnAboutAffectedRequests } from 
 import { warnAboutExpiries } from '../change-requests/expiry-warnings';
 import { listPendingIfPossible, reportRunningChanges } from '../change-requests/remaining-requests';
 import type { CreatedSchema } from '../configs/inferred-schema';
-import { confirmRisks, refuseIfStrict, yesOption } from '../shared/risky-changes';
+import { confirmRisk, refuseIfStrict, yesOption } from '../shared/risky-changes';
 import { warnAboutExposedValues } from '../secrets/reference-changes';
 import { type Part, requireOnePart, sendParts, splitIntoParts, validateParts } from './changeset-parts';
 import { describeOlderSecrets, describeReusedNames } from './cipher-secrets';
@@ -38,6 +38,7 @@ import { createProposedSchemas, deleteUnusedSchemas } from './proposed-schemas';
 import { describeLostMapping, requireEarlierPhases, requireSafePrune } from './prune-guard';
 import { awaitsPublication } from './published-requests';
 import { recordApplied, recordRequested, recordSent, recordUnchanged } from './record-apply';
+import { describeLostSchemas } from './renamed-configs';
 import { describeRisks } from './risky-steps';
 import { SchemasFile } from './schemas-file';
 import {
@@ -48,7 +49,9 @@ import {
   withFileLocations,
 } from './send-changeset';
 import { describeStaleValues, findStaleValues, requireNoRevertedPull } from './stale-values';
-import { findTemporaryDeletionsOrWarn, warnAboutTemporaryMatches } from './temporary-changes';
+import { describeKeptExpiries, findTemporaryDeletionsOrWarn, warnAboutTemporaryMatches } from './temporary-changes';
+import { describeTemporaryCommits } from './temporary-commits';
+import { describeSchemaEdits, describeSkippedKeys } from './unapplied-edits';
 import { reportUnmappedFiles } from './unmapped-files';
 
 interface Options extends ChangeOptions {
@@ -224,9 +227,10 @@ async function planApply(
   const schemas = new SchemasFile(directory);
   await requireMergedFiles(comparison);
   if (prune) await requireSafePrune(comparison, hasExplicitKeys);
-  const temporaryDeletions = await findTemporaryDeletionsOrWarn(context, comparison);
+  const temporaryDeletions = await findTemporaryDeletionsOrWarn(context, comparison, options);
   requireNoConflict(comparison, prune, temporaryDeletions);
-  warnAboutTemporaryMatches(out, comparison, temporaryDeletions);
+  const temporaryCommits = await describeTemporaryCommits(comparison, prune ? temporaryDeletions : new Set());
+  if (temporaryCommits.length === 0) warnAboutTemporaryMatches(out, comparison, temporaryDeletions);
 
   const selectedSteps = selectSteps(comparison, prune, out);
   const staleValues = await findStaleValues(api, comparison, selectedSteps);
@@ -236,6 +240,7 @@ async function planApply(
   const { project } = comparison;
   await warnAboutDeletionsInUse(context, project, selectedSteps);
   await warnAboutOverrides(context, comparison);
+  const lostSchemas = infersSchemas ? await describeLostSchemas(api, comparison, schemas) : [];
   const target = { project, directory, schemas, isDryRun, infersSchemas, onCreated: onSchemaCreated };
   const unvalidatedSteps = await createProposedSchemas(context, target, selectedSteps);
   const stepsWithSchema = selectedSteps.filter((step) => !unvalidatedSteps.includes(step));
@@ -249,12 +254,22 @@ async function planApply(
     ...diff(unvalidatedSteps).map((each) => ({ ...each, isUnvalidated: true as const })),
   ];
   const risks = [
+    ...temporaryCommits,
+    ...(options.until !== undefined && base === undefined && differences.length === 0
+      ? describeKeptExpiries(comparison)
+      : []),
+    ...lostSchemas,
+    ...describeSkippedKeys(comparison, keys, steps),
+    ...(await describeSchemaEdits(api, comparison, schemas)),
     ...describeStaleValues(staleValues),
     ...(await describeRisks(api, project, steps)),
     ...(await describeOlderSecrets(api, comparison)),
     ...(await describeReusedNames(comparison)),
   ];
-  await confirmRisks(risks, options);
+  // Authors must not approve their own commits, so a failure to list them has to be known before the confirmation.
+  if (isRequest) await findRequestOrigin(comparison, directory, keys);
+  out.message(risks);
+  if (risks.length > 0 || comparison.gitFailures.size > 0) await confirmRisk('Continue?', options);
   return { keys, comparison, steps, items, differences };
 }
 

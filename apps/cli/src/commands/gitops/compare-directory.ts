@@ -48,6 +48,8 @@ export interface Comparison extends Baseline {
   readonly serverConfigs: ReadonlyMap<string, StoredConfig>;
   /** The git checkout that contains the files, if any. */
   readonly git: GitFolder | undefined;
+  /** The failures of git, which are already printed. Later queries of `git` add to it. */
+  readonly gitFailures: ReadonlySet<string>;
 }
 
 interface ComparisonOptions {
@@ -70,7 +72,11 @@ export async function compareDirectory(
   { keys, base, isDryRun, isRequest, asOf }: ComparisonOptions,
 ): Promise<Comparison> {
   const project = await currentProject();
-  const gitOrError = await GitFolder.open(directory);
+  const gitFailures = new Set<string>();
+  const gitOrError = await GitFolder.open(directory, (reason) => {
+    if (!gitFailures.has(reason)) out.message(`Warning: Could not check the files against their history. ${reason}`);
+    gitFailures.add(reason);
+  });
   const git = gitOrError instanceof GitFolder ? gitOrError : undefined;
   const branch = (await git?.sourceId()) ?? '';
 
@@ -112,7 +118,7 @@ export async function compareDirectory(
     const changedFiles = [...files.values()].filter(({ key }) => !unchangedKeys.has(key));
     await requireExactLineEndings(git, directory, changedFiles);
   }
-  return { ...baseline, directory, branch, project, targetFlags, plan, files, serverConfigs, git };
+  return { ...baseline, directory, branch, project, targetFlags, plan, files, serverConfigs, git, gitFailures };
 }
 
 /** Converts values from .env and .properties files to the types that the schema expects. */

@@ -1,8 +1,9 @@
-import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { dirname } from 'node:path/posix';
+import { basename, dirname, join } from 'node:path/posix';
 import { FormatError } from '../../files/file-format';
+import { abortCommand, nothingChanged } from '../../terminal/command-error';
 import { type FileMapping, FileMappings, mappingsFileName } from './file-mappings';
+import { type GitResult, describeGitFailure, hasFailed, runGit } from './git-process';
 import { type FileContent, parseConfigFile } from './local-configs';
 
 /** A config as stored in a commit. */
@@ -10,45 +11,18 @@ export interface CommittedConfig extends FileMapping, FileContent {}
 
 export const shortHash = (commit: string): string => commit.slice(0, 10);
 
-interface GitResult {
-  readonly code: number;
-  readonly stdout: Buffer;
-  readonly stderr: string;
-}
-
-/**
- * Removes the variables that git sets for hooks. With `GIT_DIR` set, git would treat the current directory as the root
- * of the work tree. If `GIT_WORK_TREE` names the root, they are harmless and are kept.
- */
-function gitEnvironment(): NodeJS.ProcessEnv {
-  const { GIT_DIR: _directory, GIT_INDEX_FILE: _index, GIT_PREFIX: _prefix, ...remainingVariables } = process.env;
-  return remainingVariables['GIT_WORK_TREE'] ? process.env : remainingVariables;
-}
-
 const maxListedCommits = 50;
 
-const gitExitCodes = { notInstalled: 127, fatal: 128 };
+type FailureListener = (reason: string) => void;
 
-/** Runs git, and reports any failure through the exit code. */
-const runGit = (directory: string, args: readonly string[], input = ''): Promise<GitResult> =>
-  new Promise((resolve) => {
-    const options = { cwd: directory, env: gitEnvironment(), encoding: 'buffer', maxBuffer: 1024 ** 3 } as const;
-    // `execFile` throws synchronously for some invalid working directories.
-    if (!existsSync(directory))
-      return resolve({ code: gitExitCodes.fatal, stdout: Buffer.alloc(0), stderr: `${directory} does not exist` });
-    const child = execFile('git', args, options, (error, stdout, stderr) => {
-      const failureCode = typeof error?.code === 'number' ? error.code : gitExitCodes.notInstalled;
-      resolve({ code: error ? failureCode : 0, stdout, stderr: stderr.toString() });
-    });
-    // git may exit before it has read all input.
-    child.stdin?.on('error', () => undefined);
-    child.stdin?.end(input);
-  });
-
-/** A directory inside a git checkout, with access to its contents at any commit. */
+/**
+ * A directory inside a git checkout, with access to its contents at any commit. Contents that cannot be read fail the
+ * command. Any other query that fails calls `onFailure`, and its result may be incomplete.
+ */
 export class GitFolder {
   readonly #cache = new Map<string, Promise<ReadonlyMap<string, CommittedConfig>>>();
-  readonly #commitLists = new Map<string, Promise<GitResult>>();
+  readonly #queries = new Map<string, Promise<GitResult>>();
+  readonly #mergeBases = new Map<string, string | undefined>();
 
   private constructor(
     private readonly directory: string,
@@ -58,59 +32,87 @@ export class GitFolder {
     readonly head: string,
     /** The commit time of `head`, as Unix time in milliseconds. */
     readonly headTime: number,
+    private readonly onFailure: FailureListener,
   ) {}
 
-  /** Returns an error message instead if git is not installed, or if there is no repository or commit. */
-  static async open(directory: string): Promise<GitFolder | string> {
+  /** Returns the reason if there is no usable checkout. Having no git, no repository or no commit is not a failure. */
+  static async open(directory: string, onFailure: FailureListener): Promise<GitFolder | string> {
+    if (!existsSync(directory)) return `${directory} does not exist`;
     const [prefix, head] = await Promise.all([
       runGit(directory, ['rev-parse', '--show-prefix']),
-      runGit(directory, ['show', '--no-patch', '--format=%H %ct', 'HEAD']),
+      runGit(directory, ['rev-list', '--timestamp', '--max-count=1', 'HEAD', '--']),
     ]);
-    if (prefix.code === gitExitCodes.notInstalled) return 'git is not installed';
-    const [, hash, seconds] = /^(\w+) (\d+)\n$/.exec(head.stdout.toString()) ?? [];
-    if (hash === undefined) return `git failed: ${(prefix.stderr || head.stderr).trim().replace(/\s+/g, ' ')}`;
-    const path = prefix.stdout.toString().replace(/\/?\n$/, '');
-    return new GitFolder(directory, path, hash, Number(seconds) * 1_000);
+    if (prefix.code === 'ENOENT') return 'git is not installed';
+    if (/not a git repository \(or any/i.test(prefix.stderr)) return `${directory} is not in a repository`;
+    const [, seconds, hash] = /^(\d+) (\w+)\n$/.exec(head.stdout.toString()) ?? [];
+    if (prefix.code === 0 && hash !== undefined) {
+      const path = prefix.stdout.toString().replace(/\/?\n$/, '');
+      return new GitFolder(directory, path, hash, Number(seconds) * 1_000, onFailure);
+    }
+    if (await isBranchUnborn(directory)) return 'the branch has no commit';
+    const reason = describeGitFailure(prefix.code === 0 ? head : prefix);
+    onFailure(reason);
+    return reason;
+  }
+
+  async #run(args: readonly string[], input?: Buffer): Promise<GitResult> {
+    const result = await runGit(this.directory, args, input);
+    if (hasFailed(result)) this.onFailure(describeGitFailure(result));
+    return result;
   }
 
   #git(...args: readonly string[]): Promise<GitResult> {
-    return runGit(this.directory, args);
+    return this.#run(args);
   }
 
   /** Resolves a revision to a commit hash, or to undefined if it is not in this clone. */
   async resolveCommit(commit: string): Promise<string | undefined> {
-    const { code, stdout } = await this.#git('rev-parse', '--verify', '--quiet', `${commit}^{commit}`);
-    return code === 0 ? stdout.toString().trim() : undefined;
+    const result = await runGit(this.directory, ['rev-parse', '--verify', '--quiet', `${commit}^{commit}`]);
+    if (result.code === 0) return result.stdout.toString().trim();
+    // A partial clone prints an error for any commit that its remote lacks too, so only the exit code counts.
+    if (result.code !== 1) this.onFailure(describeGitFailure(result));
+    return undefined;
   }
 
   /** Whether `commit` is an ancestor of `descendant`, or the same commit. Undefined if either is not in this clone. */
   async isAncestor(commit: string, descendant: string): Promise<boolean | undefined> {
-    const { code } = await this.#git('merge-base', '--is-ancestor', commit, descendant);
-    // git exits with 0 for yes, 1 for no, and a higher code for an error.
-    return code > 1 ? undefined : code === 0;
+    const result = await runGit(this.directory, ['merge-base', '--is-ancestor', commit, descendant]);
+    if (!hasFailed(result)) return result.code === 0;
+    const hasBoth = (await this.resolveCommit(commit)) && (await this.resolveCommit(descendant));
+    if (hasBoth) this.onFailure(describeGitFailure(result));
+    return undefined;
   }
 
   /** Returns the newest common ancestor with HEAD, or undefined if this clone has none. */
   async findMergeBase(commit: string): Promise<string | undefined> {
-    return (await this.#listCommits('merge-base', commit, this.head))[0];
+    if (!this.#mergeBases.has(commit)) {
+      const isInClone = (await this.resolveCommit(commit)) !== undefined;
+      const [mergeBase] = isInClone ? await this.#listCommits('merge-base', commit, this.head) : [];
+      this.#mergeBases.set(commit, mergeBase);
+    }
+    return this.#mergeBases.get(commit);
   }
 
   /** Lists HEAD's latest commits to a file, newest first, without those in the history of `commit` and their copies. */
   listCommitsAfter(commit: string | undefined, name = '.'): Promise<readonly string[]> {
     const range = commit === undefined ? [this.head] : ['--cherry-pick', '--right-only', `${commit}...${this.head}`];
-    return this.#listCommits('rev-list', `--max-count=${maxListedCommits}`, ...range, '--', `:(literal)${name}`);
+    return this.#listCommits('rev-list', `--max-count=${maxListedCommits}`, ...range, '--', toPathspec(name));
   }
 
   /** Lists the latest commits to a file that HEAD lacks: those of other branches, stashes, and those dropped by a reset. */
   listOtherCommits(name = '.'): Promise<readonly string[]> {
     const range = ['--branches', '--reflog', `^${this.head}`];
-    return this.#listCommits('rev-list', `--max-count=${maxListedCommits}`, ...range, '--', `:(literal)${name}`);
+    return this.#listCommits('rev-list', `--max-count=${maxListedCommits}`, ...range, '--', toPathspec(name));
   }
 
   async #listCommits(...args: readonly string[]): Promise<readonly string[]> {
-    const result = this.#commitLists.get(args.join()) ?? this.#git(...args);
-    this.#commitLists.set(args.join(), result);
-    return (await result).stdout.toString().match(/\w+/g) ?? [];
+    return (await this.#queryHistory(...args)).match(/\w+/g) ?? [];
+  }
+
+  async #queryHistory(...args: readonly string[]): Promise<string> {
+    const result = this.#queries.get(args.join()) ?? this.#git(...args);
+    this.#queries.set(args.join(), result);
+    return (await result).stdout.toString();
   }
 
   async listUnmergedFiles(): Promise<readonly string[]> {
@@ -125,11 +127,13 @@ export class GitFolder {
   /** Identifies the repository, branch and directory alike in every clone. Without a remote, uses the local path. */
   async sourceId(): Promise<string> {
     const [remote, root, headRef] = await Promise.all([
-      this.#git('remote', 'get-url', 'origin'),
+      this.#git('ls-remote', '--get-url', 'origin'),
       this.#git('rev-parse', '--show-toplevel'),
       this.#git('symbolic-ref', '--quiet', '--short', 'HEAD'),
     ]);
-    const remoteUrl = (remote.stdout.toString() || root.stdout.toString()).trim();
+    // git prints the name itself if there is no such remote.
+    const hasRemote = remote.stdout.toString().trim() !== 'origin';
+    const remoteUrl = (hasRemote ? remote : root).stdout.toString().trim();
     // Normalize, so that `https://name:token@example.com/shop/configs.git` equals `git@example.com:shop/configs`.
     const repository = remoteUrl
       .replace(/^\w+:\/\/|\.git$/g, '')
@@ -145,13 +149,13 @@ export class GitFolder {
   async authorsSince(commit: string | undefined): Promise<readonly string[]> {
     const range = commit === undefined ? this.head : `${commit}..${this.head}`;
     const format = '--format=<%aE>%n%(trailers:key=Co-authored-by,valueonly)';
-    const { stdout } = await this.#git('log', format, range, '--', '.');
-    const matches = stdout.toString().matchAll(/<([^<>\s]+)>/g);
+    const log = await this.#queryHistory('rev-list', '--encoding=UTF-8', format, range, '--', '.');
+    const matches = log.matchAll(/<([^<>\s]+)>/g);
     const addresses = Array.from(matches, ([, address = '']) => address.toLowerCase());
     return [...new Set(addresses)];
   }
 
-  /** Returns the directory's configs at a commit, by key. Skips unreadable files, which cannot have been applied. */
+  /** Returns the directory's configs at a commit, by key. Skips invalid files, which cannot have been applied. */
   configsAt(commit: string): Promise<ReadonlyMap<string, CommittedConfig>> {
     const cached = this.#cache.get(commit) ?? this.#readConfigsAt(commit);
     this.#cache.set(commit, cached);
@@ -159,9 +163,10 @@ export class GitFolder {
   }
 
   async #readConfigsAt(commit: string): Promise<ReadonlyMap<string, CommittedConfig>> {
-    const hasSamePath = (await this.#namesAt(commit, this.path)) !== undefined;
-    const path = hasSamePath ? this.path : await this.#formerPath(commit);
-    const names = (await this.#namesAt(commit, path)) ?? [];
+    if (!(await this.resolveCommit(commit))) return new Map();
+    const namesAtSamePath = await this.#namesAt(commit, this.path);
+    const path = namesAtSamePath.length > 0 ? this.path : await this.#formerPath(commit);
+    const names = path === this.path ? namesAtSamePath : await this.#namesAt(commit, path);
     // Each commit is read with its own mappings, because files and keys may have been renamed since.
     const hasMappings = names.includes(mappingsFileName);
     const [mappingsBlob] = hasMappings ? await this.#readBlobs(commit, path, [mappingsFileName]) : [];
@@ -183,24 +188,49 @@ export class GitFolder {
 
   /** Returns a file of the directory as it is in a commit, or undefined if the commit lacks it. */
   async readAt(commit: string, name: string): Promise<Buffer | undefined> {
+    if (!(await this.resolveCommit(commit))) return undefined;
     return (await this.#readBlobs(commit, this.path, [name]))[0];
   }
 
   async #readBlobs(commit: string, path: string, names: readonly string[]): Promise<readonly (Buffer | undefined)[]> {
-    const objectNames = names.map((name) => `${commit}:${path === '' ? '' : `${path}/`}${name}\n`).join('');
-    const { stdout } = await runGit(this.directory, ['cat-file', '--batch', '--follow-symlinks'], objectNames);
-    return [...parseBlobs(stdout)];
+    const paths = names.map((name) => join(path, name));
+    const objectNames = paths.map((file) => `${commit}:${file}\n`).join('');
+    const blobs = [...parseBlobs(await this.#read(commit, ['cat-file', '--batch', '--follow-symlinks'], objectNames))];
+    // git reports a file that the commit lacks in the same way as one whose content this clone lacks.
+    const missingPaths = paths.filter((_, index) => blobs[index] === 'missing');
+    const [unreadable] = missingPaths.length === 0 ? [] : await this.#listTree(commit, missingPaths);
+    if (unreadable !== undefined) this.#abortRead(commit, `The content of ${unreadable} is missing.`);
+    return blobs.map((blob) => (typeof blob === 'string' ? undefined : blob));
   }
 
-  /** Returns undefined if the directory does not exist in the commit. */
-  async #namesAt(commit: string, path: string): Promise<readonly string[] | undefined> {
-    const { code, stdout } = await this.#git('ls-tree', '--full-tree', '-z', '--name-only', `${commit}:${path}`);
-    return code === 0 ? splitOnNul(stdout) : undefined;
+  /** Returns no names if the directory does not exist in the commit. */
+  async #namesAt(commit: string, path: string): Promise<readonly string[]> {
+    const paths = await this.#listTree(commit, path === '' ? [] : [`${path}/`]);
+    return paths.map((file) => basename(file));
+  }
+
+  async #listTree(commit: string, paths: readonly string[]): Promise<readonly string[]> {
+    const args = ['ls-tree', '--full-tree', '-z', '--name-only', commit, '--', ...paths.map(toPathspec)];
+    return splitOnNul(await this.#read(commit, args));
+  }
+
+  /** An unreadable file must not count as absent: its removal would be missed, and its config would look new. */
+  async #read(commit: string, args: readonly string[], input?: string): Promise<Buffer> {
+    const result = await runGit(this.directory, args, input);
+    return result.code === 0 ? result.stdout : this.#abortRead(commit, describeGitFailure(result));
+  }
+
+  #abortRead(commit: string, reason: string): never {
+    return abortCommand('failed', [
+      `Cannot read ${this.directory} at commit ${shortHash(commit)}. ${reason}`,
+      `${nothingChanged} Let a partial clone reach its remote, or use a new clone without --filter.`,
+    ]);
   }
 
   /** Finds the path that a renamed directory had at `commit`: the one that most of its files were moved from. */
   async #formerPath(commit: string): Promise<string> {
-    const { stdout } = await this.#git('diff', '--name-status', '-z', '-M', '--diff-filter=R', commit, 'HEAD');
+    const options = ['-r', '--name-status', '-z', '-M', '--diff-filter=R'];
+    const stdout = await this.#read(commit, ['diff-tree', ...options, commit, this.head, '--', ':/']);
     const fileCounts = new Map<string, number>();
     const fields = splitOnNul(stdout);
     // Each rename has three fields: the status, the old path and the new path.
@@ -218,10 +248,12 @@ export class GitFolder {
    */
   async findExcludedFiles(names: readonly string[]): Promise<ReadonlySet<string>> {
     // A file that a commit removed and that is now ignored was probably only untracked, with `git rm --cached`.
-    const options = ['--no-renames', '--diff-filter=D', '--name-only', '--relative', '-z', '--format='];
-    const removed = await this.#git('log', ...options, '--', ...names.map((name) => `:(literal)${name}`));
+    const paths = names.map(toPathspec);
+    const commits = await this.#git('rev-list', this.head, '--', ...paths);
+    const options = ['--stdin', '-r', '--no-commit-id', '--diff-filter=D', '--name-only', '--relative', '-z'];
+    const removed = await this.#run(['diff-tree', ...options, '--', ...paths], commits.stdout);
     const [ignored, tracked] = await Promise.all([
-      runGit(this.directory, ['check-ignore', '-z', '--stdin'], removed.stdout.toString()),
+      this.#run(['check-ignore', '-z', '--stdin'], removed.stdout),
       this.#git('ls-files', '-t', '-z', '.'),
     ]);
     // The tag S marks files that a sparse checkout skips.
@@ -231,7 +263,7 @@ export class GitFolder {
 
   /** Given the names of files with CRLF, returns those that git has committed, or would commit, with LF line endings. */
   async findConvertedFiles(names: readonly string[]): Promise<readonly string[]> {
-    const paths = names.map((name) => `:(literal)${name}`);
+    const paths = names.map(toPathspec);
     const [listing, setting] = await Promise.all([
       this.#git('ls-files', '--eol', '-z', '--cached', '--others', '--exclude-standard', '--', ...paths),
       this.#git('config', '--get', 'core.autocrlf'),
@@ -250,14 +282,23 @@ export class GitFolder {
   }
 }
 
+/** Whether HEAD names a branch that does not exist yet, as opposed to a damaged one. */
+async function isBranchUnborn(directory: string): Promise<boolean> {
+  const branch = await runGit(directory, ['symbolic-ref', '--quiet', 'HEAD']);
+  const commit = await runGit(directory, ['rev-parse', '--verify', '--quiet', 'HEAD']);
+  return branch.code === 0 && commit.code === 1;
+}
+
+const toPathspec = (path: string): string => `:(literal)${path}`;
+
 const splitOnNul = (stdout: Buffer): readonly string[] =>
   stdout
     .toString()
     .split('\0')
     .filter((name) => name !== '');
 
-/** Parses the output of `git cat-file --batch`. Yields undefined for objects that are not files. */
-function* parseBlobs(stdout: Buffer): Generator<Buffer | undefined> {
+/** Parses the output of `git cat-file --batch`. */
+function* parseBlobs(stdout: Buffer): Generator<Buffer | 'missing' | 'not-a-file'> {
   for (let offset = 0; offset < stdout.length;) {
     const bodyStart = stdout.indexOf('\n', offset) + 1;
     const header = stdout.toString('utf8', offset, bodyStart - 1);
@@ -265,7 +306,8 @@ function* parseBlobs(stdout: Buffer): Generator<Buffer | undefined> {
     const size = / (\d+)$/.exec(header)?.[1];
     const bodyEnd = bodyStart + Number(size ?? 0);
     offset = size === undefined ? bodyStart : bodyEnd + '\n'.length;
-    yield / blob \d+$/.test(header) ? stdout.subarray(bodyStart, bodyEnd) : undefined;
+    if (size === undefined) yield 'missing';
+    else yield / blob \d+$/.test(header) ? stdout.subarray(bodyStart, bodyEnd) : 'not-a-file';
   }
 }
 

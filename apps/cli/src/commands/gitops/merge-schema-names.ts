@@ -6,6 +6,7 @@ import { FormatError } from '../../files/file-format';
 import { decodeFile } from '../../files/file-text';
 import { yamlFile } from '../../files/yaml-file';
 import type { Comparison } from './compare-directory';
+import type { GitFolder } from './git-folder';
 import { formatSetCommand } from './local-configs';
 import { type SchemasFile, schemasFileName } from './schemas-file';
 
@@ -27,7 +28,7 @@ export async function mergeSchemaNames(
     const localName = schemas.get(key) ?? serverName;
     let baseName: JsonValue | undefined = pulledVersions?.schemaNames.get(key);
     if (localName !== serverName && baseName === undefined) {
-      committedNames ??= await readCommittedNames(git);
+      committedNames ??= git ? await readCommittedNames(git, git.head) : {};
       baseName = valueAt(committedNames, [key]);
     }
     const isEditedLocally = localName !== serverName && localName !== baseName;
@@ -45,8 +46,8 @@ export async function mergeSchemaNames(
   return serverNames;
 }
 
-async function readCommittedNames(git: Comparison['git']): Promise<JsonValue> {
-  const bytes = await git?.readAt(git.head, schemasFileName);
+export async function readCommittedNames(git: GitFolder, commit: string): Promise<JsonValue> {
+  const bytes = await git.readAt(commit, schemasFileName);
   try {
     return bytes ? yamlFile.read(decodeFile(bytes).text) : {};
   } catch (error) {

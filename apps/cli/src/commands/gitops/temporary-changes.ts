@@ -6,6 +6,7 @@ import type { Api } from '../../api/api';
 import { ignoreUnsupported, warnAboutFailedCheck } from '../change-requests/failed-checks';
 import type { Context } from '../shared/command';
 import type { Output } from '../shared/output';
+import type { RiskOptions } from '../shared/risky-changes';
 import type { ConfigItem } from '../shared/stored-config';
 import type { Comparison } from './compare-directory';
 
@@ -35,6 +36,15 @@ export function warnAboutTemporaryMatches(
   }
 }
 
+/** A file that matches the server is not sent, so --until cannot move the expiry of its values. */
+export const describeKeptExpiries = ({ plan, targetFlags }: Comparison): readonly string[] =>
+  plan.unchangedConfigs
+    .filter(({ isTemporary, permanentContent }) => isTemporary || permanentContent !== undefined)
+    .map(
+      ({ key }) =>
+        `Warning: ${key} keeps its expiry. To move it, run: cg set '${key}#/PATH' VALUE --until TIME${targetFlags}`,
+    );
+
 /** Returns the directory's keys whose configs are deleted only until a temporary change expires. */
 export async function findTemporaryDeletions(api: Api, comparison: Comparison): Promise<ReadonlySet<string>> {
   const { project, serverConfigs, plan } = comparison;
@@ -50,8 +60,9 @@ export async function findTemporaryDeletions(api: Api, comparison: Comparison): 
 export async function findTemporaryDeletionsOrWarn(
   context: Context,
   comparison: Comparison,
+  risk?: RiskOptions,
 ): Promise<ReadonlySet<string>> {
-  const warn = warnAboutFailedCheck(context, 'temporary deletions');
+  const warn = warnAboutFailedCheck(context, 'temporary deletions', risk);
   return (await findTemporaryDeletions(context.api, comparison).catch(warn)) ?? new Set();
 }
 

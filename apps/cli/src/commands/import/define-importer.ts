@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import { formatCount } from '@config-guardian/values';
 import type { Context } from '../shared/command';
 import { withContext } from '../shared/command';
+import { type RiskOptions, refuseIfStrict, isStrict } from '../shared/risky-changes';
 import { abortCommand } from '../../terminal/command-error';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { FormatError } from '../../files/file-format';
@@ -22,7 +23,7 @@ import { readVerifyTarget, reportVerification } from './verification';
 import type { FolderChanges } from './write-folder';
 import { readIfExists, readLastCommand, writeFolder } from './write-folder';
 
-export interface ImportOptions {
+export interface ImportOptions extends RiskOptions {
   readonly out: string;
   readonly force?: true;
   readonly verify?: string;
@@ -75,6 +76,8 @@ export const withImporter = <Options extends ImportOptions, Result extends Impor
       'With --verify: read the project as a service does, so that secrets are compared too',
     )
     .option('--force', 'Overwrite edits, except secrets, or another import. Keeps copies in DIR/.cg')
+    .option('--strict', 'Write nothing if a part of the source would be skipped (CG_STRICT)')
+    .option('--yes', 'Accept skipped parts, even with --strict')
     .action(
       withContext(async (context, input: string, options: Options) => {
         const { out: directory, force = false, verify: url } = options;
@@ -82,6 +85,10 @@ export const withImporter = <Options extends ImportOptions, Result extends Impor
         const notes = [...result.notes, ...warnAboutPlainPasswords(result.configs)];
         if (result.configs.length === 0)
           abortCommand('differs', [...describeNotes(notes), `Nothing was written: ${input} has nothing to import.`]);
+        if (isStrict(options) && notes.some(({ kind }) => kind === 'skipped')) {
+          context.out.message(describeNotes(notes));
+          refuseIfStrict(options);
+        }
         const folder = toFolderFiles(command.name(), { ...result, notes }, describeLayout(command));
         const earlier = new Map(
           Object.keys(result.extraFiles ?? {}).map((name) => [
