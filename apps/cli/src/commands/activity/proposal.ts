@@ -20,6 +20,7 @@ import { describePlainReplacements } from '../secrets/reference-changes';
 import { confirmRisks } from '../shared/risky-changes';
 import { abortCommand, exitCodes } from '../../terminal/command-error';
 import { loadProjectLabels, loadQualifiedNames } from '../projects/project-labels';
+import { confirmRepeats } from '../change-requests/stages/halted-changes';
 import { requireOneRollout } from '../change-requests/stages/start-rollout';
 import { openSplitRequests } from './split-requests';
 
@@ -115,6 +116,7 @@ export async function applyProposal(
         return requireAllValid(proposal.preview);
       }
       if (stagesHint) abortCommand('failed', stagesHint);
+      await confirmRepeats(context, round.preview, options);
       await confirmRisks(risks, options);
       await confirmRevival(round.preview, options);
       if (plan.isSplit) {

@@ -5,6 +5,7 @@ import type { ChangeOptions } from './change-options';
 import { shortId } from './change-request';
 import { confirmRevival, describeLostExpiries, warnAboutExpiries } from './expiry-warnings';
 import { ignoreUnsupported, warnAboutFailedCheck } from './failed-checks';
+import { confirmRepeats } from './stages/halted-changes';
 import { formatTime } from '../../terminal/time-arguments';
 
 type ChangesetItem = ApiSchemas['ChangesetItemRequestDto'];
@@ -112,9 +113,12 @@ export async function dryRunItems(
   return result?.items ?? [];
 }
 
-/** Like `dryRunItems`, for callers that only need warnings. */
-export const previewItems = async (context: Pick<Context, 'api' | 'out'>, items: readonly ChangesetItem[]) =>
-  (await dryRunItems(context, items).catch(warnAboutFailedCheck(context, checkSubject))) ?? [];
+/** Like `dryRunItems`, for callers that only need warnings. Pass `risk` if strict mode depends on them. */
+export const previewItems = async (
+  context: Pick<Context, 'api' | 'out'>,
+  items: readonly ChangesetItem[],
+  risk?: ChangeOptions,
+) => (await dryRunItems(context, items).catch(warnAboutFailedCheck(context, checkSubject, risk))) ?? [];
 
 /**
  * Warns about the pending change requests and temporary values that a write would touch. The dry run validates
@@ -128,6 +132,7 @@ export async function checkPendingRequests(
   const onFailure = warnAboutFailedCheck(context, checkSubject, options);
   if (!isRollback && !(await hasActiveRequests(context, config).catch(onFailure))) return;
   const previews = (await dryRunItems(context, [await item()]).catch(onFailure)) ?? [];
+  await confirmRepeats(context, previews, options);
   warnAboutAffectedRequests(context, previews);
   warnAboutExpiries(context, previews, options);
   const patchPreviews = patch && (await dryRunItems(context, [patch]).catch(onFailure));

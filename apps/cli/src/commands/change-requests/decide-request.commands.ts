@@ -5,6 +5,8 @@ import { defineCommand, noteOption, withContext } from '../shared/command';
 import type { Context } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import type { Examples } from '../../terminal/examples';
+import { type RiskOptions, yesOption } from '../shared/risky-changes';
+import { confirmRepeats } from './stages/halted-changes';
 import { confirmOption } from './stages/rollout-options';
 import { describeRolloutStep } from './stages/staged-request';
 import { previewItems, warnAboutAffectedRequests } from './affected-requests';
@@ -63,14 +65,22 @@ function requireNotExpired(request: ChangeRequestDetails): void {
     );
 }
 
-/** Warns about the other pending change requests that publishing this one would touch. */
-async function warnAboutOtherRequests(context: Context, { id, items }: ChangeRequestDetails): Promise<void> {
+/** Warns about the other pending change requests that publishing this one would touch, or repeat after a halt. */
+async function warnAboutOtherRequests(
+  context: Context,
+  { id, items, stages }: ChangeRequestDetails,
+  options: RiskOptions,
+): Promise<void> {
   const writes = items.flatMap(({ projectId, key, operation, content, currentVersion }): readonly ChangesetItem[] => {
     const config = { projectId, key, expectedVersion: currentVersion };
     if (operation === 'create') return [];
     return [operation === 'delete' ? { ...config, operation } : { ...config, operation: 'update', content }];
   });
-  if (writes.length > 0) warnAboutAffectedRequests(context, await previewItems(context, writes), [id]);
+  if (writes.length === 0) return;
+  const previews = await previewItems(context, writes, options);
+  // A change request with stages is not published yet, and may be the halted one itself.
+  if (!stages) await confirmRepeats(context, previews, options);
+  warnAboutAffectedRequests(context, previews, [id]);
 }
 
 const defineDecisionCommand = (name: string, summary: string, examples: Examples): Command =>
@@ -98,7 +108,9 @@ export const approveCommand = (): Command =>
         const description = await describeRequest(api, request);
         requireNotExpired(request);
         requireUpToDate(request);
-        if (request.publishOnApproval && request.state === 'open') await warnAboutOtherRequests(context, request);
+        // The approval has its own confirmation, which follows these warnings.
+        if (request.publishOnApproval && request.state === 'open')
+          await warnAboutOtherRequests(context, request, { yes: true });
         // Skip the prompt if the user cannot approve, so that the server's error appears immediately.
         if (!yes && request.actions.includes(isEmergency ? 'seen' : 'approve')) {
           out.differences(request, description);
@@ -148,23 +160,26 @@ export const rejectCommand = (): Command =>
     );
 
 export const publishCommand = (): Command =>
-  defineDecisionCommand('publish', 'Publish an approved change request', ['cg publish 3f2a9c1e']).action(
-    withContext(async (context, id: string) => {
-      const request = await findRequest(context.api, id);
-      requireUpToDate(request);
-      if (request.stages && request.state !== 'published' && request.state !== 'withdrawn')
-        abortCommand('failed', [
-          `Not published: this change request is rolled out in stages. ${request.problem ?? ''}`.trim(),
-          request.rollout && request.rollout.state !== 'halted'
-            ? `To skip the remaining stages, run: cg rollout finish ${shortId(request)}${context.targetFlags}`
-            : `To start its rollout, run: cg rollout start ${shortId(request)}${context.targetFlags}`,
-        ]);
-      if (request.actions.includes('publish')) await warnAboutOtherRequests(context, request);
-      const published = await decide(context, 'publish', request);
-      showItems(context.out, published);
-      context.out.message(`Published ${published.title}.`);
-    }),
-  );
+  defineDecisionCommand('publish', 'Publish an approved change request', ['cg publish 3f2a9c1e'])
+    .option('--strict', 'Refuse to repeat a halted change (CG_STRICT)')
+    .addOption(yesOption())
+    .action(
+      withContext(async (context, id: string, options: RiskOptions) => {
+        const request = await findRequest(context.api, id);
+        requireUpToDate(request);
+        if (request.stages && request.state !== 'published' && request.state !== 'withdrawn')
+          abortCommand('failed', [
+            `Not published: this change request is rolled out in stages. ${request.problem ?? ''}`.trim(),
+            request.rollout && request.rollout.state !== 'halted'
+              ? `To skip the remaining stages, run: cg rollout finish ${shortId(request)}${context.targetFlags}`
+              : `To start its rollout, run: cg rollout start ${shortId(request)}${context.targetFlags}`,
+          ]);
+        if (request.actions.includes('publish')) await warnAboutOtherRequests(context, request, options);
+        const published = await decide(context, 'publish', request);
+        showItems(context.out, published);
+        context.out.message(`Published ${published.title}.`);
+      }),
+    );
 
 export const withdrawCommand = (): Command =>
   defineDecisionCommand('withdraw', 'Withdraw a change request', ['cg withdraw 3f2a9c1e --note "No longer needed"'])

@@ -15,6 +15,7 @@ import {
   createChangeRequest,
 } from '../change-requests/open-request';
 import { publishInPhases, requirePossible, toPhases } from '../change-requests/stages/phases';
+import { confirmRepeats } from '../change-requests/stages/halted-changes';
 import { requireOneRollout } from '../change-requests/stages/start-rollout';
 import { listPendingIfPossible, reportRunningChanges } from '../change-requests/remaining-requests';
 import { defineCommand, withContext } from '../shared/command';
@@ -253,6 +254,7 @@ async function reviewPreview(
   options: Options,
 ): Promise<void> {
   const { api, out } = context;
+  await confirmRepeats(context, items, options);
   warnAboutAffectedRequests(context, items);
   warnAboutExpiries(context, items, options);
   const targetItems = items.filter(({ projectId }) => projectId === environment.id);

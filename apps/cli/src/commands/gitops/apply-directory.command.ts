@@ -31,6 +31,7 @@ import { requireMergedFiles, requireNoConflict } from './conflicts';
 import { warnAboutDeletionsInUse, warnAboutOverrides } from './deletion-warnings';
 import { type Difference, describeDifferences, describeDrift, listDifferences } from './differences';
 import { earlierAppliesIn, reportEarlierApplies } from './earlier-applies';
+import { confirmHaltedCommits } from './halted-commits';
 import { parseDirectory, readDirectory } from './local-configs';
 import { toOrderedPatch } from './ordered-patch';
 import { type Step, deletedKeys } from './plan';
@@ -116,6 +117,7 @@ async function applyDirectory(
 
 async function applyPlan(context: Context, plan: ApplyPlan, options: Options): Promise<void> {
   if (plan.differences.length === 0) return reportNoChanges(context, plan, options);
+  await confirmHaltedCommits(context, plan, options);
   if (options.inParts) {
     const parts = splitIntoParts(plan);
     if (parts.length > 1) return applyInParts(context, plan, parts, options);

@@ -22,7 +22,11 @@ export const holdsPlainData = (config: StoredConfig | undefined): boolean =>
 export const configUrlPath = (project: Pick<Project, 'id'>, key: string): string =>
   `/v1/projects/${project.id}/configs/${encodeURIComponent(key)}`;
 
-export async function findConfig(api: Api, project: Project, key: string): Promise<StoredConfig | undefined> {
+export async function findConfig(
+  api: Api,
+  project: Pick<Project, 'id'>,
+  key: string,
+): Promise<StoredConfig | undefined> {
   try {
     return await api.get<StoredConfig>(configUrlPath(project, key));
   } catch (error) {
