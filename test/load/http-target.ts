@@ -41,7 +41,7 @@ export interface Target {
   readonly configs: string;
 }
 
-async function call<T>(url: string, method: string, body: unknown, authorization = ''): Promise<T> {
+export async function call<T>(url: string, method: string, body: unknown, authorization = ''): Promise<T> {
   const response = await fetch(url, { method, headers: { ...json, authorization }, body: JSON.stringify(body) });
   if (!response.ok) throw new Error(`${method} ${url}: ${response.status} ${await response.text()}`);
   return (await response.json()) as T;

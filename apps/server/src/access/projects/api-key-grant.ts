@@ -1,16 +1,57 @@
 import { listNames } from '../../common/problems/list-names';
 import { reject } from '../../common/problems/rejected';
+import type { TableView } from '../../storage/consensus/state/table-view';
 
 export const defaultKeyName = 'default';
 
+/** One config key, or all keys that begin with `start`. */
+interface PermittedRange {
+  readonly start: string;
+  readonly isPrefix: boolean;
+}
+
+const contains = (range: PermittedRange | undefined, key: string): boolean =>
+  range?.isPrefix ? key.startsWith(range.start) : key === range?.start;
+
+function toDisjointRanges(patterns: readonly string[]): readonly PermittedRange[] {
+  const starts = patterns.map((pattern) => pattern.replace(/\*$/, '')).sort();
+  const ranges: PermittedRange[] = [];
+  for (const start of starts)
+    if (!contains(ranges.at(-1), start)) ranges.push({ start, isPrefix: patterns.includes(`${start}*`) });
+  return ranges;
+}
+
 /** The configs that a limited API key can read. A pattern is a config key, or a prefix followed by `*`. */
 export class PermittedConfigs {
-  constructor(readonly patterns: readonly string[]) {}
+  /** In key order, and without overlaps. */
+  readonly #ranges: readonly PermittedRange[];
 
+  constructor(readonly patterns: readonly string[]) {
+    this.#ranges = toDisjointRanges(patterns);
+  }
+
+  /** Uses a binary search, because each stream calls this for each change. */
   has(key: string): boolean {
-    return this.patterns.some((pattern) =>
-      pattern.endsWith('*') ? key.startsWith(pattern.slice(0, -1)) : key === pattern,
-    );
+    let low = 0;
+    let high = this.#ranges.length;
+    while (low < high) {
+      const middle = Math.floor((low + high) / 2);
+      if (this.#ranges[middle]!.start <= key) low = middle + 1;
+      else high = middle;
+    }
+    return low > 0 && contains(this.#ranges[low - 1], key);
+  }
+
+  /** Yields the project's permitted rows in key order, without visiting any other row. */
+  *select<Row extends object>(table: TableView<Row, 'byProject'>, projectId: string): Generator<Row> {
+    for (const { start, isPrefix } of this.#ranges) {
+      if (isPrefix) {
+        yield* table.list('byProject', [projectId], { prefix: start });
+      } else {
+        const row = table.get(projectId, start);
+        if (row) yield row;
+      }
+    }
   }
 }
 

@@ -143,8 +143,8 @@ export class ReadService {
 
   #storedRows(projectId: string, keys: WatchedKeys): readonly ConfigEntity[] {
     const table = this.consensus.state.of(configs);
-    if (keys === null || keys instanceof PermittedConfigs)
-      return [...table.list('byProject', [projectId])].filter(({ key }) => keys?.has(key) ?? true);
+    if (keys === null) return [...table.list('byProject', [projectId])];
+    if (keys instanceof PermittedConfigs) return [...keys.select(table, projectId)];
     return [...keys].sort().flatMap((key) => table.get(projectId, key) ?? []);
   }
 
