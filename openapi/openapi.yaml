@@ -35046,7 +35046,7 @@ components:
         query:
           type: string
           maxLength: 2000
-          example: sum by (pod) (rate(http_errors_total{pod=~"$holders"}[1m]) or 0 * rate(http_requests_total{pod=~"$holders"}[1m]))
+          example: sum by (pod) (rate(http_errors_total{pod=~"$holders"}[4m]) or 0 * rate(http_requests_total{pod=~"$holders"}[4m]))
           description: A PromQL query. `$holders` becomes a regular expression of the instances that use the candidates.
         max:
           type: number
@@ -35391,7 +35391,7 @@ components:
         query:
           type: string
           maxLength: 2000
-          example: sum by (pod) (rate(http_errors_total{pod=~"$holders"}[1m]) or 0 * rate(http_requests_total{pod=~"$holders"}[1m]))
+          example: sum by (pod) (rate(http_errors_total{pod=~"$holders"}[4m]) or 0 * rate(http_requests_total{pod=~"$holders"}[4m]))
           description: A PromQL query. `$holders` becomes a regular expression of the instances that use the candidates.
         max:
           type: number
@@ -40845,6 +40845,15 @@ components:
         instanceCount:
           type: integer
           description: The connected instances that use the key and identify themselves.
+        lastUsedAt:
+          type: string
+          format: date-time
+          nullable: true
+          example: 2026-01-31T12:00:00.000Z
+          description: When any client last used the key, or the current time if it has an open stream. A node forgets this when it restarts, so null does not prove that the key is unused.
+        recentlyUsed:
+          type: boolean
+          description: Whether the key has an open stream or was used within the last hour.
         unmatched:
           description: The patterns in `configs` that match no config.
           type: array
@@ -40855,6 +40864,8 @@ components:
         - configs
         - hint
         - instanceCount
+        - lastUsedAt
+        - recentlyUsed
         - unmatched
     ApiKeysDto:
       type: object

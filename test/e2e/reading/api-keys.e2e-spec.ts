@@ -1,3 +1,4 @@
+import { eventually } from '../../support/eventually';
 import { limitedKeyCases } from '../../support/limited-key-cases';
 import { expectProblem } from '../../support/problem';
 import { sharedWorld } from '../../support/shared-node';
@@ -34,17 +35,43 @@ describe('a named API key', () => {
     await fixture.create('orders-live', {});
     await report().expect(204);
     expect(await list('api-keys')).toEqual([
-      { name: 'default', configs: null, hint: fixture.project.apiKey.slice(-4), instanceCount: 0, unmatched: [] },
+      {
+        name: 'default',
+        configs: null,
+        hint: fixture.project.apiKey.slice(-4),
+        instanceCount: 0,
+        lastUsedAt: null,
+        recentlyUsed: false,
+        unmatched: [],
+      },
       {
         name: 'orders',
         configs: ['orders', 'orders-*'],
         hint: apiKey.slice(-4),
         instanceCount: 1,
+        lastUsedAt: expect.any(String),
+        recentlyUsed: true,
         unmatched: ['orders'],
       },
     ]);
     expect(await list('instances?key=orders')).toMatchObject([{ apiKeyName: 'orders' }]);
     expect(await list('instances?key=billing')).toEqual([]);
+  });
+
+  it('counts as used while an anonymous stream is open, unlike a later key with its name', async () => {
+    const curlKey = await world.anApiKey(fixture.project, 'curl', ['orders']);
+    const stream = await fetch(`${world.url}/v1/watch/${curlKey}`);
+    const lastUsedAt = async (): Promise<string | null | undefined> => {
+      const keys = (await list('api-keys')) as { name: string; lastUsedAt: string | null }[];
+      return keys.find(({ name }) => name === 'curl')?.lastUsedAt;
+    };
+    const first = await lastUsedAt();
+    await eventually('a later use', async () => (await lastUsedAt()) !== first);
+    await world.asAdmin('delete', fixture.path('api-keys/curl')).expect(204);
+    await stream.text();
+    await world.anApiKey(fixture.project, 'curl', ['orders']);
+    expect(await lastUsedAt()).toBeNull();
+    await world.asAdmin('delete', fixture.path('api-keys/curl')).expect(204);
   });
 
   it("cannot test parts of another config's secret by having them masked", async () => {

@@ -292,11 +292,27 @@ it('asks for --yes only to revoke the API key that instances use', async () => {
     .set('X-API-Key', apiKey)
     .send({ app: 'a', instance: 'b', index: 1 })
     .expect(204);
-  expect(await cg('api-key', 'list', '-p', name)).toMatch(/^web +mail,web,web-\* .* 1$/m);
+  expect(await cg('api-key', 'list', '-p', name)).toMatch(/^web +mail,web,web-\* .* 1 +\d{4}-.*$/m);
   expect(await shell.cg('project', 'new-key', name)).toMatchObject({ code: 0, err: like(/stay valid: web\./) });
   expect(await shell.cg('api-key', 'revoke', 'web', '-p', name)).toMatchObject({ code: 2, err: like(/In use by 1 /) });
   await cg('api-key', 'revoke', 'web', '--yes', '-p', name);
   await world.http('get', `/v1/read/${apiKey}`).expect(401);
+});
+
+it('treats revoking an API key that an anonymous client has used as risky', async () => {
+  const { name, apiKey: defaultKey } = await world.aProject();
+  const namedKey = await cg('api-key', 'create', 'curl', '-p', name);
+  for (const [apiKey, command] of [
+    [namedKey, ['api-key', 'revoke', 'curl', '-p', name]],
+    [defaultKey, ['project', 'new-key', name]],
+  ] as const) {
+    await world.http('get', `/v1/read/${apiKey}`).expect(200);
+    expect(await shell.cg(...command, '--strict')).toMatchObject({ code: 2, err: like(/A client used [^]*--yes/) });
+    await world.http('get', `/v1/read/${apiKey}`).expect(200);
+    expect(await shell.cg(...command)).toMatchObject({ code: 0, err: like(/^Warning: A client used /) });
+    await world.http('get', `/v1/read/${apiKey}`).expect(401);
+  }
+  await cg('project', 'new-key', name, '--strict');
 });
 
 it('delete, apply --prune, promote and new-key report how many instances are affected', async () => {

@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import type { Api } from '../../api/api';
+import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { qualifiedName } from '../../api/find-project';
 import { abortCommand } from '../../terminal/command-error';
@@ -7,6 +8,8 @@ import { hangingIndent } from '../../terminal/terminal-text';
 import { describeInstances, describeUnreachableNode } from '../deletions/deletion-preview';
 import { defineCommand, defineGroup, withContext } from '../shared/command';
 import { showOnce } from '../shared/new-secret';
+import { confirmRisks } from '../shared/risky-changes';
+import type { RiskOptions } from '../shared/risky-changes';
 
 export const apiKeyCommand = (): Command =>
   defineGroup('api-key', 'Manage the API keys that services read with', [
@@ -25,6 +28,7 @@ const listCommand = (): Command =>
         CONFIGS: ({ configs }) => configs?.join() ?? '(all)',
         KEY: ({ hint }) => `…${hint}`,
         INSTANCES: ({ instanceCount }) => instanceCount,
+        'LAST USED': ({ lastUsedAt }) => lastUsedAt,
       });
       for (const node of unreachableNodes) out.message(describeUnreachableNode(node));
     }),
@@ -67,24 +71,45 @@ const createCommand = (): Command =>
 const revokeCommand = (): Command =>
   defineCommand('revoke', 'Revoke a named API key permanently', ['cg api-key revoke orders -p shop/production'])
     .argument('<name>', 'Name of the key')
-    .option('--yes', 'Revoke the key even if instances use it')
+    .option('--yes', 'Revoke the key even if it is in use')
+    .option('--strict', 'Refuse if any client used the key within the last hour (CG_STRICT)')
     .action(
-      withContext(async ({ api, out, currentProject }, name: string, { yes }: { readonly yes?: true }) => {
+      withContext(async ({ api, out, currentProject }, name: string, options: RiskOptions) => {
         const project = await currentProject();
         const projectLabel = await qualifiedName(api, project);
         const label = `API key ${name} of ${projectLabel}`;
         const advice = 'Give the services another key first, or use --yes to revoke it now.';
-        if (!yes) await requireUnusedKey(api, project.id, { name, label, advice });
+        await confirmRevocation(api, project.id, { name, label, advice }, options);
         await api.change('DELETE', `/v1/projects/${project.id}/api-keys/${encodeURIComponent(name)}`);
         out.message(`Revoked ${label}.`);
       }),
     );
 
-export async function requireUnusedKey(
+type RevokedKey = Readonly<Record<'name' | 'label' | 'advice', string>>;
+
+/** Revoking a key that instances use needs `--yes`. Revoking one that other clients have used recently is risky. */
+export async function confirmRevocation(
   api: Api,
   projectId: string,
-  { name, label, advice }: Readonly<Record<'name' | 'label' | 'advice', string>>,
+  key: RevokedKey,
+  options: RiskOptions,
 ): Promise<void> {
+  if (options.yes) return;
+  await requireNoInstances(api, projectId, key);
+  const listed = await api
+    .get<ApiSchemas['ApiKeysDto']>(`/v1/projects/${projectId}/api-keys`)
+    .catch((error: unknown) => {
+      // Nodes before 0.5.0 do not list API keys.
+      if (error instanceof ApiError && error.code === 'route-not-found') return undefined;
+      throw error;
+    });
+  const use = listed?.items.find(({ name }) => name === key.name);
+  if (!use?.recentlyUsed) return;
+  const warning = `Warning: A client used ${key.label} within the last hour (${use.lastUsedAt}), and loses access immediately.`;
+  await confirmRisks([warning], options, 'Revoke the key?');
+}
+
+async function requireNoInstances(api: Api, projectId: string, { name, label, advice }: RevokedKey): Promise<void> {
   const { items, unreachableNodes } = await api.get<ApiSchemas['InstancesDto']>(`/v1/projects/${projectId}/instances`);
   const count = items.filter(({ apiKeyName = 'default' }) => apiKeyName === name).length;
   if (count === 0 && unreachableNodes.length === 0) return;

@@ -14,7 +14,8 @@ import {
   listVisibleProjects,
   withoutNestedEnvironments,
 } from '../../api/find-project';
-import { requireUnusedKey } from './api-keys.command';
+import type { RiskOptions } from '../shared/risky-changes';
+import { confirmRevocation } from './api-keys.command';
 import { requireProjectName, resolveNewName } from './project-names';
 import { showKey } from './show-key';
 
@@ -107,6 +108,7 @@ const newKeyCommand = (): Command =>
     .argument('<project>', 'Project name, or PROJECT/ENVIRONMENT')
     .option('--grace <duration>', 'Keep the old key valid for this long, up to 168h', parseDurationMs)
     .option('--yes', 'Without --grace, revoke the old key even if it is in use')
+    .option('--strict', 'Without --grace, refuse if any client used the key within the last hour (CG_STRICT)')
     .addHelpText(
       'after',
       '\nWithout --grace, the old key is revoked immediately, and services that use it stop receiving changes.',
@@ -116,22 +118,18 @@ const newKeyCommand = (): Command =>
         async (
           { api, out },
           projectName: string,
-          { grace: graceMs, yes }: { readonly grace?: number; readonly yes?: true },
+          { grace: graceMs, ...options }: RiskOptions & { readonly grace?: number },
         ) => {
           const project = await findProject(api, projectName);
           const advice = 'Use --grace 24h to keep it valid for a day, or --yes to revoke it now.';
-          if (graceMs === undefined && !yes)
-            await requireUnusedKey(api, project.id, {
-              name: 'default',
-              label: `the API key of ${projectName}`,
-              advice,
-            });
+          const oldKey = { name: 'default', label: `the API key of ${projectName}`, advice };
+          if (graceMs === undefined) await confirmRevocation(api, project.id, oldKey, options);
           const graceSeconds = graceMs === undefined ? undefined : Math.ceil(graceMs / 1_000);
           const path = `${projectPath(project)}/api-key/regenerate`;
           const rotated = await api.change<ApiSchemas['RegeneratedApiKeyDto']>('POST', path, {
             gracePeriodSeconds: graceSeconds,
           });
-          await showKey(out, rotated, { id: project.id, projectLabel: projectName, graceSeconds, yes });
+          await showKey(out, rotated, { id: project.id, projectLabel: projectName, graceSeconds, yes: options.yes });
           const until = rotated.previousKeyExpiresAt;
           out.message(
             `Rotated the API key of ${projectName}. The old key ${until === null ? 'is revoked' : `is valid until ${until}`}.`,

@@ -15,7 +15,7 @@ import { ConfirmButton } from '../../ui/confirm-button';
 import { ConnectSnippets } from '../../ui/connect-snippets';
 import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
-import { ClockTime } from '../../ui/relative-time';
+import { ClockTime, RelativeTime } from '../../ui/relative-time';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { ConnectionStatus } from './connection-status';
@@ -31,8 +31,15 @@ const gracePeriods = [
   { seconds: 604_800, label: 'In a week' },
 ];
 
-const describeUse = (instanceCount: number): string =>
-  `This key is used by ${formatCount(instanceCount, 'connected instance')}, not counting clients such as Spring and curl.`;
+interface KeyUse {
+  readonly instanceCount: number;
+  readonly recentlyUsed: boolean;
+}
+
+function describeUse({ instanceCount, recentlyUsed }: KeyUse): string {
+  if (instanceCount === 0 && recentlyUsed) return 'A client used this key within the last hour, and may still need it.';
+  return `This key is used by ${formatCount(instanceCount, 'connected instance')}, not counting clients such as Spring and curl.`;
+}
 
 export function ApiKeyScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/api-key' });
@@ -71,8 +78,8 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
       <Stack maw="46rem">
         <QueryView query={keys} height={80}>
           {({ items }) => (
-            <Table columns={['Name', 'Configs', 'Key', 'Instances']} hasActions>
-              {items.map(({ name, configs, unmatched, hint, instanceCount }) => (
+            <Table columns={['Name', 'Configs', 'Key', 'Instances', 'Last used']} hasActions>
+              {items.map(({ name, configs, unmatched, hint, instanceCount, lastUsedAt, recentlyUsed }) => (
                 <tr key={name}>
                   <td>
                     <UserText>{name}</UserText>
@@ -87,6 +94,9 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
                   <td className="col-narrow" data-label="Instances">
                     {instanceCount}
                   </td>
+                  <td className="col-narrow" data-label="Last used">
+                    {lastUsedAt ? <RelativeTime time={lastUsedAt} /> : 'Not seen'}
+                  </td>
                   <td className="col-narrow">
                     {canManage && name === 'default' && (
                       <Button size="compact-sm" variant="default" onClick={rotateDialog.open}>
@@ -100,7 +110,10 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
                         message={
                           <>
                             <CurrentEnvironment projectId={projectId} />
-                            <p>{describeUse(instanceCount)} It stops working immediately. This cannot be undone.</p>
+                            <p>
+                              {describeUse({ instanceCount, recentlyUsed })} The key stops working immediately. This
+                              cannot be undone.
+                            </p>
                           </>
                         }
                         onConfirm={() => revoke.mutate(name)}
@@ -141,7 +154,7 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
       {isRotating && (
         <RotateKeyDialog
           projectId={projectId}
-          instanceCount={keys.data?.items[0]?.instanceCount ?? 0}
+          keyUse={keys.data?.items[0]}
           onRotated={setPreviousExpiresAt}
           onClose={rotateDialog.close}
         />
@@ -152,12 +165,12 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
 
 interface RotateKeyDialogProps {
   readonly projectId: string;
-  readonly instanceCount: number;
+  readonly keyUse: KeyUse | undefined;
   readonly onRotated: (previousExpiresAt: string | null) => void;
   readonly onClose: () => void;
 }
 
-function RotateKeyDialog({ projectId, instanceCount, onRotated, onClose }: RotateKeyDialogProps) {
+function RotateKeyDialog({ projectId, keyUse, onRotated, onClose }: RotateKeyDialogProps) {
   const [gracePeriod, setGracePeriod] = useState('3600');
   const rotate = useChange(
     (gracePeriodSeconds: number, header) =>
@@ -186,7 +199,7 @@ function RotateKeyDialog({ projectId, instanceCount, onRotated, onClose }: Rotat
     <Modal opened onClose={onClose} title="Rotate API key">
       <Stack>
         <PublishTarget projectId={projectId} />
-        <Text size="sm">{describeUse(instanceCount)} Named keys stay valid.</Text>
+        <Text size="sm">{keyUse && describeUse(keyUse)} Named keys stay valid.</Text>
         <Radio.Group label="When should the current key expire?" value={gracePeriod} onChange={setGracePeriod}>
           <Stack gap="xs" mt="xs">
             {gracePeriods.map(({ seconds, label }) => (

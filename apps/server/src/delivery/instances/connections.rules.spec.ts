@@ -1,4 +1,4 @@
-import { mergeConnections, toNodeConnections } from './connections.rules';
+import { lastUseOf, mergeConnections, toNodeConnections } from './connections.rules';
 import type { SeenInstance } from './instance';
 
 const seen = (app: string, presence: SeenInstance['presence'] = 'streaming'): SeenInstance => ({
@@ -35,4 +35,12 @@ describe('the connections of a project', () => {
     ]);
     expect([apps.length, appCount]).toEqual([10, 12]);
   });
+});
+
+it('counts an API key as recently used for an hour after its last use on any node', () => {
+  const uses = [2_000, 1_000].map((usedAtMs) => ({ name: 'orders', usedAtMs }));
+  const lastUsedAt = '1970-01-01T00:00:02.000Z';
+  expect(lastUseOf('orders', uses, 3_601_999)).toEqual({ lastUsedAt, recentlyUsed: true });
+  expect(lastUseOf('orders', uses, 3_602_000)).toEqual({ lastUsedAt, recentlyUsed: false });
+  expect(lastUseOf('billing', uses, 2_000)).toEqual({ lastUsedAt: null, recentlyUsed: false });
 });

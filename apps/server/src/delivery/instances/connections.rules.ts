@@ -7,7 +7,14 @@ export interface NodeConnections {
   readonly apiKeyUsedAtMs: number;
 }
 
+/** When one node last saw a valid API key. Sent between nodes. */
+export interface ApiKeyUse {
+  readonly name: string;
+  readonly usedAtMs: number;
+}
+
 const maxListedApps = 10;
+const recentUseMs = 60 * 60_000;
 
 /** Lost instances and those with a rotated key receive no updates, so they do not count as connected. */
 export const toNodeConnections = (seen: readonly SeenInstance[], apiKeyUsedAtMs: number): NodeConnections => ({
@@ -28,4 +35,12 @@ export function mergeConnections(views: readonly NodeConnections[]) {
     apps: apps.slice(0, maxListedApps),
     apiKeyUsedAt: usedAtMs === 0 ? null : new Date(usedAtMs).toISOString(),
   };
+}
+
+/** Combines what all nodes know about the API key with this name. */
+export function lastUseOf(name: string, uses: readonly ApiKeyUse[], nowMs: number) {
+  const times = uses.filter((use) => use.name === name).map(({ usedAtMs }) => usedAtMs);
+  if (times.length === 0) return { lastUsedAt: null, recentlyUsed: false };
+  const latestMs = Math.max(...times);
+  return { lastUsedAt: new Date(latestMs).toISOString(), recentlyUsed: nowMs - latestMs < recentUseMs };
 }

@@ -9,6 +9,7 @@ import { ProjectsService } from '../../access/projects/projects.service';
 import { projectRole } from '../../access/roles/roles.permissions';
 import { configs } from '../../content/configs/tables/configs.table';
 import { AppliedReportsService } from './applied-reports';
+import { lastUseOf } from './connections.rules';
 import { ApiKeysDto, AppliedDto, InstancesDto, InstancesQuery } from './instances.dto';
 import { InstancesService } from './instances.service';
 
@@ -74,11 +75,13 @@ export class InstancesController {
   @ApiOperation({ operationId: 'listApiKeys', summary: 'List API keys', description: 'Requires the `viewer` role.' })
   @Reads(ApiKeysDto, { problems: ['project-not-found'] })
   async listApiKeys(@Param('projectId') projectId: string): Promise<ApiKeysDto> {
-    const { items: instances, unreachableNodes, startingNodes } = await this.instances.list(projectId);
+    const clients = await this.instances.listWithKeyUses({ projectId });
+    const { items: instances, unreachableNodes, startingNodes, apiKeyUses } = clients;
     const connected = instances.filter(({ lost, refused }) => !lost && !refused);
     const items = this.projects.listApiKeys(projectId).map((key) => ({
       ...key,
       instanceCount: connected.filter(({ apiKeyName }) => apiKeyName === key.name).length,
+      ...lastUseOf(key.name, apiKeyUses, Date.now()),
       unmatched: key.configs?.filter((pattern) => !this.#matchesConfig(projectId, pattern)) ?? [],
     }));
     return { items, unreachableNodes, startingNodes };

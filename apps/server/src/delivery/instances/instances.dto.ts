@@ -132,6 +132,20 @@ class ListedApiKeyDto extends ApiKeyDto {
   @ApiProperty({ type: 'integer', description: 'The connected instances that use the key and identify themselves.' })
   readonly instanceCount: number;
 
+  @ApiProperty({
+    type: String,
+    format: 'date-time',
+    nullable: true,
+    example: '2026-01-31T12:00:00.000Z',
+    description:
+      'When any client last used the key, or the current time if it has an open stream. A node forgets this when it ' +
+      'restarts, so null does not prove that the key is unused.',
+  })
+  readonly lastUsedAt: string | null;
+
+  @ApiProperty({ description: 'Whether the key has an open stream or was used within the last hour.' })
+  readonly recentlyUsed: boolean;
+
   @ApiProperty({ type: [String], description: 'The patterns in `configs` that match no config.' })
   readonly unmatched: readonly string[];
 }

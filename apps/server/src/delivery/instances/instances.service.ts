@@ -8,10 +8,11 @@ import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import { ApiKeyAuthentication } from '../../access/projects/api-key-authentication';
 import type { ApiKeyGrant } from '../../access/projects/api-key-grant';
 import { defaultKeyName, PermittedConfigs } from '../../access/projects/api-key-grant';
+import { ApiKeys } from '../../access/projects/api-keys';
 import { ApiKeyUsage } from '../read/api-key-usage';
 import { WatchStreams } from '../read/watch/watch-streams';
 import { mergeConnections, toNodeConnections } from './connections.rules';
-import type { NodeConnections } from './connections.rules';
+import type { ApiKeyUse, NodeConnections } from './connections.rules';
 import { DepartedReplicas } from './departed-replicas';
 import { identityOf, sdkOf } from './instance';
 import type { InstanceIdentity, SeenInstance } from './instance';
@@ -38,6 +39,8 @@ interface NodeInstances {
   readonly seen: readonly SeenInstance[];
   /** True shortly after the node started, while instances may still be reconnecting. */
   readonly isFilling: boolean;
+  /** Nodes before 0.6.0 omit it. */
+  readonly apiKeyUses?: readonly ApiKeyUse[];
 }
 
 interface ListRequest {
@@ -72,6 +75,7 @@ export class InstancesService implements OnModuleInit {
     private readonly streams: WatchStreams,
     private readonly readiness: Readiness,
     private readonly authentication: ApiKeyAuthentication,
+    private readonly apiKeys: ApiKeys,
     private readonly usage: ApiKeyUsage,
     private readonly stoppedNodes: StoppedNodes,
     private readonly departedReplicas: DepartedReplicas,
@@ -86,6 +90,9 @@ export class InstancesService implements OnModuleInit {
       const identity = identityOf(headers);
       return identity && this.#registry.registerStream(credential.projectId, identity, sdkOf(headers), stream, grant);
     });
+    this.streams.onOpened((_stream, _request, credential) =>
+      'apiKeyHash' in credential ? this.usage.recordStream(credential) : undefined,
+    );
     this.authentication.onInvalidKey(({ headers }) => {
       const identity = identityOf(headers);
       if (identity && !this.#registry.recordInvalidKey(identity)) void this.#broadcast(refusalMethod, identity);
@@ -119,7 +126,11 @@ export class InstancesService implements OnModuleInit {
   }
 
   async list(projectId: string, key?: string, keys?: readonly string[]): Promise<InstancesDto> {
-    const request = { projectId, key, keys };
+    const { apiKeyUses: _apiKeyUses, ...instances } = await this.listWithKeyUses({ projectId, key, keys });
+    return instances;
+  }
+
+  async listWithKeyUses(request: ListRequest): Promise<InstancesDto & { readonly apiKeyUses: readonly ApiKeyUse[] }> {
     const { responses, unreachable } = await this.requestFromPeers<NodeInstances>(listMethod, request);
     const all = [[this.network.identity.nodeId, this.#listLocal(request)] as const, ...responses];
     const instances = all.flatMap(([node, { seen }]) =>
@@ -140,7 +151,8 @@ export class InstancesService implements OnModuleInit {
         ...(presence === 'refused' && { refused: true }),
         ...(problem !== undefined && { problem }),
       }));
-    return { items, index: this.consensus.appliedIndex, unreachableNodes: unreachable, startingNodes };
+    const apiKeyUses = all.flatMap(([, view]) => view.apiKeyUses ?? []);
+    return { items, index: this.consensus.appliedIndex, unreachableNodes: unreachable, startingNodes, apiKeyUses };
   }
 
   /** Counts the clients of many projects, with one request to each node. */
@@ -162,7 +174,11 @@ export class InstancesService implements OnModuleInit {
 
   #listLocal({ projectId, key, keys }: ListRequest): NodeInstances {
     const seen = this.#registry.list(projectId, key === undefined ? keys : [key]);
-    return { seen, isFilling: this.#registry.isWarmingUp };
+    const apiKeyUses = this.usage.list(projectId).flatMap(({ apiKeyHash, usedAtMs }) => {
+      const grant = this.apiKeys.grantOfHash(apiKeyHash);
+      return grant ? { name: grant.name, usedAtMs } : [];
+    });
+    return { seen, isFilling: this.#registry.isWarmingUp, apiKeyUses };
   }
 
   /** Returns true if the instance's stream is on this node. */

@@ -4,6 +4,7 @@ import { parseReadConsistency } from '../../common/http/read-query';
 import type { ContextRequest, ReadConsistency } from '../../common/http/request-context';
 import { linearizable } from '../../common/http/request-context';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { hashApiKey } from '../../access/projects/api-key';
 import { ApiKeyAuthentication } from '../../access/projects/api-key-authentication';
 import { ApiKeys } from '../../access/projects/api-keys';
 import { ApiKeyUsage } from './api-key-usage';
@@ -31,16 +32,17 @@ export class ReadAdmission {
     request.params['apiKey'] = apiKey;
     context.apiKeyProjectId = await this.authentication.authenticate(request);
     await this.limit.count(apiKey, request.res);
-    this.usage.record(context.apiKeyProjectId);
+    this.usage.record({ projectId: context.apiKeyProjectId, apiKeyHash: hashApiKey(apiKey) });
   }
 
   /**
-   * A client without a valid key waits for at most one read barrier round, so it cannot tie up the node with a high
-   * `minIndex`. That one round is needed because an unknown key may have just been created on another node.
+   * A client without a valid key waits for at most one read barrier round, so it cannot tie up the node or cause a 503
+   * with `minIndex` or `maxStaleness`. That one round is needed because an unknown key may have just
+   * been created on another node.
    */
   async #waitForRead(read: ReadConsistency, apiKey: string, deadline: Deadline): Promise<void> {
-    const mustWait = read.minIndex !== null && read.minIndex > this.consensus.appliedIndex;
-    if (mustWait && this.apiKeys.grantOf(apiKey) === undefined) {
+    const isTooStale = read.maxStalenessMs !== null && this.consensus.stateAgeMs > read.maxStalenessMs;
+    if ((read.minIndex !== null || isTooStale) && this.apiKeys.grantOf(apiKey) === undefined) {
       await this.consensus.barrier(linearizable, deadline);
       if (this.apiKeys.grantOf(apiKey) === undefined) return;
     }

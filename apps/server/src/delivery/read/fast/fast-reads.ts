@@ -25,6 +25,7 @@ type Handler = (request: IncomingMessage, response: ServerResponse) => void;
 export interface ServedRead {
   readonly requestId: string;
   readonly projectId: string;
+  readonly apiKeyHash: string;
   readonly startedAt: number;
 }
 
@@ -151,7 +152,8 @@ export class FastReads {
     const body = matchedEtag !== undefined || request.method === 'HEAD' ? undefined : representation.body;
     this.#writerFor(request).write(response, matchedEtag === undefined ? 200 : 304, headers, body);
     tracing()?.recordForResponse(response, 'read barrier', read.startedAt, { 'config_guardian.level': target.level });
-    this.recorder.onResponse(request, response, { requestId, projectId, startedAt: read.startedAt });
+    const served = { requestId, projectId, apiKeyHash: keyHash, startedAt: read.startedAt };
+    this.recorder.onResponse(request, response, served);
     // The kernel has accepted most responses in full by now.
     if (response.writableLength === 0) return this.#completions.end(response);
     this.#completions.endOnClose(response);

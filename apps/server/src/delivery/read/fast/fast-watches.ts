@@ -90,7 +90,7 @@ export class FastWatches {
     const credential = this.source.isServing ? this.apiKeys.grantOf(apiKey) : undefined;
     const limitHeaders = credential && this.limit.tryCount(apiKey);
     if (!credential || !limitHeaders) return this.#fallback(request, response);
-    const { projectId } = credential;
+    const { projectId, apiKeyHash } = credential;
     const requestId = requestIdOf(request);
     const headers: (readonly [string, string])[] = [
       ...this.#plainRequests.headersFor(request),
@@ -106,9 +106,9 @@ export class FastWatches {
       if (error instanceof Rejected) return this.#fallback(request, response);
       throw error;
     }
-    this.usage.record(projectId);
+    this.usage.record(credential);
     (request as RoutedRequest).route = watch.route;
-    this.#logEnd(request, response, { requestId, projectId, startedAt: watch.startedAt });
+    this.#logEnd(request, response, { requestId, projectId, apiKeyHash, startedAt: watch.startedAt });
   }
 
   #logEnd({ method, url, headers }: IncomingMessage, response: ServerResponse, watch: ServedRead): void {

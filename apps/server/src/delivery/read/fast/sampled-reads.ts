@@ -23,7 +23,7 @@ export class SampledReads implements ReadRecorder {
   ) {}
 
   onResponse({ method, url, headers }: IncomingMessage, response: ServerResponse, read: ServedRead): void {
-    this.usage.record(read.projectId);
+    this.usage.record(read);
     if (this.#count++ % sampledOneOf !== 0) return;
     const { statusCode } = response;
     const trace = tracing()?.of(response);

@@ -43,7 +43,7 @@ const log = { info: (line: object, message: string) => void sendToNode({ type: '
 const noLimit: ReadLimiter = { tryCount: () => [] };
 const replica = new Replica((requestId, level) => void sendToNode({ type: 'confirm', question: requestId, level }));
 const counts = new WorkerCounts();
-const readProjectIds = new Set<string>();
+const projectIdsByUsedKey = new Map<string, string>();
 let connections = 0;
 let server: Server | undefined;
 let requests: OpenRequests | undefined;
@@ -56,7 +56,7 @@ class WorkerReadRecorder implements ReadRecorder {
     const { method = '', url, route } = request as IncomingMessage & { readonly route?: { readonly path: string } };
     const seconds = (performance.now() - read.startedAt) / 1000;
     counts.add({ method, route: route?.path ?? 'none', status: String(statusCode) }, seconds);
-    readProjectIds.add(read.projectId);
+    projectIdsByUsedKey.set(read.apiKeyHash, read.projectId);
     if (this.#count++ % sampledOneOf !== 0) return;
     const line = { ...accessLine({ ...read, method, url, statusCode, headers: request.headers }), sampledOneOf };
     log.info(line, 'request completed');
@@ -64,8 +64,9 @@ class WorkerReadRecorder implements ReadRecorder {
 }
 
 function reportReads(): void {
-  sendToNode({ type: 'counts', counts: counts.drain(), projectIds: [...readProjectIds] });
-  readProjectIds.clear();
+  const apiKeys = Array.from(projectIdsByUsedKey, ([apiKeyHash, projectId]) => ({ apiKeyHash, projectId }));
+  sendToNode({ type: 'counts', counts: counts.drain(), apiKeys });
+  projectIdsByUsedKey.clear();
 }
 
 /** Sampled requests go to the node, because only the node creates spans. */

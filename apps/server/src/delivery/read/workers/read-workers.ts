@@ -165,7 +165,7 @@ export class ReadWorkers implements OnModuleDestroy {
       case 'confirm':
         return this.feed.confirm(channel, message.question, message.level);
       case 'counts':
-        for (const projectId of message.projectIds) this.usage.record(projectId);
+        for (const apiKey of message.apiKeys) this.usage.record(apiKey);
         return this.#count(message.counts);
       case 'log':
         return this.logger.logger.info(message.line, message.message);
