@@ -66,10 +66,13 @@ export class AccessGuard implements CanActivate {
     const isCheckedAgain =
       isCheckedAgainOnApply && context.certifiedEmails === undefined && context.ifNoneMatch === null;
     context.isUnconfirmed = isCheckedAgain && this.#isAllowedByRecentState(credential, permission, subject);
-    if (!context.isUnconfirmed) await this.consensus.barrier(consistency, context.deadline);
-    // The session or API token may have just been created on another node.
-    if (consistency.level === 'local' && !this.authentication.isKnown(credential))
+    // The session or API token may have just been created on another node. If not, it is rejected first, so that an
+    // unknown caller cannot cause a 503 by asking for a consistency that no node has.
+    if ((consistency.level === 'local' || consistency.minIndex !== null) && !this.authentication.isKnown(credential)) {
       await this.consensus.barrier(linearizable, context.deadline);
+      this.authentication.requireCaller(credential);
+    }
+    if (!context.isUnconfirmed) await this.consensus.barrier(consistency, context.deadline);
     context.stateIndex = () => this.consensus.appliedIndex;
     if (consistency.level === 'local') context.stateAgeMs = () => this.consensus.stateAgeMs;
     const caller = this.authentication.requireCaller(credential);

@@ -48,7 +48,9 @@ export async function describeFailure(thrown: unknown): Promise<ProviderFailure>
   // Dex responds with 500 and `invalid_request` when its upstream directory no longer has the user.
   const isServerError = status >= 500 && error !== 'invalid_request';
   const isUnreachable = isNetworkError(failure) || code === 'OAUTH_TIMEOUT';
-  const isOutage = isUnreachable || isServerError || status === 429 || error === 'temporarily_unavailable';
+  // Anyone can put this error in the callback's query, so it proves an outage only in the provider's own response.
+  const isUnavailable = error === 'temporarily_unavailable' && code !== 'OAUTH_AUTHORIZATION_RESPONSE_ERROR';
+  const isOutage = isUnreachable || isServerError || status === 429 || isUnavailable;
   return { message: messageOf(failure), error, description, isOutage };
 }
 
@@ -74,6 +76,7 @@ const hints = new Map([
   ['invalid_client', 'Check OIDC_CLIENT_ID and OIDC_CLIENT_SECRET.'],
   ['unauthorized_client', 'Check OIDC_CLIENT_ID, OIDC_CLIENT_SECRET and the grant types of the client.'],
   ['invalid_scope', 'Allow the scopes for this client, or set OIDC_SCOPES.'],
+  ['temporarily_unavailable', 'Try again in a few minutes.'],
 ]);
 
 /** Builds the error shown to the user for a failed sign-in. The provider's description is only logged. */

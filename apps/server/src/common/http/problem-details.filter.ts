@@ -178,5 +178,12 @@ function translateHttpException(error: unknown, request: Request): Rejected {
       detail: 'The path contains invalid percent-encoding.',
       errors: [{ parameter: 'path', message: 'must be percent-encoded UTF-8' }],
     });
+  // Express reports these two for static files.
+  if (error instanceof HttpException && error.getStatus() === 416) return new Rejected('range-not-satisfiable');
+  if (error instanceof HttpException && error.getStatus() === 412)
+    return new Rejected('version-conflict', {
+      detail: 'The file does not match If-Match or If-Unmodified-Since. Request it without these headers.',
+      failedPrecondition: 'if-match',
+    });
   return new Rejected('internal-error');
 }

@@ -16,6 +16,13 @@ export const unprocessableProblems = {
       'Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported ' +
       'Content-Encoding.',
   },
+  'range-not-satisfiable': {
+    status: 416,
+    title: 'Range not satisfiable',
+    explanation:
+      'The Range header starts beyond the end of the file, whose size is in Content-Range. If you are resuming a ' +
+      'download, it may be complete already. Otherwise request the file without Range.',
+  },
   'content-invalid': {
     status: 422,
     title: 'Content does not match its schema',

@@ -88,8 +88,9 @@ export class SsoSignInService {
   }
 
   async handleCallback(request: ContextRequest, response: Response): Promise<void> {
-    this.#requireProvider();
-    const { search: query, searchParams } = new URL(this.#toPublicUrl(request.originalUrl));
+    const publicUrl = this.#requireProvider();
+    // Only the query is parsed, because the request target may be an absolute URL.
+    const { search: query, searchParams } = new URL(request.originalUrl.replace(/^[^?]*/, ''), publicUrl);
     const state = searchParams.get('state') ?? '';
     const attempt = this.#readCookie<StoredAttempt>(request, attemptCookie(state), attemptPurpose);
     await this.#redirectOrReport(request, attempt?.to ?? consolePath, async () => {
