@@ -3885,6 +3885,29 @@ spec:
             summary: '{{ $labels.to }} ({{ $labels.use }}) is unavailable to {{ $labels.instance }}.'
             description: 'The circuit breaker is open, so the node retries only occasionally. If Redis is affected, rate limits apply per node.'
             runbook_url: https://git.example.com/config-guardian/blob/main/docs/runbook.md#configguardianoutsideaway
+        - alert: ConfigGuardianBackupOverdue
+          # A node reports 0 after a restart, so look back for the latest backup. A cluster that has never been backed
+          # up, or no longer exists, does not alert.
+          expr: |-
+            time() - (max by (namespace, service) (max_over_time(config_guardian_last_backup_timestamp_seconds{job="config-guardian"}[14d])) > 0) > 26 * 3600
+              and on (namespace, service)
+            up{job="config-guardian"}
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: '{{ $labels.namespace }}/{{ $labels.service }} has not been backed up for over 26 hours.'
+            description: 'If all nodes are lost, so are the writes since the last backup.'
+            runbook_url: https://git.example.com/config-guardian/blob/main/docs/runbook.md#configguardianbackupoverdue
+        - alert: ConfigGuardianTokenExpires
+          expr: max by (namespace, service) (config_guardian_program_tokens{job="config-guardian",state="expiring"}) > 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: '{{ $value }} API tokens expire within a week.'
+            description: 'The backups and pipelines that use them will fail.'
+            runbook_url: https://git.example.com/config-guardian/blob/main/docs/runbook.md#configguardiantokenexpires
   
 ---
 # Source: config-guardian/templates/servicemonitor.yaml

@@ -495,3 +495,23 @@ tests:
               summary: 'redis (limits) is unavailable to b.'
               description: 'The circuit breaker is open, so the node retries only occasionally. If Redis is affected, rate limits apply per node.'
               runbook_url: docs/runbook.md#configguardianoutsideaway
+  - name: 'fires once for the cluster when API tokens are about to expire'
+    interval: 1m
+    input_series:
+      - series: 'config_guardian_program_tokens{job="config-guardian",namespace="prod",service="cg",instance="a",state="expiring"}'
+        values: '0x9 2x10'
+      - series: 'config_guardian_program_tokens{job="config-guardian",namespace="prod",service="cg",instance="b",state="expiring"}'
+        values: '0x9 2x10'
+      - series: 'config_guardian_program_tokens{job="config-guardian",namespace="prod",service="cg",instance="a",state="good"}'
+        values: '5x20'
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: ConfigGuardianTokenExpires
+      - eval_time: 16m
+        alertname: ConfigGuardianTokenExpires
+        exp_alerts:
+          - exp_labels: { namespace: prod, service: cg, severity: warning }
+            exp_annotations:
+              summary: '2 API tokens expire within a week.'
+              description: 'The backups and pipelines that use them will fail.'
+              runbook_url: docs/runbook.md#configguardiantokenexpires

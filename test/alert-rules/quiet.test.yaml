@@ -220,3 +220,7 @@ tests:
         alertname: ConfigGuardianWebhooksFail
       - eval_time: 80m
         alertname: ConfigGuardianOutsideAway
+      - eval_time: 80m
+        alertname: ConfigGuardianBackupOverdue
+      - eval_time: 80m
+        alertname: ConfigGuardianTokenExpires

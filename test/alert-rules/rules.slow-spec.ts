@@ -33,7 +33,7 @@ describe.each(alerts)('the alert $alert', ({ alert = '', labels, annotations }) 
 
   it('is tested', () => {
     const fired = new RegExp(`alertname: ${alert}\\n +exp_alerts:`);
-    const tests = ['data', 'latency', 'members', 'requests'].map((name) =>
+    const tests = ['backups', 'data', 'latency', 'members', 'requests'].map((name) =>
       readFileSync(join(__dirname, `${name}.test.yaml`), 'utf8'),
     );
     expect(tests.some((text) => fired.test(text))).toBe(true);

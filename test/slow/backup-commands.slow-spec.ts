@@ -79,6 +79,15 @@ describe('the backup and restore commands', () => {
     expect(existsSync(`${file}.part`)).toBe(false);
   });
 
+  it('falls back to the next node, which exports the time of the backup', async () => {
+    const startedAtSeconds = Date.now() / 1_000;
+    const result = await backUp(['--url', `${closedUrl},${source.url}`, '--out', file, '--force']);
+    expect(result).toEqual({ code: 0, output: expect.stringContaining(`${closedUrl} cannot be reached`) });
+    const metrics = await (await fetch(`${source.url}/metrics`)).text();
+    const [, seconds] = /^config_guardian_last_backup_timestamp_seconds (\S+)$/m.exec(metrics) ?? [];
+    expect(Number(seconds)).toBeGreaterThan(startedAtSeconds);
+  });
+
   it.each([
     [
       'a wrong password',

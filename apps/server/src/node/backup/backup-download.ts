@@ -23,6 +23,7 @@ const chunkChars = 64 * 1024;
 @Injectable()
 export class BackupDownload {
   #isInProgress = false;
+  #lastCompletedAtMs = 0;
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -31,6 +32,11 @@ export class BackupDownload {
     private readonly spool: Spool,
     private readonly logger: PinoLogger,
   ) {}
+
+  /** 0 if this node has not sent a complete backup since it started. */
+  get lastCompletedAtMs(): number {
+    return this.#lastCompletedAtMs;
+  }
 
   /** Resolves once the response has started. An error after that point can only abort the download. */
   async send(response: Response, { deadline }: RequestContext, consistency: ReadConsistency): Promise<void> {
@@ -73,6 +79,7 @@ export class BackupDownload {
   ): Promise<void> {
     try {
       await pipeline(Readable.from(batchLines(headerLine, lines)), createGzip(), response);
+      if (response.req.method !== 'HEAD') this.#lastCompletedAtMs = Date.now();
       this.logger.info(logFields, 'backup completed');
     } catch (error) {
       // The footer is missing, so the client can tell that the backup is incomplete.

@@ -3,22 +3,37 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fetchBackup } from './fetch-backup';
+import type { BackupRequest } from './fetch-backup';
 
 const requestedPaths: string[] = [];
+let status = 307;
 const server = createServer(({ url = '' }, response) => {
   requestedPaths.push(url);
-  response.writeHead(307, { Location: '/elsewhere', Connection: 'close' }).end();
+  response.writeHead(status, { Location: '/elsewhere', Connection: 'close' }).end();
 });
 beforeAll(() => new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve)));
+afterEach(() => {
+  requestedPaths.length = 0;
+  status = 307;
+});
 afterAll(() => {
   server.close();
   server.closeAllConnections();
 });
 
-const fetchInto = (file: string): Promise<unknown> => {
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+const serverUrl = (): string => `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+
+const fetchInto = (file: string, request: Partial<BackupRequest> = {}): Promise<unknown> => {
   const credentials = { email: 'ada@example.com', password: 'nine purple lanterns', from: 'ADMIN_PASSWORD' };
-  return fetchBackup({ url, credentials, file, overwrite: true, tables: [] });
+  return fetchBackup({
+    urls: [serverUrl()],
+    credentials,
+    file,
+    allowStale: false,
+    overwrite: true,
+    tables: [],
+    ...request,
+  });
 };
 
 it.each([
@@ -35,5 +50,21 @@ it.each([
 
 it('does not follow redirects, so the password reaches only the node', async () => {
   await expect(fetchInto(join(tmpdir(), 'never-written.gz'))).rejects.toThrow('cannot be reached');
+  expect(requestedPaths).toEqual(['/v1/auth/login']);
+});
+
+it('asks every node for a current backup before it asks any for a stale one', async () => {
+  status = 503;
+  const request = { urls: [serverUrl(), serverUrl()], credentials: { token: 'token' }, allowStale: true };
+  await expect(fetchInto(join(tmpdir(), 'never-written.gz'), request)).rejects.toThrow(
+    `${serverUrl()}: The node returned 503`,
+  );
+  expect(requestedPaths.map((path) => path.endsWith('consistency=local'))).toEqual([false, false, true, true]);
+});
+
+it('does not repeat a wrong password on other nodes', async () => {
+  status = 401;
+  const urls = [serverUrl(), serverUrl()];
+  await expect(fetchInto(join(tmpdir(), 'never-written.gz'), { urls })).rejects.toThrow('password is current');
   expect(requestedPaths).toEqual(['/v1/auth/login']);
 });

@@ -2,6 +2,7 @@ import { createReadStream } from 'node:fs';
 import { access, open, rename, rm, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { TableDefinition } from '../../storage/consensus/state/table-definition';
+import { InvalidBackupError } from './backup-format';
 import { verifyBackup } from './unpack-backup';
 import type { UnpackedBackup } from './unpack-backup';
 
@@ -13,10 +14,11 @@ interface Login {
 }
 
 export interface BackupRequest {
-  readonly url: string;
+  /** The nodes to try, in order. */
+  readonly urls: readonly string[];
   readonly credentials: Login | { readonly token: string };
-  /** If set, a node that cannot provide a current backup is asked for a stale one, and this is called with the reason. */
-  readonly onStale?: (reason: string) => void;
+  /** Whether to ask for a stale backup if no node can provide a current one. */
+  readonly allowStale: boolean;
   readonly file: string;
   /** Whether an existing file may be overwritten. */
   readonly overwrite: boolean;
@@ -35,15 +37,48 @@ export class BackupFailed extends Error {
   }
 }
 
-/** Streams a backup into a temporary file, and renames it only once it is complete, verified and synced to disk. */
-export async function fetchBackup(request: BackupRequest): Promise<UnpackedBackup & { readonly bytes: number }> {
+type SavedBackup = UnpackedBackup & { readonly bytes: number };
+
+interface Attempt {
+  readonly url: string;
+  readonly isStale: boolean;
+}
+
+/** Saves a backup from the first node that provides one. `failures` describes the attempts before that. */
+export async function fetchBackup(
+  request: BackupRequest,
+): Promise<SavedBackup & Attempt & { readonly failures: readonly string[] }> {
   const file = resolve(request.file);
-  const partialFile = `${file}.part`;
   await validateOutputPath(request, file);
-  const body = await openBackup(request);
+  const attempts = request.urls.map((url): Attempt => ({ url, isStale: false }));
+  const failures: string[] = [];
+  for (const attempt of attempts) {
+    try {
+      const body = await openBackup(attempt, request.credentials);
+      return { ...(await saveVerified(body, file, request.tables)), ...attempt, failures };
+    } catch (error) {
+      if (!(error instanceof BackupFailed || error instanceof InvalidBackupError)) throw error;
+      failures.push(error.message.includes(attempt.url) ? error.message : `${attempt.url}: ${error.message}`);
+      const status = error instanceof BackupFailed ? error.status : undefined;
+      // Repeating a wrong password on every node would use up the user's login attempts.
+      if (status === 401 && 'password' in request.credentials) break;
+      // Stale attempts go last, because a later node may still provide a current backup.
+      if (status === 503 && request.allowStale && !attempt.isStale) attempts.push({ ...attempt, isStale: true });
+    }
+  }
+  throw new BackupFailed(failures.join('\n'));
+}
+
+/** Streams a backup into a temporary file, and renames it only once it is complete, verified and synced to disk. */
+async function saveVerified(
+  body: ReadableStream<Uint8Array>,
+  file: string,
+  tables: BackupRequest['tables'],
+): Promise<SavedBackup> {
+  const partialFile = `${file}.part`;
   try {
     await saveToFile(body, partialFile);
-    const verifiedBackup = await verifyBackup(createReadStream(partialFile), request.tables);
+    const verifiedBackup = await verifyBackup(createReadStream(partialFile), tables);
     const { size: bytes } = await stat(partialFile);
     await rename(partialFile, file);
     const directory = await open(dirname(file), 'r');
@@ -65,15 +100,13 @@ async function validateOutputPath({ file: requestedPath, overwrite }: BackupRequ
     throw new BackupFailed(`${requestedPath} already exists. Choose another name, or use --force to overwrite it.`);
 }
 
-async function openBackup({ url, credentials, onStale }: BackupRequest): Promise<ReadableStream<Uint8Array>> {
+async function openBackup(
+  { url, isStale }: Attempt,
+  credentials: BackupRequest['credentials'],
+): Promise<ReadableStream<Uint8Array>> {
   const token = 'token' in credentials ? credentials.token : await logIn(url, credentials);
   const init = { headers: { Authorization: `Bearer ${token}` } };
-  const { body } = await send(url, '/v1/cluster/backup', init).catch(async (error: unknown) => {
-    if (!onStale || !(error instanceof BackupFailed) || error.status !== 503) throw error;
-    const response = await send(url, '/v1/cluster/backup?consistency=local', init);
-    onStale(error.message);
-    return response;
-  });
+  const { body } = await send(url, `/v1/cluster/backup${isStale ? '?consistency=local' : ''}`, init);
   if (!body) throw new BackupFailed('The node returned an empty response.');
   return body;
 }

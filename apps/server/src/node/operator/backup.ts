@@ -11,7 +11,7 @@ import { runCommand, printLines, UsageError } from './operator-command';
 
 export interface BackupOptions {
   readonly out: string;
-  readonly url?: string;
+  readonly url?: readonly string[];
   readonly force?: boolean;
   readonly allowStale?: boolean;
 }
@@ -28,16 +28,20 @@ const backupToken = optional({
 /** Downloads a backup from any node of a running cluster, and verifies it before giving the file its final name. */
 export const backUp = (options: BackupOptions): Promise<void> => runCommand(() => downloadAndReport(options));
 
-async function downloadAndReport({ url, out, force = false, allowStale }: BackupOptions): Promise<void> {
+async function downloadAndReport({ url, out, force = false, allowStale = false }: BackupOptions): Promise<void> {
   const settings = parseSettings(process.env);
-  const { backup, rows, bytes } = await fetchBackup({
-    url: url ?? `http://${settings.host}:${settings.port}`,
+  const { backup, rows, bytes, isStale, failures } = await fetchBackup({
+    urls: url ?? [`http://${settings.host}:${settings.port}`],
     credentials: readCredentials(settings),
-    onStale: allowStale ? warnOfStaleBackup : undefined,
+    allowStale,
     file: out,
     overwrite: force,
     tables: createRegistry().tables,
   });
+  if (failures.length > 0) {
+    const warning = isStale ? 'this backup may lack the latest writes' : 'not every node could provide a backup';
+    printText(process.stderr, `Warning: ${warning}. ${failures.join('\n')}\n`);
+  }
   printLines(
     `Saved and verified ${out}: ${rows} rows in ${bytes} bytes.`,
     `  cluster     ${backup.clusterId}, from ${backup.nodeId} at ${backup.takenAt}`,
@@ -54,8 +58,4 @@ function readCredentials({ adminEmail: email, adminPassword: password }: Setting
     'Set BACKUP_TOKEN (or BACKUP_TOKEN_FILE) to a backup token, or ADMIN_EMAIL and ADMIN_PASSWORD (or ' +
       "ADMIN_PASSWORD_FILE) to a system administrator's credentials.",
   );
-}
-
-function warnOfStaleBackup(reason: string): void {
-  printText(process.stderr, `Warning: this backup may lack the latest writes. ${reason}\n`);
 }

@@ -61,7 +61,7 @@ export function backupCommand(invocation?: string): Command {
         "and ADMIN_PASSWORD (or ADMIN_PASSWORD_FILE) to a system administrator's credentials.",
     )
     .requiredOption('--out <file>', 'the file to write', requireNonEmpty)
-    .option('--url <url>', "the node's URL (default: derived from HOST and PORT)", requireUrl)
+    .option('--url <url>', 'comma-separated node URLs, tried in order (default: from HOST and PORT)', parseUrls)
     .option('--force', 'overwrite an existing file')
     .option('--allow-stale', "if a current backup is impossible, save what the node's database holds")
     .action(async (options: BackupOptions) => (await import('./backup.js')).backUp(options));
@@ -165,6 +165,10 @@ function createCommand(
 function requireNonEmpty(value: string): string {
   if (value === '') throw new InvalidArgumentError('It must not be empty.');
   return value;
+}
+
+function parseUrls(list: string): readonly string[] {
+  return list.split(',').map((url) => requireUrl(url.trim()));
 }
 
 function requireUrl(value: string): string {

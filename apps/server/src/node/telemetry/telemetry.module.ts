@@ -1,8 +1,10 @@
 import { Module } from '@nestjs/common';
+import { BackupModule } from '../backup/backup.module';
 import { ClusterModule } from '../cluster/cluster.module';
 import { MirrorModule } from '../../delivery/mirror/mirror.module';
 import { ReadModule } from '../../delivery/read/read.module';
 import { WebhooksModule } from '../../delivery/webhooks/webhooks.module';
+import { BackupMetrics } from './backup-metrics';
 import { CommandMetrics } from './command-metrics';
 import { EncryptionMetrics } from './encryption-metrics';
 import { HttpMetrics } from './http-metrics';
@@ -16,7 +18,7 @@ import { StateMetrics } from './state-metrics';
 import { TracingShutdown } from './tracing/tracing-shutdown';
 
 @Module({
-  imports: [ClusterModule, MirrorModule, ReadModule, WebhooksModule],
+  imports: [BackupModule, ClusterModule, MirrorModule, ReadModule, WebhooksModule],
   controllers: [MetricsController],
   providers: [
     Metrics,
@@ -26,6 +28,7 @@ import { TracingShutdown } from './tracing/tracing-shutdown';
     TracingShutdown,
     NodeMetrics,
     ClusterMetrics,
+    BackupMetrics,
     EncryptionMetrics,
     RolloutMetrics,
     MetricsPush,
