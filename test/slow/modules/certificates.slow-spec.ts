@@ -47,7 +47,7 @@ describeUnless(withoutPgBouncer, 'a database with a certificate from a private C
     expect(await connectionError(`sslmode=${mode}&sslrootcert=${encodeURIComponent(ca())}`)).toBeUndefined();
     const wrongHostUrl = server.url.replace('127.0.0.1', 'localhost');
     expect(await connectionError(`sslmode=${mode}&sslrootcert=${ca()}`, wrongHostUrl)).toMatch(
-      /is not trusted: .*localhost/,
+      /is not trusted: .*localhost.*uselibpqcompat=true/,
     );
     expect(warned).not.toHaveBeenCalled();
     warned.mockRestore();
@@ -58,6 +58,9 @@ describeUnless(withoutPgBouncer, 'a database with a certificate from a private C
     const wrongHostUrl = server.url.replace('127.0.0.1', 'localhost');
     expect(
       await connectionError(`sslmode=require&uselibpqcompat=true&sslrootcert=${ca()}`, wrongHostUrl),
+    ).toBeUndefined();
+    expect(
+      await connectionError(`sslmode=verify-ca&uselibpqcompat=true&sslrootcert=${ca()}`, wrongHostUrl),
     ).toBeUndefined();
     expect(await connectionError('sslmode=verify-full&uselibpqcompat=true')).toMatch(/is not trusted/);
   });

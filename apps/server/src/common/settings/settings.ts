@@ -57,9 +57,9 @@ export const settingDefinitions = {
     description:
       "This node's own PostgreSQL database. If unset, the node runs an embedded PostgreSQL in DATA_DIR. " +
       'PgBouncer works in session or transaction mode. With CONSENSUS=database, this is the database shared by ' +
-      'all replicas, and must be reached without a pooler. sslmode=require verifies the certificate and host ' +
-      'name like verify-full, against sslrootcert=FILE or the CAs that Node.js trusts; add &uselibpqcompat=true ' +
-      "for libpq's behaviour.",
+      'all replicas, and must be reached without a pooler. sslmode=prefer, require and verify-ca verify the ' +
+      'certificate and host name like verify-full, against sslrootcert=FILE or the CAs that Node.js trusts; add ' +
+      "&uselibpqcompat=true for libpq's behaviour.",
   }),
   postgresDir: optional({
     name: 'POSTGRES_DIR',

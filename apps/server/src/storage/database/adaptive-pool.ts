@@ -79,12 +79,12 @@ export class AdaptivePool {
       if (performance.now() >= deadline) return callback(error, undefined, release);
       const retry = (): void => this.#connect(connect, deadline, callback);
       // If other connections are in use, the pool queues the retry until one is free.
-      if (this.#pool.totalCount > 0) retry();
+      if (this.#openCount > 0) retry();
       else setTimeout(retry, retryDelayMs);
     });
   }
 
-  /** Trimming by `totalCount` could close the last connection, because it includes attempts that may yet be refused. */
+  /** Unlike the pool's `totalCount`, this excludes connection attempts, which may yet be refused. */
   get #openCount(): number {
     return this.#checkedOutCount + this.#pool.idleCount;
   }

@@ -131,7 +131,8 @@ function unusableError(dataSource: DataSource, error: unknown): DatabaseError {
   if (isCertificateError(error))
     return new DatabaseError(
       `The certificate of PostgreSQL at ${formatLocation(dataSource)} is not trusted: ${errorText(error)}. In ` +
-        'DATABASE_URL, set its CA with sslrootcert=FILE and use a host name that the certificate covers.',
+        'DATABASE_URL, set its CA with sslrootcert=FILE and use a host name that the certificate covers. ' +
+        'sslmode=require and verify-ca check the host name too, unless you add uselibpqcompat=true.',
       error,
     );
   return new DatabaseError(
