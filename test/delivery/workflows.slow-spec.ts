@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { parse } from 'yaml';
 import { withoutCondaTools } from '../support/conda-tools';
 import { itUnless } from '../support/skip-reasons';
+import { kindOf, testFiles } from '../support/test-files.cjs';
 
 interface Job {
   /** A reusable workflow that the job calls instead of running steps. */
@@ -82,6 +83,17 @@ it('runs every part of the nightly tests, with a timeout', () => {
   const [, parts = ''] = /^all=\((.*)\)$/m.exec(readFileSync(join('.ci', 'nightly'), 'utf8')) ?? [];
   expect(jobs['part']?.strategy?.matrix['part']).toEqual(parts.split(' '));
   expect(jobs['part']?.['timeout-minutes']).toBeLessThanOrEqual(130);
+});
+
+it('sets each number of kills in the nightly part that runs its test', () => {
+  const parts = readFileSync(join('.ci', 'nightly'), 'utf8').split(/^(?=\w+\(\))/m);
+  const uses = testFiles(['test']).flatMap((file) => {
+    const variables = readFileSync(file, 'utf8').match(/\b[A-Z]+_ROUNDS\b/g) ?? [];
+    return variables.map((variable) => ({ variable, kind: kindOf(file) }));
+  });
+  expect(uses).not.toEqual([]);
+  for (const { variable, kind } of uses)
+    expect(parts.find((part) => part.startsWith(`${kind}()`))).toContain(`${variable}=`);
 });
 
 describe('a release', () => {

@@ -3,3 +3,4 @@ export const root: string;
 export function membersOf(entry: string): readonly string[];
 /** Returns the test files at or below these paths, relative to the repository. */
 export function testFiles(paths: readonly string[]): readonly string[];
+export function kindOf(file: string): string | undefined;
