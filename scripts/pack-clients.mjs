@@ -43,7 +43,7 @@ const renderIndex = (items) => `<!doctype html>
 <title>Config Guardian downloads</title>
 <h1>Config Guardian downloads</h1>
 <ul>\n${items.join('\n')}\n</ul>
-<p>Copy a link, and run <code>npm install --allow-remote=root URL</code>. Add <code>--global</code> for cg. Each adapter needs the client package too.</p>
+<p>Download a file, run <code>npm install ./FILE</code>, and commit the file with your service. For cg, add <code>--global</code> instead. Each adapter needs the client package too.</p>
 <p>These files change when the node is upgraded. To pin a version, download the file, commit it, and install that copy.</p>
 `;
 

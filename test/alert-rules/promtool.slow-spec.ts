@@ -36,9 +36,10 @@ describeUnless(requiredInCi(skipReason && `${skipReason} (apt-get install promet
     const errors = { series: 'http_errors_total{pod="web-7",code="500"}', values: '0+50x8' };
     const expr = `max(${expandQuery(query, pods)}) > bool ${max}`;
     const aCase = (series: readonly object[], isBad: boolean) => ({
-      interval: '15s',
+      // This is Prometheus's default scrape interval. Queries run between two scrapes.
+      interval: '1m',
       input_series: series,
-      promql_expr_test: [{ expr, eval_time: '2m', exp_samples: [{ labels: '{}', value: Number(isBad) }] }],
+      promql_expr_test: [{ expr, eval_time: '5m30s', exp_samples: [{ labels: '{}', value: Number(isBad) }] }],
     });
     const directory = mkdtempSync(join(tmpdir(), 'config-guardian-check-'));
     try {

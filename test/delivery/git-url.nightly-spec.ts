@@ -20,7 +20,7 @@ describeUnless(withoutTools('bash', 'curl', 'git', 'npm'), 'the package, install
     execFileSync('git', ['clone', '--quiet', '--bare', root, repository]);
     // npm also applies its fetch timeout to `git clone`, which can exceed 30 seconds on a busy machine.
     await installed.run(`npm install --fetch-timeout=180000 git+file://${repository}`);
-    await installed.start('npx config-guardian start');
+    await installed.start('npx --no -- config-guardian start');
     const steps = parseSessionSteps(readFileSync(join(root, 'docs', 'clients', 'http-tutorial.md'), 'utf8'));
     const outputs = await runSession(steps, { cwd: installed.folder, url: installed.url });
     expect(normalizeOutputs(outputs)).toEqual(normalizeOutputs(steps.map(({ output }) => output)));

@@ -12,7 +12,8 @@ import { describeUnless, withoutTools } from '../support/skip-reasons';
 
 const root = join(__dirname, '..', '..');
 const readme = readFileSync(join(root, 'README.md'), 'utf8');
-const [, install = '', start = ''] = /^```sh\n(npm install .*)\n(npx config-guardian start)\n```$/m.exec(readme) ?? [];
+const [, install = '', start = ''] =
+  /^```sh\n(npm install .*)\n(npx --no -- config-guardian start)\n```$/m.exec(readme) ?? [];
 
 /** Nest 12 depends on these. They declare a newer engine, but work on Node 20, where the tests cover them. */
 const knownOnNode20 = process.version.startsWith('v20.') ? ['file-type', 'nestjs-pino'] : [];
@@ -106,7 +107,7 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the package', () => {
       mkdirSync(temporary);
       const settings = `TMPDIR=${temporary} DATA_DIR=${temporary}/mine DATABASE_URL=invalid CG_OVERRIDES=missing.json`;
       const [, url = '', email = '', password = ''] = await installed.startUntil(
-        `env ${settings} npx config-guardian demo`,
+        `env ${settings} npx --no -- config-guardian demo`,
         /Open +(http:\/\/127\.0\.0\.1:\d+)\s+Email +(\S+)\s+Password +(\S+)\n/,
       );
       const visitor = await logIn(url, email, password);

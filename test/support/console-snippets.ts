@@ -7,6 +7,8 @@ export async function startSnippet(shell: CommandLine, panel: Locator, agentPort
   for (const code of await panel.getByLabel('code', { exact: true }).allInnerTexts()) {
     const install = await panel.getByLabel('installation', { exact: true }).innerText();
     expect(await shell.bash(`${install} --prefix . --no-audit --no-update-notifier`, {})).toMatchObject({ code: 0 });
+    // A URL's content changes with the node's version, which breaks lock files.
+    expect(shell.read('package.json')).toContain('"file:config-guardian-client.tgz"');
     shell.write('service.mjs', code);
   }
   shell.write('output', '');

@@ -156,7 +156,7 @@ export function CheckFields({ plan, onChange, error, required = [] }: CheckField
             </ActionIcon>
             <TextInput
               label="Query"
-              placeholder='sum by (pod) (rate(http_errors_total{pod=~"$holders"}[1m]) or 0 * rate(http_requests_total{pod=~"$holders"}[1m]))'
+              placeholder='sum by (pod) (rate(http_errors_total{pod=~"$holders"}[4m]) or 0 * rate(http_requests_total{pod=~"$holders"}[4m]))'
               classNames={{ input: 'code' }}
               spellCheck={false}
               autoCapitalize="off"

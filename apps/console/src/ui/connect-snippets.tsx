@@ -11,15 +11,13 @@ interface Snippet {
   readonly command: string;
 }
 
-/** npm 12 installs from a URL only with this flag, which older versions accept. */
-const npmInstall = 'npm install --allow-remote=root';
-
 /** `key` is a shell word: the API key itself, or a variable. */
 const snippetsFor = (key: string): readonly Snippet[] => [
   {
     client: 'Node.js',
-    instructions: 'Install the SDK, save the code as `service.mjs`, and run it.',
-    install: `${npmInstall} ${nodeUrl}/downloads/config-guardian-client.tgz`,
+    instructions: 'Install the SDK, and commit the downloaded file. Save the code as `service.mjs`, and run it.',
+    install: `curl -fO ${nodeUrl}/downloads/config-guardian-client.tgz
+npm install ./config-guardian-client.tgz`,
     code: `import { connect } from '@config-guardian/client';
 
 const config = await connect({
@@ -37,7 +35,8 @@ setInterval(() => {
     client: 'Agent',
     instructions:
       'For any language. Install `cg` and start its agent, which serves live configs at `http://127.0.0.1:8016/configs`. Add `--write KEY=FILE` to keep a file up to date.',
-    install: `${npmInstall} --global ${nodeUrl}/downloads/config-guardian-cli.tgz`,
+    // npm 12 installs from a URL only with this flag, which older versions accept.
+    install: `npm install --allow-remote=root --global ${nodeUrl}/downloads/config-guardian-cli.tgz`,
     command: `(umask 077; echo ${key} > api.key)
 cg agent --url ${nodeUrl} --api-key-file api.key \\
   --app my-service --listen 127.0.0.1:8016`,

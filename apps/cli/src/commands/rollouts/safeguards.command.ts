@@ -34,7 +34,7 @@ export function safeguardsCommand(): Command {
   const command = defineCommand('safeguards', "Show or change a project's required stages, checks and size guard", [
     'cg safeguards shop/production',
     'cg safeguards shop/production --stages 10%/10m,50%/10m,100%/30m',
-    `cg safeguards shop/production --check 'errors: sum by (pod) (rate(http_errors_total{pod=~"$holders"}[1m]) or 0 * rate(http_requests_total{pod=~"$holders"}[1m])) <= 0.05'`,
+    `cg safeguards shop/production --check 'errors: sum by (pod) (rate(http_errors_total{pod=~"$holders"}[4m]) or 0 * rate(http_requests_total{pod=~"$holders"}[4m])) <= 0.05'`,
     'cg safeguards shop --size-guard --all-environments',
     'cg safeguards shop/production --no-stages --remove-check errors',
   ]).argument('<project>', 'Project name, or PROJECT/ENVIRONMENT');

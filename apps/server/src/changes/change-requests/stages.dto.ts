@@ -49,7 +49,7 @@ export class PrometheusCheckDto {
   @ApiProperty({
     maxLength: maxQueryLength,
     example:
-      'sum by (pod) (rate(http_errors_total{pod=~"$holders"}[1m]) or 0 * rate(http_requests_total{pod=~"$holders"}[1m]))',
+      'sum by (pod) (rate(http_errors_total{pod=~"$holders"}[4m]) or 0 * rate(http_requests_total{pod=~"$holders"}[4m]))',
     description: 'A PromQL query. `$holders` becomes a regular expression of the instances that use the candidates.',
   })
   @IsNonEmptyStringUpTo(maxQueryLength)

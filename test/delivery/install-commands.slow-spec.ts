@@ -1,0 +1,16 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+const pagesIn = (folder: string): readonly string[] =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.md') && !path.includes('node_modules'))
+    .map((path) => join(folder, path));
+
+const pages = ['README.md', ...['docs', 'examples', 'helm', 'libs'].flatMap(pagesIn)];
+
+it.each([
+  ['lets npx install a package from the public registry', /npx (?:config-guardian|cg)\b/],
+  ['makes a service depend on a URL whose content changes', /npm install .*\/downloads\/config-guardian-client/],
+])('has no command in the manual that %s', (_mistake, pattern) => {
+  expect(pages.filter((page) => pattern.test(readFileSync(page, 'utf8')))).toEqual([]);
+});
