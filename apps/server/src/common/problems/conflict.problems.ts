@@ -148,8 +148,8 @@ export const conflictProblems = {
     status: 409,
     title: 'No instance can take part in the rollout',
     explanation:
-      'Only streaming instances of a current Node.js client, or of `cg agent` with a command or `--health`, use ' +
-      'candidates. Start one, or send `"unstaged": true` to publish the change immediately.',
+      'Only streaming instances of a current Node.js client, or of `cg agent` with a command, `--health` or `--metrics`, use ' +
+      'candidates, unless they have never been healthy. Start one, or send `"unstaged": true` to publish the change immediately.',
   },
   'stages-required': {
     status: 409,

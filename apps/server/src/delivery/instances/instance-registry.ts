@@ -89,6 +89,12 @@ export class InstanceRegistry {
     return this.#byProject.get(projectId)?.get(keyOf(identity))?.stream === stream;
   }
 
+  /** Returns whether a streaming instance reports a problem, and has not applied any values since it started. */
+  hasNeverWorked(projectId: string, identity: InstanceIdentity): boolean {
+    const entry = this.#byProject.get(projectId)?.get(keyOf(identity));
+    return entry?.problem !== undefined && entry.stream?.appliedIndex === 0;
+  }
+
   /** Records the index that the instance has applied. Returns false if its stream is not on this node. */
   acknowledge(projectId: string, identity: InstanceIdentity, index: number, problem?: string): boolean {
     const entry = this.#byProject.get(projectId)?.get(keyOf(identity));

@@ -125,6 +125,10 @@ export class InstancesService implements OnModuleInit {
     return this.#registry.hasStream(projectId, identity, stream);
   }
 
+  hasNeverWorked(projectId: string, identity: InstanceIdentity): boolean {
+    return this.#registry.hasNeverWorked(projectId, identity);
+  }
+
   async list(projectId: string, key?: string, keys?: readonly string[]): Promise<InstancesDto> {
     const { apiKeyUses: _apiKeyUses, ...instances } = await this.listWithKeyUses({ projectId, key, keys });
     return instances;

@@ -27,6 +27,7 @@ import type { AppProgress } from '../rule/progress.rules';
 import { RolloutChecks } from '../conductor/rollout-checks';
 import { RolloutConductor } from '../conductor/rollout-conductor';
 import { RolloutReader } from './rollout-reader';
+import { InstancesService } from '../../instances/instances.service';
 import { RolloutSurvey } from '../conductor/rollout-survey';
 import type {
   FinishRolloutDto,
@@ -43,6 +44,7 @@ export class RolloutsService implements OnModuleInit {
     private readonly consensus: ConsensusService,
     private readonly publisher: ChangeRequestPublisher,
     private readonly writer: ChangesetWriter,
+    private readonly instances: InstancesService,
     private readonly survey: RolloutSurvey,
     private readonly checks: RolloutChecks,
     private readonly conductor: RolloutConductor,
@@ -154,13 +156,15 @@ export class RolloutsService implements OnModuleInit {
       });
     if (participants.length === 0) {
       if (allowsUnstaged) return [];
+      const { items } = await this.instances.list(projectId, undefined, keys);
+      const broken = items.find(({ appliedIndex, problem }) => appliedIndex === 0 && problem !== undefined);
       const cause =
         bystanders.length === 0
           ? 'No connected instance follows these configs.'
           : `None of the connected instances can use candidates: ${listNames(bystanders.map(nameOf))}.`;
       throw rejectionWithAdvice(
         'no-participants',
-        cause,
+        broken ? `${cause} ${nameOf(broken)} has never been healthy: ${broken.problem}.` : cause,
         'To publish the change immediately instead, start it with "unstaged": true (cg: --unstaged).',
       );
     }

@@ -52,7 +52,7 @@ export class CandidateFrames {
   ) {}
 
   /** Returns a function for the stream's current frame, which keeps its identity until its content changes. */
-  follow(projectId: string, name: InstanceName, keys: WatchedKeys): () => Buffer {
+  follow(projectId: string, name: InstanceName, keys: WatchedKeys, skippedAttempts: readonly number[]): () => Buffer {
     // Separate variables, because a new object for each stream would delay a halt.
     let lastFrames: ProjectFrames | undefined;
     let lastContent: string | undefined;
@@ -63,6 +63,7 @@ export class CandidateFrames {
       const offers: StreamOffer[] = [];
       let content = '';
       for (const offer of frames.offers) {
+        if (skippedAttempts.includes(offer.attempt)) continue;
         const watched = offer.rows.filter(({ key }) => keys?.has(key) ?? true);
         const role = watched.length === 0 ? 'none' : offer.roleOf(name);
         if (role === 'none') continue;

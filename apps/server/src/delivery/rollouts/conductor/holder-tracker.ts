@@ -54,9 +54,18 @@ export class HolderTracker implements OnModuleInit {
       const [{ projectId }, { keys }] = [credential, stream];
       const supportsRollouts =
         headers['x-config-rollouts'] === '1' && this.instances.isRegistered(projectId, identity, stream);
-      if (supportsRollouts) stream.followCandidates(this.frames.follow(projectId, identity, keys));
+      const skippedAttempts: number[] = [];
+      if (supportsRollouts) stream.followCandidates(this.frames.follow(projectId, identity, keys, skippedAttempts));
       const [group, openedAt] = [parseName(headers['x-config-group']) ?? '', performance.now()];
-      return this.#add(projectId, { ...identity, group, keys, supportsRollouts, openedAt, hasHeldCandidate: false });
+      return this.#add(projectId, {
+        ...identity,
+        group,
+        keys,
+        supportsRollouts,
+        openedAt,
+        hasHeldCandidate: false,
+        skippedAttempts,
+      });
     });
     this.instances.onLeave((projectId, identity, permitted) => {
       this.#ends.note(projectId, identity, { hasLeft: true });
@@ -74,10 +83,13 @@ export class HolderTracker implements OnModuleInit {
     const processes = [...this.#ends.list(projectId, keys)];
     const bystanders: InstanceName[] = [];
     const unaffected: InstanceName[] = [];
+    const running = this.#trackedIn(projectId).find((records) => records.keys.some((key) => keys.includes(key)));
+    const isSkipped = (follower: Follower): boolean =>
+      running ? follower.skippedAttempts.includes(running.attempt) : this.instances.hasNeverWorked(projectId, follower);
     for (const follower of this.#followers.get(projectId) ?? []) {
       const { app, instance, supportsRollouts } = follower;
       if (!follows(follower, keys)) unaffected.push({ app, instance });
-      else if (supportsRollouts) processes.push(toProcess(follower, now));
+      else if (supportsRollouts && !isSkipped(follower)) processes.push(toProcess(follower, now));
       else bystanders.push({ app, instance });
     }
     return { processes, bystanders, unaffected };
@@ -113,8 +125,20 @@ export class HolderTracker implements OnModuleInit {
   }
 
   #refresh(projectId: string): void {
-    if (this.frames.refresh(projectId)) this.watchers.wakeProject(projectId);
     this.#track(projectId);
+    if (this.frames.refresh(projectId)) this.watchers.wakeProject(projectId);
+  }
+
+  /** A service that has never worked would halt any change. One that starts later may fail because of the change. */
+  #skipBrokenServices(rollout: Rollout): void {
+    const { projectId, attempt } = rollout;
+    const { apps } = progressOf(rollout);
+    for (const follower of this.#followers.get(projectId) ?? []) {
+      if (!this.instances.hasNeverWorked(projectId, follower)) continue;
+      // If the problem was reported after the pick, the rollout expects this holder's reports.
+      const picked = apps.find(({ app }) => app === follower.app)?.picked ?? [];
+      if (!picked.some(({ instance }) => instance === follower.instance)) follower.skippedAttempts.push(attempt);
+    }
   }
 
   #track(projectId: string): readonly ProcessRecords[] {
@@ -123,6 +147,7 @@ export class HolderTracker implements OnModuleInit {
     let hasNewRoles = false;
     for (const row of activeRolloutsIn(this.consensus.state, projectId).toSorted((a, b) => b.attempt - a.attempt)) {
       const known = previous?.find(({ attempt }) => attempt === row.attempt);
+      if (!known) this.#skipBrokenServices(row);
       const records = known ?? new ProcessRecords(row.attempt, keysOf(row));
       if (records.select(progressOf(row))) hasNewRoles = true;
       current.push(records);

@@ -15,6 +15,8 @@ export interface Follower extends InstanceIdentity {
   readonly supportsRollouts: boolean;
   readonly openedAt: number;
   hasHeldCandidate: boolean;
+  /** The attempts that began while its service had never worked. It takes no part in them. */
+  readonly skippedAttempts: number[];
 }
 
 export const follows = (follower: Follower, keys: readonly string[]): boolean =>
@@ -60,6 +62,7 @@ export class ProcessRecords {
   /** Records a connection, because a holder that crashes immediately never reports. Returns the stream's role. */
   attach(follower: Follower): ObservedProcess['role'] {
     if (!follower.supportsRollouts || !follows(follower, this.keys)) return 'none';
+    if (follower.skippedAttempts.includes(this.attempt)) return 'none';
     const role = this.roleOf(follower);
     // A new process may replace a lost one, even if it does not report.
     const isNewcomer = follower.openedAt > this.#createdAt && this.#records.size < maxRecords / 4;
