@@ -1,21 +1,25 @@
-"""Serves a greeting from the JSON file that the agent keeps up to date."""
+"""Serves a greeting, a health check, and the metrics of all gunicorn workers."""
 
-import json
-import sys
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from pathlib import Path
+import random
+import time
 
+from flask import Flask, Response, abort
+from prometheus_flask_exporter.multiprocess import GunicornInternalPrometheusMetrics
 
-class Handler(BaseHTTPRequestHandler):
-    def do_GET(self) -> None:
-        # The agent replaces the file atomically, so every read is complete.
-        config = json.loads(Path("greeting.json").read_bytes())
-        body = f"{config['text']}\n".encode()
-        self.send_response(200)
-        self.send_header("Content-Type", "text/plain; charset=utf-8")
-        self.end_headers()
-        self.wfile.write(body)
+import settings
+
+app = Flask(__name__)
+GunicornInternalPrometheusMetrics(app)
 
 
-if __name__ == "__main__":
-    ThreadingHTTPServer(("127.0.0.1", int(sys.argv[1])), Handler).serve_forever()
+@app.get("/")
+def greet() -> Response:
+    time.sleep(settings.DELAY_MS / 1000)
+    if random.randrange(100) < settings.FAIL_PERCENT:
+        abort(500)
+    return Response(f"{settings.TEXT}\n", mimetype="text/plain")
+
+
+@app.get("/health")
+def health() -> str:
+    return "OK\n"

@@ -37,8 +37,10 @@ spec:
             - --safe-env
             - --write-dir=/configs
             - --signal=HUP:shop
-            # The service's liveness endpoint. Without it, this pod takes no part in staged rollouts.
+            # The service's liveness endpoint. A staged rollout halts if it fails.
             - --health=http://127.0.0.1:3000/health
+            # The service's Prometheus page. A staged rollout also halts if requests fail or slow down.
+            - --metrics=http://127.0.0.1:3000/metrics
           startupProbe:
             exec:
               command: [test, -e, /configs/checkout.json]

@@ -15,7 +15,7 @@ import { printTable } from './load-run';
 /**
  * Measures the idle cost of `cg agent`: memory and CPU time per hour, with 1 and 1,000 configs of 400 bytes. The agent
  * writes one file and watches a loopback server that sends heartbeats like a node. An idle Node.js process is the
- * baseline.
+ * baseline. Two more agents read a metrics page of 1 MB: one of histograms, and one in which every line counts.
  *
  * npm run bench -- agent            SECONDS=60 NODE=node
  */
@@ -53,12 +53,24 @@ async function measureProcess({ pid = 0 }: ChildProcess): Promise<AgentFigures> 
   return { residentMb: readMemoryMb(pid, 'VmRSS'), privateMb: readMemoryMb(pid, 'RssAnon'), cpuSecondsPerHour };
 }
 
-async function measureAgent(configs: number, folder: string): Promise<AgentFigures> {
+/** Repeats the matching request series of a recorded page, for more and more routes. */
+function metricsPage(file: string, series: RegExp): string {
+  const lines = readFileSync(join('test', 'metrics-pages', file), 'utf8').split('\n');
+  const template = lines.filter((line) => series.test(line)).join('\n');
+  let page = '';
+  for (let n = 0; page.length < 1e6; n++) page += `${template.replaceAll('="/', `="/v${n}/`)}\n`;
+  return page;
+}
+
+async function measureAgent(configs: number, folder: string, page?: string): Promise<AgentFigures> {
   const contents = Array.from({ length: configs }, (_, n) => [keyOf(n), contentOf(n)] as const);
-  const server = createServer(fakeNode(contents)).listen(0, '127.0.0.1');
+  const serveConfigs = fakeNode(contents);
+  const server = createServer((request, response) =>
+    request.url === '/metrics' ? void response.end(page) : serveConfigs(request, response),
+  ).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const outputFile = join(folder, `${configs}.json`);
+  const outputFile = join(mkdtempSync(join(folder, 'agent-')), 'config.json');
   const options = [
     '--url',
     url,
@@ -68,6 +80,7 @@ async function measureAgent(configs: number, folder: string): Promise<AgentFigur
     'bench',
     '--write',
     `${keyOf(0)}=${outputFile}`,
+    ...(page === undefined ? [] : ['--metrics', `${url}/metrics`]),
   ];
   const agent = spawn(node, [join('dist', 'apps', 'cli', 'cg.js'), 'agent', ...options], { stdio: 'ignore' });
   try {
@@ -93,8 +106,20 @@ async function main(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'agent-bench-'));
   writeFileSync(join(folder, 'key'), 'cfg_bench');
   try {
-    const all = await Promise.all([measureAgent(1, folder), measureAgent(1_000, folder), idleBaseline()]);
-    const names = ['1 config', '1,000 configs', 'idle Node.js'];
+    const all = await Promise.all([
+      measureAgent(1, folder),
+      measureAgent(1_000, folder),
+      measureAgent(1, folder, metricsPage('flask-3workers-multiproc.txt', /^flask_http_request_duration/)),
+      measureAgent(1, folder, metricsPage('spring.txt', /^http_server_requests_seconds_(count|sum)/)),
+      idleBaseline(),
+    ]);
+    const names = [
+      '1 config',
+      '1,000 configs',
+      '1 config, 1 MB of histograms',
+      '1 config, 1 MB of counts',
+      'idle Node.js',
+    ];
     const rows = all.map(({ residentMb, privateMb, cpuSecondsPerHour }, n) => [
       names[n] ?? '',
       ...[residentMb, privateMb, cpuSecondsPerHour].map((figure) => figure.toFixed(1)),

@@ -95,14 +95,23 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the manual, followed page b
     expect(outputs.at(-1)).toBe('8443\n');
   });
 
-  // The Nest example installs from a registry, so it runs nightly.
-  for (const [name, tools] of Object.entries({ gitops: ['git'], nginx: ['nginx', 'openssl'], python: ['python3'] }))
+  // The other examples install from a registry, so they run nightly.
+  for (const [name, tools] of Object.entries({ gitops: ['git'], nginx: ['nginx', 'openssl'] }))
     itUnless(withoutTools(...tools), `examples/${name} works as its README shows`, () =>
       expectExampleToWork(reader, directory, name),
     );
 
   itUnless(withoutTools('pyflakes3'), 'examples/python passes pyflakes', async () => {
     expect(await reader.run([shellStep(`pyflakes3 '${root}/examples/python'\n`)])).toEqual(['']);
+  });
+
+  itUnless(withoutTools('gofmt'), 'examples/go passes gofmt', async () => {
+    expect(await reader.run([shellStep(`gofmt -s -d '${root}/examples/go'\n`)])).toEqual(['']);
+  });
+
+  itUnless(withoutTools('checkstyle'), 'examples/spring passes Checkstyle', async () => {
+    const step = shellStep(`checkstyle -c /google_checks.xml '${root}/examples/spring/src'\n`);
+    expect(await reader.run([step])).toEqual(['Starting audit...\nAudit done.\n']);
   });
 
   it('reports a failed login in the HTTP tutorial, and leaves the token empty', async () => {

@@ -286,7 +286,37 @@ describeUnless(withoutProc, 'the agent', () => {
     expect(written()).toBe(10);
   });
 
-  it('takes no part without a child or --health', async () => {
+  it('takes no part in rollouts that start before its service has ever been healthy', async () => {
+    const { rollouts, menu } = suite;
+    let isHealthy = false;
+    Supervisor.start(shell, ['agent', ...(await healthOption(() => isHealthy)), '--health-timeout', '1ms']);
+    await eventually(async () => (await instances())[0]?.problem);
+    const refusal = await rollouts.start(await menu.open(discount(15), oneSecond));
+    expect(refusal.body.detail).toContain('has never been healthy: --health fails with HTTP 500.');
+
+    await rollouts.connect({ instance: 'other' });
+    const id = await suite.roll(20, { stages: [{ percent: 50, seconds: 1 }, ...oneHour.stages] });
+    await rollouts.waitFor(id, { stage: 2, bystanderCount: 1 });
+    isHealthy = true;
+    await waitUntilApplied();
+    expect(written()).toBe(10);
+    await rollouts.control(id, 'halt').expect(200);
+
+    await suite.roll(30, oneHour);
+    await eventually(() => written() === 30);
+  });
+
+  it('takes part with only --metrics, and cg names the fields that a halted change added', async () => {
+    service = createServer((_, response) => response.end('http_requests_total{code="200"} 1')).listen(0, '127.0.0.1');
+    await once(service, 'listening');
+    const url = `http://127.0.0.1:${(service.address() as AddressInfo).port}/metrics`;
+    const agent = await start('--metrics', url, '--validate', '! grep extra menu.json');
+    await eventually(() => agent.err.includes('Measuring HTTP responses with http_requests_total.'));
+    const result = await shell.cg('set', 'menu', JSON.stringify({ ...initial, discount: 20, extra: 1 }), '--stages');
+    expect(result).toMatchObject({ code: 1, err: expect.stringContaining('The change added menu#/extra. Restart') });
+  });
+
+  it('takes no part without a child, --health or --metrics', async () => {
     await start();
     const response = await suite.rollouts.start(await suite.menu.open(discount(20), oneSecond));
     expect(response.body).toMatchObject({ type: expect.stringContaining('no-participants') });

@@ -19,6 +19,8 @@ export function agentCommand(): Command {
     'cg agent --safe-env --restart -- npm start',
     '# Keep a file up to date, and signal a process after each change',
     'cg agent --safe-env --write checkout=/etc/shop/checkout.json --signal HUP:shop',
+    '# Halt rollouts that make the requests of a service fail or slow down',
+    'cg agent --safe-env --metrics http://127.0.0.1:3000/metrics --restart -- ./shop',
     '# Write all configs once, as in an init container',
     'cg agent --safe-env --once --write-dir /configs',
     '# Serve configs and feature flags over HTTP',

@@ -10,6 +10,7 @@ import { type ConsulPort, openConsulPort } from './consul/consul-port';
 import { type Validation, type WriteResult, FileSync } from './file-sync';
 import { HealthCheck } from './health-check';
 import { openPort } from './http/open-port';
+import { ServiceMetrics } from './metrics/service-metrics';
 import { CommandAction } from './reload/command-action';
 import { describeMissingProc } from './reload/processes';
 import { type ReloadAction, ReloadScheduler } from './reload/reload-scheduler';
@@ -69,6 +70,7 @@ class Agent {
   readonly #service: Service | undefined;
   readonly #validate: Validation | undefined;
   readonly #health: HealthCheck | undefined;
+  readonly #metrics: ServiceMetrics | undefined;
   /**
    * Keeps file writes from running while a finished reload checks whether more reloads are pending. With `--validate`,
    * it also keeps reloads from seeing files that have not passed yet.
@@ -90,7 +92,7 @@ class Agent {
   #loadedAt = -Infinity;
 
   constructor(private readonly settings: AgentSettings) {
-    const { service, restart, stopTimeoutMs, spreadMs, health } = settings;
+    const { service, restart, stopTimeoutMs, spreadMs, health, metrics } = settings;
     const log = (this.#log = new AgentLog(settings.log));
     this.#projects = new WatchedProjects(settings, log, (keys) => {
       for (const key of keys) this.#unwrittenKeys.add(key);
@@ -111,6 +113,7 @@ class Agent {
         onProbe: (error) => this.#onProbe(error),
         onUnhealthy: (reason) => this.#onUnhealthy(reason),
       });
+    this.#metrics = metrics && new ServiceMetrics(metrics, log, this.#health);
     const actions = (this.#actions = this.#createActions());
     this.#files = new FileSync(settings, actions.length > 0, log);
     const onDone = (sequence: number): Promise<void> =>
@@ -137,7 +140,7 @@ class Agent {
         try {
           this.#consulPort = consul && (await openConsulPort(consul, this.#served, this.#log));
           if (this.#consulPort) this.#log.info(`Serving Consul KV on ${this.#consulPort.address}.`);
-          if (await this.#projects.connect(signal)) await this.#watch(signal);
+          if (await this.#projects.connect(signal, this.#metrics)) await this.#watch(signal);
           return this.#service?.isStarted ? await this.#service.ended : 0;
         } finally {
           this.#shutdown.abort();
@@ -155,6 +158,7 @@ class Agent {
     if (this.#files.hasPendingReload || (this.#reloadsAfterEveryChange && !this.#service)) this.#reloads.schedule();
     const checkTimer = setInterval(() => this.#checkFilesAndNodes(), checkIntervalMs);
     void this.#health?.run(signal);
+    void this.#metrics?.run(signal);
     await Promise.all([this.#syncLoop(), this.#reloads.run(signal)]).finally(() => clearInterval(checkTimer));
     if (this.#reloadsAfterEveryChange)
       this.#mayRunStaleCandidate ||= this.#projects.candidatesInUse.length > 0 || !this.#reloads.isDone();
@@ -279,6 +283,7 @@ class Agent {
   }
 
   #onReloaded(sequence: number): void {
+    this.#metrics?.expectRestart();
     if (sequence === this.#reloads.latestSequence) {
       this.#files.clearPendingReload();
       this.#mayRunStaleCandidate = false;
@@ -316,7 +321,9 @@ class Agent {
       if (this.#hasReportedFailedProbe && this.#appliedPositions) this.#confirm(this.#appliedPositions);
       return;
     }
-    const isWaiting = this.#unreportedWrites.some(({ reloadedAt }) => reloadedAt !== undefined);
+    // The report also keeps a service that was never healthy out of rollouts.
+    const isWaiting =
+      !this.#appliedPositions || this.#unreportedWrites.some(({ reloadedAt }) => reloadedAt !== undefined);
     if (this.#hasFailedValidation || (!isWaiting && this.#projects.candidatesInUse.length === 0)) return;
     this.#hasReportedFailedProbe = true;
     this.#projects.reportFailure(`--health fails with ${error}`);
@@ -378,7 +385,9 @@ class Agent {
       run: async (...args) => {
         const blamesCandidates = action === this.#service || this.#isServiceUp;
         try {
-          return await (health ? health.duringRestart(() => action.run(...args)) : action.run(...args));
+          const run = (): Promise<string> => action.run(...args);
+          if (!health) return await run();
+          return await (action === this.#service ? health.duringRestart(run) : health.duringReload(run));
         } catch (error) {
           if (blamesCandidates && !this.#isStopping) this.#projects.rejectCandidates((error as Error).message);
           throw error;

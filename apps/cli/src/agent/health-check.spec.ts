@@ -69,3 +69,19 @@ it('does not count a probe that began right after a change', () => {
   probe(1);
   expect(health.wasGoodAfter(start)).toBe(true);
 });
+
+it.each([
+  ['rejects after three errors that follow a reload', 'duringReload', [], 1],
+  ['waits for a service whose reload closed its port', 'duringReload', ['ECONNREFUSED'], 0],
+  ['waits for a restarted service that returns errors', 'duringRestart', [], 0],
+] as const)('%s', async (_, method, firstErrors, rejections) => {
+  probe(100);
+  const now = jest.spyOn(performance, 'now').mockReturnValue(start + 102_000);
+  await health[method](async () => probe(101, 'HTTP 503'));
+  now.mockRestore();
+  for (const error of [...firstErrors, 'no response within 2 s', 'HTTP 503', 'HTTP 503']) probe(104, error);
+  expect(reasons).toEqual([]);
+  probe(106, 'HTTP 503');
+  expect(reasons).toHaveLength(rejections);
+  expect(health.isStarting).toBe(rejections === 0);
+});

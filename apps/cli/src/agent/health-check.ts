@@ -8,6 +8,8 @@ const probeTimeoutMs = 2_000;
 /** A service needs a moment to act on a signal or a changed file. An earlier probe would still see the old state. */
 const settleMs = 500;
 const maxFailures = 3;
+/** Docker's port proxy accepts a connection to a closed port, and then resets it. */
+const closedPortErrors = ['ECONNREFUSED', 'ECONNRESET'];
 
 export interface HealthListener {
   /** Called after each probe. `error` is undefined if the service is healthy. */
@@ -30,11 +32,23 @@ export class HealthCheck {
   #mayBeDraining = false;
   /** When a service that was up began to fail. Restarts do not reset it, or frequent reloads would hide the failure. */
   #failingSince = Infinity;
+  /** Whether the service was healthy, and nothing suggests that it has restarted since. */
+  #hasStayedUp = false;
+  #errorResponsesSinceReload = 0;
 
   constructor(
     private readonly settings: HealthSettings,
     private readonly listener: HealthListener,
   ) {}
+
+  get path(): string {
+    return new URL(this.settings.url).pathname;
+  }
+
+  /** Whether the service has yet to pass a probe after a start or restart. */
+  get isStarting(): boolean {
+    return !this.#hasStayedUp && !this.wasGoodAfter(this.#startedAt);
+  }
 
   get wasEverGood(): boolean {
     return this.#goodProbeStartedAt > -Infinity;
@@ -47,6 +61,7 @@ export class HealthCheck {
 
   /** Gives the service the whole timeout to become healthy. */
   expectStart(): void {
+    this.#hasStayedUp = false;
     this.#startedAt = performance.now();
   }
 
@@ -56,13 +71,20 @@ export class HealthCheck {
     if (this.#failures > 0 && this.#startedAt < Infinity) this.expectStart();
   }
 
-  /** Runs an action that may restart the service. Failed probes do not count meanwhile. */
-  async duringRestart<T>(action: () => Promise<T>): Promise<T> {
+  /** Runs an action that restarts the service. Failed probes do not count meanwhile. */
+  duringRestart<T>(action: () => Promise<T>): Promise<T> {
+    this.#hasStayedUp = false;
+    return this.duringReload(action);
+  }
+
+  /** Runs a reload command. It counts as a restart if a probe then finds the port closed. */
+  async duringReload<T>(action: () => Promise<T>): Promise<T> {
     this.#startedAt = Infinity;
     try {
       return await action();
     } finally {
-      this.expectStart();
+      this.#startedAt = performance.now();
+      this.#errorResponsesSinceReload = 0;
     }
   }
 
@@ -83,6 +105,7 @@ export class HealthCheck {
     this.#mayBeDraining = false;
     this.#failures = error === undefined ? 0 : this.#failures + 1;
     if (error === undefined) [this.#goodProbeStartedAt, this.#failingSince] = [startedAt, Infinity];
+    this.#trackReload(startedAt, error);
     this.listener.onProbe(error);
     if (error === undefined) return;
     const { timeoutMs, drainTimeoutMs } = this.settings;
@@ -94,8 +117,17 @@ export class HealthCheck {
       else if (startedAt - this.#failingSince >= drainTimeoutMs)
         this.listener.onUnhealthy(`The service has refused connections for ${formatSeconds(drainTimeoutMs)}.`);
       else this.#mayBeDraining = true;
-    } else if (startedAt - Math.min(this.#startedAt, this.#failingSince) >= timeoutMs)
+    } else if (this.#hasStayedUp && this.#errorResponsesSinceReload >= maxFailures && startedAt >= this.#startedAt)
+      this.listener.onUnhealthy(`The health check failed ${maxFailures} times after the reload: ${error}.`);
+    else if (startedAt - Math.min(this.#startedAt, this.#failingSince) >= timeoutMs)
       this.listener.onUnhealthy(`The service was not healthy within ${formatSeconds(timeoutMs)}: ${error}.`);
+  }
+
+  /** A timeout proves nothing, because a server such as gunicorn keeps its port open while new workers start. */
+  #trackReload(startedAt: number, error: string | undefined): void {
+    if (error === undefined) this.#hasStayedUp ||= this.wasGoodAfter(this.#startedAt);
+    else if (closedPortErrors.includes(error)) this.#hasStayedUp = false;
+    else if (error.startsWith('HTTP ') && startedAt >= this.#startedAt) this.#errorResponsesSinceReload += 1;
   }
 }
 

@@ -1,17 +1,19 @@
 import type { Status } from '@config-guardian/client';
-import { connect } from '@config-guardian/client';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { connectWithRuntime } from '../../../../libs/client/src/connect';
 import { ScriptedNode } from '../../../../libs/client/test/scripted-node';
 import { AgentLog } from './agent-log';
 import { createSpringAccessCheck } from './spring-access';
 import { WatchedProjects } from './watched-projects';
 
 // Specs that run in one group share this mock, so it defaults to the real client.
-jest.mock('@config-guardian/client', () => {
-  const actual = jest.requireActual<{ readonly connect: typeof connect }>('@config-guardian/client');
-  return { ...actual, connect: jest.fn(actual.connect) };
+jest.mock('../../../../libs/client/src/connect', () => {
+  const actual = jest.requireActual<{ readonly connectWithRuntime: typeof connectWithRuntime }>(
+    '../../../../libs/client/src/connect',
+  );
+  return { ...actual, connectWithRuntime: jest.fn(actual.connectWithRuntime) };
 });
 
 const folder = mkdtempSync(join(tmpdir(), 'agent-projects-'));
@@ -28,7 +30,9 @@ it('logs once when the connection is restored, after starting from the cache or 
       return status;
     },
   };
-  jest.mocked(connect).mockResolvedValueOnce(live as unknown as Awaited<ReturnType<typeof connect>>);
+  jest
+    .mocked(connectWithRuntime)
+    .mockResolvedValueOnce(live as unknown as Awaited<ReturnType<typeof connectWithRuntime>>);
   const lines: string[] = [];
   const log = new AgentLog('text', (line) => void lines.push(line.replace(/^\S+ /, '').trimEnd()));
   const settings = { app: 'shop', instance: undefined, cacheDir: folder, tls: {}, once: false, waitMs: 1 };
@@ -67,7 +71,10 @@ it('applies one overrides file across its projects, and stays out of rollouts', 
     await watched.connect(new AbortController().signal);
     expect([watched.get('app')?.text, watched.get('motd')?.text]).toEqual(['{"port":2}', '"mine"']);
     expect(lines.filter((line) => line.includes(overridesFile))).toEqual([expect.stringContaining('app#/port, motd.')]);
-    expect(connect).toHaveBeenLastCalledWith(expect.objectContaining({ rollouts: false, overrides: null }));
+    expect(connectWithRuntime).toHaveBeenLastCalledWith(
+      expect.objectContaining({ rollouts: false, overrides: null }),
+      expect.anything(),
+    );
   } finally {
     await watched.close();
     await Promise.all(nodes.map((node) => node.close()));

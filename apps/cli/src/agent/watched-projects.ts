@@ -1,11 +1,13 @@
-import { connect, ConfigError } from '@config-guardian/client';
+import { ConfigError } from '@config-guardian/client';
 import type { ConnectOptions, LiveConfigs, Status } from '@config-guardian/client';
 import { resourceKey, type SpringRequest } from '@config-guardian/protocols';
 import { createHash } from 'node:crypto';
 import { copyFile, readFile, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { Backoff, formatCount } from '@config-guardian/values';
+import { connectWithRuntime, systemRuntime } from '../../../../libs/client/src/connect';
 import { Overrides } from '../../../../libs/client/src/overrides';
+import type { SignalSource } from '../../../../libs/client/src/signals/signal-source';
 import { isKey } from '../api/config-path';
 import { abortCommand } from '../terminal/command-error';
 import { decodeFile } from '../files/file-text';
@@ -38,6 +40,7 @@ export class WatchedProjects implements AgentValues {
   readonly #usedCandidates = new Map<string, LiveConfigs>();
   readonly #springChecks = new WeakMap<LiveConfigs, SpringAccessCheck>();
   #wasDisconnected = false;
+  #runtime = systemRuntime;
   #overrides: Overrides | undefined;
 
   constructor(
@@ -135,7 +138,8 @@ export class WatchedProjects implements AgentValues {
    * Resolves with true once all projects have loaded, or with false if `signal` is aborted first. Rejects if the
    * settings are invalid.
    */
-  async connect(signal: AbortSignal): Promise<boolean> {
+  async connect(signal: AbortSignal, signalSource?: SignalSource): Promise<boolean> {
+    if (signalSource) this.#runtime = { ...systemRuntime, signalSource };
     const { overridesFile } = this.settings;
     if (overridesFile) this.#overrides = new Overrides(overridesFile, (message) => this.log.warn(message));
     for (const { apiKeyFile } of this.settings.projects) await this.#waitForApiKey(apiKeyFile, signal);
@@ -220,7 +224,7 @@ export class WatchedProjects implements AgentValues {
     let apiKey = '';
     const loadKey = async (): Promise<string> => (apiKey = await readKeyFile(project.apiKeyFile));
     const check = createSpringAccessCheck(project.urls, () => apiKey, this.settings.tls);
-    const live = await connect({ ...options, apiKey: loadKey });
+    const live = await connectWithRuntime({ ...options, apiKey: loadKey }, this.#runtime);
     this.#springChecks.set(live, check);
     // With configs missing, a service would start without its variables, a directory would lose a file, and --once
     // would report success.
@@ -232,7 +236,7 @@ export class WatchedProjects implements AgentValues {
   }
 
   #optionsFor({ urls, apiKeyFile, keys }: ProjectSettings): Omit<ConnectOptions, 'apiKey'> {
-    const { app, instance, group, cacheDir, tls, once, service, health, waitMs: timeoutMs } = this.settings;
+    const { app, instance, group, cacheDir, tls, once, service, health, metrics, waitMs: timeoutMs } = this.settings;
     // Stay below a short --once timeout, to leave time to report why no node responded.
     const waitMs = once ? Math.min(cacheFallbackMs, Math.ceil(timeoutMs * 0.9) || 1) : cacheFallbackMs;
     return {
@@ -241,8 +245,8 @@ export class WatchedProjects implements AgentValues {
       tls,
       waitMs,
       reportsApplied: true,
-      // Without a child or a health check, the agent would vouch for a service that may be dead.
-      rollouts: !once && !this.#overrides && (service !== undefined || health !== undefined),
+      // Without a child, a health check or metrics, the agent would vouch for a service that may be dead.
+      rollouts: !once && !this.#overrides && (service ?? health ?? metrics) !== undefined,
       // The agent's responses and stalls say nothing about the service.
       signals: false,
       // The agent applies the overrides itself, across all projects.

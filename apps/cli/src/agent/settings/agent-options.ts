@@ -122,12 +122,23 @@ export const agentOptions = {
   healthTimeout: {
     flag: '--health-timeout <duration>',
     variable: 'CG_AGENT_HEALTH_TIMEOUT',
-    help: 'How long the service may take to pass --health after a start, restart or --reload; defaults to 60s',
+    help: 'How long the service may take to pass --health after a start or restart; defaults to 60s',
   },
   drainTimeout: {
     flag: '--drain-timeout <duration>',
     variable: 'CG_AGENT_DRAIN_TIMEOUT',
     help: 'How long --health may refuse connections, as during a shutdown, before a rollout halts; defaults to 30s',
+  },
+  metrics: {
+    flag: '--metrics <url>',
+    variable: 'CG_AGENT_METRICS',
+    help: "The service's Prometheus page. A rollout halts if its requests fail or slow down",
+  },
+  outcome: {
+    flag: '--outcome <selector>',
+    variable: 'CG_AGENT_OUTCOME',
+    help: 'Another counter of --metrics and its bad series, such as jobs_total{result="error"}; repeatable',
+    isList: true,
   },
   listen: {
     flag: '--listen <address>',

@@ -2,6 +2,7 @@ import type { LogFormat } from '../agent-log';
 import type { ConsulSettings } from '../consul/consul-port';
 import type { OutputFormat } from '../../files/output-formats';
 import type { PortSettings } from '../http/listener';
+import type { Selector } from '../metrics/selector';
 
 export interface ProjectSettings {
   readonly urls: readonly string[];
@@ -45,6 +46,12 @@ export interface HealthSettings {
   readonly drainTimeoutMs: number;
 }
 
+export interface MetricsSettings {
+  readonly url: string;
+  /** Further counters to report. Each selector matches the bad series. */
+  readonly outcomes: readonly Selector[];
+}
+
 /** The agent's settings, merged from flags, environment variables and the config file. */
 export interface AgentSettings {
   readonly projects: readonly ProjectSettings[];
@@ -62,6 +69,7 @@ export interface AgentSettings {
   /** Commands that check the files after a change, before any reload. */
   readonly validateCommands: readonly string[];
   readonly health: HealthSettings | undefined;
+  readonly metrics: MetricsSettings | undefined;
   /** The maximum random delay between a change and the reload. */
   readonly spreadMs: number;
   /** A reload or validation command is terminated after this time. */

@@ -209,3 +209,36 @@ projects:
     );
   });
 });
+
+describe('--metrics and --outcome', () => {
+  const metrics = 'http://127.0.0.1:3000/metrics';
+
+  it('are the same in flags, variables and the config file', () => {
+    const outcome = ['jobs_total{result="a,b",queue!=""}', 'mails_total{code=~"5.."}'];
+    const fromFlags = parseSettings({ ...valid, metrics, outcome }, {}, undefined);
+    expect(fromFlags.metrics).toMatchObject({
+      url: metrics,
+      outcomes: [{ metric: 'jobs_total' }, { metric: 'mails_total' }],
+    });
+    expect(parseSettings(valid, { CG_AGENT_METRICS: metrics, CG_AGENT_OUTCOME: outcome.join() }, undefined)).toEqual(
+      fromFlags,
+    );
+    expect(parseFile(`metrics: ${metrics}\noutcome:\n- ${outcome.join('\n- ')}\n`, valid)).toEqual(fromFlags);
+  });
+
+  it.each<[Flags, string]>([
+    [{ metrics: 'localhost:3000' }, '--metrics must be a URL'],
+    [{ metrics: undefined, outcome: 'a{b="c"}' }, '--outcome requires --metrics'],
+    [{ outcome: 'jobs' }, 'the labels of the bad series at position 5'],
+    [{ outcome: 'jobs{}' }, 'a label name at position 6'],
+    [{ outcome: 'jobs{result=error}' }, 'double quotes at position 13'],
+    [{ outcome: 'a{b="c"' }, 'a comma or } at position 8'],
+    [{ outcome: 'a{b=~"("}' }, 'regular expression at position 6'],
+    [{ outcome: 'a{b="c"} > 1' }, 'the end at position 10'],
+    [{ outcome: 'a{b="c"},a{b="d"}' }, 'names a twice'],
+    [{ outcome: `${'a'.repeat(65)}{b="c"}` }, 'up to 64 characters'],
+    [{ outcome: Array.from({ length: 11 }, (_, n) => `a${n}{b="c"}`) }, 'at most 10'],
+  ])('reject %j', (flags, message) => {
+    expect(() => parseSettings({ ...valid, metrics, ...flags }, {}, undefined)).toThrow(message);
+  });
+});

@@ -15,6 +15,7 @@ import type { PortSettings } from '../http/listener';
 import { parseListenAddress } from '../http/listen-address';
 import type { AgentSettings, FileSettings, ProjectSettings, SignalSettings } from './agent-settings';
 import { parseConsulKeys, parseUpstream } from './consul-options';
+import { parseOutcomes } from './outcome-options';
 import type { RawOption, RawOptions } from './raw-option';
 import { rejectOption } from './raw-option';
 import type { Flags } from './merge-options';
@@ -58,6 +59,7 @@ export function parseSettings(
     commands: input.reload ? parseStrings(input.reload, 'a command or a list of commands') : [],
     validateCommands: input.validate ? parseStrings(input.validate, 'a command or a list of commands') : [],
     health: parseHealth(input),
+    metrics: parseMetrics(input),
     spreadMs: parseDuration(input.spread) ?? 5_000,
     reloadTimeoutMs: parseDuration(input.reloadTimeout) ?? 60_000,
     port: parsePort(input.listen, input.allowRemote),
@@ -118,7 +120,7 @@ function parseProject(url?: RawOption, apiKeyFile?: RawOption, keys?: RawOption,
   const prefix = source === undefined ? '' : `${source}: `;
   if (!url) return abortCommand('failed', `${prefix}Specify the server with --url https://cg-1.example.com`);
   const urls = parseList(url);
-  const invalidUrl = urls.find((text) => !URL.canParse(text) || !/^https?:$/.test(new URL(text).protocol));
+  const invalidUrl = urls.find((text) => !isHttpUrl(text));
   if (invalidUrl !== undefined || urls.length === 0)
     rejectOption({ ...url, value: invalidUrl ?? '' }, 'a URL such as https://cg-1.example.com:8080');
   const file = parsePath(apiKeyFile);
@@ -198,10 +200,20 @@ function parseHealth({ health, healthTimeout, drainTimeout }: RawOptions): Agent
   const dependent = healthTimeout ?? drainTimeout;
   if (!health || url === undefined)
     return dependent && abortCommand('failed', `${dependent.source} requires --health URL.`);
-  if (!URL.canParse(url) || !/^https?:$/.test(new URL(url).protocol))
-    rejectOption(health, 'a URL such as http://127.0.0.1:3000/health');
+  if (!isHttpUrl(url)) rejectOption(health, 'a URL such as http://127.0.0.1:3000/health');
   return { url, timeoutMs, drainTimeoutMs: parseDuration(drainTimeout) ?? 30_000 };
 }
+
+function parseMetrics({ metrics, outcome }: RawOptions): AgentSettings['metrics'] {
+  const url = parseString(metrics);
+  if (!metrics || url === undefined)
+    return outcome && abortCommand('failed', `${outcome.source} requires --metrics URL.`);
+  if (!isHttpUrl(url)) rejectOption(metrics, 'a URL such as http://127.0.0.1:3000/metrics');
+  if (!outcome) return { url, outcomes: [] };
+  return { url, outcomes: parseOutcomes(parseStrings(outcome, 'a selector or a list of selectors'), outcome.source) };
+}
+
+const isHttpUrl = (text: string): boolean => URL.canParse(text) && /^https?:$/.test(new URL(text).protocol);
 
 /** Returns the address that `--check` connects to. */
 export function resolveCheckAddress(flags: Flags, variables: NodeJS.ProcessEnv): string {

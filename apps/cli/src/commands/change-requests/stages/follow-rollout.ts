@@ -8,6 +8,7 @@ import type { Context } from '../../shared/command';
 import { abortCommand } from '../../../terminal/command-error';
 import type { Signal } from '../../../terminal/signals';
 import { dieBySignal, isStopSignal, withSignalHandler } from '../../../terminal/signals';
+import { describeAddedFields } from './added-fields';
 import type { Rollout } from './rollout';
 import {
   describeBystanders,
@@ -128,7 +129,13 @@ export async function followRollout(context: RolloutContext, initial: Rollout): 
     if (previous) out.message(describeMissedStages(previous, rollout, rollout.stage));
   });
   out.object(rollout, '');
-  if (rollout.state === 'halted') abortCommand('differs', describeEnd(rollout, targetFlags));
+  if (rollout.state === 'halted') {
+    // A failed lookup must not hide the halt.
+    const added = await context.api
+      .get<ChangeRequestDetails>(`/v1/requests/${rollout.requestId}`)
+      .then(describeAddedFields, () => []);
+    abortCommand('differs', [...describeEnd(rollout, targetFlags), ...added]);
+  }
   out.message(describeEnd(rollout, targetFlags));
 }
 

@@ -1,0 +1,80 @@
+import { PageError } from './download-page';
+import { type AgentPaths, type Family, isFailedProbe, isStream, purposeOf } from './families';
+import { metricNameOf, parseSample, type Sample } from './sample';
+import { emptyTally, type Tally } from './tally';
+
+type SampleHandler = (sample: Sample) => void;
+
+/** Adds up one metrics page, line by line. Its size does not depend on the number of series. */
+export class PageSummary {
+  /** When the service's process started, or 0 if the page does not say. */
+  processStart = 0;
+  readonly #handlers = new Map<string, readonly SampleHandler[]>();
+  readonly #tallies = new Map<Family, Tally>();
+  readonly #present = new Set<Family>();
+  #lineNumber = 0;
+
+  constructor(
+    readonly families: readonly Family[],
+    private readonly paths: AgentPaths,
+  ) {
+    this.#on('process_start_time_seconds', ({ value }) => (this.processStart = value));
+    for (const family of families) this.#register(family);
+  }
+
+  has(family: Family): boolean {
+    return this.#present.has(family);
+  }
+
+  tallyOf(family: Family): Tally {
+    return this.#tallies.get(family) ?? emptyTally();
+  }
+
+  addLine(line: string): void {
+    this.#lineNumber += 1;
+    const handlers = this.#handlers.get(metricNameOf(line) ?? '');
+    if (!handlers) return;
+    const sample = parseSample(line);
+    if (!sample)
+      throw new PageError(
+        'unusable',
+        `Line ${this.#lineNumber} is not in Prometheus's text format. Check the page with: promtool check metrics`,
+      );
+    const isCount = sample.value >= 0 && sample.value <= Number.MAX_SAFE_INTEGER;
+    if (isCount) for (const handle of handlers) handle(sample);
+  }
+
+  #on(metric: string, handler: SampleHandler): void {
+    this.#handlers.set(metric, [...(this.#handlers.get(metric) ?? []), handler]);
+  }
+
+  #register(family: Family): void {
+    const { counter, timer } = family;
+    const tally = emptyTally();
+    this.#tallies.set(family, tally);
+    this.#on(counter, (sample) => this.#count(family, tally, sample));
+    if (timer === undefined) return;
+    const unitMs = timer.endsWith('_milliseconds') ? 1 : 1_000;
+    this.#on(`${timer}_count`, (sample) => {
+      if (this.#showsLatency(family, sample)) tally.timed += sample.value;
+    });
+    this.#on(`${timer}_sum`, (sample) => {
+      if (this.#showsLatency(family, sample)) tally.timedMs += sample.value * unitMs;
+    });
+  }
+
+  #count(family: Family, tally: Tally, { labels, value }: Sample): void {
+    const result = family.classify(labels);
+    if (result === undefined) return;
+    this.#present.add(family);
+    const purpose = purposeOf(family, labels, this.paths);
+    if (purpose === 'work') tally[result] += value;
+    if (purpose === 'probe') tally[isFailedProbe(result, labels) ? 'badProbes' : 'goodProbes'] += value;
+  }
+
+  /** A timer without a status label includes the failed responses. */
+  #showsLatency(family: Family, { labels }: Sample): boolean {
+    const result = family.classify(labels) ?? 'good';
+    return result === 'good' && !isStream(labels) && purposeOf(family, labels, this.paths) === 'work';
+  }
+}

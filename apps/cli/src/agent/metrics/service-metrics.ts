@@ -1,0 +1,165 @@
+import type { SignalSource, SignalTotals } from '../../../../../libs/client/src/signals/signal-source';
+import type { AgentLog } from '../agent-log';
+import { sleep } from '../delays';
+import type { HealthCheck } from '../health-check';
+import type { MetricsSettings } from '../settings/agent-settings';
+import { downloadPage, PageError } from './download-page';
+import { type AgentPaths, type Family, knownFamilies, outcomeFamily } from './families';
+import { PageSummary } from './page-summary';
+import { RunningTotals } from './running-totals';
+import { emptyTally, increaseOf } from './tally';
+
+/** Rollouts compare counts every five seconds, and each comparison should have new ones. */
+const intervalMs = 4_000;
+/** The pause is this many times as long as the last read, so that a slow page does not keep the service busy. */
+const pauseFactor = 4;
+const oversizedPauseMs = 60_000;
+/** A service that starts has no page at first, and then no series until its first request. */
+const startupMs = 60_000;
+/** A counter is not used while it has decreased this often within the window, other than through restarts. */
+const maxDecreases = 3;
+const decreaseWindowMs = 300_000;
+
+const noFamilyProblem =
+  'The page has no known request metrics. Check the URL, or name a counter and its bad series, as in ' +
+  `--outcome 'api_requests_total{code=~"5.."}'`;
+const describeJumps = ({ counter }: Family): string =>
+  `${counter} goes up and down. It must be a counter that covers all worker processes. ` +
+  'For gunicorn or uvicorn, use multiprocess mode (PROMETHEUS_MULTIPROC_DIR).';
+
+interface Reading {
+  readonly page: PageSummary;
+  readonly at: number;
+  readonly isServiceStarting: boolean;
+}
+
+/** Measures the service for rollouts, by comparing each read of the `--metrics` page with the previous one. */
+export class ServiceMetrics implements SignalSource {
+  readonly #families: readonly Family[];
+  readonly #paths: AgentPaths;
+  readonly #totals = new RunningTotals();
+  readonly #loggedFamilies = new Set<Family>();
+  readonly #decreaseTimes = new Map<Family, readonly number[]>();
+  #previous: Reading | undefined;
+  #latestProcessStart = 0;
+  #mayHaveRestarted = false;
+  #isMeasured = false;
+  #problemSince: number | undefined;
+
+  constructor(
+    private readonly settings: MetricsSettings,
+    private readonly log: AgentLog,
+    private readonly health?: Pick<HealthCheck, 'path' | 'isStarting'>,
+  ) {
+    this.#families = [...knownFamilies, ...settings.outcomes.map(outcomeFamily)];
+    this.#paths = { metrics: new URL(settings.url).pathname, health: health?.path };
+  }
+
+  read(): SignalTotals {
+    return this.#isMeasured ? this.#totals.snapshot : {};
+  }
+
+  /** Excuses the next reset of the counters. */
+  expectRestart(): void {
+    this.#mayHaveRestarted = true;
+  }
+
+  async run(signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) await sleep(await this.scrape(), signal);
+  }
+
+  /** Reads the page once. Resolves with the pause before the next read. */
+  async scrape(): Promise<number> {
+    const startedAt = performance.now();
+    const page = new PageSummary(this.#families, this.#paths);
+    try {
+      await downloadPage(this.settings.url, (line) => page.addLine(line));
+      this.#record({ page, at: performance.now(), isServiceStarting: this.health?.isStarting ?? false });
+    } catch (error) {
+      if (!(error instanceof PageError)) throw error;
+      if (error.kind === 'unreachable') {
+        this.expectRestart();
+        this.#stopMeasuringAfterStartup(error.message);
+      } else this.#stopMeasuring(error.message);
+      if (error.kind === 'too-large') return oversizedPauseMs;
+    }
+    return Math.max(intervalMs, pauseFactor * (performance.now() - startedAt));
+  }
+
+  #record(current: Reading): void {
+    const previous = this.#previous ?? current;
+    this.#previous = current;
+    this.#noteDecreases(previous, current);
+    const chosen = chooseFamilies(current.page);
+    this.#logChoice(chosen);
+    const usable = chosen.filter((family) => this.#recentDecreasesOf(family, current.at).length < maxDecreases);
+    const problems = chosen.filter((family) => !usable.includes(family)).map(describeJumps);
+    if (chosen.length === 0) return this.#stopMeasuringAfterStartup(noFamilyProblem);
+    if (usable.length === 0) return this.#stopMeasuring(problems.join(' '));
+    this.log.warnIfNew('metrics', problems);
+    this.#isMeasured = true;
+    this.#problemSince = undefined;
+    // A service may fail requests until it is up. If it never comes up, --health rejects the change.
+    this.#addIncreases(usable, previous.isServiceStarting ? current : previous, current);
+  }
+
+  #addIncreases(families: readonly Family[], previous: Reading, current: Reading): void {
+    for (const family of families) {
+      // A lower count is only a new starting point. It may be another worker's, or lack a series that has expired.
+      const increase = increaseOf(previous.page.tallyOf(family), current.page.tallyOf(family));
+      this.#totals.add(family, increase ?? emptyTally(), current.at);
+    }
+    this.#totals.addTime(current.at - previous.at, current.at);
+  }
+
+  #noteDecreases(previous: Reading, { page, at }: Reading): void {
+    const isNewProcess = page.processStart > this.#latestProcessStart;
+    if (isNewProcess) this.#latestProcessStart = page.processStart;
+    const decreased = this.#families.filter(
+      (family) => !increaseOf(previous.page.tallyOf(family), page.tallyOf(family)),
+    );
+    if (decreased.length === 0) return;
+    if (!isNewProcess && !this.#mayHaveRestarted)
+      for (const family of decreased) this.#decreaseTimes.set(family, [...this.#recentDecreasesOf(family, at), at]);
+    this.#mayHaveRestarted = false;
+  }
+
+  #recentDecreasesOf(family: Family, now: number): readonly number[] {
+    return this.#decreaseTimes.get(family)?.filter((at) => now - at < decreaseWindowMs) ?? [];
+  }
+
+  #logChoice(chosen: readonly Family[]): void {
+    for (const family of chosen) {
+      if (!this.#loggedFamilies.has(family)) this.log.info(`Measuring ${family.subject} with ${family.counter}.`);
+      this.#loggedFamilies.add(family);
+    }
+    const missing = this.#families.filter(
+      (family) => family.subject === 'outcomes' && !this.#loggedFamilies.has(family),
+    );
+    this.log.warnIfNew(
+      'outcomes',
+      missing.map(
+        ({ counter }) => `--outcome: the page has no ${counter} yet. Check the name, unless it has had no events.`,
+      ),
+    );
+  }
+
+  #stopMeasuringAfterStartup(problem: string): void {
+    this.#problemSince ??= performance.now();
+    if (performance.now() - this.#problemSince >= startupMs) this.#stopMeasuring(problem);
+  }
+
+  /** The message omits the URL, which may contain a password. */
+  #stopMeasuring(problem: string): void {
+    this.#isMeasured = false;
+    this.log.warnIfNew('metrics', [`--metrics: the service is not measured. ${problem}`]);
+  }
+}
+
+/** Returns every outcome that the page has, and its first family for each other subject. */
+function chooseFamilies(page: PageSummary): readonly Family[] {
+  const present = page.families.filter((family) => page.has(family));
+  return present.filter(
+    (family) => family.subject === 'outcomes' || family === present.find(({ subject }) => subject === family.subject),
+  );
+}
