@@ -12,7 +12,7 @@ const without = (name: string, file: string, find: string, replace: string, goal
 });
 
 const withoutSignal = (signal: string, goal: string): FleetMutant =>
-  without(`the signal ${signal}`, 'rule/failures.rules', '!rollout.ignore.some', `!['${signal}'].some`, goal);
+  without(`the signal ${signal}`, 'rule/failures.rules', 'rollout.ignore.some', `['${signal}'].some`, goal);
 
 const lateHalt = 'every-holder: not halted in stage 1';
 const falseHalt = 'good: halted';

@@ -134,7 +134,8 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const { now } = this.consensus;
     const { nodes, unreachable, starting } = await this.#askForHolders(query);
     const leader = nodes.find((node) => node.leader)?.leader;
-    const isLeaderNew = !leader || leader.sinceMs < Math.min(newLeaderMs, now - Date.parse(startedAt) - 1_000);
+    const hasTakenOver = leader !== undefined && leader.sinceMs < now - Date.parse(startedAt) - 1_000;
+    const isLeaderNew = !leader || (hasTakenOver && leader.sinceMs < newLeaderMs);
     const gaps = [
       unreachable.length > 0 && `Reports may be missing, because ${listNames(unreachable)} cannot be reached.`,
       starting.length > 0 && `Instances may still be reconnecting to ${listNames(starting)}.`,
@@ -148,6 +149,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
         mergeObserved,
       ),
       gap: gaps.find((gap) => gap !== false) ?? null,
+      takenOverAt: hasTakenOver ? now - leader.sinceMs : undefined,
       accounts: leader?.accounts ?? [],
       checks,
       checkResults: new Map(

@@ -17,10 +17,12 @@ export interface Account {
   readonly controls: Balance;
   /** The holders' counts from before they took the change. */
   readonly before: Count;
-  /** How long the holders have worked without debt in this stage. */
+  /** How long the holders have worked without debt since a stage last added to them. */
   readonly cleanSeconds: number;
   /** How long the holders have had no work. */
   readonly idleSeconds: number;
+  /** How long this leader has had complete reports for the account. */
+  readonly watchedSeconds: number;
   readonly episode: Episode | undefined;
 }
 
@@ -28,12 +30,11 @@ export interface Account {
 export interface Episode {
   /** `inherited` means that an earlier leader saw it begin. */
   readonly onset: 'early' | 'later' | 'inherited';
-  /** When this leader first saw it. */
-  readonly seenAt: number;
   readonly with: Count;
   readonly without: Count;
   readonly peakControlDebt: number;
-  /** Whether the holders fell short in the last step. Missing work alone never halts a rollout. */
+  readonly peakDebt: number;
+  /** Whether the last step took the debt to its peak. Neither missing work nor a stray failure in a recovery does. */
   readonly isWorsening: boolean;
   readonly failingSince: number | undefined;
   readonly suspect: Suspect | undefined;
@@ -49,7 +50,10 @@ export interface Suspect {
 export interface AccountStep {
   readonly now: number;
   readonly seconds: number;
-  readonly isNewStage: boolean;
+  /** Whether a new stage has just given the change to more instances. */
+  readonly isWidened: boolean;
+  /** Whether an earlier leader watched the beginning of this stage. */
+  readonly hasMissedStart: boolean;
   /** A change cannot harm an app that has not read it. */
   readonly isRead: boolean;
   readonly baseline: Baseline;
@@ -59,12 +63,12 @@ export interface AccountStep {
 
 type AccountName = Pick<Account, 'app' | 'group' | 'signal'>;
 
-const newEpisode = (onset: Episode['onset'], seenAt: number): Episode => ({
+const newEpisode = (onset: Episode['onset']): Episode => ({
   onset,
-  seenAt,
   with: noCount,
   without: noCount,
   peakControlDebt: 0,
+  peakDebt: 0,
   isWorsening: false,
   failingSince: undefined,
   suspect: undefined,
@@ -79,14 +83,15 @@ export const openAccount = ({ app, group, signal }: AccountName): Account => ({
   before: noCount,
   cleanSeconds: 0,
   idleSeconds: 0,
+  watchedSeconds: 0,
   episode: undefined,
 });
 
 /** Opens the account of holders that were failing under an earlier leader. */
-export const inheritAccount = (name: AccountName, failingSince: number | undefined, now: number): Account => ({
+export const inheritAccount = (name: AccountName, failingSince: number | undefined): Account => ({
   ...openAccount(name),
   holders: { ...emptyBalance, debt: maxDebt },
-  episode: { ...newEpisode('inherited', now), failingSince },
+  episode: { ...newEpisode('inherited'), failingSince },
 });
 
 export function stepAccount(account: Account, step: AccountStep): Account {
@@ -103,22 +108,24 @@ export function stepAccount(account: Account, step: AccountStep): Account {
     holders,
     controls: stepBalance(account.controls, without, step.seconds),
     before: withChange.before.all > 0 ? withChange.before : account.before,
-    cleanSeconds: (step.isNewStage ? 0 : account.cleanSeconds) + (isClean ? step.seconds : 0),
+    cleanSeconds: (step.isWidened ? 0 : account.cleanSeconds) + (isClean ? step.seconds : 0),
     idleSeconds: withChange.work.all > 0 ? 0 : account.idleSeconds + step.seconds,
+    watchedSeconds: account.watchedSeconds + step.seconds,
     episode: undefined,
   };
   if (holders.debt === 0) return next;
 
-  const episode = account.episode ?? newEpisode(next.cleanSeconds <= earlySeconds ? 'early' : 'later', step.now);
+  const isEarly = next.cleanSeconds <= earlySeconds && !step.hasMissedStart;
+  const episode = account.episode ?? newEpisode(isEarly ? 'early' : 'later');
   return {
     ...next,
     episode: {
       onset: episode.onset,
-      seenAt: episode.seenAt,
       with: addCounts(episode.with, withChange.work),
       without: addCounts(episode.without, without.work),
       peakControlDebt: Math.max(episode.peakControlDebt, next.controls.debt),
-      isWorsening: withChange.achieved < withChange.required,
+      peakDebt: Math.max(episode.peakDebt, holders.debt),
+      isWorsening: withChange.achieved < withChange.required && holders.debt >= episode.peakDebt,
       failingSince: nextFailingSince(episode, holders.debt, withChange, step.now),
       suspect: holders.debt >= suspiciousDebt ? followSuspect(episode.suspect, signal, step) : undefined,
     },

@@ -56,6 +56,8 @@ export interface Evidence {
   readonly processes: readonly ObservedProcess[];
   /** Why reports may be missing, or null if they are complete. */
   readonly gap: string | null;
+  /** When the current leader took over, unless it has led since the start of the rollout. */
+  readonly takenOverAt?: number | undefined;
   /** The results of each check in this stage, oldest first. */
   readonly checkResults: ReadonlyMap<string, readonly CheckResult[]>;
 }

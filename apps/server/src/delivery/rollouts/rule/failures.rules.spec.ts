@@ -73,7 +73,10 @@ function observe(pod: Pod, instance: string, signal: string, seconds: number): O
 }
 
 /** Runs a last stage until it ends. Times are in seconds. */
-function play(pods: readonly Pod[], { signal = 'responses', newLeaderAt, stageMs = 600_000, ...fields }: Story = {}) {
+function play(
+  pods: readonly Pod[],
+  { signal = 'responses', newLeaderAt = Infinity, stageMs = 600_000, ...fields }: Story = {},
+) {
   let rollout: Progress = {
     rolloutId: 'r',
     startedAt: 0,
@@ -93,7 +96,8 @@ function play(pods: readonly Pod[], { signal = 'responses', newLeaderAt, stageMs
   const logged = new Set<string>();
   for (let at = 5; at < 5_000; at += 5) {
     const processes = pods.map((pod, n) => observe(pod, `pod-${n}`, signal, at));
-    const evidence = { now: at * 1_000, processes, gap: null, checkResults: new Map() };
+    const takenOverAt = at >= newLeaderAt ? newLeaderAt * 1_000 : undefined;
+    const evidence = { now: at * 1_000, takenOverAt, processes, gap: null, checkResults: new Map() };
     ledger = at === newLeaderAt ? openLedger(rollout, evidence.now) : stepLedger(ledger, rollout, evidence);
     const { outcome, apps } = judge(rollout, evidence, ledger.accounts);
     if (outcome.kind !== 'wait') {
@@ -156,6 +160,13 @@ describe('failing holders', () => {
     expect(play(pods, { ignore: ['reads'] })).toMatchObject({ kind: 'pass', untried: ['unread'] });
   });
 
+  it('halt in a short-lived app only if nearly all work fails', () => {
+    const apps = [{ app: 'shop', cut: 0, reportCut: null, picked: [], isShortLived: true }];
+    expect(play([failing(0, Infinity, 0.5)], { apps }).untried).toContain('short-lived');
+    expect(play([failing(0, Infinity, 0.5)], { apps }).kind).toBe('pass');
+    expect(play([failing()], { apps }).kind).toBe('halt');
+  });
+
   it('halt with the windows of a released client', () => {
     expect(play([{ ...failing(), client: 'released' }, control()])).toMatchObject({ kind: 'halt', at: 20 });
   });
@@ -173,6 +184,10 @@ describe('failing holders', () => {
 describe('a new leader', () => {
   it('keeps the time since which the holders have been failing', () => {
     expect(play([failing(100), control()], { newLeaderAt: 150 })).toMatchObject({ kind: 'halt', at: 240 });
+  });
+
+  it('does not pass a stage that a smaller debt held back, and treats the failure as a later one', () => {
+    expect(play([failing(590), control()], { newLeaderAt: 605 })).toMatchObject({ kind: 'halt', at: 750 });
   });
 
   it('does not take failing controls for healthy ones before it has watched them', () => {

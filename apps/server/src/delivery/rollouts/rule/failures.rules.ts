@@ -24,19 +24,28 @@ const waitsMs = {
   },
 } as const;
 
-const outageShare = 2 / 3;
+const outageShare = 0.8;
+const minOutageCount = 10;
 const minPartialWaitMs = 30_000;
-const newLeaderWatchMs = minute;
+export const newLeaderWatchMs = minute;
 const maxControlDebtShare = 0.25;
 const goodStartMs = 3 * minute;
 const minPeerCount = 30;
 
 export type SuspiciousAccount = Account & { readonly episode: Episode };
 
+const isOutage = (episode: Episode): boolean =>
+  episode.with.bad >= Math.max(minOutageCount, outageShare * episode.with.all);
+
 /** Returns whether an account holds the stage back. */
-export const isSuspicious = (account: Account, rollout: Progress): account is SuspiciousAccount =>
-  account.holders.debt * 1_000 >= scaleToStage(suspiciousDebt * 1_000, rollout) &&
-  !rollout.ignore.some((ignored) => ignored === kindOf(account.signal));
+export function isSuspicious(account: Account, rollout: Progress): account is SuspiciousAccount {
+  const { episode, holders, signal } = account;
+  if (!episode || rollout.ignore.some((ignored) => ignored === kindOf(signal))) return false;
+  // Short-lived processes are always warming up, and have almost no past to compare with.
+  const isShortLived = rollout.apps.some((app) => app.app === account.app && app.isShortLived);
+  if (isShortLived && !isOutage(episode)) return false;
+  return holders.debt * 1_000 >= scaleToStage(suspiciousDebt * 1_000, rollout);
+}
 
 /** Returns a finding for each account. The most useful one for the reader is first. */
 export const judgeDebts = (view: AppView, accounts: readonly SuspiciousAccount[]): readonly Finding[] =>
@@ -61,11 +70,12 @@ function withNarrowestScopeFirst(accounts: readonly SuspiciousAccount[]): readon
 }
 
 function findHaltTime(view: AppView, account: SuspiciousAccount): number | undefined {
-  const { failingSince, onset, seenAt } = account.episode;
+  const { failingSince, onset } = account.episode;
   if (failingSince === undefined || findBadPod(view, account)) return undefined;
   const haltsAt = failingSince + waitMsOf(view, account);
   // A new leader does not know yet whether the controls are failing too.
-  return onset === 'inherited' ? Math.max(haltsAt, seenAt + newLeaderWatchMs) : haltsAt;
+  const watchedAt = view.now + newLeaderWatchMs - account.watchedSeconds * 1_000;
+  return onset === 'inherited' ? Math.max(haltsAt, watchedAt) : haltsAt;
 }
 
 function waitMsOf({ rollout, app }: AppView, account: SuspiciousAccount): number {
@@ -75,8 +85,7 @@ function waitMsOf({ rollout, app }: AppView, account: SuspiciousAccount): number
   const { fast, slow } = waitsMs[isEarly ? 'early' : 'later'][isClear ? 'clear' : 'unclear'];
   if (!signalRules[kindOf(signal)].isFast) return slow;
   // A cold cache or connection pool can fail a part of the work for a while.
-  const isOutage = episode.with.bad >= outageShare * episode.with.all;
-  return scaleToStage(isOutage ? fast : Math.max(fast, minPartialWaitMs), rollout);
+  return scaleToStage(isOutage(episode) ? fast : Math.max(fast, minPartialWaitMs), rollout);
 }
 
 const areControlsWell = ({ holders, episode }: SuspiciousAccount): boolean =>

@@ -24,7 +24,7 @@ export const openLedger = ({ stage, apps }: Progress, now: number): Ledger => ({
   stage,
   accounts: apps.flatMap(({ app, failingSince = {}, failingGroups }) =>
     Object.entries(failingSince).map(([signal, since]) =>
-      inheritAccount({ app, group: failingGroups?.[signal] ?? '', signal }, since, now),
+      inheritAccount({ app, group: failingGroups?.[signal] ?? '', signal }, since),
     ),
   ),
   counted: new Map(),
@@ -34,7 +34,7 @@ export const openLedger = ({ stage, apps }: Progress, now: number): Ledger => ({
 export function stepLedger(
   ledger: Ledger,
   rollout: Progress,
-  { now, processes, gap }: Pick<Evidence, 'now' | 'processes' | 'gap'>,
+  { now, processes, gap, takenOverAt = -Infinity }: Evidence,
 ): Ledger {
   const intervalMs = reportIntervalOf(rollout);
   if (gap !== null || now - ledger.steppedAt < intervalMs) return ledger;
@@ -51,7 +51,9 @@ export function stepLedger(
     // When a node fails, an older report from another node can take the place of the last one.
     const latest = previous && previous.at > report.at ? previous : report;
     counted.set(key, latest);
-    const work = workInStep(latest, previous?.counters?.since ?? noCounters, seconds);
+    // A long good past under an earlier leader would hide a failure in the first step of this one.
+    const initial = process.roleSince < takenOverAt ? counters.since : noCounters;
+    const work = workInStep(latest, previous?.counters?.since ?? initial, seconds);
     const hasNewWork = latest.counters !== undefined && work.seconds > 0;
     if (!isLive(process, now) && !hasNewWork) return undefined;
     const { instance, group, role } = process;
@@ -66,7 +68,8 @@ export function stepLedger(
     const step = {
       now,
       seconds,
-      isNewStage: rollout.stage !== ledger.stage,
+      isWidened: rollout.stage !== ledger.stage && app.size !== 1,
+      hasMissedStart: takenOverAt > rollout.stageEndsAt - rollout.stageMs,
       isRead: app.isRead || own.some(hasReadChange),
     };
     return stepApp(app, accountsByApp.get(app.app) ?? [], samples, step);
@@ -79,7 +82,7 @@ function stepApp(
   app: AppProgress,
   accounts: readonly Account[],
   allSamples: readonly Sample[],
-  { now, seconds, isNewStage, isRead }: Pick<AccountStep, 'now' | 'seconds' | 'isNewStage' | 'isRead'>,
+  { now, seconds, isWidened, hasMissedStart, isRead }: Omit<AccountStep, 'baseline' | 'holders' | 'controls'>,
 ): readonly Account[] {
   const samples = allSamples.filter(({ instance }) => instance !== app.outlier);
   const signals = signalsIn(
@@ -94,7 +97,7 @@ function stepApp(
     const members = group === '' ? samples : samples.filter((sample) => sample.group === group);
     const holders = members.filter(({ isHolder }) => isHolder);
     const controls = members.filter(({ isHolder }) => !isHolder);
-    const step = { now, seconds, isNewStage, isRead, baseline: app, holders, controls };
+    const step = { now, seconds, isWidened, hasMissedStart, isRead, baseline: app, holders, controls };
     for (const signal of signals) {
       const known = accounts.find((account) => account.group === group && account.signal === signal);
       next.push(stepAccount(known ? withoutOutlier(known, app) : openAccount({ app: app.app, group, signal }), step));

@@ -4,7 +4,9 @@ import { listNames } from '../../../common/problems/list-names';
 import type { Account } from './account.rules';
 import { takeBaseline } from './baseline.rules';
 import { requiredResults } from './check-results.rules';
+import { scaleToStage } from './comparison.rules';
 import type { Finding } from './comparison.rules';
+import { countersOf } from './counters.rules';
 import { findBlindSpots, findMeasured } from './coverage.rules';
 import { maxApps, newApp } from './cuts.rules';
 import {
@@ -20,11 +22,12 @@ import {
 } from './evidence.rules';
 import type { Evidence, InstanceName, ObservedProcess } from './evidence.rules';
 import { judgeExits } from './exits.rules';
-import { findOutlier, isSuspicious, judgeDebts, summarizeFailures } from './failures.rules';
+import { findOutlier, isSuspicious, judgeDebts, newLeaderWatchMs, summarizeFailures } from './failures.rules';
 import { limitControls, nextWaitingApp, pickSuccessors, updatePicked, withMissingHolders } from './holders.rules';
 import { findLosses, judgeLosses } from './losses.rules';
 import type { AppView } from './losses.rules';
 import type { AppProgress, Progress } from './progress.rules';
+import { reportIntervalOf } from './signals.rules';
 
 /** The reason why a stage has not passed. */
 interface Obstacle {
@@ -180,6 +183,8 @@ function isDeserted({ rollout, app, processes, now }: AppView): boolean {
 }
 
 function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evidence: Evidence): Obstacle | undefined {
+  if (evidence.takenOverAt !== undefined && apps.some(isRebuildingDebts))
+    return { cause: 'gap', waitingFor: 'The leader is new, and is collecting reports.' };
   const unproven = apps.map(findMissingHealth).find((text) => text !== undefined);
   if (unproven) return { cause: 'health', waitingFor: unproven };
   const live = evidence.processes.filter((process) => isLive(process, evidence.now));
@@ -192,6 +197,17 @@ function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evid
   const pendingCheck = findPendingCheck(rollout, evidence);
   return pendingCheck === undefined ? undefined : { cause: 'check', waitingFor: pendingCheck };
 }
+
+/** The log does not have the smaller debts, which may have held the stage back under the previous leader. */
+function isRebuildingDebts({ rollout, processes, accounts, now }: JudgedApp): boolean {
+  const isCounting = processes.some((process) => isLive(process, now) && hasCounts(process));
+  // The first step only notes where the counters stand, and can span two reports.
+  const watchMs = scaleToStage(newLeaderWatchMs, rollout) + 2 * reportIntervalOf(rollout);
+  return isCounting && accounts.every(({ watchedSeconds }) => watchedSeconds * 1_000 < watchMs);
+}
+
+const hasCounts = (process: ObservedProcess): boolean =>
+  Object.keys(countersOf(reportOf(process) ?? {})?.since.counts ?? {}).length > 0;
 
 function findPendingCheck({ checks }: Progress, { checkResults }: Evidence): string | undefined {
   for (const { name } of checks) {
