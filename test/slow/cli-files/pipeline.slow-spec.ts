@@ -126,6 +126,16 @@ describe('apply, in a working copy', () => {
     expect(await applyWith('--strict', '--until', '+2h')).toMatchObject({ code: 2, err: like(/web keeps its expiry/) });
   });
 
+  it('refuses in strict mode to end the expiry of a value that the file does not change', async () => {
+    await world.aConfig(project, await world.aSchema(true), 'app', {});
+    await shell.cg('pull', 'configs');
+    shell.write('configs/app.json', '{"limits": {"acme": 1}}');
+    await applyWith('--until', '+1h');
+    shell.write('configs/app.json', '{"limits": {"acme": 1, "beta": 2}}');
+    for (const flags of [['--dry-run'], []])
+      expect(await applyWith('--strict', ...flags)).toMatchObject({ code: 2, err: like(/also ends the expiry/) });
+  });
+
   it('requests a further uncommitted edit with --base HEAD', async () => {
     await world.asAdmin('put', `/v1/projects/${project.id}/protection`).send({ approvals: 1 }).expect(200);
     await commit();

@@ -1,5 +1,6 @@
 // Reports the change requests that a command has left as they were, or has affected as a side effect.
 import type { Context } from '../shared/command';
+import type { RiskOptions } from '../shared/risky-changes';
 import { shortId } from './change-request';
 import type { ChangeRequest } from './change-request';
 import { ignoreUnsupported, warnAboutFailedCheck } from './failed-checks';
@@ -8,11 +9,11 @@ import { formatTime } from '../../terminal/time-arguments';
 
 type ReportContext = Pick<Context, 'api' | 'out'>;
 
-/** The reports are advisory, so a server that cannot list change requests does not fail the command. */
-export const listPendingIfPossible = async (context: ReportContext, projectId?: string) =>
+/** A server that cannot list change requests fails the command only if `risk` asks for strict mode. */
+export const listPendingIfPossible = async (context: ReportContext, projectId?: string, risk?: RiskOptions) =>
   (await listPending(context.api, projectId)
     .catch(ignoreUnsupported)
-    .catch(warnAboutFailedCheck(context, 'pending change requests'))) ?? [];
+    .catch(warnAboutFailedCheck(context, 'pending change requests', risk))) ?? [];
 
 export const nameRequest = (request: ChangeRequest): string => `${shortId(request)} (${request.title})`;
 

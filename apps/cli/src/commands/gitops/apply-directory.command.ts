@@ -17,10 +17,10 @@ import {
 import { shortId, showItems } from '../change-requests/change-request';
 import { type PlannedChange, publishInPhases, requirePossible, toPhases } from '../change-requests/stages/phases';
 import { previewItems, reportStoppedSchedules, warnAboutAffectedRequests } from '../change-requests/affected-requests';
-import { warnAboutExpiries } from '../change-requests/expiry-warnings';
+import { describeLostExpiries, warnAboutExpiries } from '../change-requests/expiry-warnings';
 import { listPendingIfPossible, reportRunningChanges } from '../change-requests/remaining-requests';
 import type { CreatedSchema } from '../configs/inferred-schema';
-import { confirmRisk, refuseIfStrict, yesOption } from '../shared/risky-changes';
+import { confirmRisk, confirmRisks, refuseIfStrict, yesOption } from '../shared/risky-changes';
 import { warnAboutExposedValues } from '../secrets/reference-changes';
 import { type Part, requireOnePart, sendParts, splitIntoParts, validateParts } from './changeset-parts';
 import { describeOlderSecrets, describeReusedNames } from './cipher-secrets';
@@ -131,16 +131,17 @@ async function applyPlan(context: Context, plan: ApplyPlan, options: Options): P
     return context.out.message(`Change request ${shortId(commitRequest)} already contains these changes.`);
   }
 
-  const pendingRequests = await listPendingIfPossible(context, plan.comparison.project.id);
+  const pendingRequests = await listPendingIfPossible(context, plan.comparison.project.id, options);
   // Change requests of earlier runs may be replaced by this run, so `reportEarlierApplies` covers them at the end.
   const earlierIds = opensChangeRequest(options) ? earlierAppliesIn(pendingRequests).map(({ id }) => id) : [];
   const replacedIds = earlierIds.filter((id) => mayReplace(plan, id));
   const change = { projectId: plan.comparison.project.id, items: plan.items, commitRequest, replacedIds };
   if (options.dryRun) return previewApply(context, plan, change, options);
   // The server previews how the changes affect pending change requests, if there are any.
-  const previews = pendingRequests.length === 0 ? [] : await previewItems(context, plan.items);
+  const previews = pendingRequests.length === 0 ? [] : await previewItems(context, plan.items, options);
   warnAboutAffectedRequests(context, previews, earlierIds);
   warnAboutExpiries(context, previews, options);
+  await confirmRisks(describeLostExpiries(previews, options), options);
 
   if (options.stages) await applyInPhases(context, plan, { ...change, previews }, options);
   const changeset = options.stages ? undefined : await submitApply(context, plan, options);
@@ -193,6 +194,7 @@ async function applyInParts(
   const previews = await validateParts(comparison.project, parts, options, (part) => send(part, { dryRun: true }));
   warnAboutAffectedRequests(context, previews);
   warnAboutExpiries(context, previews, options);
+  await confirmRisks(describeLostExpiries(previews, options), options);
   if (options.dryRun) {
     out.differences(differences, describeDifferences(differences));
     return out.message(`${describeDryRun(plan)}, in ${parts.length} parts.`);
@@ -304,6 +306,7 @@ async function previewApply(
   out.differences(plan.differences, describeDifferences(plan.differences));
   warnAboutAffectedRequests({ out }, result.items);
   warnAboutExpiries({ out, targetFlags }, result.items, options);
+  await confirmRisks(describeLostExpiries(result.items, options), options);
   await requirePossible(context, { ...change, previews: result.items }, options);
   out.message(`${describeDryRun(plan)}.${approvalHint(result.items, options)}`);
 }
