@@ -16,7 +16,8 @@ export const systemClock: Clock = {
   date: () => Date.now(),
   after: (ms, run, keepAlive) => {
     const timer = setTimeout(run, ms);
-    if (keepAlive === undefined) timer.unref();
+    // In an emulated browser, such as Jest's jsdom, a timer is a number.
+    if (keepAlive === undefined) timer.unref?.();
     return () => clearTimeout(timer);
   },
 };

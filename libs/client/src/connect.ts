@@ -10,6 +10,7 @@ import { systemClock } from './clock';
 import { ConfigError } from './config-error';
 import { Confirmations } from './confirmations';
 import { Connection, describeUnavailable } from './connection';
+import { DefaultsCheck } from './defaults-check';
 import { HealthReports } from './health-reports';
 import { InitialRead } from './initial-read';
 import { LiveConfigs } from './live-configs';
@@ -35,8 +36,8 @@ export interface Runtime {
 }
 
 export const systemRuntime: Runtime = { clock: systemClock, random: Math.random };
-/** How long `connect` waits for the first stream's candidates. A proxy that buffers streams costs this much time. */
-const maxCandidateWaitMs = 2_000;
+/** How long `connect` still waits once it has the values. A proxy that buffers streams costs this much time. */
+const maxExtraWaitMs = 2_000;
 
 /**
  * Connects to Config Guardian and resolves with a project's configs, which are then kept up to date. If no node
@@ -66,6 +67,7 @@ class Session implements ConfigSession {
   readonly #candidates: CandidateFeed | undefined;
   readonly #health: HealthReports;
   readonly #initialRead: InitialRead;
+  readonly #defaultsCheck: DefaultsCheck;
   readonly #connection: Connection;
   readonly #confirmations: Confirmations;
   readonly #applied: AppliedIndex;
@@ -85,6 +87,7 @@ class Session implements ConfigSession {
     const requests = new NodeRequests(settings, clock);
     const nodes = new Nodes(settings.urls, random);
     const reads = new ProjectReads(requests, apiKey, clock, keys);
+    this.#defaultsCheck = new DefaultsCheck({ settings, values, requests, nodes, apiKey, clock });
     const backoff = new Backoff(random);
     const applied = (this.#applied = new AppliedIndex(values, settings.reportsApplied));
     const reports = new AppliedReports(settings, requests, nodes, apiKey, runtime, applied);
@@ -101,6 +104,7 @@ class Session implements ConfigSession {
     // the next change.
     const onNewKey = (): void => {
       if (values.source !== 'defaults') this.#cache?.save(values);
+      void this.#defaultsCheck.run(this.#shutdown.signal);
     };
     this.#reports = reports;
     // Accept a partial read only with explicit keys. Otherwise the service could mistake a config that is missing from
@@ -143,7 +147,10 @@ class Session implements ConfigSession {
     else this.#fallBack();
     this.settings.overrides?.check((key) => this.values.find(key)?.text);
     this.#startWatching();
-    if (initialValues?.isConfirmed) await this.#waitForCandidates(deadline - clock.now());
+    if (!initialValues?.isConfirmed) return;
+    // A service that reads its configs only at startup must get the candidates and the warnings too.
+    const steps = Promise.all([this.#candidates?.firstStatement, this.#defaultsCheck.run(this.#shutdown.signal)]);
+    await this.#waitBriefly(steps, deadline - clock.now());
   }
 
   confirm(key: string): Promise<void> {
@@ -161,6 +168,7 @@ class Session implements ConfigSession {
     this.#requireManual('reportFailed');
     if (this.#applied.problem === reason) return;
     this.#applied.problem = reason;
+    this.settings.warn(`The latest changes are not applied: ${reason}`);
     this.#reports.scheduleReport();
     this.#health.update();
   }
@@ -185,13 +193,10 @@ class Session implements ConfigSession {
       throw new ConfigError('invalid-option', `${method} requires the reportsApplied option of connect.`);
   }
 
-  /** Lets a service that reads its configs only at startup try the candidates too. */
-  async #waitForCandidates(remainingMs: number): Promise<void> {
-    const candidates = this.#candidates;
-    if (!candidates) return;
+  async #waitBriefly(steps: Promise<unknown>, remainingMs: number): Promise<void> {
     await new Promise<void>((resolve) => {
-      const cancel = this.runtime.clock.after(Math.min(remainingMs, maxCandidateWaitMs), resolve, 'keep-process-alive');
-      void candidates.firstStatement.then(cancel).then(resolve);
+      const cancel = this.runtime.clock.after(Math.min(remainingMs, maxExtraWaitMs), resolve, 'keep-process-alive');
+      void steps.then(cancel).then(resolve);
     });
   }
 

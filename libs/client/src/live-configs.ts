@@ -230,6 +230,9 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
       );
     const knownKeys = [...this.#values.configs.keys()].slice(0, 5).join(', ');
     const hint = knownKeys === '' ? 'This client has no configs' : `Known configs include ${knownKeys}`;
-    throw new ConfigError('no-config', `Config ${JSON.stringify(key)} does not exist and has no default. ${hint}.`);
+    throw new ConfigError(
+      'no-config',
+      `Config ${JSON.stringify(key)} does not exist or is not permitted, and has no default. ${hint}.`,
+    );
   }
 }

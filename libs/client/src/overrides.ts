@@ -25,7 +25,7 @@ export class Overrides {
       const text = textOf(key);
       if (text === undefined) this.warn(`${this.file} overrides ${key}, but no such config is loaded.`);
       else if (!fits(patch, text)) throw new ConfigError('invalid-option', this.#describeMismatch(key));
-      else paths.push(...pointersOf(patch).map((pointer) => (pointer === '' ? key : `${key}#${pointer}`)));
+      else paths.push(...describePaths(key, patch, text));
     }
     this.warn(`Using local overrides from ${this.file}: ${paths.join(', ') || 'none'}.`);
   }
@@ -59,18 +59,27 @@ const fits = (patch: Patch, text: string): boolean => typeof patch === 'string' 
 /** Works on JSON text, because parsing would round large numbers and reorder numeric field names. */
 function merge(patch: Patch, text = '{}'): string {
   if (typeof patch === 'string') return patch;
-  const fields = new Map<string, string>();
-  if (text.startsWith('{'))
-    for (const { name, start, end } of jsonFields(text)) fields.set(name, text.slice(start, end));
+  const fields = fieldsOf(text);
   for (const [name, field] of patch)
     if (field === 'null') fields.delete(name);
     else fields.set(name, merge(field, fields.get(name)));
   return `{${Array.from(fields, ([name, value]) => `${JSON.stringify(name)}:${value}`).join(',')}}`;
 }
 
-function pointersOf(patch: Patch, pointer = ''): readonly string[] {
-  if (typeof patch === 'string' || patch.size === 0) return [pointer];
+/** Lists the patched paths, and marks likely mistakes. `text` is the current value at the pointer, if there is one. */
+function describePaths(key: string, patch: Patch, text: string | undefined, pointer = ''): readonly string[] {
+  const path = pointer === '' ? key : `${key}#${pointer}`;
+  if (text === undefined) return [`${path} (${patch === 'null' ? 'not found' : 'new'})`];
+  if (typeof patch === 'string') return [path];
+  if (text.startsWith('[')) return [`${path} (replaces a list)`];
+  if (patch.size === 0) return [path];
+  const fields = fieldsOf(text);
   return [...patch].flatMap(([name, field]) =>
-    pointersOf(field, `${pointer}/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`),
+    describePaths(key, field, fields.get(name), `${pointer}/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`),
   );
+}
+
+function fieldsOf(text: string): Map<string, string> {
+  if (!text.startsWith('{')) return new Map();
+  return new Map(Array.from(jsonFields(text), ({ name, start, end }) => [name, text.slice(start, end)]));
 }

@@ -145,11 +145,11 @@ export class Trials {
     trial.candidates = new Map();
     this.#ended.set(attemptOf(trial.offer), trial);
     for (const attempt of [...this.#ended.keys()].slice(0, -maxEndedTrials)) this.#ended.delete(attempt);
-    // The reason of a rejection may quote a secret, so it goes only to the server, which masks it.
+    // The reason of a rejection is logged, because the server withholds it if it may quote a secret.
     const keys = [...trial.offer.texts.keys()].join(', ');
     this.warn(
       end.status === 'rejected'
-        ? `Rejected the candidate for ${keys}, which halts its rollout. Using the published value.`
+        ? `Rejected the candidate for ${keys}, which halts its rollout. Using the published value. Reason: ${end.reason}`
         : `Dropped the candidate for ${keys}: ${end.reason} Using the published value.`,
     );
   }

@@ -41,7 +41,7 @@ describe('fromValues', () => {
     config.set('mail', undefined);
     expect(calls).toEqual([{ key: 'mail', before: 'on', after: undefined, version: null, index: 2 }]);
     expect(() => config.get('mail')).toThrow(
-      'Config "mail" does not exist and has no default. Known configs include checkout.',
+      'Config "mail" does not exist or is not permitted, and has no default. Known configs include checkout.',
     );
   });
 

@@ -49,6 +49,15 @@ it('rejects an object patch on a text at startup, and warns once if a config bec
   expect(fixture.warnings).toEqual([expect.stringContaining("Using the server's value")]);
 });
 
+it('marks new fields, and objects that replace a list, in the startup warning', () => {
+  const patch = { servers: { 0: { port: 1 } }, tags: [], db: { host: 'a', prot: 1, tsl: null } };
+  load(JSON.stringify({ app: patch })).check(() => '{"servers":[{}],"tags":[1],"db":{"host":null,"port":2}}');
+  expect(fixture.warnings).toEqual([
+    `Using local overrides from ${file}: app#/servers (replaces a list), app#/tags, app#/db/host, ` +
+      'app#/db/prot (new), app#/db/tsl (not found).',
+  ]);
+});
+
 it('takes the file from CG_OVERRIDES unless the option is null, and then stays out of rollouts', () => {
   load('{}');
   const options = { urls: 'http://127.0.0.1:8080', apiKey: 'cfg_test', app: 'test', rollouts: true };

@@ -242,6 +242,7 @@ describe('a rejection', () => {
     const seen = listen(config);
     node.offer([rollout({ a: 2 })]);
     await reported({ status: 'rejected', reason: 'a: A listener failed: too high' });
+    expect(fixture.warnings).toContainEqual(expect.stringContaining('Reason: a: A listener failed: too high'));
     remove();
     node.offer([]);
     node.offer([rollout({ a: 2 })]);
@@ -362,4 +363,11 @@ it('fromValues has no candidates', () => {
   config.validate('a', () => false);
   config.set('a', 2);
   expect([config.reject('a', 'no'), config.isCandidate('a'), config.get('a')]).toEqual([false, false, 2]);
+});
+
+it('logs a reported failure once, because the server may withhold its text', async () => {
+  const config = await connect({ reportsApplied: true });
+  config.reportFailed('no disk space');
+  config.reportFailed('no disk space');
+  expect(fixture.warnings).toEqual(['The latest changes are not applied: no disk space']);
 });

@@ -40,6 +40,8 @@ export class ScriptedNode {
   readonly configs = new Map<string, { version: number; content: string }>();
   /** The configs whose secrets this node cannot decrypt. */
   readonly undecryptable = new Set<string>();
+  /** The configs that a request may not name in `keys`. */
+  readonly forbidden = new Set<string>();
   /** Nodes before 0.4.0 ignore X-Config-Partial. */
   servesPartially = true;
   /** The `rollouts` of the `candidates` event as JSON text, or null to act as a node that offers none. */
@@ -175,6 +177,9 @@ export class ScriptedNode {
   }
 
   #read({ url = '', headers }: IncomingMessage, response: ServerResponse): void {
+    const namedKeys = new URL(url, this.url).searchParams.get('keys')?.split(',');
+    if (namedKeys?.some((name) => this.forbidden.has(name)))
+      return this.#sendProblem(response, 403, 'config-not-permitted');
     const etag = `"${this.index}"`;
     const key = /^\/v1\/read\/([^?]+)/.exec(url)?.[1];
     const config = key === undefined ? undefined : this.configs.get(key);

@@ -136,7 +136,9 @@ export class ConfigGuardianProvider implements Provider {
       const isNowStale = isStale(configs);
       if (isNowStale !== wasStale) this.events.emit(isNowStale ? ProviderEvents.Stale : ProviderEvents.Ready);
       wasStale = isNowStale;
-    }, staleCheckIntervalMs).unref();
+    }, staleCheckIntervalMs);
+    // In an emulated browser, such as Jest's jsdom, a timer is a number.
+    staleCheck.unref?.();
     signal.addEventListener('abort', () => {
       clearInterval(staleCheck);
       stopListening();

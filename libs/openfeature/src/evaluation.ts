@@ -20,7 +20,7 @@ export function evaluate<Value>(configs: LiveConfigs, flag: string, type: FlagTy
     );
   const path = candidates.find(({ key }) => configs.has(key) || configs.status.unavailable?.includes(key));
   const value = path && valueAt(configs.get(path.key), path.tokens);
-  if (!path || value === undefined) throw new FlagNotFoundError(`Flag ${flag} was not found.`);
+  if (!path || value === undefined) throw new FlagNotFoundError(`Flag ${flag} was not found or not permitted.`);
   const actualType = value === null ? 'null' : typeof value;
   if (actualType !== type) throw new TypeMismatchError(`${flag} has type ${actualType}, not ${type}.`);
   const version = configs.version(path.key);

@@ -46,7 +46,8 @@ export async function writeOnce(settings: AgentSettings): Promise<number> {
   // The cache may be older than a config, so only a node can show that a key is wrong.
   const isLive = projects.status.source === 'live';
   const missingKeys = [...new Set(requestedKeys)].filter((key) => isLive && !projects.get(key));
-  if (missingKeys.length > 0) log.warn(`No such config: ${missingKeys.join(', ')}. Check --write and --keys.`);
+  if (missingKeys.length > 0)
+    log.warn(`Config not found or not permitted: ${missingKeys.join(', ')}. Check --write and --keys.`);
   await projects.close();
   // The reload marker is set by a change in this run, or by an earlier run whose reload failed.
   const outcome =

@@ -44,7 +44,10 @@ export class ServedKeys {
     const missing = this.configuredMap.filter(({ config }) => !keys.has(config) && !this.#isUnavailable(config));
     this.log.warnIfNew(
       'consul keys',
-      missing.map(({ path, config }) => `consulKeys maps "${path}" to ${config}, but the agent has no such config.`),
+      missing.map(
+        ({ path, config }) =>
+          `consulKeys maps "${path}" to ${config}, but the agent has no such config or is not permitted to read it.`,
+      ),
     );
   }
 

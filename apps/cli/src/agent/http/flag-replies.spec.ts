@@ -105,11 +105,11 @@ describe('agent OFREP endpoint', () => {
   });
 
   it.each([
-    ['chekcout', undefined, 404, 'FLAG_NOT_FOUND', 'Config "chekcout" was not found.'],
+    ['chekcout', undefined, 404, 'FLAG_NOT_FOUND', 'Config "chekcout" was not found or not permitted.'],
     ['checkout/prot', undefined, 404, 'FLAG_NOT_FOUND', 'checkout has no value at /prot.'],
     ['checkout/list/length', undefined, 404, 'FLAG_NOT_FOUND', 'checkout has no value at /list/length.'],
     ['checkout%23/port', undefined, 404, 'FLAG_NOT_FOUND', 'or a path inside a config, such as checkout/port.'],
-    ['', undefined, 404, 'FLAG_NOT_FOUND', 'Config "" was not found.'],
+    ['', undefined, 404, 'FLAG_NOT_FOUND', 'Config "" was not found or not permitted.'],
     ['checkout/a~b', undefined, 400, 'PARSE_ERROR', 'escape ~ in a field name as ~0'],
     ['checkout/100%', undefined, 400, 'PARSE_ERROR', 'encode a percent sign in the path as %25'],
     ['checkout', '{"context":', 400, 'PARSE_ERROR', 'The request body is not valid JSON: '],

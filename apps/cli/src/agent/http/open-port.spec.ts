@@ -114,7 +114,7 @@ describe('agent HTTP server', () => {
   });
 
   it.each([
-    ['GET', '/configs/chekcout', 404, 'config-not-found', 'Config "chekcout" was not found.'],
+    ['GET', '/configs/chekcout', 404, 'config-not-found', 'Config "chekcout" was not found or not permitted.'],
     ['GET', '/configs/100%', 400, 'malformed-request', 'Invalid path 100%: encode a percent sign in the path as %25.'],
     ['GET', '/config', 404, 'route-not-found', 'The agent serves /configs, /configs/KEY, /health'],
     ['GET', '/', 404, 'route-not-found', 'Path not found.'],

@@ -18,7 +18,7 @@ export function allConfigs(values: AgentValues): readonly ServedConfig[] {
 export function requireConfig(values: AgentValues, key: string): ServedConfig {
   const config = findAvailableConfig(values, key);
   if (config) return config;
-  throw new RequestError(404, 'config-not-found', `Config ${JSON.stringify(key)} was not found.`);
+  throw new RequestError(404, 'config-not-found', `Config ${JSON.stringify(key)} was not found or not permitted.`);
 }
 
 /** Returns undefined only if the config is known not to exist. */

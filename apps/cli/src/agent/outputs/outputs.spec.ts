@@ -107,8 +107,8 @@ describe('WrittenFile', () => {
     expect([await file.write(valuesOf({})), await file.write(valuesOf({}))]).toEqual(['same', 'same']);
     expect(read('app.json')).toBe('1\n');
     expect(logged.filter((line) => line.startsWith('warning'))).toEqual([
-      `warning: Config app does not exist yet. ${join(folder, 'app.json')} will be written once it is created.`,
-      `warning: Config app does not exist. Keeping ${join(folder, 'app.json')}.`,
+      `warning: Config app does not exist yet or is not permitted. ${join(folder, 'app.json')} will be written once it is created.`,
+      `warning: Config app does not exist or is not permitted. Keeping ${join(folder, 'app.json')}.`,
     ]);
   });
 

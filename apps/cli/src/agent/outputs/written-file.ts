@@ -128,8 +128,8 @@ export class WrittenFile implements Output {
     if (!this.#hasWarnedAboutMissingConfig && !isUnavailable)
       this.log.warn(
         fileExists
-          ? `Config ${key} does not exist. Keeping ${path}.`
-          : `Config ${key} does not exist yet. ${path} will be written once it is created.`,
+          ? `Config ${key} does not exist or is not permitted. Keeping ${path}.`
+          : `Config ${key} does not exist yet or is not permitted. ${path} will be written once it is created.`,
       );
     this.#hasWarnedAboutMissingConfig = !isUnavailable;
     return fileExists ? 'same' : 'missing';

@@ -224,7 +224,7 @@ export class WrittenFolder implements Output {
       else if (!this.#missingKeys.has(key) && !status.unavailable?.includes(key)) {
         this.#missingKeys.add(key);
         this.log.warn(
-          `Config ${key} does not exist. ${join(this.#path, name)} ` +
+          `Config ${key} does not exist or is not permitted. ${join(this.#path, name)} ` +
             `${content === undefined ? 'will be written once it is created' : 'is left unchanged'}.`,
         );
       }
