@@ -35000,7 +35000,7 @@ components:
         reason:
           type: string
           maxLength: 2000
-          description: Why it rejected the candidates. The values of secrets are masked.
+          description: Why it rejected the candidates. Secrets are masked. If a changed config uses one, the text is not shown, so log it too.
         signals:
           description: Send this only if the `candidates` event has `signals`.
           allOf:
@@ -40747,7 +40747,7 @@ components:
           type: string
           maxLength: 200
           example: --health fails with HTTP 500
-          description: Why the instance has not applied later changes. Shown in the instance list until its next report.
+          description: Why the instance has not applied later changes. Shown in the instance list until its next report, unless a changed config uses a secret, so log it too.
       required:
         - app
         - instance

@@ -78,19 +78,26 @@ describe('GET /v1/projects/{id}/instances', () => {
     await send({ ...report, app: '' }).expect(400);
   });
 
-  it('masks secrets in a problem, but does not confirm the beginning of one that no service can read', async () => {
-    for (const [name, value] of Object.entries({ used: 'p@ss/word-1', unused: 'retired-value' }))
-      await world
-        .asAdmin('put', fixture.path(`secrets/${name}`))
-        .send({ value })
-        .expect(200);
-    await world.aConfig(fixture.project, await world.aSchema({}), 'db', { password: { $secret: 'used' } });
-    const problem = 'pg://a:p%40ss%2Fword-1@db near "ss/wor", not retired-value or retired';
-    await world
-      .http('post', '/v1/watch/applied')
-      .set('X-API-Key', fixture.project.apiKey)
-      .send({ app: 'shop', instance: 'one', index: 0, problem })
-      .expect(204);
-    expect((await listInstances()).items).toMatchObject([{ problem: 'pg://a:***@db near "***", not *** or retired' }]);
+  it('withholds a problem while a config with a secret is not applied, and otherwise masks complete secrets', async () => {
+    const putSecret = (body: object) => world.asAdmin('put', fixture.path('secrets/db')).send(body).expect(200);
+    await putSecret({ value: 'kept-value' });
+    const limitedKey = await world.anApiKey(fixture.project, 'mail', ['mail']);
+    const problem = 'pg://a:p%40ss%2Fword-1@db near "ss/wor", not kept-value';
+    const shownFor = async (apiKey: string, index: number): Promise<unknown> => {
+      const report = { app: 'shop', instance: 'one', index, problem };
+      await world.http('post', '/v1/watch/applied').set('X-API-Key', apiKey).send(report).expect(204);
+      return (await listInstances()).items;
+    };
+    const { apiKey } = fixture.project;
+    expect(await shownFor(apiKey, 0)).toMatchObject([{ problem: problem.replace('kept-value', '***') }]);
+
+    await putSecret({ value: 'p@ss/word-1', keepPrevious: true });
+    const { modIndex: index } = await fixture.create('db', { password: { $secret: 'db' } });
+    const masked = [{ problem: 'pg://a:***@db near "ss/wor", not ***' }];
+    expect(await shownFor(apiKey, index - 1)).toMatchObject([
+      { problem: expect.stringMatching(/^See the instance's log/) },
+    ]);
+    expect(await shownFor(apiKey, index)).toMatchObject(masked);
+    expect(await shownFor(limitedKey, index - 1)).toMatchObject(masked);
   });
 });

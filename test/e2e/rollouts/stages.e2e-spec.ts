@@ -74,6 +74,23 @@ describe('a good rollout', () => {
 });
 
 describe('a bad rollout', () => {
+  it.each([
+    ['the candidate', 10, { $secret: 'db' }],
+    ['the published version', { $secret: 'db' }, 20],
+  ])('withholds the text of a rejection if %s uses a secret', async (_which, published, candidate) => {
+    const { world, shop, rollouts } = suite;
+    await world.asAdmin('put', `/v1/projects/${shop.id}/secrets/db`).send({ value: 'hunter2-hunter2' }).expect(200);
+    const update = { content: { discount: published }, expectedVersion: 1 };
+    await world.asAdmin('put', `/v1/projects/${shop.id}/configs/menu`).send(update).expect(200);
+    await rollouts.connectMany(1);
+    const id = await suite.roll(candidate);
+    const [holder] = await rollouts.holdersOf(id);
+    await holder?.reject('huntea hunter');
+    const rollout = await rollouts.get(id);
+    expect(rollout.reason).toContain("rejected the change: See the instance's log.");
+    expect(JSON.stringify(rollout)).not.toContain('hunte');
+  });
+
   it('halts on a rejection, writes nothing, and can be started again', async () => {
     const { world, shop, menu, rollouts } = suite;
     await world.asAdmin('put', `/v1/projects/${shop.id}/secrets/db`).send({ value: 'hunter2-hunter2' }).expect(200);

@@ -49,7 +49,9 @@ export class AppliedDto {
   @ApiPropertyOptional({
     maxLength: maxProblemLength,
     example: '--health fails with HTTP 500',
-    description: 'Why the instance has not applied later changes. Shown in the instance list until its next report.',
+    description:
+      'Why the instance has not applied later changes. Shown in the instance list until its next report, ' +
+      'unless a changed config uses a secret, so log it too.',
   })
   @IsOptional()
   @IsString()

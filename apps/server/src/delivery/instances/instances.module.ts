@@ -6,12 +6,13 @@ import { AppliedReportsService } from './applied-reports';
 import { DepartedReplicas } from './departed-replicas';
 import { InstancesController } from './instances.controller';
 import { InstancesService } from './instances.service';
+import { ReportTexts } from './report-texts';
 import { StoppedNodes } from './stopped-nodes';
 
 @Module({
   imports: [ProjectsModule, ReadModule, SecretValuesModule],
   controllers: [InstancesController],
-  providers: [DepartedReplicas, AppliedReportsService, InstancesService, StoppedNodes],
-  exports: [InstancesService],
+  providers: [DepartedReplicas, AppliedReportsService, InstancesService, ReportTexts, StoppedNodes],
+  exports: [InstancesService, ReportTexts],
 })
 export class InstancesModule {}

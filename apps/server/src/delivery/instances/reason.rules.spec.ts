@@ -9,21 +9,17 @@ describe("an instance's reason", () => {
     ['in a URL', `bad ${encodeURIComponent(secret)}!`],
     ['in XML', 'bad p@ss &quot;word&quot;&#10;second line!'],
     ['in Base64', `bad ${Buffer.from(secret).toString('base64')}!`],
-    ['by one line', 'bad second line!'],
   ])('does not quote a secret %s', (_form, reason) => {
     expect(sanitizeReason(reason, [secret])).toBe('bad ***!');
   });
 
-  it('does not end with the beginning of a secret, or show the rest of overlapping secrets', () => {
-    expect(sanitizeReason('cut off at p@ss "w', [secret])).toBe('cut off at ***');
+  it('does not show overlapping secrets, or one without its final newline', () => {
     expect(sanitizeReason('abcdefgh!', ['abcde', 'defgh'])).toBe('***!');
+    expect(sanitizeReason('token', ['token\n', '\n'])).toBe('***');
   });
 
-  it("does not quote an excerpt of a candidate's secret", () => {
-    const value = '{"user":"shop","password":Zq8vK2mPw9xT}';
-    expect(sanitizeReason('Unexpected token, ...word":Zq8vK2mPw9... is not JSON', [value], [value])).toBe(
-      'Unexpected token, ...***... is not JSON',
-    );
+  it.each(['huntea hunter', 'a second line!'])('does not confirm a guess at a part of a secret in "%s"', (reason) => {
+    expect(sanitizeReason(reason, ['hunter2', secret])).toBe(reason);
   });
 
   it('is bounded plain text', () => {

@@ -7,11 +7,17 @@ describe('reported counters', () => {
   it('keep outcomes apart from built-in signals, and drop unknown signals', () => {
     const dto = withSince({ calls: count, latency: { all: 4, totalMs: 80 }, outcomes: { calls: count }, memory: [1] });
     expect(findCountersProblem(dto)).toBeUndefined();
-    expect(toReportedCounters(dto).since.counts).toEqual({
+    expect(toReportedCounters(dto, (name) => name).since.counts).toEqual({
       calls: count,
       latency: { all: 4, bad: 80 },
       'outcomes:calls': count,
     });
+  });
+
+  it('mask the names of outcomes, and add up those that become equal', () => {
+    const dto = withSince({ outcomes: { 'login old': count, 'login new': count } });
+    const { since } = toReportedCounters(dto, (name) => name.replace(/old|new/, '***'));
+    expect(since.counts).toEqual({ 'outcomes:login ***': { all: 10, bad: 2 } });
   });
 
   it.each([

@@ -102,17 +102,24 @@ function findCountProblem(path: string, value: unknown, fields: readonly string[
   return invalid && `must have a non-negative integer at ${path}.${invalid}`;
 }
 
-export const toReportedCounters = ({ before, since }: ReportedCountersDto): ReportedCounters => ({
-  before: toCounters(before),
-  since: toCounters(since),
+type MaskSecrets = (outcomeName: string) => string;
+
+export const toReportedCounters = ({ before, since }: ReportedCountersDto, mask: MaskSecrets): ReportedCounters => ({
+  before: toCounters(before, mask),
+  since: toCounters(since, mask),
 });
 
-function toCounters(dto: CountersDto): Counters {
+function toCounters(dto: CountersDto, mask: MaskSecrets): Counters {
   const counts: Record<string, Count> = {};
   for (const signal of builtInSignals) {
     const count = signal === 'latency' ? dto.latency && { ...dto.latency, bad: dto.latency.totalMs } : dto[signal];
     if (count) counts[signal] = { all: count.all, bad: count.bad };
   }
-  for (const [name, { all, bad }] of Object.entries(dto.outcomes ?? {})) counts[outcomePrefix + name] = { all, bad };
+  for (const [name, { all, bad }] of Object.entries(dto.outcomes ?? {})) {
+    // Masking can give several outcomes the same name.
+    const signal = outcomePrefix + mask(name);
+    const sum = counts[signal] ?? { all: 0, bad: 0 };
+    counts[signal] = { all: sum.all + all, bad: sum.bad + bad };
+  }
   return { seconds: dto.seconds, counts };
 }

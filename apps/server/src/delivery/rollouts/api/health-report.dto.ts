@@ -108,7 +108,8 @@ export class HealthReportDto extends PickType(AppliedDto, ['app', 'instance']) {
 
   @ApiPropertyOptional({
     maxLength: maxReasonLength,
-    description: 'Why it rejected the candidates. The values of secrets are masked.',
+    description:
+      'Why it rejected the candidates. Secrets are masked. If a changed config uses one, the text is not shown, so log it too.',
   })
   @IsOptional()
   @IsString()

@@ -4,20 +4,14 @@ import { reject } from '../../../common/problems/rejected';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { permitsAny } from '../../../access/projects/api-key-grant';
 import { ApiKeys } from '../../../access/projects/api-keys';
-import { SecretValues } from '../../../content/secret-values/secret-values';
-import type { SecretEntity } from '../../../content/secret-values/secret.entity';
-import { hasTemplates, secretVersionsOf } from '../../../content/secret-values/secret.rules';
-import { secrets } from '../../../content/secret-values/secrets.table';
-import { applyFilter, placeholdersIn } from '../../../content/secret-values/templates';
 import { controlAttemptOf } from '../conductor/candidate-frames';
 import { haltOnEvidence } from '../commands/conduct-rollout.command';
-import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { activeRolloutOf, keysOf } from '../../../content/write-gate/rollout.rules';
-import { candidates } from '../../../content/write-gate/tables/rollouts.table';
 import { toReportedCounters } from './counters.dto';
 import type { HealthReportDto } from './health-report.dto';
 import { HolderTracker } from '../conductor/holder-tracker';
-import { sanitizeReason, toPlainText } from '../../instances/reason.rules';
+import { toPlainText } from '../../instances/reason.rules';
+import { ReportTexts } from '../../instances/report-texts';
 import { isOvertaken } from '../conductor/rollout-conductor';
 import { maxNodeAgeMs } from '../conductor/rollout-survey';
 import { describeRejection } from '../rule/verdict.rules';
@@ -32,7 +26,7 @@ export class HealthReports {
     private readonly consensus: ConsensusService,
     private readonly apiKeys: ApiKeys,
     private readonly tracker: HolderTracker,
-    private readonly secretValues: SecretValues,
+    private readonly texts: ReportTexts,
   ) {}
 
   /** For a rejection, resolves only once the rollout has ended, so that an accepted rejection is never lost. */
@@ -61,7 +55,7 @@ export class HealthReports {
     const role = attempt === rollout.attempt ? 'holder' : 'control';
     if (role === 'control' && (attempt !== controlAttemptOf(rollout.attempt) || status === 'rejected')) return;
     const at = performance.now();
-    const reason = status === 'rejected' ? this.#sanitize(dto.reason ?? '', rollout) : null;
+    const reason = status === 'rejected' ? this.texts.sanitizeRejection(dto.reason ?? '', rollout) : null;
     const report = {
       role,
       status,
@@ -70,7 +64,7 @@ export class HealthReports {
       at,
       healthySince: at - healthyMs,
       signals: dto.signals ?? undefined,
-      counters: dto.counters ? toReportedCounters(dto.counters) : undefined,
+      counters: dto.counters ? toReportedCounters(dto.counters, (name) => this.texts.mask(name, projectId)) : undefined,
     } as const;
     this.tracker.record(rollout, { app, instance, client }, report, at - uptimeMs);
     if (status !== 'rejected') return;
@@ -87,25 +81,5 @@ export class HealthReports {
     await halt.catch((error: unknown) => {
       if (!isOvertaken(error)) throw error;
     });
-  }
-
-  #sanitize(reason: string, { projectId, requestId }: Rollout): string {
-    const { state } = this.consensus;
-    const valuesOf = (rows: readonly SecretEntity[]): readonly string[] =>
-      rows.flatMap((row) => (row.sealed === null ? [] : (this.secretValues.tryDecrypt(row) ?? [])));
-    const all = [...state.of(secrets).list('byProject', [projectId])];
-    const rows = [...state.of(candidates).list('byRequest', [requestId])];
-    const used = new Set(rows.flatMap((row) => Object.keys(secretVersionsOf(row))));
-    const placeholders = rows.filter(hasTemplates).flatMap(({ content }) => [...placeholdersIn(content)]);
-    const usedForms = all
-      .filter(({ name }) => used.has(name))
-      .flatMap((row) => {
-        const filters = new Set(placeholders.flatMap(({ name, filter }) => (name === row.name && filter) || []));
-        return valuesOf([row]).flatMap((value) => [
-          value,
-          ...Array.from(filters, (filter) => applyFilter(value, filter)),
-        ]);
-      });
-    return sanitizeReason(reason, valuesOf(all), usedForms);
   }
 }
