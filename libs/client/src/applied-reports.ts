@@ -2,17 +2,17 @@ import { randomBytes } from 'node:crypto';
 import type { ApiKey } from './api-key';
 import type { AppliedIndex } from './applied-index';
 import type { Clock } from './clock';
-import type { NodeRequest, NodeRequests } from './node-requests';
+import type { NodeRequest, NodeRequests, RequestContent } from './node-requests';
 import { NodeResponseError } from './node-requests';
 import type { Nodes } from './nodes';
-import { sendDuringExit } from './normal-exit';
 import type { Settings } from './options';
+import type { PlainRequest } from './outgoing-request';
 import { toReportText } from './report-text';
 
 /** A random delay batches changes that are close together, and keeps a project's clients from all reporting at once. */
 const [maxReportDelayMs, retryDelayMs] = [1_000, 10_000];
 const requestTimeoutMs = 5_000;
-const [leaveTimeoutMs, maxLeaveAttempts] = [3_000, 3];
+const [leaveTimeoutMs, maxLeaveAttempts] = [1_500, 3];
 const maxProblemLength = 200;
 
 /** Reports this client's identity and applied index to the cluster. */
@@ -24,7 +24,7 @@ export class AppliedReports {
   #cancelTimer: () => void = () => undefined;
 
   constructor(
-    private readonly settings: Pick<Settings, 'app' | 'instance' | 'group' | 'tls' | 'proxies'>,
+    private readonly settings: Pick<Settings, 'app' | 'instance' | 'group'>,
     private readonly requests: NodeRequests,
     private readonly nodes: Nodes,
     private readonly apiKey: ApiKey,
@@ -52,7 +52,7 @@ export class AppliedReports {
   }
 
   /**
-   * Reports that this instance is shutting down. Gives up after three seconds, in which case the nodes list it as lost
+   * Reports that this instance is shutting down. Gives up within two seconds, in which case the nodes list it as lost
    * for a while.
    */
   async reportLeaving(): Promise<void> {
@@ -69,9 +69,11 @@ export class AppliedReports {
       }
   }
 
-  reportLeavingSync(): void {
-    const request = { ...this.#toRequest({ leaving: true }), timeoutMs: leaveTimeoutMs };
-    sendDuringExit(this.settings, this.nodes.fromCurrent().slice(0, maxLeaveAttempts), this.apiKey.loaded, request);
+  /** Returns the same report for a process that is exiting. One node must accept it. */
+  prepareLeaving(): readonly PlainRequest[] {
+    const request = this.#toRequest({ leaving: true });
+    const nodes = this.nodes.fromCurrent().slice(0, maxLeaveAttempts);
+    return nodes.map((node) => this.requests.prepare(node, this.apiKey.loaded, request));
   }
 
   stop(): void {
@@ -118,7 +120,7 @@ export class AppliedReports {
     await this.requests.request(node, await this.apiKey.current(), { ...this.#toRequest(extraFields), ...options });
   }
 
-  #toRequest(extraFields: object): Pick<NodeRequest, 'method' | 'path' | 'body'> {
+  #toRequest(extraFields: object): RequestContent {
     const { app, instance } = this.settings;
     const report = { app, instance, client: this.clientId, index: this.applied.value, ...extraFields };
     return { method: 'POST', path: '/v1/watch/applied', body: JSON.stringify(report) };

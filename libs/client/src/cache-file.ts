@@ -59,6 +59,11 @@ export class CacheFile {
     this.#cancelScheduledWrite ??= this.clock.after(writeDelayMs, () => void this.flush(values));
   }
 
+  /** Starts a scheduled write now, because its timer does not keep the process alive. */
+  flushIfScheduled(values: LiveValues): void {
+    if (this.#cancelScheduledWrite) void this.flush(values);
+  }
+
   /** Resolves once the values are on disk. A failure is logged as a warning. */
   flush(values: LiveValues): Promise<void> {
     this.#cancelScheduledWrite?.();

@@ -75,6 +75,7 @@ class Session implements ConfigSession {
   readonly #cache: CacheFile | undefined;
   readonly #shutdown = new AbortController();
   #closing: Promise<void> | undefined;
+  #removeExitHandlers: () => void = () => undefined;
 
   constructor(
     private readonly settings: Settings,
@@ -181,10 +182,12 @@ class Session implements ConfigSession {
     // Close the stream first: a stream opened after the leave report would be listed as a lost instance.
     this.#shutdown.abort();
     this.#reports.stop();
-    const rejectionsDelivered = this.#health.close();
+    const healthClosed = this.#health.close();
     this.#candidates?.close();
-    // If a rejection did not get through, the rollout must see a lost instance instead of a clean shutdown.
-    if (await rejectionsDelivered) await this.#reports.reportLeaving();
+    await healthClosed;
+    if (!this.#health.hasUndeliveredRejection) await this.#reports.reportLeaving();
+    // The handlers stay until now, because a service may exit without waiting for `close`.
+    this.#removeExitHandlers();
     await this.#cache?.flush(this.values);
   }
 
@@ -209,21 +212,17 @@ class Session implements ConfigSession {
       if (!this.#applied.isManual || this.trials.all.length > 0) this.#reports.scheduleReport();
     });
     void this.#connection.run(this.#shutdown.signal);
-    if (!this.settings.rollouts) return;
-    this.#countSignals();
-    // Without a goodbye, a rollout would count a job that has finished as a crash.
-    const unregister = onNormalExit({
-      beforeExit: () => {
-        values.listeners.clear();
-        void this.close();
-      },
-      exit: () => {
-        // Only a rollout justifies delaying the exit. A rejection may be undelivered, so it must look like a loss.
-        const { all } = this.trials;
-        if (all.length > 0 && all.every(({ end }) => end?.status !== 'rejected')) this.#reports.reportLeavingSync();
-      },
+    if (this.settings.rollouts) this.#countSignals();
+    this.#removeExitHandlers = onNormalExit({
+      onIdle: () => this.#cache?.flushIfScheduled(values),
+      prepareGoodbye: () => (this.#needsGoodbyeAtExit() ? this.#reports.prepareLeaving() : []),
     });
-    this.#shutdown.signal.addEventListener('abort', unregister);
+  }
+
+  /** Without a goodbye, a rollout would count a finished job or a redeployment as a crash. */
+  #needsGoodbyeAtExit(): boolean {
+    const isExpected = this.settings.rollouts || this.#closing !== undefined;
+    return isExpected && !this.#health.hasUndeliveredRejection;
   }
 
   #countSignals(): void {

@@ -31,6 +31,8 @@ interface ReportState {
   isDue: boolean;
   sending?: Promise<void> | undefined;
   cancelTimer?: () => void;
+  /** Cancels the timer that keeps the process alive for a rejection. */
+  allowExit?: () => void;
 }
 
 const requestTimeoutMs = 2_000;
@@ -78,8 +80,17 @@ export class HealthReports {
     }
   }
 
-  /** Stops reporting. Resolves with false if a rejection could not be delivered within three seconds. */
-  async close(): Promise<boolean> {
+  /** If this is true, the client must not say goodbye, so that the rollout sees a lost instance. */
+  get hasUndeliveredRejection(): boolean {
+    // A new trial has no state while its listeners run, and a closed client has only the states.
+    const trials = [...this.deps.trials.all, ...this.#states.keys()];
+    return trials.some(
+      (trial) => trial.end?.status === 'rejected' && this.#states.get(trial)?.delivered !== 'rejected',
+    );
+  }
+
+  /** Stops reporting. Waits up to three seconds for the delivery of rejections. */
+  async close(): Promise<void> {
     this.#isClosing = true;
     this.#history?.stop();
     for (const { cancelTimer } of this.#states.values()) cancelTimer?.();
@@ -90,7 +101,6 @@ export class HealthReports {
       cancel();
     }
     this.#abort.abort();
-    return rejections.every(([, { delivered }]) => delivered?.startsWith('rejected'));
   }
 
   #newState({ offer }: Trial): ReportState {
@@ -126,6 +136,9 @@ export class HealthReports {
 
   #send(trial: Trial, state: ReportState): void {
     if (!state.sending && this.#needsReport(trial, state)) state.sending = this.#sendUntilDelivered(trial, state);
+    // A job may end right after its rejection, which can be waiting for an earlier report or a retry.
+    if (state.sending && trial.end?.status === 'rejected')
+      state.allowExit ??= this.deps.clock.after(closeTimeoutMs, () => undefined, 'keep-process-alive');
     if (state.cancelTimer || trial.offer.reportMs === null || trial.end) return;
     state.cancelTimer = this.deps.clock.after(trial.offer.reportMs, () => {
       delete state.cancelTimer;
@@ -139,6 +152,7 @@ export class HealthReports {
       if (!(await this.#tryEachNode(trial, state))) await sleep(this.deps.clock, retryDelayMs, this.#abort.signal);
     } while (this.#needsReport(trial, state));
     state.sending = undefined;
+    state.allowExit?.();
   }
 
   async #tryEachNode(trial: Trial, state: ReportState): Promise<boolean> {

@@ -3,7 +3,8 @@ import { Agent as HttpAgent } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
 import type { Clock } from './clock';
 import type { Settings } from './options';
-import { beginRequest } from './outgoing-request';
+import { beginRequest, planRoute } from './outgoing-request';
+import type { PlainRequest, RouteOptions } from './outgoing-request';
 import { release } from './release';
 
 /** A node could not be reached or did not respond in time. */
@@ -42,6 +43,8 @@ export interface NodeRequest {
   /** Whether the request keeps the process alive. */
   readonly keepsProcessAlive?: boolean;
 }
+
+export type RequestContent = Pick<NodeRequest, 'method' | 'path' | 'headers' | 'body'>;
 
 export interface NodeResponse {
   readonly status: number;
@@ -83,25 +86,36 @@ export class NodeRequests {
     return { status, headers, body };
   }
 
+  /** Returns the request without sending it. */
+  prepare(node: URL, apiKey: string, request: RequestContent): PlainRequest {
+    const route = planRoute(urlOf(node, request.path), this.#toRouteOptions(node, apiKey, request));
+    return { ...route, body: request.body ?? '' };
+  }
+
+  #toRouteOptions(node: URL, apiKey: string, { method = 'GET', headers, body = '' }: RequestContent): RouteOptions {
+    return {
+      method,
+      proxy: this.settings.proxies.get(node),
+      tls: this.settings.tls,
+      headers: {
+        'X-API-Key': apiKey,
+        'User-Agent': userAgent,
+        ...headers,
+        ...(method === 'POST' && { 'Content-Type': 'application/json', 'Content-Length': Buffer.byteLength(body) }),
+      },
+    };
+  }
+
   #send(node: URL, apiKey: string, request: NodeRequest): Promise<IncomingMessage> {
-    const { method = 'GET', path, headers = {}, body = '', timeoutMs, signal, keepsProcessAlive = false } = request;
-    const proxy = this.settings.proxies.get(node);
+    const { path, body = '', timeoutMs, signal, keepsProcessAlive = false } = request;
     const controller = new AbortController();
     const onAbort = (): void => controller.abort(signal.reason);
     return new Promise((resolve, reject) => {
-      const outgoing = beginRequest(new URL(node.pathname.replace(/\/$/, '') + path, node), {
-        method,
+      const outgoing = beginRequest(urlOf(node, path), {
+        ...this.#toRouteOptions(node, apiKey, request),
         keepsProcessAlive,
-        proxy,
         signal: controller.signal,
         agents: this.#agents,
-        tls: this.settings.tls,
-        headers: {
-          'X-API-Key': apiKey,
-          'User-Agent': userAgent,
-          ...headers,
-          ...(method === 'POST' && { 'Content-Type': 'application/json', 'Content-Length': Buffer.byteLength(body) }),
-        },
       });
       if (signal.aborted) onAbort();
       signal.addEventListener('abort', onAbort);
@@ -178,6 +192,8 @@ export function startIdleTimer(clock: Clock, onIdle: () => void): { reset(): voi
   wait(idleTimeoutMs);
   return { reset: () => void (lastActivityAt = clock.now()), stop: () => cancel() };
 }
+
+const urlOf = (node: URL, path: string): URL => new URL(node.pathname.replace(/\/$/, '') + path, node);
 
 function onConnected(outgoing: ClientRequest, connected: () => void): void {
   outgoing.once('socket', (socket) => {

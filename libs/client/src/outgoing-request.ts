@@ -4,8 +4,9 @@ import type { Agent as HttpsAgent } from 'node:https';
 import { request as requestHttps } from 'node:https';
 import type { Socket } from 'node:net';
 import { isIP } from 'node:net';
-import type { SecureContextOptions } from 'node:tls';
+import type { ConnectionOptions, SecureContextOptions } from 'node:tls';
 import { connect as connectTls } from 'node:tls';
+import { urlToHttpOptions } from 'node:url';
 
 /** The HTTP agents by URL protocol. They decide whether connections are kept alive. */
 export interface Agents {
@@ -27,24 +28,60 @@ export interface OutgoingOptions {
   readonly keepsProcessAlive: boolean;
 }
 
+/** A CONNECT request to a proxy, and the options for end-to-end TLS to the target. */
+interface Tunnel {
+  readonly options: RequestOptions;
+  readonly tls: ConnectionOptions;
+}
+
+interface Route {
+  readonly options: RequestOptions;
+  readonly tunnel?: Tunnel;
+}
+
+/** A request as plain data, which another thread can send. */
+export interface PlainRequest extends Route {
+  readonly body: string;
+}
+
+export type RouteOptions = Pick<OutgoingOptions, 'method' | 'headers' | 'tls' | 'proxy'>;
+
 /** Starts a request, through a proxy if one is set. The caller writes the body and ends the request. */
-export function beginRequest(target: URL, options: OutgoingOptions): ClientRequest {
-  const { method, headers, signal, agents, tls, proxy, keepsProcessAlive } = options;
-  const common = { method, headers, signal };
-  const isSecure = target.protocol === 'https:';
-  const outgoing =
-    proxy === undefined
-      ? (isSecure ? requestHttps : requestHttp)(target, { ...common, ...tls, agent: agentFor(target, agents) })
-      : isSecure
-        ? requestHttps(target, { ...common, createConnection: createTunnel(target, proxy, options) })
-        : requestViaProxy(proxy, agents, {
-            ...common,
-            // A request to a proxy uses the absolute URL (RFC 9112, section 3.2.2).
-            path: target.href,
-            headers: { Host: target.host, ...authorizationFor(proxy), ...headers },
-          });
-  if (!keepsProcessAlive) outgoing.once('socket', unrefSocket);
-  return outgoing;
+export function beginRequest(target: URL, outgoing: OutgoingOptions): ClientRequest {
+  const { options, tunnel } = planRoute(target, outgoing);
+  return begin({ ...options, ...(tunnel && { createConnection: createTunnel(tunnel, outgoing) }) }, outgoing);
+}
+
+export function planRoute(target: URL, { method, headers, tls, proxy }: RouteOptions): Route {
+  const direct = { ...addressOf(target), auth: urlToHttpOptions(target).auth, path: target.pathname + target.search };
+  if (!proxy) return { options: { ...direct, ...tls, method, headers } };
+  if (target.protocol === 'https:')
+    return { options: { ...direct, method, headers }, tunnel: planTunnel(target, proxy, tls) };
+  const proxyHeaders = { Host: target.host, ...authorizationFor(proxy), ...headers };
+  // A request to a proxy uses the absolute URL (RFC 9112, section 3.2.2).
+  return { options: { ...addressOf(proxy), path: target.href, method, headers: proxyHeaders } };
+}
+
+function planTunnel(target: URL, proxy: URL, tls: SecureContextOptions): Tunnel {
+  const host = addressOf(target).hostname;
+  const authority = `${target.hostname}:${target.port || 443}`;
+  const headers = { Host: authority, ...authorizationFor(proxy) };
+  return {
+    options: { ...addressOf(proxy), method: 'CONNECT', path: authority, headers },
+    tls: { ...tls, host, servername: isIP(host) === 0 ? host : '' },
+  };
+}
+
+function addressOf({ protocol, hostname, port }: URL): Pick<URL, 'protocol' | 'hostname' | 'port'> {
+  return { protocol, hostname: hostname.replace(/^\[(.*)\]$/, '$1'), port };
+}
+
+function begin(options: RequestOptions, { signal, agents, keepsProcessAlive }: OutgoingOptions): ClientRequest {
+  const isSecure = options.protocol === 'https:';
+  const agent = options.createConnection ? undefined : agents[isSecure ? 'https:' : 'http:'];
+  const request = (isSecure ? requestHttps : requestHttp)({ ...options, signal, agent });
+  if (!keepsProcessAlive) request.once('socket', unrefSocket);
+  return request;
 }
 
 /**
@@ -57,24 +94,17 @@ function unrefSocket(socket: Socket): void {
   socket.on('connectionAttempt', unref).once('connect', unref);
 }
 
-/** Opens a CONNECT tunnel through the proxy, with end-to-end TLS to the target. */
 function createTunnel(
-  target: URL,
-  proxy: URL,
-  { signal, agents, tls, keepsProcessAlive }: OutgoingOptions,
+  { options, tls }: Tunnel,
+  outgoing: OutgoingOptions,
 ): NonNullable<RequestOptions['createConnection']> {
   return (_options, done) => {
-    const host = target.hostname.replace(/^\[(.*)\]$/, '$1');
-    const authority = `${target.hostname}:${target.port || 443}`;
-    const headers = { Host: authority, ...authorizationFor(proxy) };
-    const connectRequest = requestViaProxy(proxy, agents, { method: 'CONNECT', path: authority, headers, signal });
+    const connectRequest = begin(options, outgoing);
     const fail = (error: Error): void => done(error, undefined as never);
-    if (!keepsProcessAlive) connectRequest.once('socket', unrefSocket);
     connectRequest.once('error', fail);
     connectRequest.once('connect', ({ statusCode, statusMessage }, socket) => {
       connectRequest.off('error', fail).on('error', () => undefined);
-      if (statusCode === 200)
-        return done(null, connectTls({ ...tls, socket, host, servername: isIP(host) === 0 ? host : '' }));
+      if (statusCode === 200) return done(null, connectTls({ ...tls, socket: delayHandshake(socket) }));
       socket.destroy();
       return fail(new Error(`the proxy refused the connection: ${statusCode} ${statusMessage}`));
     });
@@ -83,17 +113,14 @@ function createTunnel(
   };
 }
 
-const requestViaProxy = (proxy: URL, agents: Agents, options: RequestOptions): ClientRequest =>
-  (proxy.protocol === 'https:' ? requestHttps : requestHttp)({
-    protocol: proxy.protocol,
-    hostname: proxy.hostname.replace(/^\[(.*)\]$/, '$1'),
-    port: proxy.port,
-    agent: agentFor(proxy, agents),
-    ...options,
-  });
-
-const agentFor = ({ protocol }: URL, agents: Agents): HttpAgent | HttpsAgent =>
-  agents[protocol === 'https:' ? 'https:' : 'http:'];
+/**
+ * Node 24 fails a new request if its socket has unread data. In a tunnel, that can be the start of the TLS handshake,
+ * if this process was briefly descheduled. TLS waits for a connecting socket, so the request gets it first.
+ */
+function delayHandshake(socket: Socket): Socket {
+  setImmediate(() => Object.assign(socket, { connecting: false }).emit('connect'));
+  return Object.assign(socket, { connecting: true });
+}
 
 function authorizationFor({ username, password }: URL): OutgoingHttpHeaders {
   if (username === '' && password === '') return {};

@@ -1,64 +1,115 @@
-// Runs the built package, because its worker thread cannot load TypeScript.
-import { fork } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { eventually } from '../../../test/support/eventually';
+import { aCertificateAuthority } from '../../raft-node/test/test-certificates';
+import { builtLibrary, endReader, startReader } from './reader-process';
 import { ScriptedNode } from './scripted-node';
 import { ScriptedProxy } from './scripted-proxy';
 
+let folder: string;
 let node: ScriptedNode;
 let proxy: ScriptedProxy;
-beforeAll(
-  async () => void ([node, proxy] = await Promise.all([ScriptedNode.start({ app: 1 }), ScriptedProxy.start()])),
-);
-afterAll(() => Promise.all([node.close(), proxy.close()]));
+beforeEach(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'process-exit-'));
+  [node, proxy] = await Promise.all([ScriptedNode.start({ app: 1 }), ScriptedProxy.start()]);
+});
+afterEach(async () => {
+  await Promise.all([node.close(), proxy.close()]);
+  rmSync(folder, { recursive: true });
+});
 
-/** Runs a service that reads one value and then only watches, and expects it to exit. */
-async function runReader(url: string, addresses: string, environment: NodeJS.ProcessEnv): Promise<unknown> {
-  const env = { ...process.env, ...environment, ADDRESSES: addresses };
-  const reader = fork(join(__dirname, 'reader-program.cjs'), [url], { env });
-  const [streaming, exited] = [node.nextStream(), once(reader, 'exit')];
-  const [value] = (await once(reader, 'message')) as [unknown];
-  await streaming;
-  // After this, only the watch stream could keep the process alive.
-  reader.disconnect();
-  expect(await exited).toEqual([0, null]);
-  expect(node.requestsTo('/v1/watch/applied').at(-1)?.body).toContain('"leaving":true');
-  return value;
-}
+const candidates = [{ key: 'app', content: 2 }];
+const rollout = { id: 'r', attempt: 1, everyone: true, cuts: [], reportMs: 5_000, candidates };
+const countGoodbyes = (): number => node.requests.filter(({ body }) => body.includes('"leaving":true')).length;
 
-describe('a process that only reads configs says goodbye and exits by itself', () => {
+describe('a process that runs out of work', () => {
   it.each([
-    ['with a single address', '127.0.0.1', {}],
-    ['when localhost resolves to IPv6 first', '::1,127.0.0.1', {}],
-    ['when the first addresses refuse the connection', '127.0.0.3,127.0.0.2,127.0.0.1', {}],
-  ])('%s', async (_description, addresses, environment) => {
-    expect(await runReader(`http://localhost:${node.port}`, addresses, environment)).toBe(1);
+    ['with a single address', ['127.0.0.1'], false],
+    ['when localhost resolves to IPv6 first', ['::1', '127.0.0.1'], false],
+    ['when the first addresses refuse the connection', ['127.0.0.3', '127.0.0.2', '127.0.0.1'], false],
+    ['behind a proxy with several addresses', ['127.0.0.2', '127.0.0.1'], true],
+  ])('says goodbye and exits %s', async (_description, addresses, hasProxy) => {
+    const proxyUrl = hasProxy ? `http://localhost:${proxy.host.split(':')[1]}` : null;
+    const reader = await startReader({ urls: `http://localhost:${node.port}`, proxy: proxyUrl }, { addresses });
+    await eventually(() => node.streams.size === 1);
+    expect([await endReader(reader, 'return'), countGoodbyes()]).toEqual([0, 1]);
+    expect(proxy.requests).toHaveLength(hasProxy ? node.requests.length : 0);
   });
 
-  it('behind a proxy with several addresses', async () => {
-    const environment = { HTTP_PROXY: `http://proxy.test:${proxy.host.split(':')[1]}` };
-    expect(await runReader(`http://cg.test:${node.port}`, '127.0.0.2,127.0.0.1', environment)).toBe(1);
+  it.each([true, false])('writes its pending cache file, with rollouts: %s', async (rollouts) => {
+    const cacheFile = join(folder, 'cache.json');
+    await endReader(await startReader({ urls: node.url, cacheFile, rollouts }), 'return');
+    expect(readFileSync(cacheFile, 'utf8')).toContain('"content":1');
+    expect(countGoodbyes()).toBe(rollouts ? 1 : 0);
+  });
+
+  it('retries its rejection before it says goodbye', async () => {
+    node.offer([rollout]);
+    const rejectionStatuses = [503, 204];
+    node.reportStatus = (body) => (body.includes('rejected') && rejectionStatuses.shift()) || 204;
+    await endReader(await startReader({ urls: node.url }), 'reject');
+    expect([rejectionStatuses, countGoodbyes()]).toEqual([[], 1]);
+  });
+
+  it('still gets changes if it continues after beforeExit', async () => {
+    const reader = await startReader({ urls: node.url });
+    const exitCode = endReader(reader, 'resume');
+    await once(reader, 'message');
+    node.change({ app: 42 });
+    expect([await exitCode, countGoodbyes()]).toEqual([42, 0]);
   });
 });
 
-describe('a process that calls process.exit', () => {
-  const rollout = { id: 'r', attempt: 1, everyone: true, cuts: [], reportMs: 5_000 };
-  const offers = [{ ...rollout, candidates: [{ key: 'app', content: 2 }] }];
-  const countGoodbyes = (): number => node.requests.filter(({ body }) => body.includes('"leaving":true')).length;
-
+describe('the goodbye', () => {
   it.each([
-    ['says goodbye through its proxy with code 0', offers, { code: 0 }, 1],
-    ['says no goodbye with code 1', offers, { code: 1 }, 0],
-    ['says no goodbye after a rejection', offers, { code: 0, rejects: true }, 0],
-    ['is not delayed outside a rollout', [], { code: 0 }, 0],
-  ])('%s', async (_description, rollouts, ending, goodbyes) => {
-    node.offer(rollouts);
-    const before = countGoodbyes();
-    const env = { ...process.env, ADDRESSES: '127.0.0.1', HTTP_PROXY: `http://${proxy.host}` };
-    const reader = fork(join(__dirname, 'reader-program.cjs'), [`http://cg.test:${node.port}`], { env });
-    await once(reader, 'message');
-    reader.send(ending);
-    expect(await once(reader, 'exit')).toEqual([ending.code, null]);
-    expect(countGoodbyes() - before).toBe(goodbyes);
+    ['exit', 0, 1],
+    ['exit', 130, 1],
+    ['exit', 143, 1],
+    ['exit', 1, 0],
+    ['throw', 1, 0],
+    ['closeAndExit', 0, 1],
+    ['awaitCloseAndExit', 0, 1],
+    ['rejectAndExit', 0, 0],
+    ['rejectCloseAndExit', 0, 0],
+  ])('of a holder that ends by %s with code %i is sent %i times', async (ending, code, goodbyes) => {
+    node.offer([rollout]);
+    const reader = await startReader({ urls: node.url });
+    expect([await endReader(reader, ending, code), countGoodbyes()]).toEqual([code, goodbyes]);
+  });
+
+  it('is sent for each client, outside a rollout too', async () => {
+    await endReader(await startReader({ urls: node.url }, { clients: 3 }), 'exit');
+    expect(countGoodbyes()).toBe(3);
+  });
+
+  it('is not sent after an unhandled signal, which still ends the process', async () => {
+    const reader = await startReader({ urls: node.url });
+    reader.kill('SIGTERM');
+    expect([await once(reader, 'exit'), countGoodbyes()]).toEqual([[null, 'SIGTERM'], 0]);
+  });
+
+  it('is sent from a minified bundle', async () => {
+    const library = join(folder, 'bundle.cjs');
+    const flags = ['--platform', 'node', '--format', 'cjs', '--minify', '--file', library];
+    execFileSync(join(__dirname, '../../../node_modules/.bin/rolldown'), [builtLibrary, ...flags]);
+    await endReader(await startReader({ urls: node.url }, { library }), 'exit');
+    expect(countGoodbyes()).toBe(1);
+  });
+
+  it.each([false, true])('uses the client certificate, with a proxy: %s', async (hasProxy) => {
+    const authority = aCertificateAuthority('cluster');
+    const { ca } = authority;
+    await node.close();
+    node = await ScriptedNode.start({ app: 1 }, { ...authority.issue('127.0.0.1'), ca, requestCert: true });
+    const tls = { ...authority.issue('reader'), ca };
+    const proxyUrl = hasProxy ? `http://user:secret@${proxy.host}` : null;
+    const reader = await startReader({ urls: node.url, tls, proxy: proxyUrl });
+    await eventually(() => node.streams.size === 1);
+    expect([await endReader(reader, 'return'), countGoodbyes()]).toEqual([0, 1]);
+    expect(proxy.requests).toHaveLength(hasProxy ? node.requests.length : 0);
+    expect(proxy.credentials).not.toContain(undefined);
   });
 });
