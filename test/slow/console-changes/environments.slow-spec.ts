@@ -15,6 +15,9 @@ describeConsole('environments in the console', () => {
 
   setUpConsole((setup) => ({ world, browser, user: author } = setup));
   afterEach(async () => {
+    // Notifications that stay open would cover the buttons of the next test.
+    await author.page.reload();
+    await author.page.getByRole('main').waitFor();
     await reviewer?.close();
     await rollouts?.close();
   });
