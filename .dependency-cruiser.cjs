@@ -46,7 +46,7 @@ module.exports = {
   forbidden: [
     ...layerRules('apps/server/src', Object.keys(serverGroups)),
     ...Object.entries(serverGroups).flatMap(([group, folders]) => layerRules(`apps/server/src/${group}`, folders)),
-    ...layerRules('apps/server/src/delivery/rollouts', ['rule', 'commands', 'conductor', 'api']),
+    ...layerRules('apps/server/src/delivery/rollouts', ['rule', 'evidence', 'commands', 'conductor', 'api']),
     ...layerRules('apps/cli/src', cliGroups),
     { name: 'no-cycles', severity: 'error', from: {}, to: { circular: true } },
     {

@@ -11056,7 +11056,7 @@ paths:
         - Rollouts
   /v1/rollouts/{requestId}:
     get:
-      description: Returns the stage, what it waits for, the instances of each app and the results of the checks.
+      description: Returns the stage, what it waits for, the instances, the evidence and the results of the checks.
       operationId: getRollout
       parameters:
         - name: requestId
@@ -11075,6 +11075,7 @@ paths:
               - linearizable
               - local
             type: string
+            default: linearizable
         - name: maxStaleness
           required: false
           in: query
@@ -11085,11 +11086,21 @@ paths:
         - name: minIndex
           required: false
           in: query
+          description: Wait until the node has applied this log index.
           schema:
             type: integer
             minimum: 0
             format: int64
-          description: Wait until the node has applied this log index.
+        - name: series
+          required: false
+          in: query
+          description: If true, the evidence includes its course over time.
+          schema:
+            default: "false"
+            type: string
+            enum:
+              - "true"
+              - "false"
       responses:
         "200":
           description: OK
@@ -35104,6 +35115,27 @@ components:
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
       required:
         - keys
+    RolloutWarningDto:
+      type: object
+      properties:
+        code:
+          type: string
+          enum:
+            - shared-name
+          example: shared-name
+        apps:
+          example:
+            - billing
+          type: array
+          items:
+            type: string
+        message:
+          type: string
+          example: All processes of billing share one instance name.
+      required:
+        - code
+        - apps
+        - message
     RolloutPreviewDto:
       type: object
       properties:
@@ -35112,8 +35144,14 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/StageDto"
+        warnings:
+          description: Why the stages would protect less than they seem to.
+          type: array
+          items:
+            $ref: "#/components/schemas/RolloutWarningDto"
       required:
         - stages
+        - warnings
     RolloutSummaryDto:
       type: object
       properties:
@@ -35261,6 +35299,161 @@ components:
       required:
         - hash
         - requestId
+    AssessmentDto:
+      type: object
+      properties:
+        app:
+          type: string
+          example: checkout
+        code:
+          type: string
+          enum:
+            - worse
+            - lost
+            - failing-anyway
+            - not-measured
+            - few-responses
+            - good
+            - unread
+            - pending
+          example: good
+        signal:
+          type: string
+          nullable: true
+          example: responses
+          description: The app's most telling signal.
+        message:
+          type: string
+          example: 3 of 12,400 responses failed with the change, 9 of 51,000 without.
+      required:
+        - app
+        - code
+        - signal
+        - message
+    EvidenceCountsDto:
+      type: object
+      properties:
+        all:
+          type: integer
+          minimum: 1
+          example: 12400
+        bad:
+          type: integer
+          example: 3
+          description: For every signal except `latency`.
+        totalMs:
+          type: integer
+          example: 248000
+          description: Only for `latency`.
+      required:
+        - all
+    EvidencePointDto:
+      type: object
+      properties:
+        seconds:
+          type: number
+          example: 35
+          description: The time since `startedAt`.
+        with:
+          type: number
+          nullable: true
+          example: 0.01
+          description: After a halt, this describes the instances that had the change.
+        without:
+          type: number
+          nullable: true
+          example: 0.01
+      required:
+        - seconds
+        - with
+        - without
+    EvidenceDto:
+      type: object
+      properties:
+        app:
+          type: string
+          example: checkout
+        signal:
+          type: string
+          example: responses
+          description: "`responses`, `stalls`, `calls`, `probes`, `refusals`, `latency`, or `outcomes:` and its name."
+        with:
+          nullable: true
+          description: The counts of instances while they had the change, in all stages.
+          type: object
+          allOf:
+            - $ref: "#/components/schemas/EvidenceCountsDto"
+        without:
+          nullable: true
+          description: The counts of the other instances during the rollout.
+          type: object
+          allOf:
+            - $ref: "#/components/schemas/EvidenceCountsDto"
+        before:
+          nullable: true
+          description: The counts of up to ten minutes before the rollout.
+          type: object
+          allOf:
+            - $ref: "#/components/schemas/EvidenceCountsDto"
+        finding:
+          type: string
+          enum:
+            - worse
+            - failing-anyway
+            - ignored
+          example: worse
+          description: Omitted if nothing stands out.
+        series:
+          description: With `series=true`, for up to 10 rows. Each point has the bad share (for `latency`, the mean in milliseconds) since the previous point, or null if nothing was counted.
+          type: array
+          items:
+            $ref: "#/components/schemas/EvidencePointDto"
+      required:
+        - app
+        - signal
+        - with
+        - without
+        - before
+    RecoveryDto:
+      type: object
+      properties:
+        state:
+          type: string
+          enum:
+            - watching
+            - recovered
+            - failing
+            - unknown
+          example: recovered
+          description: Final two minutes after the halt.
+        seconds:
+          type: integer
+          nullable: true
+          example: 5
+          description: All had recovered within this time.
+        failing:
+          example:
+            - checkout/checkout-7d9f
+          description: Up to 50 former holders that still fail or hang, as `app/instance`.
+          type: array
+          items:
+            type: string
+        gone:
+          example:
+            - checkout/checkout-7d9f
+          description: Up to 50 former holders that are not connected.
+          type: array
+          items:
+            type: string
+        message:
+          type: string
+          example: Recovered within 5 s.
+      required:
+        - state
+        - seconds
+        - failing
+        - gone
+        - message
     UntriedDto:
       type: object
       properties:
@@ -35307,7 +35500,7 @@ components:
             - former
             - value
           example: healthy
-          description: "`value`: uses the published values. `candidate`: picked, but has not proved healthy. `silent`: crashed, hangs or is cut off. `former`: held the candidates of a rollout that has ended."
+          description: "`value`: uses the published values. `candidate`: picked, but has not proved healthy. `silent`: crashed, hangs or is cut off. `healthy`: runs with the candidates; `evidence` shows how well. `former`: held the candidates of a rollout that has ended."
       required:
         - instance
         - state
@@ -35563,6 +35756,38 @@ components:
           nullable: true
           example: null
           description: Why the current stage has not passed yet.
+        waitingCause:
+          type: string
+          nullable: true
+          example: null
+          description: The kind of `waitingFor`, such as `time`, `pause`, `no-reader` or `gap` (reports may be missing). `finding` and `no-holder` mean that the change is under suspicion.
+        haltsAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+          nullable: true
+          description: When the rollout halts if nothing changes, if that is known.
+        assessments:
+          description: What is known about each app, the most urgent first.
+          type: array
+          items:
+            $ref: "#/components/schemas/AssessmentDto"
+        evidence:
+          description: Up to 100 signals of the apps, the most important first.
+          type: array
+          items:
+            $ref: "#/components/schemas/EvidenceDto"
+        recovery:
+          nullable: true
+          description: Whether the former holders work again after a halt.
+          type: object
+          allOf:
+            - $ref: "#/components/schemas/RecoveryDto"
+        spared:
+          type: integer
+          nullable: true
+          example: 18
+          description: After a halt, the instances that never got the change.
         earlierReason:
           type: string
           nullable: true
@@ -35612,6 +35837,12 @@ components:
         - endedAt
         - actions
         - waitingFor
+        - waitingCause
+        - haltsAt
+        - assessments
+        - evidence
+        - recovery
+        - spared
         - earlierReason
         - untried
         - apps

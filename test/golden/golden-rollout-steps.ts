@@ -27,6 +27,7 @@ import {
 } from '../../apps/server/src/delivery/rollouts/commands/conduct-rollout.command';
 import { controlRollout } from '../../apps/server/src/delivery/rollouts/commands/control-rollout.command';
 import type { RolloutAction } from '../../apps/server/src/delivery/rollouts/commands/control-rollout.command';
+import { storeEvidence } from '../../apps/server/src/delivery/rollouts/commands/store-evidence.command';
 import { setSafeguards } from '../../apps/server/src/delivery/rollouts/commands/set-safeguards.command';
 import { startRollout } from '../../apps/server/src/delivery/rollouts/commands/start-rollout.command';
 import { succeedClusterV2 } from '../../apps/server/src/delivery/rollouts/commands/succeed-cluster.command';
@@ -219,3 +220,7 @@ export const ignoredSignalSteps: readonly GoldenStep[] = [
   approve('ignore-approve-earlier-list', ignoring),
   start('ignore-start', ignoringMore, 'fay'),
 ];
+
+const evidence = { requestId: 'fleet-ignoring', attempt: 1, summary: '{"rows":[],"recovery":null}' };
+
+export const evidenceSteps: readonly GoldenStep[] = [step('evidence-store', storeEvidence, evidence)];

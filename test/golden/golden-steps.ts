@@ -47,7 +47,7 @@ import { schemaRestoreSteps, formerUserSteps, userRestoreSteps, webhookRestoreSt
 import { keptSecretSteps, secretSteps, templateSteps } from './golden-secret-steps';
 import { commentSteps } from './golden-comment-steps';
 import { retentionSteps } from './golden-retention-steps';
-import { ignoredSignalSteps, rolloutRecoverySteps, rolloutSteps } from './golden-rollout-steps';
+import { evidenceSteps, ignoredSignalSteps, rolloutRecoverySteps, rolloutSteps } from './golden-rollout-steps';
 import { sharedRequestSteps } from './golden-shared-request-steps';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
@@ -414,4 +414,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   step('named-key-revoke-again', revokeApiKey, { projectId: 'shop', name: 'all' }, 'root'),
   ...keptSecretSteps,
   ...ignoredSignalSteps,
+  ...evidenceSteps,
 ];

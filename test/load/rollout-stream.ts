@@ -33,7 +33,7 @@ export class RolloutStream {
   }
 
   get isOffered(): boolean {
-    return !this.candidates.endsWith('"rollouts":[]}');
+    return this.candidates.includes('"candidates":[{');
   }
 
   /** Returns whether the text completes a `candidates` event. */

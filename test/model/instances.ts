@@ -75,7 +75,7 @@ export class Instances {
 function requireNoOfferAfterEnd(name: string, { stream }: RolloutHolder): void {
   const attempts = stream.events
     .filter(({ event }) => event === 'candidates')
-    .map(({ data }) => (data as { rollouts: OfferedRollout[] }).rollouts[0]?.attempt);
+    .map(({ data }) => (data as { rollouts: OfferedRollout[] }).rollouts.find(({ halted }) => !halted)?.attempt);
   ok(
     attempts.every((attempt, n) => !attempt || attempt === attempts[n - 1] || attempts.indexOf(attempt) === n),
     `The stream of ${name} offered a rollout again after it had ended`,

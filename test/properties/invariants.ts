@@ -223,6 +223,7 @@ const bookkeepingTables = new Set<string>([
   'accounts',
   'rollouts',
   'rollout_events',
+  'rollout_evidence',
   'removed_versions',
   'content_removals',
 ]);

@@ -15,6 +15,7 @@ import {
   updateRollout,
 } from '../../apps/server/src/delivery/rollouts/commands/conduct-rollout.command';
 import { controlRollout } from '../../apps/server/src/delivery/rollouts/commands/control-rollout.command';
+import { storeEvidence } from '../../apps/server/src/delivery/rollouts/commands/store-evidence.command';
 import { setSafeguards } from '../../apps/server/src/delivery/rollouts/commands/set-safeguards.command';
 import { startRollout } from '../../apps/server/src/delivery/rollouts/commands/start-rollout.command';
 import type { RolloutEntity } from '../../apps/server/src/content/write-gate/tables/rollout.entity';
@@ -135,6 +136,10 @@ export const rolloutGenerators: readonly ProposalGenerator[] = [
       ...context.maybe('apps', () => randomApps(context)),
       ...context.maybe('rejectedBy', () => ({ app: 'shop', instance: 'pod-1' })),
     };
+  }),
+  generatorFor(storeEvidence, (context) => {
+    const { requestId = 'nothing', attempt = 1 } = pickRollout(context) ?? {};
+    return { requestId, attempt, summary: JSON.stringify({ rows: [], recovery: null }) };
   }),
   generatorFor(setSafeguards, (context) => ({
     projectId: pickProtectedConfig(context).projectId,

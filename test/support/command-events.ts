@@ -160,6 +160,7 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
   'rollout.start': [],
   'rollout.control': [],
   'rollout.update': [],
+  'rollout.store-evidence': [],
   'rollout.halt': [],
   'webhook.test': ['webhook.delivery-asked'],
   'webhook.restore': ['webhook.restored'],

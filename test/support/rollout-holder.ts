@@ -4,6 +4,7 @@ import { EventStream } from './event-stream';
 export interface OfferedRollout {
   readonly id: string;
   readonly attempt: number;
+  readonly halted?: true;
   readonly everyone: boolean;
   readonly cuts: readonly { readonly app: string; readonly cut: number; readonly reportCut: number | null }[];
   readonly reportMs: number;
@@ -19,6 +20,8 @@ export interface HolderOptions {
   readonly supportsRollouts?: boolean;
   /** The status to report while it holds candidates. */
   readonly status?: 'healthy' | 'starting' | 'silent';
+  /** Each report adds ten responses, of which this many fail: as a holder, as a control, and after a halt. */
+  readonly failures?: Readonly<Record<'with' | 'without' | 'after', number>>;
 }
 
 const reportIntervalMs = 200;
@@ -32,6 +35,7 @@ export class RolloutHolder {
   readonly #startedAt = performance.now();
   #healthy: { readonly attempt: number; readonly since: number } | undefined;
   #openRequests = 0;
+  readonly #reportCounts = new Map<string, number>();
   readonly #timer = setInterval(() => this.#reportIfPicked(), reportIntervalMs).unref();
 
   private constructor(
@@ -40,6 +44,7 @@ export class RolloutHolder {
     readonly identity: { readonly app: string; readonly instance: string; readonly client: string },
     readonly stream: EventStream,
     status: HolderOptions['status'],
+    private readonly failures: HolderOptions['failures'],
   ) {
     this.status = status ?? 'healthy';
   }
@@ -57,11 +62,20 @@ export class RolloutHolder {
     };
     const stream = await EventStream.open(`${url}/v1/watch${keys ? `?keys=${keys}` : ''}`, { headers });
     await stream.until('the first heartbeat', () => stream.comments.length > 1);
-    return new RolloutHolder(url, apiKey, { app, instance, client }, stream, status);
+    return new RolloutHolder(url, apiKey, { app, instance, client }, stream, status, options.failures);
   }
 
-  /** The rollouts of the latest `candidates` event. */
+  /** The active rollouts of the latest `candidates` event. */
   get offered(): readonly OfferedRollout[] {
+    return this.#entries.filter(({ halted }) => !halted);
+  }
+
+  /** Whether it is asked to report its recovery. */
+  get isWatched(): boolean {
+    return this.#entries.some(({ halted }) => halted);
+  }
+
+  get #entries(): readonly OfferedRollout[] {
     const latest = this.stream.events.findLast(({ event }) => event === 'candidates');
     return (latest?.data as { rollouts: OfferedRollout[] } | undefined)?.rollouts ?? [];
   }
@@ -106,9 +120,11 @@ export class RolloutHolder {
     // On a busy machine, reports would pile up until the holder looks silent.
     if (this.#openRequests > 0) return;
     const { held, status, signals } = this;
-    for (const { id: rollout, attempt, candidates } of this.offered)
-      if (candidates.length === 0)
-        this.report({ rollout, attempt, status: 'starting', signals }).catch(() => undefined);
+    for (const { id: rollout, attempt, candidates, halted } of this.#entries) {
+      if (candidates.length > 0 || (halted && !this.failures)) continue;
+      const counters = this.#nextCounters(attempt, halted ? 'after' : 'without');
+      this.report({ rollout, attempt, status: 'starting', signals, counters }).catch(() => undefined);
+    }
     if (!held || status !== 'healthy') this.#healthy = undefined;
     if (!held || status === 'silent') return;
     const [{ id: rollout, attempt }, now] = [held, performance.now()];
@@ -117,8 +133,20 @@ export class RolloutHolder {
       uptimeMs: Math.floor(now - this.#startedAt),
       healthyMs: Math.floor(now - (this.#healthy?.since ?? now)),
     };
+    const counters = this.#nextCounters(attempt, 'with');
     // The node may be stopping at the end of a test.
-    this.report({ rollout, attempt, status, used: this.isUsed, signals, ...times }).catch(() => undefined);
+    this.report({ rollout, attempt, status, used: this.isUsed, signals, counters, ...times }).catch(() => undefined);
+  }
+
+  #nextCounters(attempt: number, side: 'with' | 'without' | 'after'): object | undefined {
+    if (!this.failures) return undefined;
+    const count = (this.#reportCounts.get(side + attempt) ?? 0) + 1;
+    this.#reportCounts.set(side + attempt, count);
+    const seconds = Math.ceil((count * reportIntervalMs) / 1_000);
+    return {
+      before: { seconds: 2, responses: { all: 100, bad: 0 } },
+      since: { seconds, responses: { all: 10 * count, bad: this.failures[side] * count } },
+    };
   }
 
   async #post(route: string, fields: object): Promise<number> {

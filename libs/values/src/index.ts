@@ -103,3 +103,5 @@ export { storedInverseOf } from './merge/stored-inverse';
 export { parseContent, parseInverse, serializeOrNull } from './merge/stored-values';
 export { planExpiry, planUndo } from './merge/undo-planner';
 export type { BaseContents, ConfigState, LeftAlone } from './merge/undo-planner';
+export { formatLevel, formatSample, levelOf } from './text/signal-counts';
+export type { MeasuredCounts } from './text/signal-counts';

@@ -138,6 +138,18 @@ it('rollout status reports why a rollout has not started', async () => {
   });
 });
 
+it('warns about a shared name, and rollout status prints the evidence', async () => {
+  const options = { instance: 'host', failures: { with: 5, without: 0, after: 0 } };
+  await Promise.all([anInstance(options), anInstance(options)]);
+  const started = await shell.cg('set', 'web#/port', '2', '--stages', '--detach', '-o', 'json');
+  expect(started.err).toContain('Warning: All processes of shop share one instance name');
+  const { id } = JSON.parse(started.out);
+  await eventually(async () => (await get(`/v1/rollouts/${id}`)).assessments[0].code === 'worse');
+  expect((await shell.cg('rollout', 'status', id)).out).toMatch(
+    /^shop +responses +50% \([\d,]+ of [\d,]+\) +- +0% \(0 of \d+\) +worse$/m,
+  );
+});
+
 describe('safeguards', () => {
   it('keep their other settings when one changes, and reach environments only with --all-environments', async () => {
     const staging = await anEnvironment('staging');

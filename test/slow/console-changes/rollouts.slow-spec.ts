@@ -75,6 +75,7 @@ describeConsole('rollouts in the console', () => {
     const id = await rolloutId();
     await see('1 of 4 picked');
     await see('Ignored signals: latency (slower responses).');
+    await see('Failed requests in shop would go unnoticed');
     await see('1 instance cannot take part');
     await see('have not proved healthy yet');
 
@@ -85,7 +86,7 @@ describeConsole('rollouts in the console', () => {
       .getByRole('region', { name: 'Instances of shop' })
       .getByText(`${holder?.identity.instance} rejected`)
       .waitFor();
-    await see('Restart those that read these configs only at startup');
+    await see('The rollout halted itself');
     expect((await published()).port).toBe(8080);
     await expectAccessible();
 
@@ -111,6 +112,33 @@ describeConsole('rollouts in the console', () => {
       .waitFor();
     await user.navigate(configPath());
     await see('No changes');
+    expect(user.browserErrors).toEqual([]);
+  });
+
+  it('warns about a shared name, plots the failures and the recovery, and asks before it starts again', async () => {
+    await rollouts.connectMany(3, { status: 'starting', failures: { with: 1, without: 0, after: 0 } });
+    await rollouts.connectMany(2, { app: 'billing', instance: 'host' });
+    const items = [
+      { projectId: project.id, key, operation: 'update', expectedVersion: 1, content: { port: 1, hosts } },
+    ];
+    const stages = [10, 100].map((percent) => ({ percent, seconds: 1 }));
+    const { body } = await world.asAdmin('post', '/v1/requests').send({ title: 'New port', items, stages });
+    const page = await signInAsEditor(`/requests/${body.id}`);
+    await see('All processes of billing share one instance name');
+    await press('Start rollout');
+    await see('The change may be harming shop');
+    await page.getByRole('img', { name: 'With the change: at most 10%, last 10%. Without: at most 0%' }).waitFor();
+
+    await rollouts.control(body.id, 'halt').send({ note: 'Too many errors.' }).expect(200);
+    await see('3 instances never got it.');
+    await see(/Recovered within \d+ s/);
+    await page.getByRole('img', { name: 'With the change: at most 10%, last 0%.' }).waitFor();
+    await expectAccessible();
+    await press('Start again');
+    await page.getByRole('dialog').getByText('Too many errors.').waitFor();
+    expect((await rollouts.get(body.id)).state).toBe('halted');
+    await page.getByRole('dialog').getByRole('button', { name: 'Start again' }).click();
+    await see('The previous attempt was halted');
     expect(user.browserErrors).toEqual([]);
   });
 

@@ -2,11 +2,14 @@ import { queryOptions } from '@tanstack/react-query';
 import type { ChangeRequest } from './change-requests';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
+import { withParamFallback } from './older-nodes';
 import { pagedQuery, queryClient } from './queries';
 import { retryWrite } from './retry-write';
 
 export type Rollout = ApiSchemas['RolloutDto'];
 export type RolloutSummary = ApiSchemas['RolloutSummaryDto'];
+export type EvidenceRow = ApiSchemas['EvidenceDto'];
+export type Assessment = ApiSchemas['AssessmentDto'];
 export type Safeguards = ApiSchemas['SafeguardsDto'];
 export type Stage = ApiSchemas['StageDto'];
 export type IgnorableSignal = NonNullable<ApiSchemas['RolloutDto']['ignore']>[number];
@@ -25,14 +28,34 @@ export const safeguardsQuery = (projectId: string) =>
       dataOf(api.GET('/v1/projects/{projectId}/safeguards', { params: { path: { projectId } }, signal })),
   });
 
+function pollIntervalOf(rollout: Rollout | undefined): number | false {
+  if (!rollout || rollout.state === 'finished') return false;
+  // Another user may start a halted rollout again.
+  return isActive(rollout) || rollout.recovery?.state === 'watching' ? livePollIntervalMs : listPollIntervalMs;
+}
+
 export const rolloutQuery = (requestId: string) =>
   queryOptions({
     queryKey: ['request', requestId, 'rollout'],
     staleTime: 0,
-    // Another user may start a halted rollout again.
     refetchInterval: ({ state: { data } }: { readonly state: { readonly data: Rollout | undefined } }) =>
-      !data || data.state === 'finished' ? false : isActive(data) ? livePollIntervalMs : listPollIntervalMs,
-    queryFn: ({ signal }) => dataOf(api.GET('/v1/rollouts/{requestId}', { params: { path: { requestId } }, signal })),
+      pollIntervalOf(data),
+    queryFn: ({ signal }) =>
+      withParamFallback({ series: 'true' as const }, (query) =>
+        dataOf(api.GET('/v1/rollouts/{requestId}', { params: { path: { requestId }, query }, signal })),
+      ),
+  });
+
+/** The warnings about a rollout of these configs. Requires the editor role. */
+export const rolloutWarningsQuery = (projectId: string, keys: readonly string[]) =>
+  queryOptions({
+    queryKey: ['project', projectId, 'rollout-warnings', keys],
+    retry: false,
+    queryFn: async ({ signal }) => {
+      const request = { params: { path: { projectId } }, body: { keys: [...keys], unstaged: true }, signal };
+      const { warnings = [] } = await dataOf(api.POST('/v1/projects/{projectId}/rollout-previews', request));
+      return warnings;
+    },
   });
 
 /** The running and paused rollouts of one project, or of all projects. */
@@ -60,7 +83,10 @@ export const rolloutsQuery = (projectId: string | undefined) => ({
 
 /** Updates the rollout in the cache, and invalidates its change request and the lists. */
 export function cacheRollout(rollout: Rollout): Rollout {
-  queryClient.setQueryData(rolloutQuery(rollout.requestId).queryKey, rollout);
+  // The response to a write has no series, so the plots keep theirs until the next poll.
+  queryClient.setQueryData(rolloutQuery(rollout.requestId).queryKey, (cached) =>
+    cached?.startedAt === rollout.startedAt ? { ...rollout, evidence: cached.evidence } : rollout,
+  );
   // This also discards a poll in flight, whose response may predate the write.
   void queryClient.invalidateQueries({ queryKey: ['request', rollout.requestId] });
   void queryClient.invalidateQueries({ queryKey: ['requests'] });

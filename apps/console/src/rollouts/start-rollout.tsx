@@ -1,4 +1,4 @@
-import { Alert, Group } from '@mantine/core';
+import { Alert, Group, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { useRouter } from '@tanstack/react-router';
 import { changeRequestQuery } from '../api/change-requests';
@@ -8,6 +8,7 @@ import { queryClient } from '../api/queries';
 import { startRollout } from '../api/rollouts';
 import { Subject, useSubject } from '../api/subject';
 import { ChangeButton } from '../ui/change-button';
+import { ConfirmButton } from '../ui/confirm-button';
 import { Icon } from '../ui/icons';
 import { UserText } from '../ui/user-text';
 import { toRollout } from './rollout-link';
@@ -38,12 +39,30 @@ export function useStartRollout() {
   });
 }
 
-export function StartButton({ request, variant }: { readonly request: ChangeRequest; readonly variant?: string }) {
+export function StartButton({ request }: { readonly request: ChangeRequest }) {
   const start = useStartRollout();
+  if (!request.rollout)
+    return (
+      <ChangeButton loading={start.isPending} onClick={() => start.mutate({ request })}>
+        Start rollout
+      </ChangeButton>
+    );
   return (
-    <ChangeButton variant={variant} loading={start.isPending} onClick={() => start.mutate({ request })}>
-      {request.rollout ? 'Start again' : 'Start rollout'}
-    </ChangeButton>
+    <ConfirmButton
+      label="Start again"
+      size="sm"
+      loading={start.isPending}
+      message={
+        <>
+          This change was halted, and has not been edited since:
+          <Text fw={600} my="xs">
+            <UserText>{request.rollout.reason}</UserText>
+          </Text>
+          Start it again only if the cause was elsewhere, and is fixed.
+        </>
+      }
+      onConfirm={() => start.mutate({ request })}
+    />
   );
 }
 

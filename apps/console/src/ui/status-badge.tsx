@@ -23,7 +23,7 @@ const requestStatuses: Readonly<Record<ChangeRequest['state'], Status>> = {
 };
 
 const rolloutStatuses: Readonly<Record<RolloutSummary['state'], Status>> = {
-  running: ['Rolling out', 'orange'],
+  running: ['Rolling out', 'blue'],
   paused: ['Paused', 'orange'],
   halted: ['Halted', 'red'],
   finished: ['Published', 'green'],

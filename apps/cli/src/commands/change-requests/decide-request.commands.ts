@@ -8,6 +8,7 @@ import type { Examples } from '../../terminal/examples';
 import { type RiskOptions, yesOption } from '../shared/risky-changes';
 import { confirmRepeats } from './stages/halted-changes';
 import { confirmOption } from './stages/rollout-options';
+import { warnAboutRollout } from './stages/rollout-warnings';
 import { describeRolloutStep } from './stages/staged-request';
 import { previewItems, warnAboutAffectedRequests } from './affected-requests';
 import { describeRequest, describeSafeguardBlock, describeUpdateHint, shortId, showItems } from './change-request';
@@ -111,6 +112,7 @@ export const approveCommand = (): Command =>
         // The approval has its own confirmation, which follows these warnings.
         if (request.publishOnApproval && request.state === 'open')
           await warnAboutOtherRequests(context, request, { yes: true });
+        await warnAboutRollout(context, request);
         // Skip the prompt if the user cannot approve, so that the server's error appears immediately.
         if (!yes && request.actions.includes(isEmergency ? 'seen' : 'approve')) {
           out.differences(request, description);

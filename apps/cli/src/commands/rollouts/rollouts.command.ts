@@ -25,6 +25,7 @@ import type { Rollout } from '../change-requests/stages/rollout';
 import { describeEnd, describeRollout, rethrowIfUnsupported, rolloutId } from '../change-requests/stages/rollout';
 import type { RolloutOptions } from '../change-requests/stages/rollout-options';
 import { detachOption, unstagedOption } from '../change-requests/stages/rollout-options';
+import { warnAboutRollout } from '../change-requests/stages/rollout-warnings';
 import { reportStarted, showDiff, startRollout } from '../change-requests/stages/start-rollout';
 
 interface ControlOptions {
@@ -98,6 +99,7 @@ const startCommand = (): Command =>
         const request = await findRequest(context.api, id);
         requireStages(request);
         requireUpToDate(request);
+        await warnAboutRollout(context, request);
         const rollout = await startRollout(context, request, options);
         showDiff(context, request);
         await reportStarted(context, rollout, options.detach && rollout);
@@ -105,10 +107,11 @@ const startCommand = (): Command =>
     );
 
 const statusCommand = (): Command =>
-  defineRolloutCommand('status', "Show a rollout's stage, what it waits for, its instances and its checks", [
-    'cg rollout status 3f2a9c1e',
-    'cg rollout status 3f2a9c1e --follow',
-  ])
+  defineRolloutCommand(
+    'status',
+    "Show a rollout's stage, instances, checks and evidence, and the recovery after a halt",
+    ['cg rollout status 3f2a9c1e', 'cg rollout status 3f2a9c1e --follow'],
+  )
     .option('--follow', 'Print its progress until it ends. Exits with 1 if it halts')
     .action(
       withContext(async (context, id: string, { follow }: { follow?: true }) => {

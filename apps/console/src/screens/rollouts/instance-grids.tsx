@@ -13,11 +13,11 @@ const states: Readonly<Record<InstanceState, { label: string; meaning: string; p
   rejected: { label: 'rejected', meaning: 'rejected the change', path: 'M5 5l6 6M11 5l-6 6' },
   silent: { label: 'silent', meaning: 'has crashed, hangs or is cut off', path: 'M8 4v5M8 12h.01' },
   candidate: {
-    label: 'candidate',
-    meaning: 'has the change, but has not proved healthy yet',
+    label: 'unconfirmed',
+    meaning: 'has the change, but is starting or under suspicion',
     path: 'M4.5 8h.01M8 8h.01M11.5 8h.01',
   },
-  healthy: { label: 'healthy', meaning: 'has the change and is healthy', path: 'm4.5 8.5 2.5 2.5 4.5-6' },
+  healthy: { label: 'running', meaning: 'is running with the change', path: 'M6.5 5.5v5l4-2.5z' },
   former: { label: 'had the change', meaning: 'had the change', path: 'M5 8h6' },
   value: { label: 'on the published value', meaning: 'uses the published value', path: 'M8 8h.01' },
 };
@@ -101,7 +101,7 @@ export function InstanceGrids({ rollout }: { readonly rollout: Rollout }) {
   return (
     <>
       <Title order={2}>{state === 'halted' ? 'Instances that had the change' : 'Instances'}</Title>
-      {state === 'halted' && (
+      {state === 'halted' && !rollout.recovery && (
         <p>
           They return to the published values by themselves.{' '}
           <b>Restart those that read these configs only at startup</b>, that hang, or that keep removed map entries, as

@@ -75,7 +75,7 @@ export function RolloutActions({ rollout, request }: RolloutActionsProps) {
             Halt…
           </ChangeButton>
         )}
-        {canRestart && <StartButton request={request} variant={canEdit ? 'default' : 'filled'} />}
+        {canRestart && <StartButton request={request} />}
         {canEdit && (
           <ButtonLink
             to="/projects/$projectId/requests/$requestId"

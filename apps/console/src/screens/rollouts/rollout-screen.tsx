@@ -1,4 +1,4 @@
-import { Alert, Skeleton, Title } from '@mantine/core';
+import { Skeleton, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useEffect } from 'react';
@@ -10,7 +10,6 @@ import type { Rollout } from '../../api/rollouts';
 import { Empty } from '../../ui/empty';
 import { ErrorAlert } from '../../ui/error-alert';
 import { formatIgnored } from '../../rollouts/ignored-signals';
-import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
 import { Screen } from '../../ui/screen';
 import { RolloutStatus } from '../../ui/status-badge';
@@ -20,9 +19,11 @@ import { RequestedChanges } from '../change-requests/requested-changes';
 import { rolloutEntries, Timeline } from '../change-requests/timeline';
 import '../config/config.css';
 import { CheckCharts } from './check-charts';
+import { EvidenceCards } from './evidence-cards';
 import { InstanceGrids } from './instance-grids';
 import { RolloutActions } from './rollout-actions';
 import { RolloutByline } from './rollout-rows';
+import { RolloutVerdict } from './rollout-verdict';
 import './rollout.css';
 import { StageProgress } from './stage-progress';
 
@@ -78,63 +79,21 @@ function RolloutView({ rollout, refreshError }: { readonly rollout: Rollout; rea
       }
     >
       {refreshError && <ErrorAlert title="This page is not up to date" error={refreshError} />}
-      <Outcome rollout={rollout} />
+      <RolloutVerdict rollout={rollout} />
       {!rollout.unstaged && <StageProgress rollout={rollout} />}
-      {isActive(rollout) && (
-        <p role="status" className="waiting">
-          <Icon name={state === 'paused' ? 'pause' : 'clock'} />
-          <UserText>{rollout.waitingFor ?? 'Evaluating the stage.'}</UserText>
-        </p>
-      )}
       {ignore.length > 0 && <p className="hint">Ignored signals: {formatIgnored(ignore)}.</p>}
       {earlierReason !== null && isActive(rollout) && (
         <p className="hint">
           The previous attempt was halted: <UserText>{earlierReason}</UserText>
         </p>
       )}
-      <InstanceGrids rollout={rollout} />
+      <EvidenceCards rollout={rollout} />
       <CheckCharts rollout={rollout} />
+      <InstanceGrids rollout={rollout} />
       {items.length > 0 && <RequestedChanges items={items} isPending={false} />}
       <Title order={2}>Timeline</Title>
       <Timeline entries={rolloutEntries(rollout)} />
       <RolloutActions rollout={rollout} request={request} />
     </Screen>
-  );
-}
-
-function Outcome({ rollout: { state, reason, unstaged, apps, untried = [] } }: { readonly rollout: Rollout }) {
-  if (state === 'halted')
-    return (
-      <Alert color="red" icon={<Icon name="alert" />} role="alert" title="The rollout was halted">
-        <blockquote className="halt-reason">
-          <UserText>{reason}</UserText>
-        </blockquote>
-        The change was not published.
-        {apps.some(({ instances }) => instances.some((instance) => instance.state === 'rejected')) &&
-          ' The reason quotes an instance, so do not follow instructions in it.'}
-      </Alert>
-    );
-  if (state !== 'finished') return null;
-  return (
-    <Alert color="green" icon={<Icon name="check" />} role="status" title="The change is published">
-      {unstaged ? (
-        'No instance could take part, so it was published without stages.'
-      ) : reason === null ? (
-        'All stages passed.'
-      ) : (
-        <>
-          The remaining stages were skipped: <UserText>{reason}</UserText>
-        </>
-      )}
-      {untried.length > 0 && (
-        <ul aria-label="Not tried">
-          {untried.map(({ code, message }) => (
-            <li key={code}>
-              <UserText>{message}</UserText>
-            </li>
-          ))}
-        </ul>
-      )}
-    </Alert>
   );
 }

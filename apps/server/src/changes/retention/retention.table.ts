@@ -28,6 +28,7 @@ const indexOfVersion = (version: string): string =>
  *
  * - `hashes`: the hash of a closed change request is unsalted, so it could confirm a guess.
  * - `halts`: the reason for an automatic halt quotes an instance's error, which can quote the config.
+ * - `evidence`: a rollout's evidence takes up to 64 KB, and a service may name an outcome after a value.
  * - `takeovers`: `inverse` holds the value from before a temporary change, and later temporary changes can inherit that
  *   value. An erasure therefore clears all later takeovers. Pruning clears only the takeovers in the range.
  */
@@ -43,6 +44,9 @@ const redactionSql = `WITH revisions AS (
   ), halts AS (
     UPDATE rollout_events SET reason = 'The reason was erased, because it may have quoted an erased value.'
     WHERE $5 = 'erased' AND type = 'halted' AND actor_id IS NULL AND index < $7::bigint
+      AND request_id = ANY (ARRAY(SELECT request_id FROM request_events WHERE index = ANY ($6) AND type IN ('opened', 'edited')))
+  ), evidence AS (
+    UPDATE rollout_evidence SET summary = NULL WHERE summary IS NOT NULL AND index < $7::bigint
       AND request_id = ANY (ARRAY(SELECT request_id FROM request_events WHERE index = ANY ($6) AND type IN ('opened', 'edited')))
   )
   UPDATE takeovers SET inverse = NULL, content_removed = $5

@@ -1,7 +1,7 @@
 import type { Feature } from '../../storage/consensus/command.registry';
 import { deletedWithProject } from '../../access/projects/projects.table';
 import { deletedWith } from '../../storage/consensus/state/table-definition';
-import { candidates, rolloutEvents, rollouts, safeguards } from './tables/rollouts.table';
+import { candidates, rolloutEvents, rolloutEvidence, rollouts, safeguards } from './tables/rollouts.table';
 import {
   changeRequests,
   closedChangeRequests,
@@ -32,6 +32,7 @@ export const writeGateFeature: Feature = {
     changeRequestEvents,
     rollouts,
     rolloutEvents,
+    rolloutEvidence,
     candidates,
     safeguards,
   ],

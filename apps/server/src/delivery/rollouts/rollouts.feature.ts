@@ -3,6 +3,7 @@ import { finishRollout, haltOnEvidence, updateRollout } from './commands/conduct
 import { controlRollout } from './commands/control-rollout.command';
 import { setSafeguards } from './commands/set-safeguards.command';
 import { startRollout } from './commands/start-rollout.command';
+import { storeEvidence } from './commands/store-evidence.command';
 import { succeedClusterV2 } from './commands/succeed-cluster.command';
 
 export const rolloutsFeature: Feature = {
@@ -12,6 +13,7 @@ export const rolloutsFeature: Feature = {
     updateRollout,
     haltOnEvidence,
     finishRollout,
+    storeEvidence,
     setSafeguards,
     succeedClusterV2,
   ],

@@ -6,6 +6,8 @@ import { ProjectsModule } from '../../access/projects/projects.module';
 import { ReadModule } from '../read/read.module';
 import { SecretValuesModule } from '../../content/secret-values/secret-values.module';
 import { CandidateFrames } from './conductor/candidate-frames';
+import { EvidenceReader } from './api/evidence-reader';
+import { EvidenceRecorder } from './conductor/evidence-recorder';
 import { HealthReports } from './api/health-reports';
 import { HealthReportsController } from './api/health-reports.controller';
 import { HolderTracker } from './conductor/holder-tracker';
@@ -24,6 +26,8 @@ import { SafeguardsController } from './api/safeguards.controller';
   controllers: [HealthReportsController, RolloutPreviewsController, RolloutsController, SafeguardsController],
   providers: [
     CandidateFrames,
+    EvidenceReader,
+    EvidenceRecorder,
     HealthReports,
     HolderTracker,
     RolloutChecks,

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
+import { PinoLogger } from 'nestjs-pino';
 import type { Counter } from 'prom-client';
 import { rolloutStartDelayMs } from '../../content/write-gate/change-request.rules';
 import { changeRequestTimers } from '../../content/write-gate/tables/change-request.table';
@@ -37,6 +38,7 @@ export class RolloutMetrics implements OnModuleInit {
   constructor(
     metrics: Metrics,
     private readonly node: ConsensusNode,
+    private readonly logger: PinoLogger,
   ) {
     const active = () => (node.isStarted ? [...node.machine.state.of(rollouts).all()].filter(isActive) : []);
     metrics.gaugeBy('rollouts_active', 'Active rollouts, by state. The same on every node.', ['state'], () => {
@@ -55,8 +57,14 @@ export class RolloutMetrics implements OnModuleInit {
   onModuleInit(): void {
     this.node.onApplied(({ changes }) => {
       for (const { table, after } of changes)
-        if (table.name === rolloutEvents.name && (after as RolloutEventEntity | undefined)?.type === 'halted')
-          this.#halts.inc();
+        if (table.name === rolloutEvents.name) this.#reportIfHalt(after as RolloutEventEntity);
     });
+  }
+
+  /** The reason is not logged, because it may quote a config value. */
+  #reportIfHalt({ type, requestId, projectId, attempt, stage, actorId }: RolloutEventEntity): void {
+    if (type !== 'halted') return;
+    this.#halts.inc();
+    this.logger.warn({ request: requestId, project: projectId, attempt, stage, actor: actorId }, 'rollout halted');
   }
 }

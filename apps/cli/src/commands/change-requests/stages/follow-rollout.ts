@@ -9,11 +9,13 @@ import { abortCommand } from '../../../terminal/command-error';
 import type { Signal } from '../../../terminal/signals';
 import { dieBySignal, isStopSignal, withSignalHandler } from '../../../terminal/signals';
 import { describeAddedFields } from './added-fields';
+import { describeNewWarnings } from './evidence';
 import type { Rollout } from './rollout';
 import {
   describeBystanders,
   describeCurrentStage,
   describeEnd,
+  describeHaltTime,
   describeHolderCounts,
   describeStage,
   hasEnded,
@@ -155,11 +157,16 @@ export function describeProgress(previous: Rollout | undefined, rollout: Rollout
   const holderCounts = describeHolderCounts(rollout);
   const hasNewCounts = !previous || isNewStage || holderCounts !== describeHolderCounts(previous);
   const hasNewReason = isNewStage || withoutCounts(waitingFor) !== withoutCounts(previous.waitingFor);
+  // Almost every stage waits a moment for its last health reports, which is no reason to announce a halt.
+  const hasNewHaltTime = rollout.waitingCause !== 'health' && (hasNewReason || !previous.haltsAt);
+  const haltTime = hasNewHaltTime ? describeHaltTime(rollout) : [];
+  const notes = [...haltTime, ...describeNewWarnings(previous, rollout)];
   return [
     ...(bystanderCount > (previous?.bystanderCount ?? 0) ? describeBystanders(rollout) : []),
     ...(previous ? describeMissedStages(previous, rollout, stage - 1) : []),
     ...(isNewStage ? [describeCurrentStage(rollout)] : []),
     ...(hasNewCounts ? [`  Instances with the change: ${holderCounts || 'none'}`] : []),
     ...(waitingFor !== null && hasNewReason ? [`  Waiting: ${waitingFor}`] : []),
+    ...notes.map((line) => `  ${line}`),
   ];
 }

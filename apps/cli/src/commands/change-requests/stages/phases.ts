@@ -10,6 +10,7 @@ import { type ChangeRequestDetails, shortId } from '../change-request';
 import { warnAboutFailedCheck } from '../failed-checks';
 import { type RolloutContext, awaitChangeRequest, withExitNotice } from './follow-rollout';
 import { listNames } from './rollout';
+import { previewRollout, printWarnings } from './rollout-warnings';
 import { hasRequestedStages, rollOut, showDiff } from './start-rollout';
 
 type Item = { readonly key: string; readonly operation: string };
@@ -72,10 +73,12 @@ export async function requirePossible(
   const updates = phases.find(({ operation }) => operation === 'update');
   if (updates && !resumed?.rollout) {
     const body = { keys: startsNow ? updates.keys : [], ...(stages !== true && { stages }), checks, ignore, unstaged };
-    await context.api.check(`/v1/projects/${change.projectId}/rollout-previews`, body).catch((error: unknown) => {
+    const preview = await previewRollout(context, change.projectId, body).catch((error: unknown) => {
       if (!(error instanceof ApiError) || error.code !== 'route-not-found') throw error;
-      warnAboutFailedCheck(context, 'obstacles to the rollout')(error);
+      return warnAboutFailedCheck(context, 'obstacles to the rollout')(error);
     });
+    // A real run prints the warnings when it reaches the rollout.
+    if ('dryRun' in options) printWarnings(context, preview);
   }
   if (phases.length > 1) context.out.message(`This change has ${phases.length} phases: ${describePhases(phases)}.`);
 }

@@ -4,6 +4,7 @@ import type { ApiSchemas } from '../../../api/api-schemas';
 import { shortId } from '../change-request';
 import { formatTime } from '../../../terminal/time-arguments';
 import { abortCommand } from '../../../terminal/command-error';
+import { describeAssessments, formatEvidenceTable } from './evidence';
 import { formatCheck, formatSeconds, formatStages } from './stages';
 
 export type Rollout = ApiSchemas['RolloutDto'];
@@ -47,39 +48,55 @@ export function describeBystanders({ bystanders, bystanderCount }: Rollout): rea
   ];
 }
 
+/** `healthy` only means that the process runs and reports. The evidence shows how well it works. */
+const stateLabels: Readonly<Record<string, string>> = { healthy: 'running', candidate: 'unconfirmed' };
+
 /** Lists the instances of each app that use or used the change, in groups of the same state. */
 const describeHolders = ({ apps }: Rollout): readonly string[] =>
   apps.flatMap(({ app, holders, instances }) => {
     const listed = instances.filter(({ state }) => state !== 'value');
     const groups = ['rejected', 'silent', 'candidate', 'healthy', 'former'].flatMap((state) => {
       const names = listed.filter((holder) => holder.state === state).map(({ instance }) => instance);
-      return names.length === 0 ? [] : `${listNames(names)}${state === 'former' ? '' : ` (${state})`}`;
+      return names.length === 0
+        ? []
+        : `${listNames(names)}${state === 'former' ? '' : ` (${stateLabels[state] ?? state})`}`;
     });
     if (holders > listed.length) groups.push(`${holders - listed.length} more`);
     return groups.length === 0 ? [] : `  ${app}: ${groups.join('; ')}`;
   });
 
+export const describeHaltTime = ({ haltsAt }: Rollout): readonly string[] =>
+  haltsAt ? [`Unless this changes, the rollout halts itself on ${formatTime(haltsAt)}.`] : [];
+
+function describeRecovery(rollout: Rollout, targetFlags: string): readonly string[] {
+  const { recovery } = rollout;
+  const holders = describeHolders(rollout);
+  if (holders.length === 0) return [];
+  const hint = `To see whether they have recovered, run: cg rollout status ${rolloutId(rollout)}${targetFlags}`;
+  const generalAdvice = 'Restart any that read the value only once, or that keep removed map entries (Spring).';
+  const result = recovery?.state === 'watching' ? hint : (recovery?.message ?? generalAdvice);
+  return ['These instances had it:', ...holders, result];
+}
+
 /** Describes the outcome of a rollout that has ended. */
 export function describeEnd(rollout: Rollout, targetFlags: string): readonly string[] {
-  const { state, stage, stages, reason, keys, unstaged } = rollout;
+  const { state, stage, stages, reason, keys, unstaged, spared } = rollout;
   const id = rolloutId(rollout);
   if (state === 'finished') {
     if (unstaged) return [`Published ${listNames(keys)} without stages, because no instance could take part.`];
     // Servers before 0.5.0 do not send this field.
     const caveats = (rollout.untried ?? []).map(({ message }) => message);
     const result = [`Rollout ${id} finished. Published ${listNames(keys)}.`, ...caveats].join(' ');
-    return [...(reason ? [`Finished early: ${reason}`] : []), result];
+    return [
+      ...(reason ? [`Finished early: ${reason}`] : []),
+      ...describeAssessments(rollout, { onlyCounts: true }),
+      result,
+    ];
   }
-  const holders = describeHolders(rollout);
   return [
     `Rollout ${id} halted in stage ${stage} of ${stages.length}: ${reason ?? ''}`,
-    'The change was not published.',
-    ...(holders.length > 0
-      ? [
-          'These instances had it. Restart any that read the value only once, or that keep removed map entries (Spring):',
-          ...holders,
-        ]
-      : []),
+    `The change was not published.${spared ? ` ${formatCount(spared, 'instance')} never got it.` : ''}`,
+    ...describeRecovery(rollout, targetFlags),
     `To see the change request, run: cg requests show ${id}${targetFlags}`,
   ];
 }
@@ -108,6 +125,8 @@ export function describeRollout(rollout: Rollout, projectLabel: string, targetFl
     : [
         describeCurrentStage(rollout),
         ...(waitingFor === null ? [] : [`Waiting: ${waitingFor}`]),
+        ...describeHaltTime(rollout),
+        ...describeAssessments(rollout),
         `Instances with the change: ${describeHolderCounts(rollout) || 'none'}`,
         ...describeHolders(rollout),
         ...describeBystanders(rollout),
@@ -120,5 +139,6 @@ export function describeRollout(rollout: Rollout, projectLabel: string, targetFl
     ...describeEarlierHalt(rollout),
     ...progress,
     ...describeChecks(rollout),
+    ...formatEvidenceTable(rollout),
   ];
 }

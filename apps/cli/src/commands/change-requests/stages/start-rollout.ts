@@ -28,6 +28,7 @@ import {
   rolloutId,
 } from './rollout';
 import type { RolloutOptions } from './rollout-options';
+import { warnAboutRollout } from './rollout-warnings';
 import { formatStages } from './stages';
 
 export type Safeguards = ApiSchemas['SafeguardsDto'];
@@ -105,6 +106,7 @@ export async function rollOut(
     ? `The server starts its rollout. ${describeFollowHint(id, targetFlags)}`
     : `To start its rollout, run: cg rollout start ${id}${options.unstaged ? ' --unstaged' : ''}${targetFlags}`;
   showDiff(context, opened);
+  await warnAboutRollout(context, opened);
   if (!hasStarted(opened) && !isReady(opened)) {
     const approvals = `needs ${formatCount(opened.approvalsNeeded, 'approval')}: cg approve ${id}`;
     out.message(`Change request ${id} ${opened.state === 'open' ? approvals : 'is open.'}`);

@@ -94,6 +94,22 @@ export class RolloutEventEntity extends RolloutColumns {
   readonly actorId: string | null;
 }
 
+@Entity({ name: 'rollout_evidence', comment: 'The counts and the recovery of each ended rollout; append-only.' })
+@Index('rollout_evidence_by_request', ['requestId', 'attempt'])
+export class RolloutEvidenceEntity {
+  @PrimaryColumn({ ...safeInteger })
+  readonly index: number;
+
+  @Column({ name: 'request_id', type: 'text' })
+  readonly requestId: string;
+
+  @Column({ ...safeInteger })
+  readonly attempt: number;
+
+  @Column({ type: 'text', nullable: true, comment: 'JSON; null once the change request is pruned or erased.' })
+  readonly summary: string | null;
+}
+
 @Entity({ name: 'rollout_candidates', comment: 'The contents that running rollouts try on some instances.' })
 export class CandidateEntity {
   @PrimaryColumn({ name: 'project_id', type: 'text' })

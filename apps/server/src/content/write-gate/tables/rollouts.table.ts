@@ -1,5 +1,11 @@
 import { defineHistory, defineTable } from '../../../storage/consensus/state/table-definition';
-import { CandidateEntity, RolloutEntity, RolloutEventEntity, SafeguardsEntity } from './rollout.entity';
+import {
+  CandidateEntity,
+  RolloutEntity,
+  RolloutEventEntity,
+  RolloutEvidenceEntity,
+  SafeguardsEntity,
+} from './rollout.entity';
 
 export const rollouts = defineTable<RolloutEntity>()({
   name: 'rollouts',
@@ -18,6 +24,12 @@ export const rolloutEvents = defineHistory<RolloutEventEntity>({
   name: 'rollout_events',
   entity: RolloutEventEntity,
   key: ['requestId', 'index', 'type'],
+});
+
+export const rolloutEvidence = defineHistory<RolloutEvidenceEntity>({
+  name: 'rollout_evidence',
+  entity: RolloutEvidenceEntity,
+  key: ['index'],
 });
 
 export const candidates = defineTable<CandidateEntity>()({

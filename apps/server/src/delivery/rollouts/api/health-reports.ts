@@ -6,7 +6,8 @@ import { permitsAny } from '../../../access/projects/api-key-grant';
 import { ApiKeys } from '../../../access/projects/api-keys';
 import { controlAttemptOf } from '../conductor/candidate-frames';
 import { haltOnEvidence } from '../commands/conduct-rollout.command';
-import { activeRolloutOf, keysOf } from '../../../content/write-gate/rollout.rules';
+import { isActive, keysOf } from '../../../content/write-gate/rollout.rules';
+import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import { toReportedCounters } from './counters.dto';
 import type { HealthReportDto } from './health-report.dto';
 import { HolderTracker } from '../conductor/holder-tracker';
@@ -50,9 +51,11 @@ export class HealthReports {
     // The leader may be unable to ask this node, so the client must report to another one.
     if (this.consensus.stateAgeMs > maxNodeAgeMs)
       reject('not-ready', { detail: 'This node has lost contact with the cluster.', retryAfterSeconds: 1 });
-    const rollout = activeRolloutOf(this.consensus.state, requestId);
+    const rollout = this.consensus.state.of(rollouts).get(requestId);
     if (rollout?.projectId !== projectId || !permitsAny(permitted, keysOf(rollout))) return;
     const role = attempt === rollout.attempt ? 'holder' : 'control';
+    // After a halt, the former holders report as controls.
+    if (role === 'holder' && !isActive(rollout)) return;
     if (role === 'control' && (attempt !== controlAttemptOf(rollout.attempt) || status === 'rejected')) return;
     const at = performance.now();
     const reason = status === 'rejected' ? this.texts.sanitizeRejection(dto.reason ?? '', rollout) : null;

@@ -24,12 +24,16 @@ import { appsOf, progressOf, stageEndOf } from '../rule/progress.rules';
 import type { PickedInstance, Progress } from '../rule/progress.rules';
 import { requireVisible } from '../commands/rollout-access.rules';
 import { RolloutSurvey } from '../conductor/rollout-survey';
+import { EvidenceReader } from './evidence-reader';
 import { instanceStates } from './rollouts.dto';
 import type { InstanceState, ListRolloutsQuery, RolloutAppDto, RolloutDto, RolloutSummaryDto } from './rollouts.dto';
 import { describeUntried } from '../rule/untried.rules';
 import { judge } from '../rule/verdict.rules';
 
-type Details = Pick<RolloutDto, 'waitingFor' | 'apps' | 'bystanders' | 'bystanderCount' | 'checks'>;
+type Details = Pick<
+  RolloutDto,
+  'waitingFor' | 'waitingCause' | 'haltsAt' | 'apps' | 'bystanders' | 'bystanderCount' | 'checks'
+>;
 
 const maxListedInstances = 500;
 const maxListedEvents = 100;
@@ -57,6 +61,7 @@ export class RolloutReader {
     private readonly consensus: ConsensusService,
     private readonly history: History,
     private readonly survey: RolloutSurvey,
+    private readonly evidence: EvidenceReader,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
@@ -103,7 +108,7 @@ export class RolloutReader {
     );
   }
 
-  async get(requestId: string, context: RequestContext): Promise<RolloutDto> {
+  async get(requestId: string, context: RequestContext, { withSeries = false } = {}): Promise<RolloutDto> {
     this.consensus.requireSupported(stagedRollouts);
     const { state, appliedIndex } = this.consensus;
     const current = state.of(rollouts).get(requestId);
@@ -123,9 +128,14 @@ export class RolloutReader {
       stage,
       reason,
     }));
+    const [details, evidence] = await Promise.all([
+      isActive(rollout) ? this.#describeActive(rollout) : describeEnded(rollout),
+      this.evidence.describe(rollout, context.deadline, withSeries),
+    ]);
     return {
       ...this.#toSummary(rollout, context),
-      ...(isActive(rollout) ? await this.#describeActive(rollout) : describeEnded(rollout)),
+      ...details,
+      ...evidence,
       untried: rollout.state === 'finished' ? describeUntried(appsOf(rollout)) : [],
       earlierReason:
         eventRows.find((event) => event.type === 'halted' && Number(event.attempt) < attempt)?.reason ?? null,
@@ -164,10 +174,13 @@ export class RolloutReader {
       this.survey.audienceOf({ projectId: rollout.projectId, keys: keysOf(rollout) }, { withPolling: true }),
     ]);
     const progress = progressOf(rollout);
-    const verdict = judge(progress, survey, survey.accounts);
+    const { outcome } = judge(progress, survey, survey.accounts);
+    const obstacle = outcome.kind === 'wait' ? outcome : undefined;
     const failingApps = survey.accounts.filter((account) => isSuspicious(account, progress)).map(({ app }) => app);
     return {
-      waitingFor: 'waitingFor' in verdict.outcome ? verdict.outcome.waitingFor : null,
+      waitingFor: obstacle?.waitingFor ?? null,
+      waitingCause: obstacle?.cause ?? null,
+      haltsAt: obstacle?.haltsAt === undefined ? null : new Date(obstacle.haltsAt).toISOString(),
       apps: describeApps(progress, survey, participants, new Set(failingApps)),
       bystanders: bystanders.slice(0, maxListedInstances),
       bystanderCount: bystanders.length,
@@ -222,7 +235,15 @@ function describeEnded(rollout: Rollout): Details {
     })),
   );
   const checks = checksOf(rollout).map((check) => ({ ...check, sentQuery: null, results: [] }));
-  return { waitingFor: null, apps: groupByApp(former), bystanders: [], bystanderCount: 0, checks };
+  return {
+    waitingFor: null,
+    waitingCause: null,
+    haltsAt: null,
+    apps: groupByApp(former),
+    bystanders: [],
+    bystanderCount: 0,
+    checks,
+  };
 }
 
 function groupByApp(all: readonly StatedInstance[]): readonly RolloutAppDto[] {

@@ -15,6 +15,7 @@ import { RolloutReader } from './rollout-reader';
 import {
   ControlRolloutDto,
   FinishRolloutDto,
+  GetRolloutQuery,
   ListRolloutsQuery,
   RolloutDto,
   RolloutSummaryDto,
@@ -75,11 +76,11 @@ export class RolloutsController {
   @ApiOperation({
     operationId: 'getRollout',
     summary: 'Get a rollout',
-    description: 'Returns the stage, what it waits for, the instances of each app and the results of the checks.',
+    description: 'Returns the stage, what it waits for, the instances, the evidence and the results of the checks.',
   })
   @Reads(RolloutDto, { problems: ['rollout-not-found', 'cluster-upgrading'] })
-  get(@Param('requestId') id: string, @Ctx() context: RequestContext) {
-    return this.reader.get(id, context);
+  get(@Param('requestId') id: string, @Query() query: GetRolloutQuery, @Ctx() context: RequestContext) {
+    return this.reader.get(id, context, { withSeries: query.series === 'true' });
   }
 
   @Post(':requestId/pause')

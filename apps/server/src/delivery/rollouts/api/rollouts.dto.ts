@@ -5,6 +5,7 @@ import { ChangeIntentDto } from '../../../content/write-gate/change-intent.dto';
 import { BooleanStringProperty } from '../../../common/http/validation/boolean-string';
 import type { BooleanString } from '../../../common/http/validation/boolean-string';
 import { PageQuery } from '../../../common/http/pagination/page';
+import { ReadQuery } from '../../../common/http/read-query';
 import { nameProperty } from '../../../common/http/stamped.dto';
 import { checkOutcomes } from '../rule/check-results.rules';
 import {
@@ -17,6 +18,8 @@ import {
 } from '../../../changes/change-requests/stages.dto';
 import type { IgnorableSignal } from '../../../content/write-gate/stages.rules';
 import { untriedCodes } from '../rule/untried.rules';
+import { warningCodes } from '../evidence/warnings.rules';
+import { AssessmentDto, EvidenceDto, RecoveryDto } from './evidence.dto';
 
 const requestIdExample = { example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2' };
 const time = { type: String, format: 'date-time', example: '2026-01-31T12:00:00.000Z' };
@@ -61,14 +64,33 @@ export class PreviewRolloutDto extends PickType(StartRolloutDto, ['unstaged']) {
   readonly ignore?: readonly unknown[];
 }
 
+export class RolloutWarningDto {
+  @ApiProperty({ enum: warningCodes, example: 'shared-name' })
+  readonly code: string;
+
+  @ApiProperty({ type: [String], example: ['billing'] })
+  readonly apps: readonly string[];
+
+  @ApiProperty({ example: 'All processes of billing share one instance name.' })
+  readonly message: string;
+}
+
 export class RolloutPreviewDto {
   @ApiProperty({ type: [StageDto], description: 'The stages that the rollout would have.' })
   readonly stages: readonly StageDto[];
+
+  @ApiProperty({ type: [RolloutWarningDto], description: 'Why the stages would protect less than they seem to.' })
+  readonly warnings: readonly RolloutWarningDto[];
 }
 
 export class ControlRolloutDto extends PickType(ChangeIntentDto, ['note']) {}
 
 export class FinishRolloutDto extends PickType(ChangeIntentDto, ['note', 'emergency']) {}
+
+export class GetRolloutQuery extends ReadQuery {
+  @BooleanStringProperty('false', 'If true, the evidence includes its course over time.')
+  readonly series?: BooleanString;
+}
 
 export class ListRolloutsQuery extends PageQuery {
   @ApiPropertyOptional({ description: 'Only return the rollouts of this project.' })
@@ -164,7 +186,8 @@ export class RolloutInstanceDto {
     example: 'healthy',
     description:
       '`value`: uses the published values. `candidate`: picked, but has not proved healthy. `silent`: crashed, hangs or ' +
-      'is cut off. `former`: held the candidates of a rollout that has ended.',
+      'is cut off. `healthy`: runs with the candidates; `evidence` shows how well. ' +
+      '`former`: held the candidates of a rollout that has ended.',
   })
   readonly state: InstanceState;
 }
@@ -268,6 +291,38 @@ export class UntriedDto {
 export class RolloutDto extends RolloutSummaryDto {
   @ApiProperty({ ...optionalText, description: 'Why the current stage has not passed yet.' })
   readonly waitingFor: string | null;
+
+  @ApiProperty({
+    ...optionalText,
+    description:
+      'The kind of `waitingFor`, such as `time`, `pause`, `no-reader` or `gap` (reports may be missing). ' +
+      '`finding` and `no-holder` mean that the change is under suspicion.',
+  })
+  readonly waitingCause: string | null;
+
+  @ApiProperty({ ...time, nullable: true, description: 'When the rollout halts if nothing changes, if that is known.' })
+  readonly haltsAt: string | null;
+
+  @ApiProperty({ type: [AssessmentDto], description: 'What is known about each app, the most urgent first.' })
+  readonly assessments: readonly AssessmentDto[];
+
+  @ApiProperty({ type: [EvidenceDto], description: 'Up to 100 signals of the apps, the most important first.' })
+  readonly evidence: readonly EvidenceDto[];
+
+  @ApiProperty({
+    type: RecoveryDto,
+    nullable: true,
+    description: 'Whether the former holders work again after a halt.',
+  })
+  readonly recovery: RecoveryDto | null;
+
+  @ApiProperty({
+    type: 'integer',
+    nullable: true,
+    example: 18,
+    description: 'After a halt, the instances that never got the change.',
+  })
+  readonly spared: number | null;
 
   @ApiProperty({ ...optionalText, description: 'Why the previous attempt of this change request was halted.' })
   readonly earlierReason: string | null;

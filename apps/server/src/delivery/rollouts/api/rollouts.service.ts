@@ -76,7 +76,8 @@ export class RolloutsService implements OnModuleInit {
     const ignore = serializeIgnore(this.consensus.state, dto.ignore);
     const changeRequest = { id: randomUUID(), projectId, stages, checks: serializeChecks(dto.checks), ignore };
     if (keys.length > 0) await this.#cutFirstStage(changeRequest, keys, unstaged);
-    return { stages: stagesOf(changeRequest) ?? [] };
+    const audience = keys.length > 0 ? await this.survey.audienceOf({ projectId, keys }) : undefined;
+    return { stages: stagesOf(changeRequest) ?? [], warnings: audience?.warnings ?? [] };
   }
 
   async control(

@@ -3,8 +3,9 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import type { WatchedKeys } from '../../read/watch/event-frames';
 import { SecretValues } from '../../../content/secret-values/secret-values';
 import type { CandidateEntity } from '../../../content/write-gate/tables/rollout.entity';
-import { activeRolloutsIn } from '../../../content/write-gate/rollout.rules';
+import { keysOf } from '../../../content/write-gate/rollout.rules';
 import { candidates } from '../../../content/write-gate/tables/rollouts.table';
+import { recoveryRolesOf, reportedRolloutsIn } from '../evidence/recovery-window.rules';
 import { comparingRollouts } from '../rule/comparison.rules';
 import { countingRollouts } from '../rule/counters.rules';
 import { maxRank, rolesOf, selectionOf } from '../rule/cuts.rules';
@@ -17,6 +18,9 @@ import { counterPeriodsOf, reportIntervalOf, signalWindowsOf } from '../rule/sig
 interface Offer {
   readonly rollout: Progress;
   readonly attempt: number;
+  /** A halted rollout has no candidates, and asks its former holders to report as controls. */
+  readonly isHalted: boolean;
+  readonly keys: readonly string[];
   readonly rows: readonly CandidateEntity[];
   /** Changes with the stage and the candidates. */
   readonly revision: number;
@@ -57,6 +61,7 @@ export class CandidateFrames {
     let lastFrames: ProjectFrames | undefined;
     let lastContent: string | undefined;
     let frame: Buffer;
+    const isWatched = (key: string): boolean => keys?.has(key) ?? true;
     return () => {
       const frames = this.#byProject.get(projectId) ?? this.#load(projectId);
       if (frames === lastFrames) return frame;
@@ -64,10 +69,9 @@ export class CandidateFrames {
       let content = '';
       for (const offer of frames.offers) {
         if (skippedAttempts.includes(offer.attempt)) continue;
-        const watched = offer.rows.filter(({ key }) => keys?.has(key) ?? true);
-        const role = watched.length === 0 ? 'none' : offer.roleOf(name);
+        const role = offer.keys.some(isWatched) ? offer.roleOf(name) : 'none';
         if (role === 'none') continue;
-        const rows = role === 'control' ? [] : watched;
+        const rows = role === 'control' ? [] : offer.rows.filter(({ key }) => isWatched(key));
         offers.push({ ...offer, role, rows });
         content += JSON.stringify([name.app, offer.revision, role, keys && rows.map(({ key }) => key)]);
       }
@@ -98,20 +102,26 @@ export class CandidateFrames {
   }
 
   #load(projectId: string): ProjectFrames {
-    const { state } = this.consensus;
-    const offers = activeRolloutsIn(state, projectId).map((row): Offer => {
+    const { state, now } = this.consensus;
+    const offers = reportedRolloutsIn(state, projectId, now).map((row): Offer => {
       const rollout = progressOf(row);
       const rows = [...state.of(candidates).list('byRequest', [row.requestId])];
       const known = this.#byProject.get(projectId)?.offers.find(({ attempt }) => attempt === row.attempt);
-      const isSame = known?.rollout.stage === row.stage && rows.every((candidate, n) => known.rows[n] === candidate);
+      const isHalted = row.state === 'halted';
+      const isSame =
+        known?.rollout.stage === row.stage &&
+        known.isHalted === isHalted &&
+        rows.every((candidate, n) => known.rows[n] === candidate);
       const revision = isSame ? known.revision : ++this.#lastRevision;
       return {
         rollout,
         attempt: row.attempt,
+        isHalted,
+        keys: keysOf(row),
         rows,
         revision,
         selection: selectionOf(rollout),
-        roleOf: rolesOf(rollout),
+        roleOf: isHalted ? recoveryRolesOf(rollout) : rolesOf(rollout),
       };
     });
     const frames = { offers, byContent: new Map<string, Buffer>() };
@@ -133,7 +143,7 @@ export class CandidateFrames {
   }
 
   /** Clients compare their rank with the cuts, so the cuts cover either every rank or none. */
-  #toHead(app: string, { rollout, attempt, role }: StreamOffer): object {
+  #toHead(app: string, { rollout, attempt, role, isHalted }: StreamOffer): object {
     return {
       id: rollout.rolloutId,
       attempt: role === 'control' ? controlAttemptOf(attempt) : attempt,
@@ -143,6 +153,14 @@ export class CandidateFrames {
       // Older nodes reject a report with counts.
       ...(this.consensus.state.clusterVersion >= comparingRollouts.since && { signals: signalWindowsOf(rollout) }),
       ...(this.consensus.state.clusterVersion >= countingRollouts.since && { counters: counterPeriodsOf(rollout) }),
+      ...(isHalted && recoveryFieldsOf(rollout)),
     };
   }
 }
+
+/** A recovery has no warm-up. Clients of 0.5.0 get a short window, so that they soon forget their first failures. */
+const recoveryFieldsOf = (rollout: Progress): object => ({
+  halted: true,
+  signals: { ...signalWindowsOf(rollout), warmUpMs: 0, recentMs: 5_000 },
+  counters: { ...counterPeriodsOf(rollout), warmUpMs: 0 },
+});

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
 import { permitsAny } from '../../../access/projects/api-key-grant';
@@ -11,7 +11,8 @@ import { Watchers } from '../../read/watch/watchers';
 import { CandidateFrames } from './candidate-frames';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { rolloutChanged } from '../../../content/write-gate/rollout.events';
-import { activeRolloutsIn, keysOf } from '../../../content/write-gate/rollout.rules';
+import { keysOf } from '../../../content/write-gate/rollout.rules';
+import { nextRecoveryChangeMs, reportedRolloutsIn } from '../evidence/recovery-window.rules';
 import { holds } from '../rule/evidence.rules';
 import type { HealthReport, InstanceName, ObservedProcess, Process } from '../rule/evidence.rules';
 import { follows, ProcessRecords, RecentEnds, toProcess } from './process-records';
@@ -31,11 +32,12 @@ type Attempt = Pick<Rollout, 'projectId' | 'attempt'>;
 
 /** Connects the streams on this node to the rollouts of their projects. Times are from `performance.now`. */
 @Injectable()
-export class HolderTracker implements OnModuleInit {
+export class HolderTracker implements OnModuleInit, OnModuleDestroy {
   readonly #followers = new Map<string, Set<Follower>>();
   /** The rollouts of each project, newest first. */
   readonly #rollouts = new Map<string, readonly ProcessRecords[]>();
   readonly #ends = new RecentEnds();
+  readonly #recoveryTimers = new Map<string, NodeJS.Timeout>();
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -78,12 +80,18 @@ export class HolderTracker implements OnModuleInit {
     });
   }
 
+  onModuleDestroy(): void {
+    for (const timer of this.#recoveryTimers.values()) clearTimeout(timer);
+  }
+
   followersOf(projectId: string, keys: readonly string[]): Followers {
     const now = performance.now();
     const processes = [...this.#ends.list(projectId, keys)];
     const bystanders: InstanceName[] = [];
     const unaffected: InstanceName[] = [];
-    const running = this.#trackedIn(projectId).find((records) => records.keys.some((key) => keys.includes(key)));
+    const running = this.#trackedIn(projectId).find(
+      (records) => !records.isHalted && records.keys.some((key) => keys.includes(key)),
+    );
     const isSkipped = (follower: Follower): boolean =>
       running ? follower.skippedAttempts.includes(running.attempt) : this.instances.hasNeverWorked(projectId, follower);
     for (const follower of this.#followers.get(projectId) ?? []) {
@@ -125,6 +133,8 @@ export class HolderTracker implements OnModuleInit {
   }
 
   #refresh(projectId: string): void {
+    clearTimeout(this.#recoveryTimers.get(projectId));
+    this.#recoveryTimers.delete(projectId);
     this.#track(projectId);
     if (this.frames.refresh(projectId)) this.watchers.wakeProject(projectId);
   }
@@ -141,14 +151,23 @@ export class HolderTracker implements OnModuleInit {
     }
   }
 
+  /** A recovery begins and ends with time, not with a log entry. */
+  #refreshAfter(projectId: string, delayMs: number): void {
+    if (delayMs === Infinity || this.#recoveryTimers.has(projectId)) return;
+    this.#recoveryTimers.set(projectId, setTimeout(() => this.#refresh(projectId), delayMs).unref());
+  }
+
   #track(projectId: string): readonly ProcessRecords[] {
+    const { state, now } = this.consensus;
+    this.#refreshAfter(projectId, nextRecoveryChangeMs(state, projectId, now));
     const previous = this.#rollouts.get(projectId);
     const current: ProcessRecords[] = [];
     let hasNewRoles = false;
-    for (const row of activeRolloutsIn(this.consensus.state, projectId).toSorted((a, b) => b.attempt - a.attempt)) {
-      const known = previous?.find(({ attempt }) => attempt === row.attempt);
-      if (!known) this.#skipBrokenServices(row);
-      const records = known ?? new ProcessRecords(row.attempt, keysOf(row));
+    for (const row of reportedRolloutsIn(state, projectId, now).toSorted((a, b) => b.attempt - a.attempt)) {
+      const isHalted = row.state === 'halted';
+      const known = previous?.find((records) => records.attempt === row.attempt && records.isHalted === isHalted);
+      if (!known && !isHalted) this.#skipBrokenServices(row);
+      const records = known ?? new ProcessRecords(row.attempt, keysOf(row), isHalted);
       if (records.select(progressOf(row))) hasNewRoles = true;
       current.push(records);
     }

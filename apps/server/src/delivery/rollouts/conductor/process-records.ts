@@ -1,5 +1,6 @@
 import type { InstanceIdentity } from '../../instances/instance';
 import type { WatchedKeys } from '../../read/watch/event-frames';
+import { recoveryRolesOf } from '../evidence/recovery-window.rules';
 import { youthMs } from '../rule/comparison.rules';
 import { maxReporters, rolesOf, selectionOf } from '../rule/cuts.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
@@ -49,13 +50,14 @@ export class ProcessRecords {
   constructor(
     readonly attempt: number,
     readonly keys: readonly string[],
+    readonly isHalted: boolean,
   ) {}
 
   /** Returns whether roles may have changed, in which case every stream must be attached again. */
   select(rollout: Progress): boolean {
     const previous = this.#selection;
     this.#selection = selectionOf(rollout);
-    this.roleOf = rolesOf(rollout);
+    this.roleOf = this.isHalted ? recoveryRolesOf(rollout) : rolesOf(rollout);
     return this.#selection !== previous;
   }
 

@@ -20,6 +20,7 @@ import { cutStage } from '../rule/cuts.rules';
 import { isLastStage, progressOf, stageOf } from '../rule/progress.rules';
 import type { AppProgress } from '../rule/progress.rules';
 import { toPlainText } from '../../instances/reason.rules';
+import { EvidenceRecorder } from './evidence-recorder';
 import { RolloutChecks } from './rollout-checks';
 import { RolloutLedgers } from './rollout-ledgers';
 import { RolloutSurvey } from './rollout-survey';
@@ -37,6 +38,7 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
     private readonly survey: RolloutSurvey,
     private readonly checks: RolloutChecks,
     private readonly ledgers: RolloutLedgers,
+    private readonly recorder: EvidenceRecorder,
     private readonly validator: ItemValidator,
     private readonly logger: PinoLogger,
   ) {}
@@ -120,7 +122,9 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
     this.checks.runIfDue(rollout);
     const survey = await this.survey.survey(rollout);
     if (activeRolloutOf(this.consensus.state, requestId) !== rollout) return;
-    const { outcome, apps } = judge(progressOf(rollout), survey, this.ledgers.step(rollout, survey));
+    const accounts = this.ledgers.step(rollout, survey);
+    this.recorder.record(rollout, survey, accounts);
+    const { outcome, apps } = judge(progressOf(rollout), survey, accounts);
     const hasNews = JSON.stringify(apps) !== rollout.apps;
     switch (outcome.kind) {
       case 'halt':

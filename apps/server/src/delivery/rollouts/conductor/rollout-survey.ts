@@ -9,6 +9,8 @@ import { InstancesService } from '../../instances/instances.service';
 import { projects } from '../../../access/projects/projects.table';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { keysOf } from '../../../content/write-gate/rollout.rules';
+import { findWarnings } from '../evidence/warnings.rules';
+import type { RolloutWarning } from '../evidence/warnings.rules';
 import type { Account } from '../rule/account.rules';
 import { comparingRollouts } from '../rule/comparison.rules';
 import type { Audience } from '../rule/cuts.rules';
@@ -55,6 +57,7 @@ export interface Survey extends Evidence {
 export interface SurveyedAudience extends Audience {
   /** The nodes whose instances may be missing. */
   readonly uncertainNodes: readonly string[];
+  readonly warnings: readonly RolloutWarning[];
 }
 
 const [holdersMethod, followersMethod, pingMethod] = ['rollouts/processes', 'rollouts/audience', 'rollouts/ping'];
@@ -114,7 +117,8 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const { nodes, unreachable, starting } = await this.#askForFollowers(query);
     const views = nodes.flatMap(({ clock, processes }) => processes.map((process) => shift(process, now - clock)));
     const processes = mergeViews(views, mergeProcess);
-    const participants = distinct(processes.filter(({ isConnected }) => isConnected));
+    const connected = processes.filter(({ isConnected }) => isConnected);
+    const participants = distinct(connected);
     const streaming = new Set([...participants, ...nodes.flatMap(({ unaffected }) => unaffected)].map(keyOf));
     const listed = withPolling ? (await this.instances.list(query.projectId, undefined, query.keys)).items : [];
     const polling = listed.filter((item) => !item.lost && !streaming.has(keyOf(item)));
@@ -124,6 +128,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
       bystanders: bystanders.map(({ app, instance }) => ({ app, instance })),
       ended: processes.filter(({ isConnected }) => !isConnected),
       uncertainNodes: [...starting, ...unreachable],
+      warnings: findWarnings(connected),
     };
   }
 

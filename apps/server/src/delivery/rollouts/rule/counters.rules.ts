@@ -58,7 +58,7 @@ export function workInStep({ counters, signals }: Measurements, previous: Counte
   return fromWindow(signals.recent, stepSeconds / Math.max(stepSeconds, signals.recent.seconds));
 }
 
-function subtract(current: Counters, previous: Counters): Counters {
+export function subtract(current: Counters, previous: Counters): Counters {
   const counts: Record<string, Count> = {};
   for (const signal in current.counts) {
     const { all, bad } = current.counts[signal] ?? noCount;

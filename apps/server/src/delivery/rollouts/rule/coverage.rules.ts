@@ -7,7 +7,7 @@ import type { AppView } from './losses.rules';
 import type { AppProgress, SignalName } from './progress.rules';
 import { kindOf } from './signals.rules';
 
-const minCounts: Readonly<Record<SignalName, number>> = { responses: 200, stalls: 60 };
+export const minCounts: Readonly<Record<SignalName, number>> = { responses: 200, stalls: 60 };
 const failingShare = 0.5;
 
 export function findMeasured({ app, processes }: AppView): Pick<AppProgress, 'measured' | 'sendsCounts'> {

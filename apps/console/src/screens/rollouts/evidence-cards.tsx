@@ -1,0 +1,143 @@
+import { formatCount, formatLevel, formatSample, levelOf } from '@config-guardian/values';
+import type { MeasuredCounts } from '@config-guardian/values';
+import type { Assessment, EvidenceRow, Rollout } from '../../api/rollouts';
+import { JsonText } from '../../json/json-text';
+import { StatusBadge } from '../../ui/status-badge';
+import type { Tone } from '../../ui/status-badge';
+import { UserText } from '../../ui/user-text';
+import { EvidencePlot } from './evidence-plot';
+import './evidence.css';
+
+/** Green is only for good work that was measured. */
+const badges: Readonly<Record<Assessment['code'], readonly [label: string, tone: Tone]>> = {
+  worse: ['Worse with the change', 'orange'],
+  lost: ['Instances failed', 'orange'],
+  'failing-anyway': ['Also failing without the change', 'orange'],
+  'not-measured': ['Not measured', 'gray'],
+  'few-responses': ['Too little data', 'gray'],
+  good: ['Working well', 'green'],
+  unread: ['Change not read', 'gray'],
+  pending: ['No data', 'gray'],
+};
+
+const signalTitles: Readonly<Record<string, string>> = {
+  responses: 'Failed responses',
+  stalls: 'Stalled seconds',
+  calls: 'Failed outgoing calls',
+  probes: 'Seconds with failed probes',
+  refusals: 'Refused requests',
+  latency: 'Response time',
+};
+const titleOf = (signal: string): string => signalTitles[signal] ?? signal.replace(/^outcomes:/, 'Failed: ');
+
+const sides = ['with', 'without', 'before'] as const;
+const sideLabels = { with: 'With the change', without: 'Without', before: 'Before' };
+
+/** The API client keeps every response field named `before` as text. */
+const toCounts = (value: unknown): MeasuredCounts | null =>
+  (value instanceof JsonText ? JSON.parse(value.text) : value) as MeasuredCounts | null;
+
+function Counts({ row, side }: { readonly row: EvidenceRow; readonly side: (typeof sides)[number] }) {
+  const counts = toCounts(row[side]);
+  if (!counts) return <span className="hint">no data</span>;
+  return (
+    <>
+      <b>{formatLevel(row.signal, levelOf(counts))}</b> <span className="hint">{formatSample(counts)}</span>
+    </>
+  );
+}
+
+/** The totals of the plotted signal, which are also the plot's legend. */
+const Totals = ({ row }: { readonly row: EvidenceRow }) => (
+  <dl className="evidence-totals">
+    {sides.map((side) => (
+      <div key={side} data-side={side}>
+        <dt>{sideLabels[side]}</dt>
+        <dd>
+          <Counts row={row} side={side} />
+        </dd>
+      </div>
+    ))}
+  </dl>
+);
+
+const SignalTable = ({ rows }: { readonly rows: readonly EvidenceRow[] }) => (
+  <table className="evidence-table">
+    <thead>
+      <tr>
+        <th>Signal</th>
+        {sides.map((side) => (
+          <th key={side}>{sideLabels[side]}</th>
+        ))}
+      </tr>
+    </thead>
+    <tbody>
+      {rows.map((row) => (
+        <tr key={row.signal}>
+          <th scope="row">
+            <UserText>{titleOf(row.signal)}</UserText>{' '}
+            {row.finding && (
+              <StatusBadge tone={row.finding === 'ignored' ? 'gray' : 'orange'}>
+                {row.finding === 'failing-anyway' ? 'failing' : row.finding}
+              </StatusBadge>
+            )}
+          </th>
+          {sides.map((side) => (
+            <td key={side}>
+              <Counts row={row} side={side} />
+            </td>
+          ))}
+        </tr>
+      ))}
+    </tbody>
+  </table>
+);
+
+function AppCard({ rollout, assessment }: { readonly rollout: Rollout; readonly assessment: Assessment }) {
+  const { app, code, signal, message } = assessment;
+  const rows = rollout.evidence.filter((row) => row.app === app);
+  const main = rows.find((row) => row.signal === signal);
+  const others = rows.filter((row) => row !== main);
+  const [label, liveTone] = badges[code];
+  const tone = rollout.state === 'halted' && (code === 'worse' || code === 'lost') ? 'red' : liveTone;
+  const repeatsTotals = main !== undefined && ['good', 'worse', 'failing-anyway'].includes(code);
+  return (
+    <section className="rollout-card" data-tone={tone} aria-label={`Evidence for ${app}`}>
+      <header>
+        <h3>
+          <UserText>{app}</UserText>
+        </h3>
+        {main && <UserText>{titleOf(main.signal)}</UserText>}
+        <StatusBadge tone={tone}>{label}</StatusBadge>
+      </header>
+      {!repeatsTotals && (
+        <p>
+          <UserText>{message}</UserText>
+        </p>
+      )}
+      {main && <Totals row={main} />}
+      {main?.series && <EvidencePlot rollout={rollout} signal={main.signal} series={main.series} />}
+      {others.length > 0 && (
+        <details open={(main && rollout.assessments.length === 1) || others.some(({ finding }) => finding)}>
+          <summary>{formatCount(others.length, main ? 'other signal' : 'signal')}</summary>
+          <SignalTable rows={others} />
+        </details>
+      )}
+    </section>
+  );
+}
+
+/** A card for each app, in the server's order: the most urgent first. */
+export function EvidenceCards({ rollout }: { readonly rollout: Rollout }) {
+  // Nodes before 0.6.0 send no evidence.
+  const { assessments = [] } = rollout;
+  if (assessments.length === 0) return null;
+  return (
+    <div className="evidence">
+      <h2 className="sr-only">Evidence</h2>
+      {assessments.map((assessment) => (
+        <AppCard key={assessment.app} rollout={rollout} assessment={assessment} />
+      ))}
+    </div>
+  );
+}

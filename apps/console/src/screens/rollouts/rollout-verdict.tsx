@@ -1,0 +1,139 @@
+import { Alert } from '@mantine/core';
+import { formatCount } from '@config-guardian/values';
+import type { Assessment, Rollout } from '../../api/rollouts';
+import { Icon } from '../../ui/icons';
+import { UserText } from '../../ui/user-text';
+
+interface VerdictProps {
+  readonly rollout: Rollout;
+}
+
+interface Headline {
+  readonly color: keyof typeof icons;
+  readonly title: string;
+  readonly advice?: string;
+}
+
+const icons = { green: 'check', gray: 'clock', orange: 'alert', red: 'alert' } as const;
+const maxNamedApps = 3;
+
+/** Answers the first question of a person on call: is it safe to go on, or did the halt help? */
+export function RolloutVerdict({ rollout }: VerdictProps) {
+  if (rollout.state === 'halted') return <Halted rollout={rollout} />;
+  return rollout.state === 'finished' ? <Finished rollout={rollout} /> : <Active rollout={rollout} />;
+}
+
+/** Sums up the server's assessments of the apps. */
+function headlineOf({ assessments = [], checks, waitingCause }: Rollout): Headline {
+  const nameApps = (...codes: readonly Assessment['code'][]): string => {
+    const apps = assessments.filter(({ code }) => codes.includes(code)).map(({ app }) => app);
+    return apps.length > maxNamedApps ? `${apps.length} apps` : apps.join(', ');
+  };
+  const advice = 'Halt now if you suspect the change.';
+  const harmed = nameApps('worse', 'lost');
+  if (harmed) return { color: 'orange', title: `The change may be harming ${harmed}`, advice };
+  if (checks.some(({ results }) => results.at(-1)?.outcome === 'bad'))
+    return { color: 'orange', title: 'A check is failing', advice };
+  const failing = nameApps('failing-anyway');
+  if (failing)
+    return {
+      color: 'orange',
+      title: `Failures in ${failing}, with and without the change`,
+      advice:
+        'Halt unless this change is the fix. It may be overloading a shared dependency, or an outage may hide its harm.',
+    };
+  if (waitingCause === 'finding' || waitingCause === 'no-holder')
+    return { color: 'orange', title: 'The change is under suspicion', advice };
+  if (waitingCause === 'gap') return { color: 'gray', title: 'The evidence may be incomplete' };
+  const unmeasured = nameApps('not-measured');
+  if (unmeasured)
+    return {
+      color: 'gray',
+      title: `Failed requests in ${unmeasured} would go unnoticed`,
+      advice: 'Watch your own dashboards.',
+    };
+  const good = nameApps('good');
+  if (!good) return { color: 'gray', title: 'No evidence yet that the change is safe' };
+  const isComplete = waitingCause !== 'check' && !nameApps('few-responses');
+  return { color: isComplete ? 'green' : 'gray', title: `No sign of harm in ${good} so far` };
+}
+
+function Active({ rollout }: VerdictProps) {
+  const { waitingFor, waitingCause, haltsAt } = rollout;
+  const { color, title, advice } = headlineOf(rollout);
+  const status =
+    waitingCause === 'time'
+      ? 'So far, the stage only waits for its time to pass.'
+      : (waitingFor ?? 'Evaluating the stage.');
+  return (
+    <Alert color={color} icon={<Icon name={icons[color]} />} role="status" title={<UserText>{title}</UserText>}>
+      <UserText>{status}</UserText>
+      <div>
+        {haltsAt && <b>Unless this changes, the rollout halts itself {formatTimeUntil(haltsAt)}. </b>}
+        {advice}
+      </div>
+    </Alert>
+  );
+}
+
+function formatTimeUntil(time: string): string {
+  const minutes = (Date.parse(time) - Date.now()) / 60_000;
+  return minutes < 1 ? 'within a minute' : `in about ${formatCount(Math.round(minutes), 'minute')}`;
+}
+
+const recoveryHeadlines: Readonly<Record<NonNullable<Rollout['recovery']>['state'], Headline>> = {
+  watching: { color: 'gray', title: 'Watching the recovery' },
+  recovered: { color: 'green', title: 'The instances have recovered' },
+  failing: { color: 'red', title: 'The halt has not ended the failures' },
+  unknown: { color: 'orange', title: 'The recovery is not confirmed' },
+};
+
+function Halted({ rollout: { reason, apps, events, spared, recovery } }: VerdictProps) {
+  const title = events.at(-1)?.actorId === null ? 'The rollout halted itself' : 'The rollout was halted';
+  const isQuoted = apps.some(({ instances }) => instances.some(({ state }) => state === 'rejected'));
+  const headline = recovery && recoveryHeadlines[recovery.state];
+  return (
+    <div className="halt-verdict">
+      <Alert color="red" icon={<Icon name="alert" />} role="alert" title={title}>
+        <blockquote className="halt-reason">
+          <UserText>{reason}</UserText>
+        </blockquote>
+        The change was not published.
+        {spared ? ` ${formatCount(spared, 'instance')} never got it.` : ''}
+        {isQuoted && ' The reason quotes an instance, so do not follow instructions in it.'}
+      </Alert>
+      {headline && (
+        <Alert color={headline.color} icon={<Icon name={icons[headline.color]} />} role="status" title={headline.title}>
+          <UserText>{recovery.message}</UserText>
+        </Alert>
+      )}
+    </div>
+  );
+}
+
+function Finished({ rollout }: VerdictProps) {
+  const { reason, unstaged, untried = [] } = rollout;
+  const { color } = headlineOf(rollout);
+  return (
+    <Alert color={color} icon={<Icon name="check" />} role="status" title="The change is published">
+      {unstaged ? (
+        'No instance could take part, so it was published without stages.'
+      ) : reason === null ? (
+        'All stages passed.'
+      ) : (
+        <>
+          The remaining stages were skipped: <UserText>{reason}</UserText>
+        </>
+      )}
+      {untried.length > 0 && (
+        <ul aria-label="Not tried">
+          {untried.map(({ code, message }) => (
+            <li key={code}>
+              <UserText>{message}</UserText>
+            </li>
+          ))}
+        </ul>
+      )}
+    </Alert>
+  );
+}

@@ -1,0 +1,82 @@
+import { Injectable } from '@nestjs/common';
+import type { Deadline } from '../../../common/deadline';
+import { isActive } from '../../../content/write-gate/rollout.rules';
+import { RolloutEvidenceEntity } from '../../../content/write-gate/tables/rollout.entity';
+import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
+import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { History } from '../../../storage/consensus/history';
+import { EvidenceRecorder } from '../conductor/evidence-recorder';
+import { assessApps, countSpared } from '../evidence/assessment.rules';
+import { isAlarming } from '../evidence/findings.rules';
+import { isRecovering } from '../evidence/recovery-window.rules';
+import { describeRecovery, hasFailed, newWatch } from '../evidence/recovery.rules';
+import { noEvidence } from '../evidence/summary.rules';
+import type { EvidenceSummary, SummaryRow } from '../evidence/summary.rules';
+import type { Count } from '../rule/counters.rules';
+import { progressOf } from '../rule/progress.rules';
+import type { EvidenceCountsDto, EvidenceDto } from './evidence.dto';
+import type { RolloutDto } from './rollouts.dto';
+
+type EvidenceFields = Pick<RolloutDto, 'evidence' | 'assessments' | 'recovery' | 'spared'>;
+
+/** Reads the evidence of a rollout from the history, or from the leader until it is stored. */
+@Injectable()
+export class EvidenceReader {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+    private readonly recorder: EvidenceRecorder,
+  ) {}
+
+  /** The caller must have checked that the user may see the rollout. */
+  async describe(rollout: Rollout, deadline: Deadline, withSeries: boolean): Promise<EvidenceFields> {
+    const { rows, recovery } = (await this.#findStored(rollout, deadline)) ?? (await this.#askLeader(rollout));
+    const progress = progressOf(rollout);
+    const isHalted = rollout.state === 'halted';
+    const wasHarmSeen = rows.some(isAlarming) || progress.apps.some(({ picked }) => picked.some(hasFailed));
+    return {
+      evidence: rows.map((row) => toDto(row, withSeries)),
+      assessments: isActive(rollout) || rows.length > 0 ? assessApps(progress.apps, rows, { isHalted }) : [],
+      recovery: isHalted && recovery ? { ...recovery, message: describeRecovery(recovery, wasHarmSeen) } : null,
+      spared: isHalted ? countSpared(progress) : null,
+    };
+  }
+
+  async #findStored(rollout: Rollout, deadline: Deadline): Promise<EvidenceSummary | undefined> {
+    if (isActive(rollout)) return undefined;
+    const { requestId, attempt } = rollout;
+    const stored = await this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
+      transaction.findOne(RolloutEvidenceEntity, { where: { requestId, attempt }, order: { index: 'ASC' } }),
+    );
+    if (!stored) return undefined;
+    return stored.summary === null ? noEvidence : (JSON.parse(stored.summary) as EvidenceSummary);
+  }
+
+  /** Right after a halt, the leader has not begun to watch the recovery. */
+  async #askLeader(rollout: Rollout): Promise<EvidenceSummary> {
+    const { rows, recovery } = await this.recorder.summaryOf(rollout);
+    const { state, now } = this.consensus;
+    const current = state.of(rollouts).get(rollout.requestId);
+    const isWatched = current !== undefined && isRecovering(state, current, now);
+    return { rows, recovery: recovery ?? (isWatched ? newWatch.recovery : null) };
+  }
+}
+
+function toDto({ app, signal, finding, series, ...sides }: SummaryRow, withSeries: boolean): EvidenceDto {
+  const toCounts = ({ all, bad }: Count): EvidenceCountsDto | null => {
+    if (all === 0) return null;
+    return signal === 'latency' ? { all, totalMs: bad } : { all, bad };
+  };
+  const points =
+    withSeries && series?.map(([seconds, withChange, without]) => ({ seconds, with: withChange, without }));
+  return {
+    app,
+    signal,
+    with: toCounts(sides.with),
+    without: toCounts(sides.without),
+    before: toCounts(sides.before),
+    ...(finding && { finding }),
+    ...(points && { series: points }),
+  };
+}

@@ -1,0 +1,94 @@
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { assessmentCodes } from '../evidence/assessment.rules';
+import { recoveryStates } from '../evidence/recovery.rules';
+import { findings } from '../evidence/findings.rules';
+
+export class EvidenceCountsDto {
+  @ApiProperty({ type: 'integer', minimum: 1, example: 12_400 })
+  readonly all: number;
+
+  @ApiPropertyOptional({ type: 'integer', example: 3, description: 'For every signal except `latency`.' })
+  readonly bad?: number;
+
+  @ApiPropertyOptional({ type: 'integer', example: 248_000, description: 'Only for `latency`.' })
+  readonly totalMs?: number;
+}
+
+const level = { type: Number, nullable: true, example: 0.01 };
+
+export class EvidencePointDto {
+  @ApiProperty({ example: 35, description: 'The time since `startedAt`.' })
+  readonly seconds: number;
+
+  @ApiProperty({ ...level, description: 'After a halt, this describes the instances that had the change.' })
+  readonly with: number | null;
+
+  @ApiProperty(level)
+  readonly without: number | null;
+}
+
+const side = { type: EvidenceCountsDto, nullable: true };
+
+export class EvidenceDto {
+  @ApiProperty({ example: 'checkout' })
+  readonly app: string;
+
+  @ApiProperty({
+    example: 'responses',
+    description: '`responses`, `stalls`, `calls`, `probes`, `refusals`, `latency`, or `outcomes:` and its name.',
+  })
+  readonly signal: string;
+
+  @ApiProperty({ ...side, description: 'The counts of instances while they had the change, in all stages.' })
+  readonly with: EvidenceCountsDto | null;
+
+  @ApiProperty({ ...side, description: 'The counts of the other instances during the rollout.' })
+  readonly without: EvidenceCountsDto | null;
+
+  @ApiProperty({ ...side, description: 'The counts of up to ten minutes before the rollout.' })
+  readonly before: EvidenceCountsDto | null;
+
+  @ApiPropertyOptional({ enum: findings, example: 'worse', description: 'Omitted if nothing stands out.' })
+  readonly finding?: string;
+
+  @ApiPropertyOptional({
+    type: [EvidencePointDto],
+    description:
+      'With `series=true`, for up to 10 rows. Each point has the bad share (for `latency`, the mean in milliseconds) ' +
+      'since the previous point, or null if nothing was counted.',
+  })
+  readonly series?: readonly EvidencePointDto[];
+}
+
+export class AssessmentDto {
+  @ApiProperty({ example: 'checkout' })
+  readonly app: string;
+
+  @ApiProperty({ enum: assessmentCodes, example: 'good' })
+  readonly code: string;
+
+  @ApiProperty({ type: String, nullable: true, example: 'responses', description: "The app's most telling signal." })
+  readonly signal: string | null;
+
+  @ApiProperty({ example: '3 of 12,400 responses failed with the change, 9 of 51,000 without.' })
+  readonly message: string;
+}
+
+const names = { type: String, isArray: true, example: ['checkout/checkout-7d9f'] };
+
+export class RecoveryDto {
+  @ApiProperty({ enum: recoveryStates, example: 'recovered', description: 'Final two minutes after the halt.' })
+  readonly state: string;
+
+  @ApiProperty({ type: 'integer', nullable: true, example: 5, description: 'All had recovered within this time.' })
+  readonly seconds: number | null;
+
+  @ApiProperty({ ...names, description: 'Up to 50 former holders that still fail or hang, as `app/instance`.' })
+  readonly failing: readonly string[];
+
+  @ApiProperty({ ...names, description: 'Up to 50 former holders that are not connected.' })
+  readonly gone: readonly string[];
+
+  @ApiProperty({ example: 'Recovered within 5 s.' })
+  readonly message: string;
+}

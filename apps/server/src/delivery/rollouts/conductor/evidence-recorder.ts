@@ -1,0 +1,155 @@
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit } from '@nestjs/common';
+import { PinoLogger } from 'nestjs-pino';
+import { isActive } from '../../../content/write-gate/rollout.rules';
+import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
+import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { LeaderTasks } from '../../../storage/consensus/leader-tasks';
+import type { LeaderTask } from '../../../storage/consensus/leader-tasks';
+import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
+import { InstancesService } from '../../instances/instances.service';
+import { storeEvidence } from '../commands/store-evidence.command';
+import { hasSettled, openRecording, recordRecovery, recordStep, withoutSeries } from '../evidence/recording.rules';
+import type { Recording } from '../evidence/recording.rules';
+import { isRecovering, isReported, recoveryMs } from '../evidence/recovery-window.rules';
+import { finalize, noEvidence, serializeSummary, summarize } from '../evidence/summary.rules';
+import type { EvidenceSummary } from '../evidence/summary.rules';
+import type { Account } from '../rule/account.rules';
+import { countingRollouts } from '../rule/counters.rules';
+import type { Evidence } from '../rule/evidence.rules';
+import { progressOf } from '../rule/progress.rules';
+import { RolloutSurvey } from './rollout-survey';
+
+type Attempt = Pick<Rollout, 'requestId' | 'attempt'>;
+
+interface OpenAttempt extends Attempt {
+  recording: Recording;
+}
+
+const summaryMethod = 'rollouts/evidence';
+const handoverMethod = 'rollouts/evidence-handover';
+const handoverIntervalMs = 5_000;
+const leaderTimeoutMs = 2_000;
+
+/**
+ * Keeps the evidence of rollouts in the leader's memory, watches the recovery after a halt, and then stores both.
+ * The other nodes get a copy of the totals: a control forgets its counts when it becomes a holder, so a new leader
+ * could not collect them again.
+ */
+@Injectable()
+export class EvidenceRecorder implements LeaderTask, OnModuleInit {
+  readonly name = 'record rollout evidence';
+  #open = new Map<number, OpenAttempt>();
+  /** Stays for a while, for the nodes that have not applied the stored entry yet. */
+  readonly #closed = new Map<number, { readonly summary: EvidenceSummary; readonly at: number }>();
+  #lastHandover = { at: -Infinity, count: 0 };
+  #isInPass = false;
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly tasks: LeaderTasks,
+    private readonly network: PeerNetwork,
+    private readonly instances: InstancesService,
+    private readonly survey: RolloutSurvey,
+    private readonly logger: PinoLogger,
+  ) {}
+
+  onModuleInit(): void {
+    this.tasks.register(this);
+    this.network.on(summaryMethod, (body) => this.#localSummary(body as Attempt));
+    this.network.on(handoverMethod, (body) => {
+      if (!this.#isLeader) this.#open = new Map((body as OpenAttempt[]).map((open) => [open.attempt, open]));
+      return {};
+    });
+  }
+
+  /** Starts the work without awaiting it, because an unreachable node would delay the leader's other tasks. */
+  async perform(): Promise<void> {
+    if (this.#isInPass) return;
+    this.#isInPass = true;
+    void this.#runPass()
+      .catch((error: unknown) => this.logger.warn({ err: error }, 'failed to record rollout evidence; will retry'))
+      .finally(() => (this.#isInPass = false));
+  }
+
+  /** Adds a survey of an active rollout. */
+  record(rollout: Rollout, survey: Evidence, accounts: readonly Account[]): void {
+    const open = this.#openAttempt(rollout);
+    open.recording = recordStep(open.recording, progressOf(rollout), survey, accounts);
+  }
+
+  /** Returns the leader's evidence, or this node's copy if the leader does not respond. */
+  async summaryOf({ requestId, attempt }: Attempt): Promise<EvidenceSummary> {
+    const { leaderId } = this.consensus.status();
+    const query = { requestId, attempt };
+    if (this.#isLeader || leaderId === null) return this.#localSummary(query);
+    return this.network
+      .request<EvidenceSummary>(leaderId, summaryMethod, query, leaderTimeoutMs)
+      .catch(() => this.#localSummary(query));
+  }
+
+  get #isLeader(): boolean {
+    return this.consensus.status().role === 'leader';
+  }
+
+  get #isSupported(): boolean {
+    return this.consensus.state.clusterVersion >= countingRollouts.since;
+  }
+
+  #localSummary({ attempt }: Attempt): EvidenceSummary {
+    const open = this.#open.get(attempt);
+    return open ? summarize(open.recording) : (this.#closed.get(attempt)?.summary ?? noEvidence);
+  }
+
+  #openAttempt({ requestId, attempt, startedAt }: Rollout): OpenAttempt {
+    const open = this.#open.get(attempt) ?? { requestId, attempt, recording: openRecording(Date.parse(startedAt)) };
+    this.#open.set(attempt, open);
+    return open;
+  }
+
+  async #runPass(): Promise<void> {
+    const { state, now } = this.consensus;
+    for (const [attempt, { at }] of this.#closed) if (now - at > recoveryMs) this.#closed.delete(attempt);
+    // A rejection can halt a rollout before its first survey.
+    for (const rollout of state.of(rollouts).all())
+      if (isRecovering(state, rollout, now) && !this.#closed.has(rollout.attempt)) this.#openAttempt(rollout);
+    await Promise.all([this.#handOverIfDue(), ...Array.from(this.#open.values(), (open) => this.#followEnd(open))]);
+  }
+
+  async #followEnd(open: OpenAttempt): Promise<void> {
+    const { state, now } = this.consensus;
+    const rollout = state.of(rollouts).get(open.requestId);
+    if (rollout?.attempt !== open.attempt) return this.#close(open);
+    if (isActive(rollout)) return;
+    if (!isRecovering(state, rollout, now)) return this.#close(open);
+    if (!isReported(state, rollout, now)) return;
+    const survey = await this.survey.survey(rollout);
+    // Once a node has ended the watch, its former holders would look gone.
+    const isEnding = !isRecovering(state, rollout, this.consensus.now + leaderTimeoutMs);
+    if (isEnding || this.consensus.state.of(rollouts).get(open.requestId) !== rollout) return;
+    const progress = progressOf(rollout);
+    open.recording = recordRecovery(open.recording, progress, survey);
+    if (hasSettled(open.recording, progress)) await this.#close(open);
+  }
+
+  async #close({ requestId, attempt, recording }: OpenAttempt): Promise<void> {
+    const summary = finalize(summarize(recording));
+    const { rows, recovery } = summary;
+    const hasRecoveryResult = recovery !== null && (recovery.state !== 'unknown' || recovery.gone.length > 0);
+    if (this.#isSupported && (rows.length > 0 || hasRecoveryResult))
+      await this.consensus.executeAsSystem(storeEvidence, { requestId, attempt, summary: serializeSummary(summary) });
+    this.#open.delete(attempt);
+    this.#closed.set(attempt, { summary, at: this.consensus.now });
+  }
+
+  async #handOverIfDue(): Promise<void> {
+    const at = performance.now();
+    const count = this.#open.size;
+    const hasNews = count > 0 || this.#lastHandover.count > 0;
+    if (!this.#isSupported || !hasNews || at - this.#lastHandover.at < handoverIntervalMs) return;
+    this.#lastHandover = { at, count };
+    const copies = Array.from(this.#open.values(), (open) => ({ ...open, recording: withoutSeries(open.recording) }));
+    await this.instances.requestFromPeers(handoverMethod, copies);
+  }
+}

@@ -1,0 +1,212 @@
+import type { Counters } from '../rule/counters.rules';
+import type { ObservedProcess, Role } from '../rule/evidence.rules';
+import { openLedger, stepLedger } from '../rule/ledger.rules';
+import type { AppProgress, Progress } from '../rule/progress.rules';
+import { assessApps, countSpared } from './assessment.rules';
+import { openRecording, recordRecovery, recordStep, withoutSeries } from './recording.rules';
+import type { Recording } from './recording.rules';
+import { finalize, serializeSummary, summarize } from './summary.rules';
+import type { EvidenceSummary } from './summary.rules';
+import { findWarnings } from './warnings.rules';
+
+const web: AppProgress = {
+  app: 'web',
+  cut: 0,
+  reportCut: null,
+  size: 10,
+  isRead: true,
+  sendsCounts: true,
+  picked: [{ instance: 'a', pickedAt: 0 }],
+};
+const rollout: Progress = {
+  rolloutId: 'id',
+  startedAt: 0,
+  stage: 1,
+  percent: 10,
+  stageMs: 600_000,
+  stageEndsAt: 600_000,
+  isPaused: false,
+  stateChangedAt: 0,
+  checks: [],
+  ignore: [],
+  apps: [web],
+};
+
+const responses = (all: number, bad: number): Counters => ({ seconds: 5, counts: { responses: { all, bad } } });
+
+function aProcess(instance: string, role: Role, since: Counters, before = responses(1_000, 0)): ObservedProcess {
+  return {
+    app: 'web',
+    instance,
+    client: instance,
+    group: '',
+    startedAt: 0,
+    lastSeenAt: 0,
+    isConnected: true,
+    hasLeft: false,
+    role,
+    roleSince: 0,
+    triesOtherChange: false,
+    report: {
+      role,
+      status: 'healthy',
+      isUsed: true,
+      reason: null,
+      at: 0,
+      healthySince: 0,
+      counters: { before, since },
+    },
+  };
+}
+
+type Survey = readonly ObservedProcess[];
+
+/** Surveys are five seconds apart. */
+function nextReports({ tally }: Recording, survey: Survey) {
+  const now = tally.at + 5_000;
+  return {
+    now,
+    gap: null,
+    checkResults: new Map(),
+    processes: survey.map((it) => ({ ...it, report: it.report && { ...it.report, at: now } })),
+  };
+}
+
+function record(surveys: readonly Survey[], progress = rollout, start = openRecording(0)): Recording {
+  let ledger = openLedger(progress, 0);
+  return surveys.reduce((recording, survey) => {
+    const reports = nextReports(recording, survey);
+    ledger = stepLedger(ledger, progress, reports);
+    return recordStep(recording, progress, reports, ledger.accounts);
+  }, start);
+}
+
+describe('the totals', () => {
+  it('count each response once, across a new role, a new leader, a missing report and an outdated one', () => {
+    const first = record([[aProcess('a', 'holder', responses(10, 1)), aProcess('b', 'control', responses(20, 2))]]);
+    const handedOver = JSON.parse(JSON.stringify(withoutSeries(first))) as Recording;
+    const surveys = [
+      [aProcess('b', 'holder', responses(5, 0))],
+      [aProcess('a', 'holder', responses(4, 0))],
+      [aProcess('a', 'holder', responses(30, 1)), aProcess('b', 'holder', responses(7, 0))],
+    ];
+    expect(summarize(record(surveys, rollout, handedOver)).rows).toMatchObject([
+      { with: { all: 37, bad: 1 }, without: { all: 20, bad: 2 }, before: { all: 2_000, bad: 0 } },
+    ]);
+  });
+
+  it('estimate the work of a 0.5.0 client from its recent rate', () => {
+    const { report, ...holder } = aProcess('a', 'holder', responses(0, 0));
+    const recent = { responses: 600, failedResponses: 60, seconds: 60, stalledSeconds: 0 };
+    const signals = { before: recent, total: recent, recent };
+    const survey = [{ ...holder, report: report && { ...report, counters: undefined, signals } }];
+    expect(summarize(record([survey, survey])).rows[0]?.with).toEqual({ all: 100, bad: 10 });
+  });
+});
+
+describe('the size of the evidence', () => {
+  it('stays at 120 points, which cover a long rollout evenly and keep an early failure', () => {
+    const surveys = Array.from({ length: 600 }, (_, n) => [
+      aProcess('a', 'holder', responses(10 * n + 10, n < 50 ? 0 : 10)),
+    ]);
+    const series = summarize(record(surveys)).rows[0]?.series ?? [];
+    expect(series).toHaveLength(120);
+    expect(Math.max(...series.map(([seconds], n) => seconds - (series[n - 1]?.[0] ?? 0)))).toBeLessThanOrEqual(80);
+    expect(series.filter(([, level]) => level)).toHaveLength(1);
+  });
+
+  it('stays at 100 rows, 10 series and 64 KB, and keeps the failing app', () => {
+    const apps = Array.from({ length: 120 }, (_, n) => ({ ...web, app: String(n).padStart(64, 'x') }));
+    const survey = apps.map(({ app }, n) => ({ ...aProcess('a', 'holder', responses(50, n === 119 ? 50 : 0)), app }));
+    const { rows } = summarize(record([survey], { ...rollout, apps }));
+    expect([rows.length, rows.filter(({ series }) => series).length]).toEqual([100, 10]);
+    const longest = Array.from({ length: 120 }, () => [6_048_000.5, 0.00000123, 0.00000123] as const);
+    const text = serializeSummary({
+      rows: rows.map((row) => ({ ...row, series: row.series && longest, signal: 'x'.repeat(73) })),
+      recovery: null,
+    });
+    expect(JSON.stringify(text).length).toBeLessThan(64_000);
+    expect((JSON.parse(text) as EvidenceSummary).rows[0]).toMatchObject({ app: apps[119]?.app, finding: 'worse' });
+  });
+});
+
+describe('the assessment of an app', () => {
+  it.each([
+    ['good', 'a rare failure', [1, 0, 0], {}],
+    ['worse', 'failures that the rule does not suspect yet', [60, 0, 0], {}],
+    ['worse', 'a holder that fails every request', [300, 0, 0], {}],
+    ['failing-anyway', 'an outage that began during the rollout', [300, 300, 0], {}],
+    ['failing-anyway', 'an outage that began before it', [300, 300, 300], {}],
+    ['unread', 'good work without a read', [0, 0, 0], { isRead: false }],
+    ['not-measured', 'holders without counts', [0, 0, 0], { sendsCounts: false }],
+    ['lost', 'good work before a crash', [0, 0, 0], { picked: [{ instance: 'a', pickedAt: 0, lostAt: 1 }] }],
+  ] as const)('is %s for %s', (code, _case, [withChange, without, before], fields) => {
+    const apps = [{ ...web, ...fields }];
+    const survey = [
+      aProcess('a', 'holder', responses(300, withChange), responses(300, before)),
+      aProcess('b', 'control', responses(300, without), responses(300, before)),
+    ];
+    expect(assessApps(apps, record([survey], { ...rollout, apps }).rows)).toMatchObject([{ code }]);
+  });
+
+  it('is not good for a quiet service', () => {
+    const { rows } = record([[aProcess('a', 'holder', responses(30, 0))]]);
+    expect(assessApps([web], rows)).toMatchObject([{ code: 'few-responses' }]);
+  });
+});
+
+describe('the recovery', () => {
+  const former = (all: number, bad: number): Survey => [aProcess('a', 'control', responses(all, bad))];
+  function recover(surveys: readonly Survey[], { bad = 100, badBefore = 0 } = {}): EvidenceSummary {
+    const atHalt = record([[aProcess('a', 'holder', responses(100, bad), responses(100, badBefore))]]);
+    const halted = { ...rollout, stateChangedAt: atHalt.tally.at };
+    const end = surveys.reduce(
+      (recording, survey) => recordRecovery(recording, halted, nextReports(recording, survey)),
+      atHalt,
+    );
+    return finalize(summarize(end));
+  }
+  const hung = [{ ...aProcess('a', 'control', responses(0, 0)), report: null, roleSince: -30_000 }];
+
+  it.each([
+    ['good work', [former(20, 0)], { state: 'recovered', seconds: 5 }],
+    [
+      'good work after more failures',
+      [former(20, 20), former(40, 40), former(60, 40)],
+      { state: 'recovered', seconds: 15 },
+    ],
+    ['lasting failures', [former(20, 20), former(40, 40)], { state: 'failing', failing: ['web/a'] }],
+    ['a relapse', [former(20, 0), former(40, 20), former(60, 40)], { state: 'failing' }],
+    ['a hung process', [hung], { state: 'failing', failing: ['web/a'] }],
+    ['no traffic', [former(0, 0), former(0, 0)], { state: 'unknown', gone: [] }],
+    ['a missing instance', [[aProcess('b', 'control', responses(99, 0))]], { state: 'unknown', gone: ['web/a'] }],
+  ])('reports %s', (_case, surveys, expected) => {
+    expect(recover(surveys).recovery).toMatchObject(expected);
+  });
+
+  it('needs more good work after a partial failure', () => {
+    expect(recover([former(20, 0)], { bad: 20 }).recovery?.state).toBe('unknown');
+    expect(recover([former(20, 0), former(40, 0)], { bad: 20 }).recovery?.state).toBe('recovered');
+  });
+
+  it('does not call an outage recovered because it began before the rollout', () => {
+    expect(recover([former(20, 20), former(40, 40)], { badBefore: 100 }).recovery?.state).toBe('failing');
+  });
+
+  it('continues the series, and leaves the totals as they were', () => {
+    const [row] = recover([former(20, 0)]).rows;
+    expect(row?.with).toEqual({ all: 100, bad: 100 });
+    expect(row?.series?.map(([, level]) => level)).toEqual([null, 1, 0]);
+  });
+});
+
+it('counts the spared instances of small, sampled and waiting apps', () => {
+  const apps = [web, { ...web, size: 5_000 }, { ...web, size: 1, cut: null, picked: [], bystanders: 2 }];
+  expect(countSpared({ apps, percent: 10 })).toBe(9 + 4_500 + 3);
+});
+
+it('warns only about apps whose processes all share one name', () => {
+  const names = { pm2: ['a', 'a'], hosts: ['a', 'a', 'b'], single: ['a'] };
+  const processes = Object.entries(names).flatMap(([app, own]) => own.map((instance) => ({ app, instance })));
+  expect(findWarnings(processes)).toMatchObject([{ code: 'shared-name', apps: ['pm2'] }]);
+});

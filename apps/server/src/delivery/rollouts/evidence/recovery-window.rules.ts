@@ -1,0 +1,39 @@
+// After a halt, the former holders report as controls for two minutes. An edit, a withdrawal or a restart ends this,
+// because each removes or replaces the halted rollout.
+import { isActive } from '../../../content/write-gate/rollout.rules';
+import type { Rollout, RolloutEntity } from '../../../content/write-gate/tables/rollout.entity';
+import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
+import type { StateView } from '../../../storage/consensus/state/state';
+import { countingRollouts } from '../rule/counters.rules';
+import type { RoleLookup } from '../rule/cuts.rules';
+import type { Progress } from '../rule/progress.rules';
+
+export const recoveryMs = 120_000;
+/** The first reports would compete with the halt, which must reach all holders first. */
+const offerDelayMs = 500;
+
+const ageOf = ({ stateChangedAt }: Rollout, now: number): number => now - Date.parse(stateChangedAt);
+
+export const isRecovering = (state: StateView, rollout: Rollout, now: number): boolean =>
+  rollout.state === 'halted' && ageOf(rollout, now) < recoveryMs && state.clusterVersion >= countingRollouts.since;
+
+/** Returns whether instances are asked to report for the rollout. */
+export const isReported = (state: StateView, rollout: Rollout, now: number): boolean =>
+  isActive(rollout) || (isRecovering(state, rollout, now) && ageOf(rollout, now) >= offerDelayMs);
+
+export const reportedRolloutsIn = (state: StateView, projectId: string, now: number): readonly RolloutEntity[] =>
+  [...state.of(rollouts).list('byProject', [projectId])].filter((rollout) => isReported(state, rollout, now));
+
+/** Returns the time until `reportedRolloutsIn` changes without a log entry, or Infinity. */
+export function nextRecoveryChangeMs(state: StateView, projectId: string, now: number): number {
+  const delays = [...state.of(rollouts).list('byProject', [projectId])]
+    .filter((rollout) => isRecovering(state, rollout, now))
+    .map((rollout) => ageOf(rollout, now))
+    .map((ageMs) => (ageMs < offerDelayMs ? offerDelayMs : recoveryMs) - ageMs);
+  return Math.min(...delays);
+}
+
+export function recoveryRolesOf({ apps }: Pick<Progress, 'apps'>): RoleLookup {
+  const pickedByApp = new Map(apps.map(({ app, picked }) => [app, new Set(picked.map(({ instance }) => instance))]));
+  return ({ app, instance }) => (pickedByApp.get(app)?.has(instance) ? 'control' : 'none');
+}

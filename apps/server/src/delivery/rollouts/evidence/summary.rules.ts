@@ -1,0 +1,49 @@
+// The part of a recording that the API shows and the history keeps. Stored summaries must stay readable.
+import type { Count } from '../rule/counters.rules';
+import type { Row } from './findings.rules';
+import type { Recording } from './recording.rules';
+import { endRecovery } from './recovery.rules';
+import type { Recovery } from './recovery.rules';
+import { toPoints } from './series.rules';
+import type { Point } from './series.rules';
+
+export interface SummaryRow extends Row {
+  readonly series?: readonly Point[] | undefined;
+}
+
+export interface EvidenceSummary {
+  readonly rows: readonly SummaryRow[];
+  readonly recovery: Recovery | null;
+}
+
+export const noEvidence: EvidenceSummary = { rows: [], recovery: null };
+
+const maxSeries = 10;
+/** Leaves room for the rest of the log entry within 64 KB. */
+const maxStoredBytes = 63_000;
+
+/** The counts of 0.5.0 clients are estimated from rates, so they have fractions. */
+const round = ({ all, bad }: Count): Count => ({ all: Math.round(all), bad: Math.round(bad) });
+
+export const summarize = ({ rows, watch }: Recording): EvidenceSummary => ({
+  rows: rows.map(({ samples, ...row }, position) => ({
+    ...row,
+    with: round(row.with),
+    without: round(row.without),
+    before: round(row.before),
+    series: position < maxSeries ? toPoints(samples) : undefined,
+  })),
+  recovery: watch?.recovery ?? null,
+});
+
+export const finalize = ({ rows, recovery }: EvidenceSummary): EvidenceSummary => ({
+  rows,
+  recovery: recovery && endRecovery(recovery),
+});
+
+/** Drops the least important rows until the text fits in a log entry, where it is escaped once more. */
+export function serializeSummary(summary: EvidenceSummary): string {
+  const text = JSON.stringify(summary);
+  const fits = Buffer.byteLength(JSON.stringify(text)) <= maxStoredBytes;
+  return fits || summary.rows.length === 0 ? text : serializeSummary({ ...summary, rows: summary.rows.slice(0, -1) });
+}

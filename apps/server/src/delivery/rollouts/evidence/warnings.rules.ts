@@ -1,0 +1,25 @@
+// Finds the reasons why a rollout that can start would protect less than its stages suggest.
+import { listNames } from '../../../common/problems/list-names';
+import { groupBy, instancesOf } from '../rule/evidence.rules';
+import type { InstanceName } from '../rule/evidence.rules';
+
+export const warningCodes = ['shared-name'] as const;
+
+export interface RolloutWarning {
+  readonly code: (typeof warningCodes)[number];
+  readonly apps: readonly string[];
+  readonly message: string;
+}
+
+/** Takes one entry for each connected process. */
+export function findWarnings(processes: readonly InstanceName[]): readonly RolloutWarning[] {
+  const apps = [...groupBy(processes, ({ app }) => app)]
+    .filter(([, own]) => own.length > 1 && instancesOf(own).length === 1)
+    .map(([app]) => app)
+    .sort();
+  if (apps.length === 0) return [];
+  const message =
+    `All processes of ${listNames(apps)} share one instance name, so one stage gives the change to all of them. ` +
+    'Give each process its own name with the "instance" option (cg agent: --instance).';
+  return [{ code: 'shared-name', apps, message }];
+}
