@@ -5,6 +5,7 @@ import type { ConfigName } from '../../../common/config-name';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { isActive } from '../../../content/write-gate/rollout.rules';
+import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import type { AffectedRequestDto } from '../changesets.dto';
 import { contentJobs } from '../content-jobs';
@@ -17,6 +18,8 @@ const candidateSql = `SELECT item.content AS candidate, revision.content AS orig
     ON (revision.project_id, revision.key, revision.version) = (item.project_id, item.key, item.expected_version)
   WHERE item.index = $1 AND item.project_id = $2 AND item.key = $3 AND item.content IS NOT NULL`;
 const maxAffectedRequests = 20;
+/** The JSON Pointer to the root of a config. */
+const wholeConfig = '';
 
 interface ItemRow {
   readonly index: string;
@@ -26,6 +29,22 @@ interface ItemRow {
 
 type CandidateRow = Readonly<Record<'candidate' | 'original', string | null>>;
 
+/** `before` and `after` are the config's contents, or null if it does not exist. */
+interface Write extends ConfigName {
+  readonly before: string | null;
+  readonly after: string | null;
+}
+
+/** The item that an open change request has for the written config. */
+interface PendingItem {
+  readonly changeRequest: ChangeRequestEntity;
+  /** Null if the item creates, replaces or deletes the whole config. */
+  readonly patch: string | null;
+  readonly guards: string | null;
+}
+
+type Effect = Pick<AffectedRequestDto, 'pointer' | 'isRollingOut' | 'haltReason'>;
+
 /** Finds the open and scheduled change requests that a write would interfere with. */
 @Injectable()
 export class PendingChanges {
@@ -34,43 +53,93 @@ export class PendingChanges {
     private readonly history: History,
   ) {}
 
-  /** `before` and `after` are the config's contents, or null if it does not exist. */
   async affectedBy(
     { projectId, key }: ConfigName,
     before: string | null,
     after: string | null,
-    { deadline }: RequestContext,
+    context: RequestContext,
   ): Promise<{ readonly affectedRequests?: readonly AffectedRequestDto[] }> {
-    const open = [...changeRequestsOf(this.consensus.state, projectId)].filter(({ state }) => state === 'open');
-    if (open.length === 0) return {};
-    const byIndex = new Map(open.map((changeRequest) => [changeRequest.contentIndex, changeRequest]));
-    const items = await this.history.at(Math.max(...byIndex.keys()), deadline, (transaction) =>
-      transaction.query<ItemRow[]>(itemsSql, [[...byIndex.keys()], projectId, key]),
-    );
-    const patches = items.flatMap(({ index, patch, guards }) => (patch === null ? [] : { index, patch, guards }));
-    const canCompare = before !== null && after !== null && patches.length > 0;
-    const overlaps = canCompare ? await contentJobs.findOverlaps({ before, after, patches }) : [];
-    const overlapByIndex = new Map(overlaps.map((pointer, position) => [patches[position]?.index, pointer]));
-    const repeatsCandidate = async (index: number): Promise<boolean> => {
-      const [row] = await this.history.at(index, deadline, (transaction) =>
-        transaction.query<CandidateRow[]>(candidateSql, [index, projectId, key]),
-      );
-      return row !== undefined && contentJobs.repeatsValue({ ...row, before, after });
-    };
+    const write: Write = { projectId, key, before, after };
+    const items = await this.#loadPendingItems(write, context);
+    const sharedPaths = await findSharedPaths(write, items);
+
     const affectedRequests: AffectedRequestDto[] = [];
     for (const item of items) {
-      const changeRequest = byIndex.get(Number(item.index));
-      if (!changeRequest || affectedRequests.length === maxAffectedRequests) continue;
-      const { id, title, publishAt, contentIndex } = changeRequest;
-      const rollout = this.consensus.state.of(rollouts).get(id);
-      // A patch is affected only if it overlaps the write.
-      const pointer = item.patch === null || !canCompare ? '' : overlapByIndex.get(item.index);
-      const request = { id, title, publishAt, pointer: pointer ?? '' };
-      if (rollout && isActive(rollout)) affectedRequests.push({ ...request, pointer: '', isRollingOut: true });
-      else if (rollout?.reason && (await repeatsCandidate(contentIndex)))
-        affectedRequests.push({ ...request, haltReason: rollout.reason });
-      else if (typeof pointer === 'string') affectedRequests.push(request);
+      const effect = await this.#findEffect(write, item.changeRequest, sharedPaths.get(item), context);
+      if (!effect) continue;
+      const { id, title, publishAt } = item.changeRequest;
+      affectedRequests.push({ id, title, publishAt, ...effect });
+      if (affectedRequests.length === maxAffectedRequests) break;
     }
     return affectedRequests.length === 0 ? {} : { affectedRequests };
   }
+
+  async #loadPendingItems({ projectId, key }: ConfigName, { deadline }: RequestContext): Promise<PendingItem[]> {
+    const open = [...changeRequestsOf(this.consensus.state, projectId)].filter(({ state }) => state === 'open');
+    if (open.length === 0) return [];
+    const byIndex = new Map(open.map((changeRequest) => [changeRequest.contentIndex, changeRequest]));
+    const indexes = [...byIndex.keys()];
+    const rows = await this.history.at(Math.max(...indexes), deadline, (transaction) =>
+      transaction.query<ItemRow[]>(itemsSql, [indexes, projectId, key]),
+    );
+    return rows.flatMap(({ index, patch, guards }) => {
+      const changeRequest = byIndex.get(Number(index));
+      return changeRequest ? { changeRequest, patch, guards } : [];
+    });
+  }
+
+  /** Returns undefined if the write does not affect the change request. */
+  async #findEffect(
+    write: Write,
+    changeRequest: ChangeRequestEntity,
+    sharedPath: string | undefined,
+    context: RequestContext,
+  ): Promise<Effect | undefined> {
+    const rollout = this.consensus.state.of(rollouts).get(changeRequest.id);
+    // Any write to the config halts its rollout, even if they share no path.
+    if (rollout && isActive(rollout)) return { pointer: wholeConfig, isRollingOut: true };
+
+    const haltReason = rollout?.reason;
+    if (haltReason && (await this.#repeatsCandidate(write, changeRequest, context))) {
+      return { pointer: sharedPath ?? wholeConfig, haltReason };
+    }
+    return sharedPath === undefined ? undefined : { pointer: sharedPath };
+  }
+
+  /** Reports whether the write sets one of the values that the change request's rollout tried. */
+  async #repeatsCandidate(
+    { projectId, key, before, after }: Write,
+    { contentIndex }: ChangeRequestEntity,
+    { deadline }: RequestContext,
+  ): Promise<boolean> {
+    const [row] = await this.history.at(contentIndex, deadline, (transaction) =>
+      transaction.query<CandidateRow[]>(candidateSql, [contentIndex, projectId, key]),
+    );
+    return row !== undefined && contentJobs.repeatsValue({ ...row, before, after });
+  }
+}
+
+/** Maps each item to a path that both it and the write touch. Items that share no path with the write are omitted. */
+async function findSharedPaths(
+  { before, after }: Write,
+  items: readonly PendingItem[],
+): Promise<ReadonlyMap<PendingItem, string>> {
+  const sharedPaths = new Map(items.map((item) => [item, wholeConfig]));
+
+  // The overlap is smaller than the whole config only if the item is a patch and the write is an update.
+  const patchItems = items.filter(hasPatch);
+  if (before === null || after === null || patchItems.length === 0) return sharedPaths;
+
+  const patches = patchItems.map(({ patch, guards }) => ({ patch, guards }));
+  const overlaps = await contentJobs.findOverlaps({ before, after, patches });
+  for (const [position, item] of patchItems.entries()) {
+    const path = overlaps[position];
+    if (typeof path === 'string') sharedPaths.set(item, path);
+    else sharedPaths.delete(item);
+  }
+  return sharedPaths;
+}
+
+function hasPatch(item: PendingItem): item is PendingItem & { readonly patch: string } {
+  return item.patch !== null;
 }
