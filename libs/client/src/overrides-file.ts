@@ -1,4 +1,6 @@
 import { readFileSync } from 'node:fs';
+// Jest's jsdom has no global TextDecoder.
+import { TextDecoder } from 'node:util';
 import { jsonFields } from './json-text';
 
 /** A JSON merge patch (RFC 7396): the patches of an object's fields, or the JSON text of a replacement. */
