@@ -16894,6 +16894,246 @@ paths:
       summary: Find out who can approve a change request
       tags:
         - Requests
+  /v1/projects/{projectId}/secrets/{name}/rotations:
+    post:
+      description: Reviewers see the name of the secret and the configs that use it, never the value. It replaces your earlier change request for this secret. Without stages or required approvals, it is published immediately. Requires the `editor` role.
+      operationId: createRotation
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: name
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The secret's name, in the same format as a config key.
+          example: db-password
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CreateRotationDto"
+      responses:
+        "201":
+          description: Created
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            Location:
+              description: The URL of the new resource.
+              schema:
+                type: string
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RequestWithChangesDto"
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found. `secret-not-found`: Secret not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "409":
+          description: "`version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `too-many-requests`: Too many open change requests. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `rollout-not-ready`: Rollout cannot take this step. `no-participants`: No instance can take part in the rollout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-conflict
+                title: Version conflict
+                status: 409
+                detail: The resource has changed since you read it (409 for expectedVersion, 412 for If-Match). For a config or schema, "currentVersion" is the current version; a 412 also carries the current ETag. Read the resource again, merge your change and retry.
+                instance: /v1/...
+                code: version-conflict
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused. `content-invalid`: Content does not match its schema. `validation-cut-off`: Validation limit exceeded."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress. `secrets-key-missing`: Encryption key missing."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Open a change request that rotates a secret
+      tags:
+        - Secrets
   /v1/projects/{projectId}/environments:
     get:
       description: Requires the `admin` role. To list only the environments where you have a role, use `GET /v1/projects?include=environments`.
@@ -18747,7 +18987,7 @@ paths:
         - Secrets
   /v1/projects/{projectId}/secrets/{name}:
     put:
-      description: Creates the secret or replaces its value. Configs that reference it get a new version without approval, and services receive the new value immediately. Requires the `editor` role.
+      description: Creates the secret or replaces its value. Configs that reference it get a new version immediately. If the protection has `secrets`, a name that ever had a value needs `emergency` or a change request. Requires the `editor` role.
       operationId: putSecret
       parameters:
         - name: projectId
@@ -18823,7 +19063,7 @@ paths:
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "403":
-          description: "`forbidden`: Permission denied."
+          description: "`forbidden`: Permission denied. `approval-required`: Approval required."
           content:
             application/problem+json:
               schema:
@@ -18865,7 +19105,7 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached."
+          description: "`version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `too-many-emergencies`: Too many unacknowledged emergency changes."
           content:
             application/problem+json:
               schema:
@@ -19213,7 +19453,7 @@ paths:
         - Secrets
   /v1/projects/{projectId}/secrets/{name}/undo:
     post:
-      description: Rotates to the value that `keepPrevious` kept, and keeps nothing. Requires the `editor` role.
+      description: Rotates to the value that `keepPrevious` kept, and keeps nothing. If the protection has `secrets`, this needs `emergency` after the undo window. Requires the `editor` role.
       operationId: undoSecret
       parameters:
         - name: projectId
@@ -19289,7 +19529,7 @@ paths:
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "403":
-          description: "`forbidden`: Permission denied."
+          description: "`forbidden`: Permission denied. `approval-required`: Approval required."
           content:
             application/problem+json:
               schema:
@@ -19331,7 +19571,7 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `secret-not-kept`: Previous value not kept."
+          description: "`version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `too-many-emergencies`: Too many unacknowledged emergency changes. `secret-not-kept`: Previous value not kept."
           content:
             application/problem+json:
               schema:
@@ -34131,7 +34371,8 @@ components:
       enum:
         - standard
         - slack
-      description: The payload format. `slack` sends a human-readable `text` that Slack, Mattermost and Rocket.Chat accept.
+        - teams
+      description: The payload format. `slack` sends a human-readable `text` that Slack, Mattermost and Rocket.Chat accept. `teams` sends it as an Adaptive Card, for a workflow of Microsoft Teams.
     WebhookDto:
       type: object
       properties:
@@ -34199,7 +34440,7 @@ components:
             $ref: "#/components/schemas/WebhookEventType"
         format:
           example: standard
-          description: The payload format. `slack` sends a human-readable `text` that Slack, Mattermost and Rocket.Chat accept.
+          description: The payload format. `slack` sends a human-readable `text` that Slack, Mattermost and Rocket.Chat accept. `teams` sends it as an Adaptive Card, for a workflow of Microsoft Teams.
           allOf:
             - $ref: "#/components/schemas/WebhookFormat"
         includeEnvironments:
@@ -34279,7 +34520,7 @@ components:
           example: Restarts the checkout service
         format:
           example: standard
-          description: The payload format. `slack` sends a human-readable `text` that Slack, Mattermost and Rocket.Chat accept.
+          description: The payload format. `slack` sends a human-readable `text` that Slack, Mattermost and Rocket.Chat accept. `teams` sends it as an Adaptive Card, for a workflow of Microsoft Teams.
           allOf:
             - $ref: "#/components/schemas/WebhookFormat"
         includeEnvironments:
@@ -34355,7 +34596,7 @@ components:
             $ref: "#/components/schemas/WebhookEventType"
         format:
           example: standard
-          description: The payload format. `slack` sends a human-readable `text` that Slack, Mattermost and Rocket.Chat accept.
+          description: The payload format. `slack` sends a human-readable `text` that Slack, Mattermost and Rocket.Chat accept. `teams` sends it as an Adaptive Card, for a workflow of Microsoft Teams.
           allOf:
             - $ref: "#/components/schemas/WebhookFormat"
         includeEnvironments:
@@ -34429,7 +34670,7 @@ components:
           description: Whether the webhook is enabled. When re-enabled, it resumes where it stopped.
         format:
           example: standard
-          description: The payload format. `slack` sends a human-readable `text` that Slack, Mattermost and Rocket.Chat accept.
+          description: The payload format. `slack` sends a human-readable `text` that Slack, Mattermost and Rocket.Chat accept. `teams` sends it as an Adaptive Card, for a workflow of Microsoft Teams.
           allOf:
             - $ref: "#/components/schemas/WebhookFormat"
         includeEnvironments:
@@ -34503,7 +34744,7 @@ components:
             $ref: "#/components/schemas/WebhookEventType"
         format:
           example: standard
-          description: The payload format. `slack` sends a human-readable `text` that Slack, Mattermost and Rocket.Chat accept.
+          description: The payload format. `slack` sends a human-readable `text` that Slack, Mattermost and Rocket.Chat accept. `teams` sends it as an Adaptive Card, for a workflow of Microsoft Teams.
           allOf:
             - $ref: "#/components/schemas/WebhookFormat"
         includeEnvironments:
@@ -36000,6 +36241,17 @@ components:
             - nobody
           example: admin
           description: The minimum role that can make emergency changes without approval.
+        secrets:
+          type: boolean
+          example: true
+          description: Present if approvals and required stages also apply to secrets.
+        approvers:
+          example:
+            - group:sre
+          description: Present if only these users (`user:ID`) and SSO groups (`group:NAME`) can review changes.
+          type: array
+          items:
+            type: string
       required:
         - approvals
         - undoHours
@@ -36024,6 +36276,17 @@ components:
             - editor
             - nobody
           default: admin
+        secrets:
+          type: boolean
+          description: Whether approvals and required stages also apply to secrets. Unchanged if omitted.
+        approvers:
+          maxItems: 50
+          example:
+            - group:sre
+          description: "The only users and SSO groups that can review changes: email addresses, `user:ID` or `group:NAME`. An empty list lets everyone with the role review. Unchanged if omitted."
+          type: array
+          items:
+            type: string
       required:
         - approvals
     PersonDto:
@@ -36115,7 +36378,7 @@ components:
         id:
           type: string
           example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
-          description: The ID of the change request, and of its changeset once published.
+          description: The ID of the change request, and of its changeset once published. A rotation has no changeset.
         title:
           type: string
           minLength: 1
@@ -36266,7 +36529,7 @@ components:
         hasConflict:
           type: boolean
           example: true
-          description: Present if a patch no longer applies to its config, which `update` cannot resolve.
+          description: Present if a patch no longer applies to its config, or a rotation is outdated, which `update` cannot resolve.
         reopenedAs:
           type: string
           example: 9d2c7b1a-6e4f-4a38-b5d0-7f1e3c8a2b64
@@ -36736,6 +36999,29 @@ components:
         - content
         - changes
         - errors
+    RotationDto:
+      type: object
+      properties:
+        name:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: db-password
+        usedBy:
+          example:
+            - checkout
+          description: The keys of the configs that use the secret now.
+          type: array
+          items:
+            type: string
+        keepPrevious:
+          type: boolean
+          example: true
+          description: Whether publishing keeps the replaced value for an undo.
+      required:
+        - name
+        - usedBy
+        - keepPrevious
     RequestEventDto:
       type: object
       properties:
@@ -36832,7 +37118,7 @@ components:
         id:
           type: string
           example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
-          description: The ID of the change request, and of its changeset once published.
+          description: The ID of the change request, and of its changeset once published. A rotation has no changeset.
         title:
           type: string
           minLength: 1
@@ -36983,7 +37269,7 @@ components:
         hasConflict:
           type: boolean
           example: true
-          description: Present if a patch no longer applies to its config, which `update` cannot resolve.
+          description: Present if a patch no longer applies to its config, or a rotation is outdated, which `update` cannot resolve.
         reopenedAs:
           type: string
           example: 9d2c7b1a-6e4f-4a38-b5d0-7f1e3c8a2b64
@@ -37030,6 +37316,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/RequestItemDto"
+        rotation:
+          description: Present if it rotates a secret. `items` is then empty.
+          allOf:
+            - $ref: "#/components/schemas/RotationDto"
         events:
           description: The history of the change request, oldest first.
           type: array
@@ -37360,6 +37650,10 @@ components:
           type: boolean
           example: true
           description: False if too few users can approve.
+        hasApproverList:
+          type: boolean
+          example: true
+          description: Present if only the `approvers` of the protection can approve.
       required:
         - projectId
         - role
@@ -37378,6 +37672,58 @@ components:
             $ref: "#/components/schemas/ProjectApproversDto"
       required:
         - projects
+    CreateRotationDto:
+      type: object
+      properties:
+        value:
+          type: string
+          example: s3cret
+          description: The secret value, 1 to 65,536 bytes of UTF-8. It is only ever delivered to services, in configs that reference it.
+        note:
+          type: string
+          nullable: true
+          maxLength: 500
+          example: The payment provider migrates on Monday.
+          description: The reason for the change. Shown in the history and the audit log.
+        publishOnApproval:
+          type: boolean
+          default: false
+          description: Publishes the change request, or starts its rollout, as soon as it has its approvals. Has no effect together with `publishAt`.
+        stages:
+          nullable: true
+          minItems: 1
+          maxItems: 10
+          description: Rolls the change out in these stages instead of publishing it at once. See POST /v1/rollouts.
+          type: array
+          items:
+            $ref: "#/components/schemas/StageDto"
+        checks:
+          maxItems: 10
+          description: Prometheus queries that must stay within their bounds during the rollout. Requires `stages`.
+          type: array
+          items:
+            $ref: "#/components/schemas/PrometheusCheckDto"
+        ignore:
+          type: array
+          items:
+            type: string
+            enum:
+              - stalls
+              - outcomes
+              - calls
+              - probes
+              - refusals
+              - latency
+              - reads
+          example:
+            - refusals
+          description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
+        keepPrevious:
+          type: boolean
+          default: true
+          description: Keep the replaced value for seven days, to allow an undo.
+      required:
+        - value
     ProjectDto:
       type: object
       properties:
@@ -38443,6 +38789,11 @@ components:
     PutSecretDto:
       type: object
       properties:
+        emergency:
+          type: string
+          maxLength: 500
+          example: Checkout is down.
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
         value:
           type: string
           example: s3cret
@@ -38462,6 +38813,11 @@ components:
     UndoSecretDto:
       type: object
       properties:
+        emergency:
+          type: string
+          maxLength: 500
+          example: Checkout is down.
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
         expectedVersion:
           type: integer
           minimum: 0
@@ -40414,6 +40770,21 @@ components:
       required:
         - isExact
         - needsApproval
+    ActivityRotationDto:
+      type: object
+      properties:
+        name:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: db-password
+        isUndo:
+          type: boolean
+          example: false
+          description: Whether it restored the value that the previous rotation kept.
+      required:
+        - name
+        - isUndo
     RotatedSecretDto:
       type: object
       properties:
@@ -40540,6 +40911,10 @@ components:
           type: object
           allOf:
             - $ref: "#/components/schemas/UndoDto"
+        rotation:
+          description: Set if a secret got another value.
+          allOf:
+            - $ref: "#/components/schemas/ActivityRotationDto"
         undoableSecret:
           description: Set for a secret rotation that an editor can undo.
           allOf:

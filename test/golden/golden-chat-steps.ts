@@ -1,6 +1,12 @@
-import { createWebhook } from '../../apps/server/src/delivery/webhooks/commands/create-webhook.command';
+import {
+  createWebhook,
+  createWebhookV3,
+} from '../../apps/server/src/delivery/webhooks/commands/create-webhook.command';
 import { encryptWebhookUrls } from '../../apps/server/src/delivery/webhooks/commands/encrypt-webhook-urls.command';
-import { updateWebhook } from '../../apps/server/src/delivery/webhooks/commands/update-webhook.command';
+import {
+  updateWebhook,
+  updateWebhookV3,
+} from '../../apps/server/src/delivery/webhooks/commands/update-webhook.command';
 import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
 
@@ -26,4 +32,13 @@ const encrypted = { items: [{ webhookId: 'chat', modIndex: 301, url: 'https://ch
 export const chatEncryptionSteps: readonly GoldenStep[] = [
   step('chat-encrypted', encryptWebhookUrls, encrypted),
   step('chat-encrypted-late', encryptWebhookUrls, encrypted),
+];
+
+const teams = { ...chat, ...fields, webhookId: 'teams', format: 'teams' } as const;
+
+export const teamsSteps: readonly GoldenStep[] = [
+  step('teams', createWebhookV3, teams, 'root'),
+  step('teams-of-no-project', createWebhookV3, { ...teams, projectId: 'gone' }, 'root'),
+  step('teams-switch', updateWebhookV3, { ...change, format: 'teams' }, 'root'),
+  step('teams-stale', updateWebhookV3, { ...change, format: 'teams', ifMatch: 1 }, 'root'),
 ];

@@ -36,6 +36,7 @@ const neverRejected = new Set([
   'user.unlink@1',
   'secret.reseal@1',
   'secret.reseal@2',
+  'secret.reseal@3',
   'secret.purge-kept@1',
   'webhook.encrypt-urls@1',
 ]);

@@ -38,12 +38,13 @@ import { resetPassword } from '../../apps/server/src/access/users/commands/reset
 import { updateUser } from '../../apps/server/src/access/users/commands/update-user.command';
 import { accountNameSteps, accountSteps } from './golden-account-steps';
 import { changeRequestSteps, valueChangeSteps } from './golden-change-request-steps';
-import { chatEncryptionSteps, chatSteps } from './golden-chat-steps';
+import { chatEncryptionSteps, chatSteps, teamsSteps } from './golden-chat-steps';
 import { clusterSteps } from './golden-cluster-steps';
 import { deletionSteps } from './golden-deletion-steps';
 import { environmentSteps } from './golden-environment-steps';
 import { schemaOwnerSteps } from './golden-owner-steps';
 import { schemaRestoreSteps, formerUserSteps, userRestoreSteps, webhookRestoreSteps } from './golden-restore-steps';
+import { rotationSteps } from './golden-rotation-steps';
 import { keptSecretSteps, secretSteps, templateSteps } from './golden-secret-steps';
 import { commentSteps } from './golden-comment-steps';
 import { retentionSteps } from './golden-retention-steps';
@@ -415,4 +416,6 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...keptSecretSteps,
   ...ignoredSignalSteps,
   ...evidenceSteps,
+  ...rotationSteps,
+  ...teamsSteps,
 ];

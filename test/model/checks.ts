@@ -98,10 +98,17 @@ function checkRequests(scenario: Scenario, { requests }: NodeView): void {
       { isBehind: view.isBehind, approvals: view.approvals.length, unapproved: unapproved.sort() },
       {
         isBehind: request.isBehind,
-        approvals: request.approvers.size,
+        approvals: request.approvalCount,
         unapproved: request.unapprovedProjects.map((project) => scenario.idOf(project)).sort(),
       },
     );
+  }
+}
+
+function checkRotations({ model }: Scenario, { requests }: NodeView): void {
+  for (const { name, ids, state, rolloutState } of model.projects.flatMap(({ rotations }) => rotations)) {
+    const view = requests.get(ids.id);
+    expectEqual(`The state of ${name}`, [view?.state, view?.rollout?.state], [state, rolloutState]);
   }
 }
 
@@ -182,6 +189,7 @@ export class Comparison {
     const { allProjects, configs, activity } = scenario.model;
     for (const project of allProjects) checkReads(view, project);
     checkRequests(scenario, view);
+    checkRotations(scenario, view);
     // Schemas, expiries, overrides and activity cannot change without a new version, which the reads would show.
     const entries = activity.slice(this.#entryCount);
     this.#entryCount = activity.length;

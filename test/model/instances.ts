@@ -6,6 +6,7 @@ import type { OfferedRollout } from '../support/rollout-holder';
 import { toDocument } from './content';
 import type { Config, Project } from './model';
 import type { Rollout } from './rollout-model';
+import { Rotation } from './rotation-model';
 import type { Scenario } from './scenario';
 
 const offerTimeoutMs = 60_000;
@@ -45,14 +46,16 @@ export class Instances {
   async check(): Promise<void> {
     for (const [config, holder] of this.#holders) {
       const { name, key, project, rollout, candidate } = config;
-      const candidates = candidate && [{ key, content: toDocument(candidate, project.resolve) }];
+      const rotation = rollout instanceof Rotation ? rollout : undefined;
+      const request = rollout instanceof Rotation ? undefined : rollout?.request;
+      const ids = request ? this.scenario.requests.get(request) : rotation?.ids;
+      const candidates = candidate && [{ key, content: toDocument(candidate, (rotation ?? project).resolve) }];
       // The design does not say where an undo puts a restored list entry.
       const comparable = (offers: readonly object[]): unknown =>
         JSON.parse(JSON.stringify(offers), (field, value: unknown) =>
-          field === 'tags' && rollout?.request.options.reverts ? (value as string[]).sort() : value,
+          field === 'tags' && request?.options.reverts ? (value as string[]).sort() : value,
         );
-      const offering = (items: unknown): unknown =>
-        comparable(rollout ? [{ id: this.scenario.requests.get(rollout.request)!.id, candidates: items }] : []);
+      const offering = (items: unknown): unknown => comparable(ids ? [{ id: ids.id, candidates: items }] : []);
       const expected = offering(candidates);
       // An instance may be a control only while another one holds the candidates.
       const isControl = (): boolean =>

@@ -12,6 +12,8 @@ import type { Accepted, Scenario } from './scenario';
 interface RequestResponse {
   readonly id: string;
   readonly hash: string;
+  readonly projectIds: readonly string[];
+  readonly rotation?: object;
   readonly items: readonly { readonly projectId: string; readonly key: string }[];
 }
 
@@ -29,7 +31,8 @@ const isRollingOut = (view: RequestView | undefined): boolean =>
 
 /**
  * In a protected project, services read a new version only after an approval, an undo in the window, an emergency, an
- * expiry or a secret rotation. This uses only the HTTP traffic, the clock, and the roles and protections that the test set.
+ * expiry or the rotation of an unprotected secret.
+ * This uses only the HTTP traffic, the clock, and the roles and protections that the test set.
  */
 export class ProtectionInvariant {
   readonly #requests = new Map<string, ObservedRequest>();
@@ -48,7 +51,8 @@ export class ProtectionInvariant {
     const { now } = scenario.node;
     const accepted = scenario.accepted.slice(this.#acceptedCount);
     this.#acceptedCount = scenario.accepted.length;
-    for (const write of accepted) if (write.path.startsWith('/v1/requests')) this.#observe(write);
+    for (const write of accepted)
+      if (write.path.startsWith('/v1/requests') || write.path.endsWith('/rotations')) this.#observe(write);
     const { published, expired } = this.#findDue(now);
     for (const config of scenario.model.configs) {
       const { project, key } = config;
@@ -61,17 +65,23 @@ export class ProtectionInvariant {
       if (!project.isProtected) continue;
       const covers = ({ items }: ObservedRequest): boolean =>
         items.some((item) => item.projectId === scenario.idOf(project) && item.key === key);
-      const isApproved = published
-        .filter(covers)
-        .some(
-          ({ approvers, author, hasRunUnprotected }) =>
-            hasRunUnprotected || [...approvers].some((person) => person !== author && roleOf(person, project)),
-        );
+      const hasApproval = ({ approvers, author, hasRunUnprotected }: ObservedRequest): boolean =>
+        hasRunUnprotected || [...approvers].some((person) => person !== author && roleOf(person, project));
+      const isApproved = published.filter(covers).some(hasApproval);
+      const isApprovedRotation = published
+        .filter(({ rotation, projectIds }) => rotation && projectIds.includes(scenario.idOf(project)))
+        .some(hasApproval);
+      // The model checks the window of a secret's undo.
+      const isAllowedWrite = accepted.some(
+        ({ path }) =>
+          path.startsWith(`${scenario.pathOf(project)}/secrets/`) &&
+          (!project.protectsSecrets || path.endsWith('/undo')),
+      );
       const isEmergency = accepted.some(
         ({ by, isEmergency: hasReason }) => hasReason && by !== 'root' && roleOf(by, project) === 'admin',
       );
       const isRotation =
-        accepted.some(({ path }) => path.startsWith(`${scenario.pathOf(project)}/secrets/`)) &&
+        (isApprovedRotation || isAllowedWrite) &&
         isDeepStrictEqual({ ...before?.content, password: '' }, { ...after?.content, password: '' });
       if (isApproved || isEmergency) this.#undoableSince.set(config, now);
       else if (!isRotation && !expired.some(covers)) {
@@ -85,10 +95,18 @@ export class ProtectionInvariant {
 
   /** An approval covers one hash, and ends with a rejection. */
   #observe({ by, path, body }: Accepted): void {
-    const { id, hash, items } = body as RequestResponse;
+    const { id, hash, items, projectIds, rotation } = body as RequestResponse;
     const known = this.#requests.get(id);
     if (known?.hash !== hash || path.endsWith('/reject'))
-      this.#requests.set(id, { id, hash, items, author: known?.author ?? by, approvers: new Set() });
+      this.#requests.set(id, {
+        id,
+        hash,
+        items,
+        projectIds,
+        rotation,
+        author: known?.author ?? by,
+        approvers: new Set(),
+      });
     if (path.endsWith('/approve')) this.#requests.get(id)!.approvers.add(by as Reviewer);
   }
 
@@ -104,7 +122,7 @@ export class ProtectionInvariant {
       request.isPublished ||= isNew;
       request.wasLive = view.isLive;
       const isUnprotected = this.scenario.model.projects.some(
-        (project) => !project.isProtected && this.scenario.idOf(project) === request.items[0]?.projectId,
+        (project) => !project.isProtected && this.scenario.idOf(project) === request.projectIds[0],
       );
       if (!isNew)
         request.hasRunUnprotected = isRollingOut(view) && (request.hasRunUnprotected === true || isUnprotected);

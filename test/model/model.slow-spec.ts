@@ -31,6 +31,12 @@ describe('a node', () => {
     expect(steps.join('\n')).toMatch(/promote \/.* from /);
   }, 500_000);
 
+  it('agrees with it when secrets are protected and approvers are listed', async () => {
+    const steps: string[] = [];
+    expect(await runSequence(node, 11, steps)).toBeUndefined();
+    expect(steps.join('\n')).toMatch(/with secrets.* -> 200[^]*approve rotation .* -> 200/);
+  }, 500_000);
+
   it('gives the same results after pruning and erasure, or reports that a version is gone', async () => {
     const steps: string[] = [];
     for (const seed of retentionSeeds) {

@@ -15,6 +15,7 @@ import {
 import type { Cells, MaybeContent } from './content';
 import type { ChangeRequest } from './request-model';
 import type { Rollout } from './rollout-model';
+import type { Rotation } from './rotation-model';
 
 export const minuteMs = 60_000;
 export const undoWindowMs = 60 * minuteMs;
@@ -46,6 +47,13 @@ export class Project {
   readonly resolve = (name: string): string | undefined => this.secrets.get(name);
   isProtected = false;
   protectedAt = 0;
+  protectsSecrets = false;
+  /** If empty, the role alone decides who may review. */
+  approvers: readonly Reviewer[] = [];
+  readonly letsReview = (person: Reviewer): boolean => this.approvers.length === 0 || this.approvers.includes(person);
+  /** The values that an undo would restore, and when they were replaced. */
+  readonly keptSecrets = new Map<string, { readonly value: string; readonly at: number }>();
+  readonly rotations: Rotation[] = [];
   requiresStages = false;
   safeguardedAt = 0;
   /** Whether instances that can take part in a rollout are connected. */
@@ -91,7 +99,7 @@ export class Config {
   readonly writes: Written[] = [];
   owned: readonly Owned[] = [];
   /** The latest rollout that included it. */
-  lastRollout: Rollout | undefined;
+  lastRollout: Rollout | Rotation | undefined;
 
   constructor(
     readonly project: Project,
@@ -114,7 +122,7 @@ export class Config {
   get permanent(): MaybeContent {
     return this.owned.reduce((content, { originals }) => withCells(content, originals), this.content);
   }
-  get rollout(): Rollout | undefined {
+  get rollout(): Rollout | Rotation | undefined {
     return this.lastRollout?.isActive ? this.lastRollout : undefined;
   }
   get candidate(): MaybeContent {
@@ -403,7 +411,10 @@ export class Model {
   }
 
   /** A rotation gives each config that refers to the secret a new version, but is not a write. */
-  putSecret(project: Project, name: string, value: string): void {
+  putSecret(project: Project, name: string, value: string, { keeps = false } = {}): void {
+    const previous = project.secrets.get(name);
+    this.#noteSecretWrite(project, name);
+    if (keeps && previous) project.keptSecrets.set(name, { value: previous, at: this.now });
     project.secrets.set(name, value);
     const users = project.configs.filter(({ content }) => content?.['/password'] === name);
     for (const { content, baseVersion, versions } of users) versions.push({ at: this.now, content, baseVersion });
@@ -421,6 +432,12 @@ export class Model {
         if (config.project === project) contents.push(patch ?? after);
     if (contents.some((content) => content?.['/password'] === name)) refuse('the secret is in use');
     if (!project.secrets.delete(name)) refuse('no such secret');
+    this.#noteSecretWrite(project, name);
+  }
+
+  #noteSecretWrite({ keptSecrets, rotations }: Project, name: string): void {
+    keptSecrets.delete(name);
+    for (const rotation of rotations) if (rotation.secret === name) rotation.outdate();
   }
 
   /** The configs of a deleted project still count, because it can be restored. */

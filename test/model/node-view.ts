@@ -54,7 +54,10 @@ export class NodeView {
       (await scenario.call<Page<RequestView>>('cat', 'GET', `/v1/requests?limit=100${filter}`)).items;
     const active = await list('&only=active');
     const activeIds = active.map(({ id }) => id);
-    const unknownIds = Array.from(scenario.requests.values(), ({ id }) => id).filter((id) => !this.requests.has(id));
+    const rotationIds = scenario.model.projects.flatMap(({ rotations }) => rotations.map(({ ids }) => ids));
+    const unknownIds = [...scenario.requests.values(), ...rotationIds]
+      .map(({ id }) => id)
+      .filter((id) => !this.requests.has(id));
     const hasClosed = [...this.#activeIds, ...unknownIds].some((id) => !activeIds.includes(id));
     const hasDeleted = /^\/v1\/projects\/[^/]+(\/restore)?$/.test(scenario.accepted.at(-1)?.path ?? '');
     const views = isFinal || hasClosed || hasDeleted ? await list() : [...this.requests.values(), ...active];

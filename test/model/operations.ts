@@ -91,7 +91,13 @@ function toggleProtection(scenario: Scenario, project: Project): Promise<unknown
   return scenario.perform(
     `${project.isProtected ? 'unprotect' : 'protect'} ${project.name}`,
     project.isProtected ? ['root', 'DELETE', path] : ['root', 'PUT', path, settings],
-    () => Object.assign(project, { isProtected: !project.isProtected, protectedAt: scenario.model.now }),
+    () =>
+      Object.assign(project, {
+        isProtected: !project.isProtected,
+        protectedAt: scenario.model.now,
+        protectsSecrets: false,
+        approvers: [],
+      }),
   );
 }
 
@@ -349,7 +355,7 @@ export const operations: Readonly<Record<string, Operation>> = {
             model.deleteSecret(project, name),
           )
         : scenario.perform(`rotate secret ${name} of ${project.name}`, [by, 'PUT', path, { value }], () =>
-            model.putSecret(project, name, value),
+            project.protectsSecrets ? refuse('needs approval') : model.putSecret(project, name, value),
           );
     },
   },
@@ -387,6 +393,7 @@ export const operations: Readonly<Record<string, Operation>> = {
           if (project.isProtected) refuse('protected');
           project.isDeleted = !project.isDeleted;
           if (project.isDeleted) for (const request of scenario.model.requests) request.noteDeletion(project);
+          for (const rotation of project.rotations) rotation.halt();
         },
       );
       if (project.isDeleted) return scenario.instances.disconnect(project);

@@ -52,6 +52,8 @@ export class ChangeRequest {
   /** Its latest rollout, unless it was edited or withdrawn since. */
   rollout: Rollout | undefined;
   #opened: readonly Opened[] = [];
+  /** The projects whose lists left out each approver at the time. That approval never counts for them. */
+  readonly #unlistedIn = new Map<Reviewer, readonly Project[]>();
   #isStoppedByEmergency = false;
   #hasLostProject = false;
 
@@ -123,8 +125,12 @@ export class ChangeRequest {
   }
   get unapprovedProjects(): Project[] {
     return this.projects.filter(
-      (project) => project.isProtected && ![...this.approvers].some((person) => this.#mayChange(person, project)),
+      (project) => project.isProtected && ![...this.approvers].some((person) => this.#hasApproved(person, project)),
     );
+  }
+  get approvalCount(): number {
+    return [...this.approvers].filter((person) => this.projects.some((project) => this.#hasApproved(person, project)))
+      .length;
   }
   get isApproved(): boolean {
     return this.unapprovedProjects.length === 0;
@@ -189,6 +195,16 @@ export class ChangeRequest {
     return role === 'admin' || (role === 'editor' && !isForAdmins);
   }
 
+  #mayReview(person: Reviewer, project: Project): boolean {
+    return this.#mayChange(person, project) && project.letsReview(person);
+  }
+
+  #hasApproved(person: Reviewer, project: Project): boolean {
+    return (
+      this.approvers.has(person) && this.#mayReview(person, project) && !this.#unlistedIn.get(person)?.includes(project)
+    );
+  }
+
   isRunning(now: number): boolean {
     return this.stage === 'published' && this.until !== undefined && now < this.until;
   }
@@ -228,7 +244,7 @@ export class ChangeRequest {
 
   #requireReviewer(person: Reviewer): void {
     if (!this.isEditable) refuse('closed');
-    const allowed = this.projects.filter((project) => this.#mayChange(person, project));
+    const allowed = this.projects.filter((project) => this.#mayReview(person, project));
     if (allowed.length < this.projects.length && !allowed.some(({ isProtected }) => isProtected))
       refuse('lacks a role');
   }
@@ -236,7 +252,13 @@ export class ChangeRequest {
   approve(by: Reviewer): void {
     this.#requireReviewer(by);
     if (this.stage === 'rejected' || this.#hasAuthor(by)) refuse('cannot approve');
-    const isRepeated = this.stage === 'failed' && this.approvers.has(by);
+    const isNew = this.projects.some((project) => this.#mayReview(by, project) && !this.#hasApproved(by, project));
+    const isRepeated = this.stage === 'failed' && !isNew;
+    if (isNew)
+      this.#unlistedIn.set(
+        by,
+        this.projects.filter((project) => !project.letsReview(by)),
+      );
     this.approvers.add(by);
     const { publishOnApproval, publishAt } = this.options;
     if (publishOnApproval && publishAt === undefined && this.isApproved && !isRepeated && !this.rollout)

@@ -9,6 +9,7 @@ import { operations, prepare, rareOperations } from './operations';
 import { runDueWork } from './request-model';
 import { checkHistory, requireUsedVersionsKept, retentionOperations } from './retention-operations';
 import { rolloutOperations } from './rollout-operations';
+import { rotationOperations } from './rotation-operations';
 import { Scenario } from './scenario';
 
 export const stepsPerSequence = 100;
@@ -20,10 +21,12 @@ const chooseMix = ({
   hasRareOperations,
   hasRetention,
   hasFieldPromotions,
+  hasRotations,
 }: Scenario): Operation[] =>
   Object.values({
     ...operations,
     ...(hasRollouts && rolloutOperations),
+    ...(hasRotations && rotationOperations),
     ...(hasRareOperations && rareOperations),
     ...(hasRetention && retentionOperations),
     ...(hasFieldPromotions && { promoteFields }),

@@ -27,7 +27,7 @@ export const people = Object.keys(roles) as Person[];
 /** Any other error means that the test sent a malformed request, or that the node failed. */
 const refusalStatuses = [403, 404, 409, 422];
 const invalidInputRefusals = ['the expiry has passed', 'cannot be staged'];
-const emailOf = (caller: Caller): string => (caller === 'root' ? adminEmail : `${caller}@example.com`);
+export const emailOf = (caller: Caller): string => (caller === 'root' ? adminEmail : `${caller}@example.com`);
 
 const isGone = ({ status, body }: Response<unknown>): boolean =>
   status === 410 && (body as { code: string }).code === 'version-gone';
@@ -50,6 +50,8 @@ export class Scenario {
   readonly hasRetention: boolean;
   /** Every seventeenth sequence also promotes single fields. */
   readonly hasFieldPromotions: boolean;
+  /** Every eleventh sequence also has rollouts, rotations, protected secrets and listed approvers. */
+  readonly hasRotations: boolean;
   readonly referTo = (secret: string): object =>
     secret === this.model.templatedSecret ? { $template: `{{secret ${secret}}}` } : { $secret: secret };
   readonly instances = new Instances(this);
@@ -67,7 +69,8 @@ export class Scenario {
     this.model = new Model(node.now, seed % 2 === 0 ? 'two' : undefined);
     this.startedAt = node.now;
     this.random = new Random(seed);
-    this.hasRollouts = seed % 3 === 0;
+    this.hasRotations = seed % 11 === 0;
+    this.hasRollouts = seed % 3 === 0 || this.hasRotations;
     this.hasRareOperations = seed % 5 === 0;
     this.hasRetention = seed % 7 === 0;
     this.hasFieldPromotions = seed % 17 === 0;

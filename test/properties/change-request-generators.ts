@@ -122,7 +122,7 @@ export function pickChangeRequest(
   matches = (_: ChangeRequestEntity): boolean => true,
 ): KnownChangeRequest | undefined {
   const existing = [...context.state.of(changeRequests).all()].filter(
-    (request) => request.emergency === null && request.state !== 'published' && matches(request),
+    (request) => !request.rotation && request.emergency === null && request.state !== 'published' && matches(request),
   );
   if (existing.length === 0 || context.pick.chance(0.05)) return undefined;
   const request = context.pick.of(existing);

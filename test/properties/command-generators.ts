@@ -59,6 +59,7 @@ import { text } from './random-strings';
 import { frequentRemovalGenerators, removalGenerators } from './removal-generators';
 import { retentionGenerators } from './retention-generators';
 import { frequentRolloutGenerators, rolloutGenerators } from './rollout-generators';
+import { rotationGenerators } from './rotation-generators';
 import { secretReferenceFields, secretGenerators } from './secret-generators';
 import { frequentTokenGenerators, tokenGenerators } from './token-generators';
 import { frequentWebhookGenerators, webhookGenerators } from './webhook-generators';
@@ -355,6 +356,7 @@ export const generators: readonly ProposalGenerator[] = [
   ...rolloutGenerators,
   ...retentionGenerators,
   ...secretGenerators,
+  ...rotationGenerators,
   ...clusterGenerators,
   ...removalGenerators,
   ...changesets,

@@ -101,7 +101,7 @@ export class ProtectionChecker {
 
   #checkCommand(command: Command, { index, outcome, duplicate, changes }: AppliedEntry): void {
     if (duplicate || outcome?.status !== 'applied') return;
-    // Rotating a secret needs no approval, as long as the content and schema of each config stay the same.
+    // The model test checks who may rotate a secret. Here, it only has to leave each config's content and schema alone.
     const isRotation = ({ before, after }: RowChange): boolean =>
       ['secret.put', 'secret.undo'].includes(command.type) &&
       valueOf(before as Row | undefined) === valueOf(after as Row | undefined);

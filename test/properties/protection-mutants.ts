@@ -36,7 +36,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'counts an approver who has lost the role',
     file: changeRequestRules,
-    find: 'return hasRequiredRoles(state, { actorId }, scope ? [requiredRole] : requiredRoles);',
+    find: 'return mayReviewAll(state, { actorId }, scope ? [requiredRole] : requiredRoles);',
     replace: 'return true;',
   },
   {

@@ -34,13 +34,13 @@ import { generatorFor } from './proposal-generator';
 import type { ProposalGenerator } from './proposal-generator';
 import { text } from './random-strings';
 
-const randomStages = ({ pick }: GeneratorContext): string =>
+export const randomStages = ({ pick }: GeneratorContext): string =>
   JSON.stringify(pick.of([[10, 100], [10, 50, 100], [100]]).map((percent) => ({ percent, seconds: 60 })));
 
 const randomChecks = ({ pick }: GeneratorContext): string | null =>
   pick.chance(0.3) ? JSON.stringify([{ name: 'errors', query: 'errors', max: pick.below(2) }]) : null;
 
-const randomApps = ({ pick, atMs }: GeneratorContext): readonly AppProgress[] => [
+export const randomApps = ({ pick, atMs }: GeneratorContext): readonly AppProgress[] => [
   { app: 'shop', cut: pick.below(1_000), reportCut: null, picked: [{ instance: 'pod-1', pickedAt: atMs }] },
 ];
 
@@ -99,7 +99,8 @@ const aStart = generatorFor(startRollout, (context) => {
 
 /** The leader publishes exactly the items that the rollout started with. */
 const aFinish = generatorFor(finishRollout, (context) => {
-  const rollout = pickRollout(context);
+  const picked = pickRollout(context);
+  const rollout = picked && context.state.of(changeRequests).get(picked.requestId)?.rotation ? undefined : picked;
   const request = rollout && context.state.of(changeRequests).get(rollout.requestId);
   const content = context
     .recall<ChangeRequestInput>(`request ${request?.id}`)

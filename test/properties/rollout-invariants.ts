@@ -1,3 +1,4 @@
+import { pendingSecrets } from '../../apps/server/src/content/secret-values/secrets.table';
 import { changeRequests } from '../../apps/server/src/content/write-gate/tables/change-request.table';
 import type { AppliedEntry } from '../../apps/server/src/storage/consensus/state-machine';
 import type { Rollout, RolloutEventEntity } from '../../apps/server/src/content/write-gate/tables/rollout.entity';
@@ -46,7 +47,8 @@ function checkFinishedOnce({ applied }: MachineHistory): string[] {
       if (type !== 'finished') return [];
       finished.add(requestId);
       const isPublished = rowsOf<{ id: string }>(entry, 'changesets').some(({ id }) => id === requestId);
-      return isPublished ? [] : [`${entry.index}: ${requestId} finished without a changeset`];
+      const isRotated = rowsOf(entry, 'secrets').length > 0;
+      return isPublished || isRotated ? [] : [`${entry.index}: ${requestId} finished without a changeset`];
     }),
   );
 }
@@ -59,7 +61,17 @@ const checkChangeRequests = ({ machine: { state } }: MachineHistory): string[] =
     return allowed.includes(actual) ? [] : [`${rollout.requestId} is ${rollout.state}, but its request is ${actual}`];
   });
 
+function checkPendingValues({ machine: { state } }: MachineHistory): string[] {
+  const waiting = [...state.withDeleted(changeRequests).all()].filter(
+    (row) => row.rotation && ['open', 'failed'].includes(row.state),
+  );
+  const expected = waiting.map(({ id }) => id).join();
+  const actual = Array.from(state.withDeleted(pendingSecrets).all(), ({ requestId }) => requestId).join();
+  return actual === expected ? [] : [`${actual} instead of ${expected}`];
+}
+
 export const rolloutInvariants = {
+  'pending values exist exactly for the rotations that wait': checkPendingValues,
   'candidates exist exactly for the configs of active rollouts': checkCandidates,
   'a config is in at most one active rollout': checkOneRolloutPerConfig,
   'a halted candidate is never written': checkHaltedNeverWritten,

@@ -40,18 +40,18 @@ export function secretReferenceFields(context: GeneratorContext, projectId: stri
   return { content: `{"password":{"$secret":"${name}"}}`, secrets: JSON.stringify({ [name]: version }) };
 }
 
-function pickKept(context: GeneratorContext): SecretName {
+export function pickKept(context: GeneratorContext): SecretName {
   const rows = [...context.state.withDeleted(keptSecrets).all()];
   const { projectId, name } = rows.length > 0 ? context.pick.of(rows) : pickSecret(context);
   return { projectId, name };
 }
 
-function pickExisting(context: GeneratorContext): SecretName {
+export function pickExisting(context: GeneratorContext): SecretName {
   const { projectId, name } = context.pick.of([...context.state.of(secretRows).all(), pickSecret(context)]);
   return { projectId, name };
 }
 
-const rotation = (context: GeneratorContext, secret = pickSecret(context)) => ({
+export const rotation = (context: GeneratorContext, secret = pickSecret(context)) => ({
   ...secret,
   version: versionOf(context, secret) + (context.pick.chance(0.9) ? 1 : 0),
   checkedIndex: context.pick.chance(0.9) ? 1_000_000 : context.pick.below(20),

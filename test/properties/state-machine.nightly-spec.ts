@@ -28,6 +28,15 @@ const prerequisites: Readonly<Record<string, readonly string[]>> = {
   'api-key.revoke@1': ['api-key.create@1'],
   'project.remove@1': ['project.create@1', 'project.delete@2', 'project.remove-part@1'],
   'secret.undo@1': ['secret.put@1', 'secret.put@2'],
+  'secret.undo@2': ['secret.put@1', 'secret.put@2'],
+  'secret.put@4': ['secret.put@1', 'request.open-rotation@1'],
+  'secret.put@5': [
+    'secret.put@1',
+    'config.create@1',
+    'protection.lift@1',
+    'request.open-rotation@1',
+    'rollout.start@2',
+  ],
   'changeset.apply@5': ['request.open@1', 'request.approve@1', 'changeset.apply@4'],
 };
 

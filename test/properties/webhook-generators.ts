@@ -1,6 +1,7 @@
 import {
   createWebhookV1,
   createWebhook,
+  createWebhookV3,
 } from '../../apps/server/src/delivery/webhooks/commands/create-webhook.command';
 import { deleteWebhook } from '../../apps/server/src/delivery/webhooks/commands/delete-webhook.command';
 import { hardDeleteWebhook } from '../../apps/server/src/delivery/webhooks/commands/hard-delete-webhook.command';
@@ -17,8 +18,8 @@ import { testWebhook } from '../../apps/server/src/delivery/webhooks/commands/te
 import {
   updateWebhookV1,
   updateWebhook,
+  updateWebhookV3,
 } from '../../apps/server/src/delivery/webhooks/commands/update-webhook.command';
-import { webhookFormats } from '../../apps/server/src/delivery/webhooks/webhook.entity';
 import { eventTypes } from '../../apps/server/src/delivery/webhooks/webhook.rules';
 import { webhookDeliveries, webhooks as webhooksTable } from '../../apps/server/src/delivery/webhooks/webhooks.table';
 import type { ProposalGenerator } from './proposal-generator';
@@ -75,7 +76,7 @@ const change = (context: GeneratorContext) => ({
   ...context.maybe('enabled', () => context.pick.chance(0.7)),
 });
 const newerSettings = (context: GeneratorContext) => ({
-  ...context.maybe('format', () => context.pick.of(webhookFormats)),
+  ...context.maybe('format', () => context.pick.of(['standard', 'slack'] as const)),
   ...context.maybe('includeEnvironments', () => context.pick.chance(0.5)),
 });
 
@@ -95,6 +96,8 @@ const aRedelivery = generatorFor(redeliverWebhook, (context) => {
 export const webhookGenerators: readonly ProposalGenerator[] = [
   aWebhook,
   generatorFor(createWebhook, (context) => ({ ...creation(context), ...newerSettings(context) })),
+  generatorFor(createWebhookV3, (context) => ({ ...creation(context), format: 'teams' as const })),
+  generatorFor(updateWebhookV3, (context) => ({ ...change(context), format: 'teams' as const })),
   generatorFor(updateWebhookV1, change),
   generatorFor(updateWebhook, (context) => ({ ...change(context), ...newerSettings(context) })),
   generatorFor(hardDeleteWebhook, (context) => ({ ...pickWebhook(context), ifMatch: ifMatch(context) })),

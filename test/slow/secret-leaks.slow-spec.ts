@@ -1,3 +1,4 @@
+import { chatEventTypes } from '@config-guardian/values';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
@@ -80,7 +81,7 @@ beforeAll(async () => {
   const world = new RemoteWorld(node.url, await logIn(node.url, adminEmail, adminPassword));
   admin = new RecordingClient(node.url, world.admin.accessToken);
   shop = await world.aProject();
-  const hook = { url: hooks.url, events: ['config.changed'], includeEnvironments: true };
+  const hook = { url: hooks.url, events: chatEventTypes, includeEnvironments: true };
   await admin.request('post', `/v1/projects/${shop.id}/webhooks`, hook);
   const approver = new RecordingClient(node.url, (await world.aUser({ isAdmin: true })).accessToken);
   live = await writeEverywhere({ admin, shop, approver, secretCanary, publicCanary });

@@ -56,6 +56,7 @@ export const commandsWithoutEvents: readonly string[] = [
   'token.note-use',
   // Consumers of change requests read their events from the history.
   'request.open',
+  'request.open-rotation',
   'request.edit',
   'request.approve',
   'comment.add',

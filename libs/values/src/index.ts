@@ -50,7 +50,7 @@ export { describeOuterWhitespace } from './text/outer-whitespace';
 export { spellingDistance } from './text/spelling-distance';
 export { isProductionName } from './text/production-name';
 export { specialSpaceInName, specialSpaceInValue } from './text/special-spaces';
-export { chatEventTypes } from './text/chat-events';
+export { chatEventTypes, isChatFormat } from './text/chat-events';
 export { webhookLabel } from './text/webhook-label';
 export {
   dayMs,

@@ -19,8 +19,8 @@ export const protectionMutations: readonly (BuildMutation & { readonly expectedF
   {
     name: 'approvals-without-a-role',
     file: 'apps/server/src/content/write-gate/change-request.rules.js',
-    original: 'return hasRequiredRoles(',
-    mutated: 'return true || hasRequiredRoles(',
+    original: 'return mayReviewAll(',
+    mutated: 'return true || mayReviewAll(',
     expectedFault: 'no longer had a role',
   },
 ];

@@ -167,7 +167,7 @@ export class SimulatedUsers {
 /** Reads the stored history of the protected project. */
 export async function readProtectionHistory(node: ClusterNode, projectId: string): Promise<ProtectionHistory> {
   const [protection] = await node.query(
-    `SELECT min(index)::float8 AS index FROM audit_records WHERE command = 'protection.set@1' AND project_id = '${projectId}'`,
+    `SELECT min(index)::float8 AS index FROM audit_records WHERE command LIKE 'protection.set@%' AND project_id = '${projectId}'`,
   );
   const versions = await node.query(
     `SELECT key, version, CASE WHEN content IS NULL THEN NULL ELSE schema_id || content END AS value, mod_index::float8 AS index

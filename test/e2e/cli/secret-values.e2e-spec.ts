@@ -80,7 +80,7 @@ describe('cg secret', () => {
     await createLoginConfig();
     await setSecret('right', 'db', '--keep');
     await world.asAdmin('put', `/v1/projects/${project.id}/protection`).send({ approvals: 1 }).expect(200);
-    expect((await setSecret('wrong', 'db', '--keep')).err).toMatch(/--secret NEW-NAME --request.*cg secret undo db/s);
+    expect((await setSecret('wrong', 'db', '--keep')).err).toMatch(/cg secret set db --request.*cg secret undo db/s);
     expect(await listUndoable()).toEqual([{ projectId: project.id, name: 'db', version: 3 }]);
     expect(await cg('secret', 'undo', 'db')).toContain('(version 4)');
     expect([await readAsService('app'), await listUndoable()]).toEqual([{ user: 'shop', password: 'right' }, []]);

@@ -32,6 +32,53 @@ const anEnvironment = once(async (fixture): Promise<TestProject> => {
 const protect = ({ world }: MatrixFixture, { id }: TestProject) =>
   world.asAdmin('put', `/v1/projects/${id}/protection`).send({ approvals: 1 }).expect(200);
 
+/** Returns the path of a protected secret in an environment that lists the editor and the viewer as approvers. */
+const aProtectedSecret = once(async (fixture): Promise<string> => {
+  const { world, project, viewer, tokens } = fixture;
+  await anAuthor(fixture);
+  const { body: editor } = await world.as({ accessToken: tokens.editor! }, 'get', '/v1/auth/me').expect(200);
+  const { body: environment } = await world
+    .asAdmin('post', `/v1/projects/${project.id}/environments`)
+    .send({ name: unique('listed') })
+    .expect(201);
+  const path = `/v1/projects/${environment.id}`;
+  await world
+    .asAdmin('put', `${path}/protection`)
+    .send({ approvals: 1, secrets: true, approvers: [editor.email, viewer.email] })
+    .expect(200);
+  await world.asAdmin('put', `${path}/secrets/db`).send({ value: 'old' }).expect(200);
+  return `${path}/secrets/db`;
+});
+
+async function aRotation(fixture: MatrixFixture): Promise<Call> {
+  const path = `${await aProtectedSecret(fixture)}/rotations`;
+  const { body } = await fixture.world
+    .as(await anAuthor(fixture), 'post', path)
+    .send({ value: 'new' })
+    .expect(201);
+  return { parameters: { requestId: body.id }, body: { hash: body.hash } };
+}
+
+async function anApprovedRotation(fixture: MatrixFixture): Promise<Call> {
+  const call = await aRotation(fixture);
+  await fixture.world
+    .as({ accessToken: fixture.tokens.editor! }, 'post', `/v1/requests/${call.parameters?.['requestId']}/approve`)
+    .send(call.body)
+    .expect(200);
+  return call;
+}
+
+async function anEmergencyRotation(fixture: MatrixFixture): Promise<Call> {
+  const { world } = fixture;
+  const author = await anAuthor(fixture);
+  await world
+    .as(author, 'put', await aProtectedSecret(fixture))
+    .send({ value: 'new', emergency: 'It has leaked.' })
+    .expect(200);
+  const { body } = await world.as(author, 'get', '/v1/requests?limit=1').expect(200);
+  return { parameters: { requestId: body.items[0].id }, body: {} };
+}
+
 /** A change scheduled for tomorrow. */
 async function aChange({ world, project, schema }: MatrixFixture): Promise<object> {
   const { key } = await world.aConfig(project, schema);
@@ -152,4 +199,8 @@ export const changeRequestRows: Readonly<Record<string, Row>> = {
   approveRequest: row(may.editorsOfRequest, aRequestToReview),
   rejectRequest: row(may.editorsOfRequest, aRequestToReview),
   confirmEmergency: row(may.editorsOfRequest, anEmergency),
+  'approveRequest with listed approvers': row(may.listedApprovers, aRotation),
+  'rejectRequest with listed approvers': row(may.listedApprovers, aRotation),
+  'confirmEmergency with listed approvers': row(may.listedApprovers, anEmergencyRotation),
+  'publishRequest of a rotation': row(may.allowApiTokens(may.editorsOfRequest), anApprovedRotation),
 };

@@ -214,6 +214,11 @@ const secrets: Readonly<Record<string, Row>> = {
       await world.asAdmin('put', path).send({ value, keepPrevious: true }).expect(200);
     return { parameters: { name }, body: { expectedVersion: 2 } };
   }),
+  createRotation: row(may.editors, async ({ world, project }) => {
+    const name = unique('secret');
+    await world.asAdmin('put', `/v1/projects/${project.id}/secrets/${name}`).send({ value: 'old' }).expect(200);
+    return { parameters: { name }, body: { value: 'new' } };
+  }),
   deleteSecret: row(
     may.editors,
     async ({ world, project }) => {

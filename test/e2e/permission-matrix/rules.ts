@@ -57,6 +57,8 @@ export const editorsOfRequest = verdicts('allowed', 'allowed', 'allowed', 'forbi
 export const adminsOfRequest = verdicts('allowed', 'allowed', 'forbidden', 'forbidden', 'hidden request');
 /** The system administrator opened the change request. */
 export const authorOfRequest = verdicts('allowed', 'forbidden', 'forbidden', 'forbidden', 'hidden request');
+/** The protection lists the editor and the viewer, who lacks the role. */
+export const listedApprovers = verdicts('forbidden', 'forbidden', 'allowed', 'forbidden', 'hidden request');
 export const membersOfRollout = verdicts('allowed', 'allowed', 'allowed', 'allowed', 'hidden rollout');
 export const editorsOfRollout = verdicts('allowed', 'allowed', 'allowed', 'forbidden', 'hidden rollout');
 export const editors = verdicts('allowed', 'allowed', 'allowed', 'forbidden', 'hidden');

@@ -47,6 +47,41 @@ describeConsole('secrets in the console', () => {
     properties: { password: { type: 'string', format: 'password', minLength: 4 } },
   };
 
+  it('protects secrets, rotates one through a listed approver, and undoes that in an emergency', async () => {
+    const { page } = user;
+    const approver = await world.aMember(project, 'editor');
+    await world.asAdmin('put', `/v1/projects/${project.id}/secrets/db`).send({ value: 'old' }).expect(200);
+    await world.aConfig(project, await world.aSchema({}), 'login', { $secret: 'db' });
+    await user.open(`/projects/${project.id}/protection`);
+    await page.getByRole('combobox', { name: 'Required approvals' }).click();
+    await page.getByRole('option', { name: '1 approval' }).click();
+    await field(page, 'Approvers').fill(`${approver.email}\ngroup:sre`);
+    await field(page, 'Undo window (hours)').fill('0');
+    await page.getByRole('button', { name: 'Save', exact: true }).first().click();
+    await page.getByText('Requires 1 approval from').waitFor();
+
+    await user.open(`/projects/${project.id}/secrets`);
+    await page.getByRole('button', { name: 'Rotate: db' }).click();
+    await page.getByLabel('Value', { exact: true }).fill('new');
+    await page.getByText('Requires 1 approval from').waitFor();
+    await page.getByLabel('Value', { exact: true }).press('Enter');
+    await page.getByRole('link', { name: 'View change request' }).click();
+    await page.getByText('0 connected instances may read it.').waitFor();
+    expect(await user.a11yViolations()).toEqual([]);
+    expect(await readAsService('login')).toBe('old');
+    const [{ id, hash }] = (await world.as(approver, 'get', '/v1/requests').expect(200)).body.items;
+    await world.as(approver, 'post', `/v1/requests/${id}/approve`).send({ hash }).expect(200);
+    expect(await readAsService('login')).toBe('new');
+
+    await user.open(`/projects/${project.id}/secrets`);
+    await page.getByRole('button', { name: 'Undo the rotation of db' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Undo' }).click();
+    await field(page, 'Reason for bypassing approval').fill('Login is down.');
+    await page.getByRole('button', { name: 'Undo without approval' }).click();
+    await page.getByText('Restored the previous value of db.').waitFor();
+    expect(await readAsService('login')).toBe('old');
+  });
+
   it('moves a password to a secret, undoes its rotation, and stores it nowhere in the browser', async () => {
     const { page } = user;
     const key = unique('login');

@@ -13,6 +13,7 @@ const json = { 'Content-Type': 'application/json' };
 /** Operations that accept a secret value or config content. */
 const contentOperations = [
   'putSecret',
+  'createRotation',
   'createConfig',
   'updateConfig',
   'validateConfig',

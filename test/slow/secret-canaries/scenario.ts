@@ -124,6 +124,7 @@ export async function writeEverywhere(scenario: Scenario): Promise<ProjectAccess
   await admin.request('post', `${environment}/promotions`, { dryRun: true });
   await admin.request('post', `${environment}/promotions`, {});
   await changeProtectedProject(scenario, live);
+  await requestRotations(scenario, live);
   // Search does not look at secret values either.
   expect(await admin.request('get', `/v1/configs?q=${secretCanary.word}`)).toMatchObject({ items: [] });
   for (const readPath of [
@@ -155,4 +156,18 @@ async function changeProtectedProject(
   await admin.request('put', `${path}/secrets/db`, { value: secretCanary.value('unapproved') });
   const urgent = { content: { ...content, urgent: true }, expectedVersion: 2, emergency: 'Login is down.' };
   await admin.request('put', `${path}/configs/login`, urgent);
+}
+
+/** Publishes one rotation and undoes it, and leaves another one pending. */
+async function requestRotations({ admin, approver, secretCanary }: Scenario, { id }: ProjectAccess): Promise<void> {
+  const path = `/v1/projects/${id}`;
+  const open = (value: string, status?: number) =>
+    admin.request('post', `${path}/secrets/db/rotations`, { value, publishOnApproval: true }, status);
+  await open(secretCanary.value('too long for the schema').repeat(10), 422);
+  const { id: request, hash } = await open(secretCanary.value('approved'));
+  await approver.request('post', `/v1/requests/${String(request)}/approve`, { hash });
+  await admin.request('post', `${path}/secrets/db/undo`, {});
+  const { id: pending } = await open(secretCanary.value('pending'));
+  for (const readPath of [`/v1/requests/${String(pending)}`, `${path}/export`, `${path}/secrets`])
+    await approver.request('get', readPath);
 }

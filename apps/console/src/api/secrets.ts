@@ -24,6 +24,7 @@ interface SecretInput {
   /** The version being replaced, or 0 for a new secret. */
   readonly expectedVersion: number;
   readonly keepPrevious?: boolean;
+  readonly emergency?: string;
 }
 
 /** Updates the cache immediately. Otherwise a form that references the secret would report it as missing. */
@@ -51,7 +52,7 @@ export const usePutSecret = (projectId: string, onSaved: (secret: Secret) => voi
       });
     },
     {
-      invalidates: [['project', projectId, 'secrets']],
+      invalidates: [['project', projectId, 'secrets'], ['requests']],
       showsErrorsInline: true,
       onDone: (secret) => {
         cacheSecret(secret);
@@ -62,12 +63,15 @@ export const usePutSecret = (projectId: string, onSaved: (secret: Secret) => voi
 
 export const useUndoSecret = ({ projectId, name, version: expectedVersion }: ApiSchemas['RotatedSecretDto']) =>
   useChange(
-    (_input: undefined, header) => {
+    ({ emergency }: Pick<SecretInput, 'emergency'>, header) => {
       const params = { path: { projectId, name }, header };
-      return dataOf(api.POST('/v1/projects/{projectId}/secrets/{name}/undo', { params, body: { expectedVersion } }));
+      return dataOf(
+        api.POST('/v1/projects/{projectId}/secrets/{name}/undo', { params, body: { expectedVersion, emergency } }),
+      );
     },
     {
-      invalidates: [['project', projectId, 'secrets'], ['activity']],
+      invalidates: [['project', projectId, 'secrets'], ['activity'], ['requests']],
+      showsErrorsInline: true,
       successMessage: () => `Restored the previous value of ${name}.`,
     },
   );

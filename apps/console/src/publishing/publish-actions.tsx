@@ -25,7 +25,7 @@ import { Icon } from '../ui/icons';
 import { useDeferredAction } from '../ui/use-deferred-action';
 import { targetIdsOf } from './effective-changes';
 import { openRequests } from './request-notices';
-import type { RequestInputs } from './request-notices';
+import type { RequestInputs, SendRequest } from './request-notices';
 import { PublishOnApproval, ScheduleFields, validateTimes, emptyTimes, toScheduleFields } from './schedule-fields';
 import type { ScheduleTimes, TimeName } from './schedule-fields';
 import { useProtection } from './use-protection';
@@ -54,6 +54,8 @@ interface PublishActionsProps {
   readonly onOutdated?: () => void;
   /** Builds a change request for the same change. */
   readonly buildRequest: () => RequestInputs | Promise<RequestInputs>;
+  /** Opens the change request, if that takes another route than `POST /v1/requests`. */
+  readonly sendRequest?: SendRequest;
   /** The changes, which decide the targets and who can approve. Defaults to an update in this project. */
   readonly changes?: readonly PlannedChange[];
   /** Called after a change request is opened. */
@@ -124,7 +126,7 @@ export function PublishActions({
   const submitRequest = useMutation({
     mutationFn: async ({ startsRollout, ...options }: Partial<ChangeRequestInput> & { startsRollout: boolean }) => {
       const isStartable = ({ actions }: ChangeRequestDetail) => startsRollout && actions.includes('start');
-      const [request] = await openRequests(await buildRequest(), options, isStartable);
+      const [request] = await openRequests(await buildRequest(), options, isStartable, props.sendRequest);
       // If the start fails, the change request's page opens and shows why.
       if (request && isStartable(request)) await start.mutateAsync({ request }).catch(() => undefined);
       return request;

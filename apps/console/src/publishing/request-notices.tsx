@@ -62,17 +62,20 @@ function notifyRequestOpened(request: ChangeRequestDetail): void {
 /** One change request, or several if the changes do not fit in one. */
 export type RequestInputs = ChangeRequestInput | readonly ChangeRequestInput[];
 
+export type SendRequest = typeof openRequest;
+
 /** Opens the change requests in order, and reports each unless `isSilent`. Rejects only if none was opened. */
 export async function openRequests(
   inputs: RequestInputs,
   options: Partial<ChangeRequestInput>,
   isSilent?: (request: ChangeRequestDetail) => boolean,
+  send: SendRequest = openRequest,
 ): Promise<readonly ChangeRequestDetail[]> {
   const bodies = [inputs].flat();
   const opened: ChangeRequestDetail[] = [];
   try {
     for (const body of bodies) {
-      const request = await retryWrite((header) => openRequest({ ...body, ...options }, header));
+      const request = await retryWrite((header) => send({ ...body, ...options }, header));
       opened.push(request);
       cacheRequest(request);
       if (!isSilent?.(request)) notifyRequestOpened(request);

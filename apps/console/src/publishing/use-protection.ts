@@ -10,6 +10,7 @@ export function useProtection(projectId: string) {
     /** If loading failed, let the user proceed: the node enforces protection anyway. */
     isLoaded: settings !== undefined || isError,
     approvals: settings?.approvals ?? 0,
+    protectsSecrets: settings?.secrets === true,
     safeguards,
     canMakeEmergency: safeguards?.canMakeEmergency ?? areSafeguardsUnknown,
   };

@@ -1,7 +1,12 @@
-import { Checkbox, Text } from '@mantine/core';
+import { Checkbox, Text, TextInput } from '@mantine/core';
 import { useState } from 'react';
+import { dataOf, api } from '../api/client';
+import { hasCode } from '../api/problem';
 import type { Secret } from '../api/secrets';
 import { usePutSecret } from '../api/secrets';
+import type { WriteIntent } from '../publishing/publish-actions';
+import { PublishActions } from '../publishing/publish-actions';
+import type { SendRequest } from '../publishing/request-notices';
 import { useProtection } from '../publishing/use-protection';
 import { notifySuccess } from '../ui/notices';
 import { SecretDialog } from './secret-dialog';
@@ -21,12 +26,17 @@ interface PutSecretProps {
 const describeAffectedConfigs = (keys: readonly string[]): string =>
   keys.length === 1 ? `The config ${keys[0]} gets` : `${keys.length} configs get`;
 
+const noErrors = [] as const;
+
 /** Creates or rotates a secret. */
 export function PutSecret({ projectId, name: fixedName, existing, onClose }: PutSecretProps) {
   const [name, setName] = useState(fixedName ?? '');
   const [value, setValue] = useState('');
   const [keepsPrevious, setKeepsPrevious] = useState(existing !== undefined);
-  const { approvals, safeguards } = useProtection(projectId);
+  const [note, setNote] = useState('');
+  /** The name of a deleted secret, which is protected like an existing one. */
+  const [protectedName, setProtectedName] = useState<string>();
+  const { protectsSecrets } = useProtection(projectId);
   const saveSecret = usePutSecret(projectId, ({ usedBy }) => {
     const consequence = usedBy.length === 0 ? '' : ` ${describeAffectedConfigs(usedBy)} a new version with this value.`;
     notifySuccess(`Saved secret ${name}.${consequence}`);
@@ -35,15 +45,48 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
   // Nodes of earlier releases reject the field even if it is false.
   const keepPrevious = keepsPrevious || undefined;
   const isNew = fixedName === undefined;
+  const isRotation = existing !== undefined || name === protectedName;
+  const isUsed = existing !== undefined && existing.usedBy.length > 0;
+  const label = existing ? 'Rotate secret' : 'Add secret';
+  const disabledReason = validateSecretName(name) ?? (value === '' ? 'Enter a value' : undefined);
+  const save = ({ emergency }: WriteIntent = {}): void =>
+    saveSecret.mutate(
+      { name, value, keepPrevious, emergency, expectedVersion: existing?.version ?? 0 },
+      { onError: (error) => void (hasCode(error, 'approval-required') && setProtectedName(name)) },
+    );
+  const openRotation: SendRequest = ({ stages, checks, ignore, publishOnApproval }, header) => {
+    const params = { path: { projectId, name }, header };
+    const body = { value, note, keepPrevious: keepsPrevious, stages, checks, ignore, publishOnApproval };
+    return dataOf(api.POST('/v1/projects/{projectId}/secrets/{name}/rotations', { params, body }));
+  };
+  const rotationActions = (
+    <PublishActions
+      projectId={projectId}
+      label={label}
+      disabledReason={disabledReason}
+      onPublish={save}
+      isPublishing={saveSecret.isPending}
+      error={saveSecret.error}
+      buildRequest={() => ({ title: name })}
+      sendRequest={openRotation}
+      onRequested={onClose}
+      scheduling="none"
+      needsApproval={protectsSecrets}
+      canRollOut={isUsed}
+      // Required stages apply only if the protection covers secrets.
+      previewErrors={protectsSecrets ? undefined : noErrors}
+    />
+  );
   return (
     <SecretDialog
       projectId={projectId}
       title={existing ? `Rotate ${name}` : isNew ? 'Add secret' : `Create secret ${name}`}
-      label={existing ? 'Rotate secret' : 'Add secret'}
-      disabledReason={validateSecretName(name) ?? (value === '' ? 'Enter a value' : undefined)}
+      label={label}
+      disabledReason={disabledReason}
       isPending={saveSecret.isPending}
       error={saveSecret.error}
-      onSubmit={() => saveSecret.mutate({ name, value, keepPrevious, expectedVersion: existing?.version ?? 0 })}
+      onSubmit={save}
+      actions={isRotation ? rotationActions : undefined}
       onClose={onClose}
     >
       {isNew && <SecretNameInput name={name} onChange={setName} autoFocus />}
@@ -59,12 +102,19 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
       {existing?.undoableUntil && (
         <Text size="sm">This discards the value that the last rotation kept. To get it back, undo first.</Text>
       )}
-      {existing && existing.usedBy.length > 0 && (
+      {isUsed && (
         <Text size="sm">
-          {describeAffectedConfigs(existing.usedBy)} a new version immediately, without approval.
-          {(approvals > 0 || safeguards?.stages) &&
-            ' To use approvals or stages, add a secret with a new name, and change the reference in a change request.'}
+          {describeAffectedConfigs(existing.usedBy)} a new version. In a rollout, both values must work until it ends.
         </Text>
+      )}
+      {isRotation && protectsSecrets && (
+        <TextInput
+          label="Note for reviewers"
+          description="Optional. They never see the value."
+          maxLength={500}
+          value={note}
+          onChange={(event) => setNote(event.currentTarget.value)}
+        />
       )}
     </SecretDialog>
   );

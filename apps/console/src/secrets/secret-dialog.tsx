@@ -14,6 +14,8 @@ interface SecretDialogProps {
   readonly onSubmit: () => void;
   readonly onClose: () => void;
   readonly children: ReactNode;
+  /** Replaces the error and the submit button, and then handles the submission itself. */
+  readonly actions?: ReactNode;
 }
 
 /** Keeps shortcuts such as Ctrl+Z and Ctrl+S from reaching the form behind the dialog. */
@@ -26,20 +28,30 @@ export function SecretDialog({ projectId, title, label, onSubmit, onClose, child
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     event.stopPropagation();
-    if (props.disabledReason === undefined && !props.isPending) onSubmit();
+    if (!props.actions && props.disabledReason === undefined && !props.isPending) onSubmit();
   };
   return (
-    <Modal opened onClose={onClose} title={title} onKeyDown={stopShortcutPropagation}>
+    <Modal
+      opened
+      onClose={onClose}
+      title={title}
+      size={props.actions ? 'lg' : undefined}
+      onKeyDown={stopShortcutPropagation}
+    >
       <form onSubmit={submit} autoComplete="off">
         <Stack>
           {children}
-          {Boolean(props.error) && <ErrorAlert error={props.error} />}
-          <PublishTarget projectId={projectId} />
-          <Group justify="flex-end" gap="sm">
-            <ChangeButton type="submit" loading={props.isPending} disabledReason={props.disabledReason}>
-              {label}
-            </ChangeButton>
-          </Group>
+          {props.actions ?? (
+            <>
+              {Boolean(props.error) && <ErrorAlert error={props.error} />}
+              <PublishTarget projectId={projectId} />
+              <Group justify="flex-end" gap="sm">
+                <ChangeButton type="submit" loading={props.isPending} disabledReason={props.disabledReason}>
+                  {label}
+                </ChangeButton>
+              </Group>
+            </>
+          )}
         </Stack>
       </form>
     </Modal>

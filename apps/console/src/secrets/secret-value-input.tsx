@@ -19,7 +19,8 @@ export function SecretValueInput({ value, onChange }: SecretValueInputProps) {
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     if (event.key !== 'Enter' || event.shiftKey || isMultiline) return;
     event.preventDefault();
-    event.currentTarget.form?.requestSubmit();
+    // As in a text input, Enter clicks the submit button, which may have a handler of its own.
+    event.currentTarget.form?.querySelector<HTMLButtonElement>('[type="submit"]')?.click();
   };
   return (
     <Stack gap="xs" className="secret-value">

@@ -11,4 +11,8 @@ export const chatEventTypes = [
   'rollout.started',
   'rollout.halted',
   'rollout.finished',
+  'secret.rotated',
 ] as const;
+
+/** A webhook with such a format posts messages for people, and its URL is a credential. */
+export const isChatFormat = (format: string | null | undefined): boolean => format === 'slack' || format === 'teams';

@@ -1,3 +1,5 @@
+import { isChatFormat } from './chat-events';
+
 /**
  * The last characters of a URL's path are shown only if the path is at least this long, so that they reveal little of
  * it.
@@ -9,7 +11,7 @@ const minLengthForHint = 24;
  * plus its last characters to tell it from others.
  */
 export function webhookLabel({ url, format }: { readonly url: string; readonly format?: string }): string {
-  if (format !== 'slack') return url;
+  if (!isChatFormat(format)) return url;
   // The server has normalised the URL, so the origin ends at the third slash.
   const origin = url.split('/', 3).join('/');
   const secret = url.slice(origin.length);

@@ -135,7 +135,8 @@ function formatExpiry({ temporary }: Activity): string | null {
 function formatActivity(change: Activity, nameOf: NameOf): readonly string[] {
   // `places` are the projects and environments that the change affected, and `configs` is the number of changed
   // configs.
-  const { index, at, places, title, note, items, configs, hasMore, isUndone, isPartlyUndone } = change;
+  const { index, at, places, title, items, configs, hasMore, isUndone, isPartlyUndone, rotation } = change;
+  const note = rotation?.isUndo ? `The rotation of the secret ${rotation.name} was undone.` : change.note;
   const descriptions = [
     title,
     note === title ? null : note,

@@ -1,4 +1,4 @@
-import { jsonText, summarizePatch } from '@config-guardian/values';
+import { jsonText, summarizePatch, formatCount } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { errorMessage, isSafeguardError, withFlagNames } from '../../api/policy-errors';
@@ -58,6 +58,39 @@ export const describeItems = (
         4,
       ),
     );
+
+/** Formats the items of a change request, or its rotation. */
+export function describeContent(
+  { items, rotation }: ChangeRequestDetails,
+  projectLabelOf?: (projectId: string) => string,
+): readonly string[] {
+  if (!rotation) return describeItems(items, projectLabelOf);
+  const { name, usedBy, keepPrevious } = rotation;
+  return hangingIndent(
+    [
+      `~ secret ${name} (the value is never shown)`,
+      `used by ${usedBy.join(', ') || 'no config'}`,
+      `the previous value is ${keepPrevious ? 'kept for seven days' : 'not kept'}`,
+    ],
+    4,
+  );
+}
+
+/** Reviewers of a rotation see no diff, so its reach is all that they can judge. */
+async function describeRotationReach(
+  api: Api,
+  { rotation, state, projectIds }: ChangeRequestDetails,
+): Promise<readonly string[]> {
+  if (!rotation?.usedBy.length || state === 'published' || state === 'withdrawn') return [];
+  const key = rotation.usedBy.length === 1 ? rotation.usedBy[0] : undefined;
+  const { items, unreachableNodes } = await api.get<ApiSchemas['InstancesDto']>(
+    `/v1/projects/${projectIds[0]}/instances`,
+    { key },
+  );
+  const count = formatCount(items.filter(({ lost }) => !lost).length, 'connected instance');
+  const gap = unreachableNodes.length > 0 ? ` (possibly more: ${unreachableNodes.join(', ')} did not respond)` : '';
+  return [`    ${count} may read it${gap}`];
+}
 
 /**
  * Describes the operations of a patch that its diff does not show. Setting the current value has no diff, but it still
@@ -155,7 +188,13 @@ export async function describeRequest(api: Api, request: ChangeRequestDetails): 
     ? [`  To take it over for new approval, run: cg requests reopen ${shortId(request)}`]
     : [];
   const approvals = describeProjectApprovals(request, projectLabels);
-  return [...header, ...approvals, ...reopenHint, ...describeItems(request.items, projectLabelOf)];
+  return [
+    ...header,
+    ...approvals,
+    ...reopenHint,
+    ...describeContent(request, projectLabelOf),
+    ...(await describeRotationReach(api, request)),
+  ];
 }
 
 /** Lists the approvals of each protected project, unless the change request's `problem` already says it all. */
@@ -188,4 +227,4 @@ export const showItems = (
   out: Output,
   request: ChangeRequestDetails,
   projectLabelOf?: (projectId: string) => string,
-): void => out.differences(request, describeItems(request.items, projectLabelOf));
+): void => out.differences(request, describeContent(request, projectLabelOf));

@@ -34,7 +34,7 @@ type Decision = 'approve' | 'reject' | 'publish' | 'update' | 'withdraw' | 'seen
 const decide = (
   { api }: Pick<Context, 'api'>,
   decision: Decision,
-  { id, hash, state }: ChangeRequestDetails,
+  { id, hash, state, rotation }: ChangeRequestDetails,
   note?: string,
 ): Promise<ChangeRequestDetails> =>
   api
@@ -43,7 +43,7 @@ const decide = (
       ...(decision !== 'withdraw' && decision !== 'seen' && { hash }),
     })
     .catch((error: unknown) => {
-      if (error instanceof ApiError && error.code === 'request-not-ready' && state === 'rejected')
+      if (error instanceof ApiError && error.code === 'request-not-ready' && state === 'rejected' && !rotation)
         error.advice = [describeEditHint(api)];
       throw error;
     });

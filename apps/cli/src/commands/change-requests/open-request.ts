@@ -8,6 +8,7 @@ import type { Context } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import { FormatError } from '../../files/file-format';
 import { loadProjectLabels } from '../projects/project-labels';
+import { warnAboutMissingApprovers } from './approvers';
 import { rollOut, toRolloutFields } from './stages/start-rollout';
 import { inferredTypeHint, isTypeError } from '../shared/type-hint';
 import { missingSecretHints } from '../shared/missing-secrets';
@@ -198,6 +199,7 @@ export async function createChangeRequest(
     },
   );
   onOpened?.(changeRequest);
+  await warnAboutMissingApprovers({ api, out }, changeRequest);
   if (publishAt !== undefined) out.message(`Scheduled for ${formatTime(publishAt, timeZone)}.`);
   if (until !== undefined && changeRequest.state !== 'ended') out.message(`Expires on ${formatTime(until, timeZone)}.`);
   return changeRequest;

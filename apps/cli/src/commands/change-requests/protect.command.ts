@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { Option } from 'commander';
+import { Option, InvalidArgumentError } from 'commander';
 import { formatCount } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Api } from '../../api/api';
@@ -9,6 +9,7 @@ import { quoteForShell } from '../../terminal/shell-quoting';
 import { allEnvironmentsOption, changeEach, environmentsBelow } from '../shared/sibling-environments';
 import type { Project } from '../../api/find-project';
 import { findProject } from '../../api/find-project';
+import { warnAboutShortList, nameApprovers } from './approvers';
 import { warnAboutBlockedRequests } from './remaining-requests';
 
 type Protection = ApiSchemas['ProtectionDto'];
@@ -17,16 +18,27 @@ interface Options {
   readonly approvals?: number;
   readonly undoHours?: number;
   readonly emergency?: string;
+  readonly secrets?: boolean;
+  /** False for --no-approvers. */
+  readonly approvers?: readonly string[] | false;
   readonly lift?: true;
   readonly allEnvironments?: true;
 }
 
 const parseHours = (text: string): number => (text === '0' ? 0 : parsePositiveInteger(text));
 
+/** The names of LDAP groups contain commas, so a comma can be escaped. */
+function parseApprovers(text: string, earlier: Options['approvers']): readonly string[] {
+  const entries = text.split(/(?<!\\),/).map((entry) => entry.trim().replaceAll('\\,', ','));
+  if (entries.includes('')) throw new InvalidArgumentError('An entry is empty. To clear the list, use --no-approvers.');
+  return [...(earlier || []), ...entries];
+}
+
 export const protectCommand = (): Command =>
   defineCommand('protect', 'Require approval for every change to a project', [
     'cg protect shop/production',
     'cg protect shop/production --approvals 2 --emergency admin',
+    'cg protect shop/production --secrets --approvers ada@example.com,group:sre',
     'cg protect shop --all-environments',
     'cg protect shop/production --lift',
   ])
@@ -40,7 +52,23 @@ export const protectCommand = (): Command =>
         'nobody',
       ]),
     )
-    .addOption(new Option('--lift', 'Remove the protection').conflicts(['approvals', 'undoHours', 'emergency']))
+    .option('--secrets', 'Require the approvals, and any required stages, for rotating a secret too')
+    .option('--no-secrets', 'Let every editor rotate secrets immediately')
+    .option(
+      '--approvers <list>',
+      'Let only these users and SSO groups approve: email addresses and group:NAME, separated by commas',
+      parseApprovers,
+    )
+    .option('--no-approvers', 'Let everyone approve who has the role for the change')
+    .addOption(
+      new Option('--lift', 'Remove the protection').conflicts([
+        'approvals',
+        'undoHours',
+        'emergency',
+        'secrets',
+        'approvers',
+      ]),
+    )
     .addOption(allEnvironmentsOption("Do the same in each of the project's environments"))
     .addHelpText(
       'after',
@@ -55,7 +83,7 @@ export const protectCommand = (): Command =>
         if (lift) out.message(await removeProtection(api, project, projectName));
         else {
           const updated = await setProtection(context, project, requested);
-          out.object(updated, describeProtection(projectName, updated));
+          out.object(updated, await describeProtection(api, project, projectName, updated));
         }
         if (allEnvironments)
           return changeEach(
@@ -64,7 +92,12 @@ export const protectCommand = (): Command =>
               out.message(
                 lift
                   ? await removeProtection(api, environment, labelOf(environment))
-                  : describeProtection(labelOf(environment), await setProtection(context, environment, requested)),
+                  : await describeProtection(
+                      api,
+                      environment,
+                      labelOf(environment),
+                      await setProtection(context, environment, requested),
+                    ),
               ),
           );
         const untouched = environments.flatMap((environment) => {
@@ -82,21 +115,41 @@ const protectionPath = ({ id }: Project): string => `/v1/projects/${id}/protecti
 async function setProtection(context: Context, project: Project, requested: Options): Promise<Protection> {
   const { api } = context;
   const current = await api.get<Protection>(protectionPath(project));
-  return warnAboutBlockedRequests(context, project.id, () =>
-    api.change('PUT', protectionPath(project), { ...current, approvals: current.approvals || 1, ...requested }),
+  // The server keeps `secrets` and `approvers` if they are omitted.
+  const body = {
+    approvals: current.approvals || 1,
+    undoHours: current.undoHours,
+    emergency: current.emergency,
+    ...requested,
+    approvers: requested.approvers === false ? [] : requested.approvers,
+  };
+  const updated = await warnAboutBlockedRequests(context, project.id, () =>
+    api.change<Protection>('PUT', protectionPath(project), body),
   );
+  if (updated.approvers) await warnAboutShortList(context, project);
+  return updated;
 }
 
 /** Returns the message to print. */
 async function removeProtection(api: Api, project: Project, projectLabel: string): Promise<string> {
   const current = await api.get<Protection>(protectionPath(project));
   await api.change('DELETE', protectionPath(project));
-  const settings = `--approvals ${current.approvals || 1} --undo-hours ${current.undoHours} --emergency ${current.emergency}`;
-  const protectAgain = `cg protect ${quoteForShell(projectLabel)} ${settings}`;
+  const approvers = current.approvers?.map((approver) => approver.replaceAll(',', '\\,')).join();
+  const settings = [
+    `--approvals ${current.approvals || 1} --undo-hours ${current.undoHours} --emergency ${current.emergency}`,
+    ...(current.secrets ? ['--secrets'] : []),
+    ...(approvers ? [`--approvers ${quoteForShell(approvers)}`] : []),
+  ];
+  const protectAgain = `cg protect ${quoteForShell(projectLabel)} ${settings.join(' ')}`;
   return `${projectLabel} is no longer protected. To protect it again, run: ${protectAgain}`;
 }
 
-function describeProtection(projectLabel: string, { approvals, undoHours, emergency }: Protection): string {
+async function describeProtection(
+  api: Api,
+  project: Project,
+  projectLabel: string,
+  { approvals, undoHours, emergency, secrets, approvers }: Protection,
+): Promise<string> {
   const required = formatCount(approvals, 'approval');
   const undo =
     undoHours === 0
@@ -104,5 +157,11 @@ function describeProtection(projectLabel: string, { approvals, undoHours, emerge
       : `The latest change made under protection can be undone without approval for ${undoHours} h.`;
   const emergencyRule =
     emergency === 'nobody' ? 'Emergency changes are disabled.' : `Emergency changes require the ${emergency} role.`;
-  return `Changes to ${projectLabel} require ${required}. ${undo} ${emergencyRule}`;
+  const subject = secrets ? `${projectLabel} and its secrets` : projectLabel;
+  const sentences = [`Changes to ${subject} require ${required}.`, undo, emergencyRule];
+  if (approvers) {
+    const names = await nameApprovers(api, project, approvers);
+    sentences.push(`Approvers: ${names.join(', ')}.`);
+  }
+  return sentences.join(' ');
 }

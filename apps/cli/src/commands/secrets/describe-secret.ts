@@ -28,12 +28,13 @@ export async function suggestStaging(
     api.get<ApiSchemas['ProtectionDto']>(`/v1/projects/${project.id}/protection`).catch(() => undefined),
     api.get<ApiSchemas['SafeguardsDto']>(`/v1/projects/${project.id}/safeguards`).catch(() => undefined),
   ]);
+  if (protection?.secrets) return;
   if (!protection?.approvals && !safeguards?.stages) return;
   const secrets = await listSecrets(api, project).catch(() => []);
   if (!secrets.some((secret) => secret.name === name && secret.usedBy.length > 0)) return;
   out.message(
-    'A rotation skips approvals and stages. To use them, store the value under a new name, and change the reference: ' +
-      `cg set 'KEY#/PATH' --secret NEW-NAME ${safeguards?.stages ? '--stages' : '--request'}${targetFlags}`,
+    'This rotation skips approvals and stages. To use them, run: ' +
+      `cg secret set ${quoteForShell(name)} ${safeguards?.stages ? '--stages' : '--request'}${targetFlags}`,
   );
 }
 

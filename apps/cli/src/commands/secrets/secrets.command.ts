@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import { Option } from 'commander';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
+import { opensChangeRequest } from '../change-requests/change-options';
 import type { Context } from '../shared/command';
 import { warnAboutBlockedRequests } from '../change-requests/remaining-requests';
 import { defineCommand, defineGroup, withContext, parsePositiveInteger } from '../shared/command';
@@ -19,6 +20,8 @@ import {
 import { readSecret } from './read-secret';
 import type { Secret } from '../shared/secrets';
 import { secretsPath, listSecrets } from '../shared/secrets';
+import type { RotationOptions } from './request-rotation';
+import { withRotationOptions, requestRotation, isMissingApproval, emergencyOption } from './request-rotation';
 
 export const secretCommand = (): Command =>
   defineGroup('secret', 'Manage secrets, whose values only services can read', [
@@ -74,10 +77,10 @@ const listBaseSecrets = (api: Api, id: string): Promise<readonly Secret[]> =>
     throw error;
   });
 
-interface SetOptions {
+interface SetOptions extends RotationOptions {
   readonly file?: string;
   readonly create?: true;
-  readonly keep?: true;
+
   readonly expectedVersion?: number;
 }
 
@@ -89,58 +92,85 @@ const valueAsArgumentError =
   'of this machine. Enter it at the prompt, or use standard input or --file.';
 
 const setHelp = `
-Configs that reference the secret get a new version immediately, without approval.
+Without --request or --stages, configs that reference the secret get a new version immediately.
+During a rollout, both the previous and the new value must work.
 A piped single line loses its final line break; a multi-line value is stored unchanged.`;
 
-const setCommand = (): Command =>
-  defineCommand('set', 'Create or rotate a secret, reading its value from a prompt, standard input or a file', [
-    '# Enter the value at a hidden prompt',
-    'cg secret set db-password --keep',
-    'openssl rand -hex 32 | cg secret set session-key',
-    'cg secret set deploy-key --file id_ed25519',
-  ])
+const requestOptionNames = ['request', 'publishOnApproval', 'stages'];
+
+function setCommand(): Command {
+  const command = defineCommand(
+    'set',
+    'Create or rotate a secret, reading its value from a prompt, standard input or a file',
+    [
+      '# Enter the value at a hidden prompt',
+      'cg secret set db-password --keep',
+      'openssl rand -hex 32 | cg secret set session-key',
+      'cg secret set deploy-key --file id_ed25519',
+      '# Try the new value on a few instances first, after any required approval',
+      'cg secret set db-password --stages',
+    ],
+  )
     .argument('<name>', 'Secret name')
     .option('-f, --file <file>', 'Read the value verbatim from a file')
-    .option('--create', 'Fail if the secret already exists')
+    .addOption(new Option('--create', 'Fail if the secret already exists').conflicts(requestOptionNames))
     .option('--keep', 'Keep the previous value for seven days, for cg secret undo; discards any older one')
-    .addOption(expectedVersionOption().conflicts('create'))
+    .option('--no-keep', 'Do not keep the previous value, which a change request does by default')
+    .addOption(expectedVersionOption().conflicts(['create', ...requestOptionNames]))
     .addHelpText('after', setHelp)
     // Reject extra arguments here, because commander's error would echo the secret.
     .allowExcessArguments()
     .hook('preAction', (_, { args }) => void (args.length > 1 && abortCommand('failed', valueAsArgumentError)))
-    .action(
-      withContext(async (context, name: string, { file, create, keep, expectedVersion }: SetOptions) => {
-        const { api, out, targetFlags } = context;
-        const project = await context.currentProject();
-        if (!create) await suggestStaging(context, project, name);
-        const value = await readSecret(name, file, out);
-        const path = `${secretsPath(project)}/${encodeURIComponent(name)}`;
-        const body = { value, keepPrevious: keep, expectedVersion: create ? 0 : expectedVersion };
-        const secret = await api.change<Secret>('PUT', path, body).catch((error: unknown) => {
-          if (!create || !(error instanceof ApiError) || error.code !== 'version-conflict') throw error;
-          return abortCommand(
-            'differs',
-            `Secret ${name} already exists in ${project.name}. To rotate it, omit --create.`,
-          );
-        });
-        out.object(secret, `Set secret ${name} in ${project.name} (version ${secret.version}).`);
-        if (secret.undoableUntil)
-          out.message(`To undo it within seven days, run: cg secret undo ${name}${targetFlags}`);
-        await reportSecretUsage(context, project, secret);
-        await warnAboutUnresolvedReferences({ api, out, targetFlags }, project, secret);
-      }),
-    );
+    .action(withContext(setSecret));
+  return withRotationOptions(command);
+}
+
+async function setSecret(context: Context, name: string, options: SetOptions): Promise<void> {
+  const { api, out, targetFlags } = context;
+  const { file, create, keep, expectedVersion, emergency } = options;
+  const isRequest = opensChangeRequest(options);
+  if (options.note !== undefined && !isRequest) abortCommand('failed', '--note needs --request or --stages.');
+  const project = await context.currentProject();
+  if (!create && !isRequest) await suggestStaging(context, project, name);
+  const value = await readSecret(name, file, out);
+  if (isRequest) return requestRotation(context, project, { name, value }, options);
+  const path = `${secretsPath(project)}/${encodeURIComponent(name)}`;
+  const body = { value, keepPrevious: keep, expectedVersion: create ? 0 : expectedVersion, emergency };
+  const secret = await api.change<Secret>('PUT', path, body).catch((error: unknown) => {
+    if (isMissingApproval(error, options))
+      abortCommand(
+        'failed',
+        `Nothing was changed: a new value for ${name} requires approval. Use --request or --stages to open a change ` +
+          'request, or --emergency "REASON" to bypass approval.',
+      );
+    if (!create || !(error instanceof ApiError) || error.code !== 'version-conflict') throw error;
+    return abortCommand('differs', `Secret ${name} already exists in ${project.name}. To rotate it, omit --create.`);
+  });
+  out.object(secret, `Set secret ${name} in ${project.name} (version ${secret.version}).`);
+  if (secret.undoableUntil) out.message(`To undo it within seven days, run: cg secret undo ${name}${targetFlags}`);
+  await reportSecretUsage(context, project, secret);
+  await warnAboutUnresolvedReferences({ api, out, targetFlags }, project, secret);
+}
 
 const undoCommand = (): Command =>
-  defineCommand('undo', 'Restore the value that the last rotation kept with --keep', ['cg secret undo db-password'])
+  defineCommand('undo', 'Restore the value that the last rotation kept', ['cg secret undo db-password'])
     .argument('<name>', 'Secret name')
     .addOption(expectedVersionOption())
+    .addOption(emergencyOption())
     .action(
-      withContext(async (context, name: string, { expectedVersion }: Pick<SetOptions, 'expectedVersion'>) => {
+      withContext(async (context, name: string, { expectedVersion, emergency }: SetOptions) => {
         const { api, out } = context;
         const project = await context.currentProject();
         const path = `${secretsPath(project)}/${encodeURIComponent(name)}/undo`;
-        const secret = await api.change<Secret>('POST', path, { expectedVersion });
+        const secret = await api
+          .change<Secret>('POST', path, { expectedVersion, emergency })
+          .catch((error: unknown) => {
+            if (!isMissingApproval(error, { emergency })) throw error;
+            return abortCommand(
+              'failed',
+              `Nothing was changed: the undo window for ${name} has closed. Add --emergency "REASON" to bypass approval.`,
+            );
+          });
         out.object(secret, `Restored the previous value of ${name} in ${project.name} (version ${secret.version}).`);
         await reportSecretUsage(context, project, secret);
       }),

@@ -58,7 +58,7 @@ const describeDisabled = (webhook: Webhook, targetFlags: string): string =>
 interface CreateOptions {
   readonly chat?: true;
   readonly events?: readonly string[];
-  readonly format?: 'standard' | 'slack';
+  readonly format?: ApiSchemas['WebhookFormat'];
   readonly environments?: true;
   readonly allEnvironments?: true;
   readonly description?: string;
@@ -69,6 +69,7 @@ const createCommand = (): Command =>
     'cg webhook create https://ci.example.com/hooks/configs',
     '# Post changes, change requests and rollouts of all environments to a chat channel',
     'cg webhook create "$SLACK_WEBHOOK_URL" --chat',
+    'cg webhook create "$TEAMS_WORKFLOW_URL" --chat --format teams',
     '# Get notified when a rollout is halted',
     'cg webhook create https://oncall.example.com/hooks --events rollout.halted',
   ])
@@ -76,12 +77,16 @@ const createCommand = (): Command =>
     .addOption(
       new Option(
         '--chat',
-        'Send chat messages about changes, change requests, emergencies and rollouts, in all environments',
+        'Send chat messages about changes, change requests, emergencies, rotations and rollouts, in all environments',
       ).implies({ format: 'slack', events: chatEventTypes }),
     )
     .option('--events <names...>', 'Send only these events')
     .addOption(
-      new Option('--format <format>', 'Payload format. Use slack for chat messages').choices(['standard', 'slack']),
+      new Option('--format <format>', 'Payload format. Use slack or teams for chat messages').choices([
+        'standard',
+        'slack',
+        'teams',
+      ]),
     )
     .addOption(allEnvironmentsOption("Also send events from the project's environments"))
     .option('--environments', 'Same as --all-environments')

@@ -15,7 +15,8 @@ const maxListedConfigs = 3;
 
 /** Shows the values that a change wrote, and the reason for it. */
 export function ChangeSummary({ change }: { readonly change: Activity }) {
-  const { title, note, places, items, configs, hasMore, changesetId, emergency, temporary } = change;
+  const { title, places, items, configs, hasMore, changesetId, emergency, temporary, rotation } = change;
+  const note = rotation?.isUndo ? `The rotation of the secret ${rotation.name} was undone.` : change.note;
   const [isExpanded, expansion] = useDisclosure();
   const placeLabels = new Map(places.length > 1 ? places.map((place) => [place.projectId, fullNameOf(place)]) : []);
   // A config whose values did not fit in the preview would look unchanged.

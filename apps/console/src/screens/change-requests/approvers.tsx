@@ -120,8 +120,10 @@ function Requirement({ project, isExpanded }: { readonly project: ProjectApprove
     );
   return (
     <>
-      {requires}, but {list.length === 0 ? 'no other user' : <>only {list}</>} can approve. An admin must give more
-      users the {role} role.
+      {requires}, but {list.length === 0 ? 'no other user' : <>only {list}</>} can approve.{' '}
+      {project.hasApproverList
+        ? `Approvers must be listed in the protection and have the ${role} role.`
+        : `An admin must give more users the ${role} role.`}
     </>
   );
 }

@@ -22,7 +22,7 @@ export function RejectRequest({ title, onReject, onClose }: RejectRequestProps) 
         <Stack>
           <Textarea
             label="Reason"
-            description="The author will see this and can edit the change request."
+            description="The author will see this and can propose a corrected change."
             autosize
             minRows={2}
             maxLength={500}

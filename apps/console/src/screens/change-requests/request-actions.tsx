@@ -38,6 +38,7 @@ const successMessages: Readonly<Record<Decision, string>> = {
 
 /** Says whether an approval also made the change live. */
 function reportDecision(decision: Decision, request: ChangeRequestDetail): void {
+  if (decision === 'reject' && request.rotation) return notifySuccess('Rotation rejected. Its value was deleted.');
   if (decision !== 'approve') return notifySuccess(successMessages[decision]);
   if (request.state === 'published') return notifySuccess('Change request approved and published.');
   if (request.rollout?.state === 'running') return notifySuccess('Change request approved. Its rollout has started.');
@@ -61,7 +62,7 @@ interface RequestActionsProps {
 export function RequestActions({ request, hash, onReviewed }: RequestActionsProps) {
   const { id, title, actions, projectIds } = request;
   const [projectId = ''] = projectIds;
-  const target = { projectId, targetIds: targetIdsOf(request.items) };
+  const target = { projectId, targetIds: request.rotation ? projectIds : targetIdsOf(request.items) };
   const navigate = useNavigate();
   const [isRejecting, rejectDialog] = useDisclosure();
   const [isDecided, setIsDecided] = useState(false);
@@ -181,7 +182,7 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
             </ChangeButton>
           )}
           <TemporaryChangeActions request={request} />
-          {request.state === 'published' && request.emergency === null && (
+          {request.state === 'published' && request.emergency === null && !request.rotation && (
             <UndoButton projectId={projectId} changesetId={id} />
           )}
         </div>

@@ -20,6 +20,7 @@ import { RequestProblem, RequestDetails } from './request-details';
 import { RequestDiscussion } from './request-discussion';
 import { RequestRollout } from './request-rollout';
 import { RequestedChanges } from './requested-changes';
+import { RequestedRotation } from './requested-rotation';
 import './requests.css';
 import type { RequestSearch } from './requests-search';
 
@@ -85,7 +86,11 @@ function RequestView({ request }: { request: ChangeRequestDetail }) {
               <UserText>{note}</UserText>
             </p>
           )}
-          <RequestedChanges items={items} isPending={!isLive && !closedStates.includes(state)} />
+          {request.rotation ? (
+            <RequestedRotation projectId={request.projectIds[0] ?? ''} rotation={request.rotation} />
+          ) : (
+            <RequestedChanges items={items} isPending={!isLive && !closedStates.includes(state)} />
+          )}
           <RequestDiscussion request={request} />
         </div>
       </div>

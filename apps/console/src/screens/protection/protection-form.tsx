@@ -1,4 +1,4 @@
-import { Checkbox, Group, Radio, Select, Stack, TextInput } from '@mantine/core';
+import { Checkbox, Group, Radio, Select, Stack, TextInput, Textarea } from '@mantine/core';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
@@ -10,6 +10,8 @@ import { changeEach } from '../../shell/use-environments';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
 import { Form } from '../../ui/form';
+import { Approvers } from '../change-requests/approvers';
+import { useApproverNames } from './use-approver-names';
 
 type Protection = ApiSchemas['ProtectionDto'];
 
@@ -29,12 +31,19 @@ const maxUndoHours = 720;
 const emergencyRank = (protection: Protection): number =>
   emergencyOptions.findIndex(({ value }) => value === protection.emergency);
 
+const allowsMoreApprovers = (
+  { approvers: before = [] }: Protection,
+  { approvers: after = before }: Protection,
+): boolean => before.length > 0 && (after.length === 0 || after.some((approver) => !before.includes(approver)));
+
 /** Whether `next` allows anything that `current` does not. */
 export const isWeaker = (current: Protection, next: Protection): boolean =>
   current.approvals > 0 &&
   (next.approvals < current.approvals ||
     next.undoHours > current.undoHours ||
-    emergencyRank(next) > emergencyRank(current));
+    emergencyRank(next) > emergencyRank(current) ||
+    (current.secrets === true && next.secrets === false) ||
+    allowsMoreApprovers(current, next));
 
 interface ProtectionFormProps {
   readonly projectId: string;
@@ -55,6 +64,10 @@ const saveProtection = (projectId: string, protection: Protection): Promise<unkn
 export function ProtectionForm({ projectId, current, access, environments = [] }: ProtectionFormProps) {
   const [formValues, setFormValues] = useState(current);
   const [hours, setHours] = useState(String(current.undoHours));
+  const [coversSecrets, setCoversSecrets] = useState(current.secrets ?? current.approvals === 0);
+  const { toName, toApprover } = useApproverNames(projectId);
+  const [editedApprovers, setEditedApprovers] = useState<string>();
+  const approversText = editedApprovers ?? current.approvers?.map(toName).join('\n') ?? '';
   const [includesEnvironments, setIncludesEnvironments] = useState(false);
   const save = useChange(
     async (requested: Protection) => {
@@ -69,7 +82,17 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
   );
   const isProtected = formValues.approvals > 0;
   const isValidHours = /^\d+$/.test(hours) && Number(hours) <= maxUndoHours;
-  const requested = { ...formValues, undoHours: Number(hours) };
+  const approvers = approversText
+    .split('\n')
+    .map((line) => toApprover(line.trim()))
+    .filter((approver) => approver !== '');
+  const requested = {
+    ...formValues,
+    undoHours: Number(hours),
+    // Nodes before 0.6.0 reject these fields, so they are sent only to set or to clear them.
+    ...((coversSecrets || current.secrets) && { secrets: coversSecrets }),
+    ...((approvers.length > 0 || current.approvers) && { approvers }),
+  };
   const isUnchanged =
     JSON.stringify(requested) === JSON.stringify(current) || requested.approvals + current.approvals === 0;
   const disabledReason =
@@ -93,6 +116,22 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
         />
         {isProtected && (
           <>
+            <Checkbox
+              label="Protect secrets too"
+              description="Rotating a secret requires the same approvals and stages as changing a config."
+              checked={coversSecrets}
+              onChange={({ currentTarget }) => setCoversSecrets(currentTarget.checked)}
+            />
+            <Textarea
+              label="Approvers"
+              description="One email address or SSO group (group:NAME) per line. They also need the role for the change. If empty, everyone with that role can approve."
+              autosize
+              minRows={2}
+              spellCheck={false}
+              value={approversText}
+              onChange={({ currentTarget }) => setEditedApprovers(currentTarget.value)}
+            />
+            {current.approvers && isUnchanged && <Approvers changes={[{ projectId, operation: 'update' }]} />}
             <TextInput
               label="Undo window (hours)"
               description="Within this time after a change, undoing it does not require approval."

@@ -8,15 +8,20 @@ import { useEnvironments } from '../../shell/use-environments';
 import { FormSection } from '../../ui/form-section';
 import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
+import { UserText } from '../../ui/user-text';
 import { ProtectionForm, emergencyOptions, approvalOptions } from './protection-form';
 import { SafeguardsSection } from './safeguards-section';
+import { useApproverNames } from './use-approver-names';
 
 /** A read-only view for users who cannot change protection. Disabled inputs would have poor contrast. */
 function ProtectionSummary({
-  current: { approvals, undoHours, emergency },
+  projectId,
+  current: { approvals, undoHours, emergency, secrets, approvers },
 }: {
+  readonly projectId: string;
   readonly current: ApiSchemas['ProtectionDto'];
 }) {
+  const { toName } = useApproverNames(projectId);
   const labelOf = (choices: readonly { readonly value: string; readonly label: string }[], selectedValue: string) =>
     choices.find(({ value }) => value === selectedValue)?.label;
   return (
@@ -26,6 +31,12 @@ function ProtectionSummary({
         <dd>{labelOf(approvalOptions, String(approvals))}</dd>
         {approvals > 0 && (
           <>
+            <dt>Secrets</dt>
+            <dd>{secrets ? 'A rotation requires approval' : 'Editors rotate them directly'}</dd>
+            <dt>Approvers</dt>
+            <dd>
+              <UserText>{approvers?.map(toName).join(', ') ?? 'Everyone with the role for the change'}</UserText>
+            </dd>
             <dt>Undo window (hours)</dt>
             <dd>{undoHours}</dd>
             <dt>Who can make emergency changes</dt>
@@ -65,7 +76,7 @@ export function ProtectionScreen() {
                     access={isAdmin ? 'weaken' : 'strengthen'}
                   />
                 ) : (
-                  <ProtectionSummary current={current} />
+                  <ProtectionSummary projectId={projectId} current={current} />
                 )
               }
             </QueryView>

@@ -17,7 +17,7 @@ async function copyConfigs(projectId: string): Promise<void> {
 const protect = (projectId: string): Promise<unknown> =>
   retryWrite((header) => {
     const params = { path: { projectId }, header };
-    return dataOf(api.PUT('/v1/projects/{projectId}/protection', { params, body: { approvals: 1 } }));
+    return dataOf(api.PUT('/v1/projects/{projectId}/protection', { params, body: { approvals: 1, secrets: true } }));
   });
 
 export function AddEnvironment({ parentId, onClose }: { parentId: string; onClose: () => void }) {

@@ -1,3 +1,4 @@
+import { isChatFormat } from '@config-guardian/values';
 import { Button, Group, Modal, Stack, Text } from '@mantine/core';
 import { api, dataOf } from '../../api/client';
 import { useChange } from '../../api/use-change';
@@ -33,7 +34,7 @@ export function CreateWebhook({ projectId, onClose }: { projectId: string; onClo
       invalidates: [['project', projectId, 'webhooks']],
       showsErrorsInline: true,
       // Chat services do not verify signatures, so there is no secret to copy.
-      onDone: ({ format }) => void (format === 'slack' && onClose()),
+      onDone: ({ format }) => void (isChatFormat(format) && onClose()),
     },
   );
   return (

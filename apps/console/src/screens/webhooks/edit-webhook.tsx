@@ -1,4 +1,4 @@
-import { webhookLabel } from '@config-guardian/values';
+import { webhookLabel, isChatFormat } from '@config-guardian/values';
 import { Modal } from '@mantine/core';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
@@ -14,7 +14,7 @@ interface EditWebhookProps {
 /** The dialog that edits a webhook. Editing keeps the signing secret, so the receiver needs no changes. */
 export function EditWebhook({ webhook, onClose }: EditWebhookProps) {
   const { projectId, id: webhookId, url, description, events, format, includeEnvironments } = webhook;
-  const maskedUrl = format === 'slack' ? webhookLabel(webhook) : undefined;
+  const maskedUrl = isChatFormat(format) ? webhookLabel(webhook) : undefined;
   const updateWebhook = useChange(
     (input: WebhookInput, header) =>
       dataOf(

@@ -1,4 +1,4 @@
-import { chatEventTypes } from '@config-guardian/values';
+import { chatEventTypes, isChatFormat } from '@config-guardian/values';
 import { Checkbox, Radio, Stack, TextInput } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -42,8 +42,8 @@ export function WebhookForm({ projectId, initial, maskedUrl, label, onSubmit, is
   const [chosenInclusion, setIncludeEnvironments] = useState(initial?.includeEnvironments);
   const { data: currentProject } = useQuery(projectQuery(projectId));
   const format = chosenFormat ?? (url.startsWith('https://hooks.slack.com/services/') ? 'slack' : 'standard');
-  const events = chosenEvents ?? (format === 'slack' ? [...chatEventTypes] : ['config.changed']);
-  const includeEnvironments = chosenInclusion ?? (format === 'slack' && currentProject?.parentId === null);
+  const events = chosenEvents ?? (isChatFormat(format) ? [...chatEventTypes] : ['config.changed']);
+  const includeEnvironments = chosenInclusion ?? (isChatFormat(format) && currentProject?.parentId === null);
   const environmentNames = useEnvironments(projectId)
     .map(({ name }) => name)
     .join(', ');
@@ -77,6 +77,7 @@ export function WebhookForm({ projectId, initial, maskedUrl, label, onSubmit, is
         <Stack gap="xs" mt="xs">
           <Radio value="standard" label="Standard JSON" />
           <Radio value="slack" label="Chat message (Slack, Mattermost or Rocket.Chat)" />
+          <Radio value="teams" label="Microsoft Teams card (Workflows)" />
         </Stack>
       </Radio.Group>
       <Checkbox.Group label="Trigger when" value={events} onChange={setEvents}>

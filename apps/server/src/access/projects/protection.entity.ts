@@ -20,4 +20,10 @@ export class ProtectionEntity extends StampedEntity {
 
   @Column({ type: 'text', comment: 'The role that may bypass approval in an emergency, or "nobody".' })
   readonly emergency: EmergencyRole;
+
+  @Column({ type: 'boolean', nullable: true, comment: 'True if rotating a secret also requires approval.' })
+  readonly secrets?: boolean | null;
+
+  @Column({ type: 'text', nullable: true, comment: 'JSON list of the only users and groups that may approve.' })
+  readonly approvers?: string | null;
 }

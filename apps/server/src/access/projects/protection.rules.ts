@@ -1,6 +1,8 @@
 import { listNames } from '../../common/problems/list-names';
 import { reject } from '../../common/problems/rejected';
+import type { VersionChain } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
+import { userGroups } from '../users/user-groups.table';
 import { parseProjectName } from './environment.rules';
 import type { EmergencyRole, ProtectionEntity } from './protection.entity';
 import { projects, protections } from './projects.table';
@@ -14,13 +16,44 @@ export const defaultProtection = { undoHours: 24, emergency: 'admin' } as const;
 export const protectionOf = (state: StateView, projectId: string): ProtectionEntity | undefined =>
   state.of(protections).get(projectId);
 
+/** `approvers` and `secrets` need this cluster version, as do change requests that rotate a secret. */
+export const extendedProtection = { since: 6 } as const satisfies VersionChain;
+
+/** Returns entries of the form `user:ID` or `group:NAME`. With an empty list, the role alone decides who may approve. */
+export const listedApproversOf = (protection: Pick<ProtectionEntity, 'approvers'> | undefined): readonly string[] =>
+  JSON.parse(protection?.approvers ?? '[]') as string[];
+
+export const userIdOf = (approver: string): string | undefined => /^user:(.+)$/s.exec(approver)?.[1];
+
+export const groupOf = (approver: string): string | undefined => /^group:(.+)$/s.exec(approver)?.[1];
+
+/** Returns whether the project has no list of approvers, or the user is on it. Administrators are no exception. */
+export function passesApproverList(state: StateView, projectId: string, userId: string | null): boolean {
+  const listed = listedApproversOf(protectionOf(state, projectId));
+  if (listed.length === 0) return true;
+  if (userId === null) return false;
+  return listed.some((approver) => {
+    const group = groupOf(approver);
+    return group === undefined ? userIdOf(approver) === userId : state.of(userGroups).get(userId, group) !== undefined;
+  });
+}
+
+function allowsMoreApprovers(current: ProtectionEntity, next: ProtectionEntity): boolean {
+  const before = listedApproversOf(current);
+  const after = listedApproversOf(next);
+  if (before.length === 0) return false;
+  return after.length === 0 || after.some((approver) => !before.includes(approver));
+}
+
 const permissiveness: Readonly<Record<EmergencyRole, number>> = { nobody: 0, admin: 1, editor: 2 };
 
 /** Returns whether `next` is less strict than `current` in any respect. */
-export const isWeaker = (current: Protection, next: Protection): boolean =>
+export const isWeaker = (current: ProtectionEntity, next: ProtectionEntity): boolean =>
   next.approvals < current.approvals ||
   next.undoHours > current.undoHours ||
-  permissiveness[next.emergency] > permissiveness[current.emergency];
+  permissiveness[next.emergency] > permissiveness[current.emergency] ||
+  (current.secrets === true && !next.secrets) ||
+  allowsMoreApprovers(current, next);
 
 /** Deleting a project removes its configs without creating revisions, so it needs its own protection check. */
 export function requireUnprotected(state: StateView, projectIds: readonly string[]): void {

@@ -66,6 +66,9 @@ export class ProjectApproversDto {
 
   @ApiProperty({ example: true, description: 'False if too few users can approve.' })
   readonly isSufficient: boolean;
+
+  @ApiPropertyOptional({ example: true, description: 'Present if only the `approvers` of the protection can approve.' })
+  readonly hasApproverList?: boolean;
 }
 
 export class ApproversDto {

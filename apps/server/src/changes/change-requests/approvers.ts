@@ -1,3 +1,4 @@
+import { protectionOf } from '../../access/projects/protection.rules';
 import { projectsVisibleTo } from '../changesets/visible-projects';
 import type { Caller } from '../../common/caller';
 import { TimeSlicer } from '../../common/time-slicer';
@@ -14,6 +15,7 @@ import {
   missingApprovalsOf,
   requiredRolesOf,
   reviewableProjectsOf,
+  mayReviewAll,
 } from '../../content/write-gate/change-request.rules';
 import type { ProjectApprovals, RequiredRole } from '../../content/write-gate/change-request.rules';
 
@@ -36,16 +38,15 @@ function* administratorIdsOf(state: StateView): Generator<string> {
   for (const { userId, isAdmin } of state.of(userGroups).all()) if (isAdmin) yield userId;
 }
 
-/** Returns whether this is an emergency change that nobody can acknowledge, because only its author has the roles. */
+/** Returns whether this is an emergency change that nobody can acknowledge, because no other user may review it. */
 export function isUnreviewableEmergency(state: StateView, changeRequest: ChangeRequestEntity): boolean {
   const { emergency, projectId, createdBy } = changeRequest;
   if (emergency === null) return false;
   const requiredRoles = requiredRolesOf(state, changeRequest);
-  const hasRoles = (actorId: string | null): boolean => hasRequiredRoles(state, { actorId }, requiredRoles);
   // A deleted project grants no roles, even to the author. Its reviewers return if it is restored, so keep waiting.
-  if (!hasRoles(createdBy)) return false;
+  if (!hasRequiredRoles(state, { actorId: createdBy }, requiredRoles)) return false;
   const userIds = [...memberIdsOf(state, projectId), ...administratorIdsOf(state)];
-  return !userIds.some((userId) => userId !== createdBy && hasRoles(userId));
+  return !userIds.some((userId) => userId !== createdBy && mayReviewAll(state, { actorId: userId }, requiredRoles));
 }
 
 /** Finds the users who could approve, for each project that still needs approvals and that the caller can see. */
@@ -85,6 +86,7 @@ export async function findApprovers(
       memberCount: members.length,
       administratorCount: eligibleIds.length - members.length,
       isSufficient: eligibleIds.length >= missing,
+      ...(protectionOf(state, projectId)?.approvers && { hasApproverList: true }),
     });
   }
   return { projects };

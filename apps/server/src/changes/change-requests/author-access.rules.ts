@@ -11,6 +11,7 @@ import {
   requireChangeRequest,
   requireRoles,
 } from '../../content/write-gate/change-request.rules';
+import { requireNoRotation } from './rotations/rotation.rules';
 import { isAuthor, requireAuthor, requireUnchangedHash } from './write-change-request.rules';
 
 // An API token may have less access than its user, so being the author of a change request is not enough to edit or
@@ -34,6 +35,7 @@ export function mayWithdraw(state: StateView, caller: Caller, changeRequest: Cha
 
 /** Reopening copies a change request for a new author. It is allowed once its author can no longer publish it. */
 export const mayReopen = (state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): boolean =>
+  !changeRequest.rotation &&
   findAuthorProblem(state, changeRequest) !== undefined &&
   hasRequiredRoles(state, caller, requiredRolesOf(state, changeRequest));
 
@@ -41,6 +43,7 @@ export function requireReopenable(state: StateView, caller: Caller, id: string, 
   const changeRequest = requireChangeRequest(state, caller, id);
   requireRoles(state, caller, requiredRolesOf(state, changeRequest));
   requireUnchangedHash(changeRequest, hash);
+  requireNoRotation(changeRequest);
   if (!mayReopen(state, caller, changeRequest))
     reject('request-not-ready', 'Its author can still publish this change request, so it cannot be reopened.');
   return changeRequest;
@@ -48,6 +51,7 @@ export function requireReopenable(state: StateView, caller: Caller, id: string, 
 
 export function requireMayEdit(state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): void {
   requireAuthor(changeRequest, caller);
+  requireNoRotation(changeRequest);
   if (!mayEdit(state, caller, changeRequest))
     reject('forbidden', 'Editing a change request needs the roles to make all of its changes, in all of its projects.');
 }

@@ -29,6 +29,7 @@ export async function loadHistory(
   const events = await transaction.find(RequestEventEntity, { where: { requestId: id }, order: { index: 'ASC' } });
   const changeRequest = closed ?? active;
   if (!changeRequest) return { items: [], events: [], closed, replacedRevisions: [] };
+  if (changeRequest.rotation) return { items: [], events, closed, replacedRevisions: [] };
   const items =
     changeRequest.emergency === null
       ? await loadItems(transaction, changeRequest.contentIndex, events)

@@ -12,16 +12,17 @@ import { ChangeRequestReader, type ChangeRequestResponse } from './change-reques
 import { openChangeRequest } from './commands/open-change-request.command';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
 import { requireChangeRequest } from '../../content/write-gate/change-request.rules';
+import { RotationWriter } from './rotations/rotation-writer';
 
 const scheduledPublishTimeoutMs = 30_000;
 
 type RolloutStarter = (
   changeRequest: ChangeRequestEntity,
-  changeset: ChangesetInput,
   context: RequestContext,
+  options: { readonly isDue: boolean },
 ) => Promise<unknown>;
 
-/** Applies a change request as a changeset. `apply` checks that it is ready to be published. */
+/** Applies a change request as a changeset or a rotation. `apply` checks that it is ready to be published. */
 @Injectable()
 export class ChangeRequestPublisher {
   #startRollout: RolloutStarter | undefined;
@@ -32,6 +33,7 @@ export class ChangeRequestPublisher {
     private readonly writer: ChangesetWriter,
     private readonly undoPlans: UndoPlans,
     private readonly reader: ChangeRequestReader,
+    private readonly rotations: RotationWriter,
   ) {}
 
   /** The rollouts module calls this at startup. It imports this module, so injecting it here would create a cycle. */
@@ -46,7 +48,7 @@ export class ChangeRequestPublisher {
     if (!isAlreadyApplied) {
       const changeRequest = requireChangeRequest(this.consensus.state, context, id);
       if (changeRequest.hash !== hash) reject('request-changed');
-      await this.writer.write(await this.toChangeset(changeRequest, context), context);
+      await this.#write(changeRequest, context);
     }
     return this.reader.get(id, context);
   }
@@ -79,9 +81,13 @@ export class ChangeRequestPublisher {
     context: RequestContext,
     { isDue = false } = {},
   ): Promise<void> {
-    const changeset = await this.toChangeset(changeRequest, context, { isDue });
-    if (changeRequest.stages && this.#startRollout) await this.#startRollout(changeRequest, changeset, context);
-    else await this.writer.write(changeset, context);
+    if (changeRequest.stages && this.#startRollout) await this.#startRollout(changeRequest, context, { isDue });
+    else await this.#write(changeRequest, context, { isDue });
+  }
+
+  async #write(changeRequest: ChangeRequestEntity, context: RequestContext, { isDue = false } = {}): Promise<void> {
+    if (changeRequest.rotation) await this.rotations.publish(changeRequest.id, context);
+    else await this.writer.write(await this.toChangeset(changeRequest, context, { isDue }), context);
   }
 
   async toChangeset(

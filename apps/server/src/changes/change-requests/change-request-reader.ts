@@ -2,6 +2,8 @@ import { Inject, Injectable } from '@nestjs/common';
 import { JsonText } from '@config-guardian/values';
 import { setImmediate } from 'node:timers/promises';
 import { diffContents } from '../../content/configs/diff/text-diff';
+import { findReferencingConfigs } from '../../content/configs/secret-usage';
+import { rotationOf } from '../../content/secrets/secret-protection.rules';
 import { contentJobs } from '../changesets/content-jobs';
 import { ChangesetWriter } from '../changesets/changeset-writer';
 import { isUnchangedSince, lastVersionOf } from '../changesets/changeset.rules';
@@ -28,7 +30,7 @@ import { namedSchema } from '../../content/schemas/named-schema';
 import { schemas } from '../../content/schemas/schemas.table';
 import { toChangeInput, ChangeRequestContents } from './change-request-contents';
 import { toClosedView, toActiveView } from './change-request-view';
-import type { RequestWithChangesDto, OwnedValuesDto, RequestItemDto } from './change-request.dto';
+import type { RequestWithChangesDto, OwnedValuesDto, RequestItemDto, RotationDto } from './change-request.dto';
 import { openChangeRequest } from './commands/open-change-request.command';
 import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
 import { requireChangeRequest } from '../../content/write-gate/change-request.rules';
@@ -114,7 +116,8 @@ export class ChangeRequestReader {
     const isBlocked = view.reverts === null && items.some(({ errors }) => errors.some(isSafeguardError));
     const actions = isBlocked ? view.actions.filter((action) => action !== 'publish') : view.actions;
     const events = this.#toEventViews(stored.events, projectIds, context);
-    return { ...withReviewSummary(state, context, view, summaries), actions, note, items, events };
+    const rotation = toRotationView(state, stored.closed ?? active ?? {}, projectIds);
+    return { ...withReviewSummary(state, context, view, summaries), actions, note, items, rotation, events };
   }
 
   async #toItemViews(
@@ -237,6 +240,18 @@ export class ChangeRequestReader {
 function requireVisibleProjectIds(visibleEvents: readonly RequestEventEntity[], lastEditIndex: number): string[] {
   const projectIds = visibleEvents.filter(({ index }) => index >= lastEditIndex).map(({ projectId }) => projectId);
   return projectIds.length > 0 ? [...new Set(projectIds)] : reject('request-not-found');
+}
+
+function toRotationView(
+  state: StateView,
+  changeRequest: Pick<ChangeRequestEntity, 'rotation'>,
+  projectIds: readonly string[],
+): RotationDto | undefined {
+  const rotation = rotationOf(changeRequest);
+  if (!rotation) return undefined;
+  const { name, keepPrevious } = rotation;
+  const referencing = projectIds.flatMap((projectId) => findReferencingConfigs(state, projectId, name));
+  return { name, usedBy: referencing.map(({ key }) => key), keepPrevious };
 }
 
 /** Compares the stored item with the revision that it was written for. */

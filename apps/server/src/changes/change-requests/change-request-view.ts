@@ -1,3 +1,4 @@
+import { withoutAdvice } from '../../common/problems/rejected';
 import { findAuthorProblem } from '../changesets/publication.rules';
 import type { VisibleProjects } from '../changesets/visible-projects';
 import type { Caller } from '../../common/caller';
@@ -26,11 +27,13 @@ import {
   projectApprovalsOf,
   reviewableProjectsOf,
   rolloutStartDelayMs,
+  mayReviewAll,
 } from '../../content/write-gate/change-request.rules';
 import type { ClosedRequestEntity } from '../../content/write-gate/tables/closed-request.entity';
 import { configsOwnedBy } from '../../content/write-gate/temporary-values.rules';
 import { rewordProblem } from './event-notes';
 import type { OutdatedReason } from './outdated-items';
+import { findRotationConflict } from './rotations/rotation.rules';
 
 // Converts a change request to its API view. A closed one is shown as stored. For an active one, the approvals, the
 // state, the `problem` (why it cannot be published) and the caller's actions are computed from the current state.
@@ -109,8 +112,9 @@ export function toActiveView(
   state: StateView,
   caller: Caller,
   changeRequest: ChangeRequestEntity,
-  { now, outdatedReason, isInvalid, visible: visibleProjects }: ViewContext,
+  { now, outdatedReason: outdatedItem, isInvalid, visible: visibleProjects }: ViewContext,
 ): RequestDto {
+  const outdatedReason = outdatedItem ?? findOutdatedRotation(state, changeRequest);
   const requiredRoles = requiredRolesOf(state, changeRequest);
   const projectIds = requiredRoles.map(({ projectId }) => projectId).filter((id) => visibleProjects?.has(id) ?? true);
   const seesAllProjects = projectIds.length === requiredRoles.length;
@@ -153,6 +157,11 @@ export function toActiveView(
     isSeen: changeRequest.emergency === null,
     actions: availableActions(state, caller, changeRequest, { isOutdated, isReady, isLive: status.isLive }),
   };
+}
+
+function findOutdatedRotation(state: StateView, changeRequest: ChangeRequestEntity): OutdatedReason | undefined {
+  const conflict = findRotationConflict(state, changeRequest);
+  return conflict && { message: withoutAdvice(conflict.message, conflict.detail), isConflict: true };
 }
 
 /** The leader starts a due rollout well within this time, unless it has to retry. */
@@ -215,9 +224,10 @@ function availableActions(
   const isAuthor = authorsOf(changeRequest).has(actorId);
   if (isLive) return hasRoles ? ['expire'] : [];
   // API tokens cannot acknowledge, approve or reject.
-  const mayAcknowledge = changeRequest.emergency !== null && hasRoles && !isAuthor && !token;
+  const mayAcknowledge =
+    changeRequest.emergency !== null && mayReviewAll(state, caller, requiredRoles) && !isAuthor && !token;
   if (changeRequest.state === 'published') return mayAcknowledge ? ['seen'] : [];
-  const isEditable = mayEdit(state, caller, changeRequest);
+  const isEditable = !changeRequest.rotation && mayEdit(state, caller, changeRequest);
   const reviewable = reviewableProjectsOf(state, caller, requiredRoles);
   const mayReview = reviewable.length > 0 && !token && changeRequest.state !== 'rejected';
   const mayApprove = mayReview && !isAuthor && !isOutdated && !hasLostProject(changeRequest);

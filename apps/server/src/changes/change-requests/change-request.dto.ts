@@ -1,5 +1,6 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import type { JsonValue } from '@config-guardian/values';
+import { secretNameProperty } from '../../content/secrets/secrets.dto';
 import { patchProperty } from '../changesets/changesets.dto';
 import { nameSchema } from '../../common/http/validation/is-name';
 import { InputErrorDto } from '../../common/http/problem-docs';
@@ -109,7 +110,7 @@ export class ReplacingChangeDto {
 export class RequestDto {
   @ApiProperty({
     example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2',
-    description: 'The ID of the change request, and of its changeset once published.',
+    description: 'The ID of the change request, and of its changeset once published. A rotation has no changeset.',
   })
   readonly id: string;
 
@@ -252,7 +253,8 @@ export class RequestDto {
 
   @ApiPropertyOptional({
     example: true,
-    description: 'Present if a patch no longer applies to its config, which `update` cannot resolve.',
+    description:
+      'Present if a patch no longer applies to its config, or a rotation is outdated, which `update` cannot resolve.',
   })
   readonly hasConflict?: boolean;
 
@@ -386,12 +388,30 @@ export class RequestEventDto {
   readonly note: string | null;
 }
 
+export class RotationDto {
+  @ApiProperty(secretNameProperty)
+  readonly name: string;
+
+  @ApiProperty({
+    type: [String],
+    example: ['checkout'],
+    description: 'The keys of the configs that use the secret now.',
+  })
+  readonly usedBy: readonly string[];
+
+  @ApiProperty({ example: true, description: 'Whether publishing keeps the replaced value for an undo.' })
+  readonly keepPrevious: boolean;
+}
+
 export class RequestWithChangesDto extends RequestDto {
   @ApiProperty({ type: String, nullable: true, example: 'Switch to the new payment provider.' })
   readonly note: string | null;
 
   @ApiProperty({ type: [RequestItemDto], description: 'The items in projects that you can access.' })
   readonly items: readonly RequestItemDto[];
+
+  @ApiPropertyOptional({ type: RotationDto, description: 'Present if it rotates a secret. `items` is then empty.' })
+  readonly rotation?: RotationDto;
 
   @ApiProperty({ type: [RequestEventDto], description: 'The history of the change request, oldest first.' })
   readonly events: readonly RequestEventDto[];

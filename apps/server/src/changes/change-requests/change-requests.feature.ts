@@ -7,10 +7,12 @@ import { deleteComment } from './commands/delete-comment.command';
 import { deleteProjectV3 } from './commands/delete-project.command';
 import { editChangeRequest, editChangeRequestV2, editChangeRequestV3 } from './commands/edit-change-request.command';
 import { openChangeRequest, openChangeRequestV2, openChangeRequestV3 } from './commands/open-change-request.command';
+import { openRotation } from './commands/open-rotation.command';
+import { publishRotation } from './commands/publish-rotation.command';
 import { rejectChangeRequest } from './commands/reject-change-request.command';
 import { removeProtection } from './commands/remove-protection.command';
 import { restoreProjectV2 } from './commands/restore-project.command';
-import { setProtection } from './commands/set-protection.command';
+import { setProtection, setProtectionV2 } from './commands/set-protection.command';
 import { stopChangeRequest } from './commands/stop-change-request.command';
 import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
 import { commentRemovals, comments } from './comments/comments.table';
@@ -32,7 +34,10 @@ export const changeRequestsFeature: Feature = {
     acknowledgeEmergency,
     addComment,
     deleteComment,
+    openRotation,
+    publishRotation,
     setProtection,
+    setProtectionV2,
     removeProtection,
     deleteProjectV3,
     restoreProjectV2,

@@ -1,4 +1,6 @@
 import { Module } from '@nestjs/common';
+import { SecretValuesModule } from '../../content/secret-values/secret-values.module';
+import { SecretsModule } from '../../content/secrets/secrets.module';
 import { ChangesetApiModule } from '../changeset-api/changeset-api.module';
 import { ConfigsModule } from '../../content/configs/configs.module';
 import { EnvironmentsModule } from '../environments/environments.module';
@@ -16,12 +18,20 @@ import { CommentsService } from './comments/comments.service';
 import { InvalidItems } from './invalid-items';
 import { OutdatedItems } from './outdated-items';
 import { ProtectionsController } from './protections.controller';
+import { RotationWriter } from './rotations/rotation-writer';
+import { RotationsController } from './rotations/rotations.controller';
 import { StoppedSchedules } from './stopped-schedules';
 import { TemporaryChangeExpiry } from './temporary-change-expiry';
 
 @Module({
-  imports: [ConfigsModule, ChangesetApiModule, EnvironmentsModule],
-  controllers: [ProtectionsController, ChangeRequestsController, CommentsController, ApproversController],
+  imports: [ConfigsModule, ChangesetApiModule, EnvironmentsModule, SecretsModule, SecretValuesModule],
+  controllers: [
+    ProtectionsController,
+    ChangeRequestsController,
+    CommentsController,
+    ApproversController,
+    RotationsController,
+  ],
   providers: [
     ChangeRequestContents,
     TemporaryChangeExpiry,
@@ -34,8 +44,9 @@ import { TemporaryChangeExpiry } from './temporary-change-expiry';
     CommentsService,
     InvalidItems,
     OutdatedItems,
+    RotationWriter,
     StoppedSchedules,
   ],
-  exports: [ChangeRequestPublisher, ChangeRequestReader, ChangeRequestsService, StoppedSchedules],
+  exports: [ChangeRequestPublisher, ChangeRequestReader, ChangeRequestsService, RotationWriter, StoppedSchedules],
 })
 export class ChangeRequestsModule {}

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { hash, randomUUID } from 'node:crypto';
+import type { SecretName } from '../../content/secrets/commands/put-secret.command';
 import { parseChangeInputs, type ChangeInput } from '../changesets/change-input';
 import { type Batch, ChangesetSeries } from '../changeset-api/changeset-series';
 import { ChangesetWriter } from '../changesets/changeset-writer';
@@ -27,6 +28,7 @@ import {
   openChangeRequestV3,
   type Reopening,
 } from './commands/open-change-request.command';
+import { openRotation } from './commands/open-rotation.command';
 import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
 import { intentOf } from '../../content/write-gate/change-intent';
 import { optionsOf } from '../../content/write-gate/change-intent.rules';
@@ -42,6 +44,8 @@ import { changeRequests } from '../../content/write-gate/tables/change-request.t
 import { parseMetadata, parsePromotion, type ChangeRequestMetadata } from './parse-change-request';
 import { rejectField } from './body-fields';
 import { precheckAccess } from './precheck-access';
+import { RotationWriter } from './rotations/rotation-writer';
+import type { CreateRotationDto } from './rotations/rotations.dto';
 import { requireUnchangedHash, type ChangeRequestResult } from './write-change-request.rules';
 import { problems } from '../../common/problems/problems';
 
@@ -78,6 +82,7 @@ export class ChangeRequestsService {
     private readonly rebaser: ChangeRequestRebaser,
     private readonly publisher: ChangeRequestPublisher,
     private readonly reader: ChangeRequestReader,
+    private readonly rotations: RotationWriter,
   ) {}
 
   async open(dto: CreateRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
@@ -110,6 +115,18 @@ export class ChangeRequestsService {
       );
     const response = await this.#toResponse(ids, context);
     return { ...response, ...(skipped.length > 0 && { skipped }), ...(unmerged.length > 0 && { unmerged }) };
+  }
+
+  async openRotation(
+    secret: SecretName,
+    dto: CreateRotationDto,
+    context: RequestContext,
+  ): Promise<ChangeRequestResponse> {
+    this.consensus.requireSupported(openRotation);
+    if (this.consensus.findRepeated(context)) return this.#toResponse((await this.#resume(context)).ids, context);
+    const id = await this.rotations.open(secret, dto, context);
+    await this.#publishOrWithdraw(id, deriveContext(context, 'publish 1'));
+    return this.reader.get(id, context);
   }
 
   /** If `reference` names a change, checks that the items undo it, and returns its log index as `reverts`. */

@@ -1,3 +1,5 @@
+import type { RequestOptions } from '../../content/write-gate/change-intent.rules';
+import { optionsOf } from '../../content/write-gate/change-intent.rules';
 import { parseRfc3339 } from '../../storage/audit/rfc3339';
 import type { StateView } from '../../storage/consensus/state/state';
 import { PromoteDto } from '../environments/promotions.dto';
@@ -21,11 +23,8 @@ export function parseMetadata(state: StateView, dto: CreateRequestDto): ChangeRe
   if (timeZone !== null && !isTimeZone(timeZone))
     rejectField('/timeZone', 'must be an IANA time zone such as Europe/Berlin');
   const [publishAt, until] = [parseTimestamp(dto, 'publishAt'), parseTimestamp(dto, 'until')];
-  const [stages, checks] = [serializeStages(dto.stages), serializeChecks(dto.checks)];
-  if (stages && until) rejectField('/until', 'cannot be combined with stages');
-  if (checks && !stages) rejectField('/checks', 'requires stages');
-  const ignore = serializeIgnore(state, dto.ignore);
-  if (ignore && !stages) rejectField('/ignore', 'requires stages');
+  const options = parseRolloutOptions(state, dto);
+  if (options.stages && until) rejectField('/until', 'cannot be combined with stages');
   // Co-authors are recorded so that they cannot approve. An address without an account cannot anyway, so it is ignored.
   const authorIds = authors.flatMap((email) => state.of(users).find('email', email.toLowerCase())?.id ?? []);
   return {
@@ -36,11 +35,20 @@ export function parseMetadata(state: StateView, dto: CreateRequestDto): ChangeRe
     timeZone,
     source,
     authors: authorIds,
-    ...(dto.publishOnApproval && { publishOnApproval: true }),
+    ...options,
     ...confirmationOf(state, dto),
-    ...(stages && { stages, checks }),
-    ...(ignore && { ignore }),
   };
+}
+
+export function parseRolloutOptions(
+  state: StateView,
+  dto: Pick<CreateRequestDto, 'stages' | 'checks' | 'ignore' | 'publishOnApproval'>,
+): RequestOptions {
+  const [stages, checks] = [serializeStages(dto.stages), serializeChecks(dto.checks)];
+  if (checks && !stages) rejectField('/checks', 'requires stages');
+  const ignore = serializeIgnore(state, dto.ignore);
+  if (ignore && !stages) rejectField('/ignore', 'requires stages');
+  return optionsOf({ publishOnApproval: dto.publishOnApproval, stages, checks, ignore });
 }
 
 function parseTimestamp(dto: CreateRequestDto, name: 'publishAt' | 'until'): string | null {

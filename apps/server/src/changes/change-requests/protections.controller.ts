@@ -1,19 +1,31 @@
 import { Body, Controller, Delete, Get, Param, Put } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
+import type { ProtectionEntity } from '../../access/projects/protection.entity';
 import { Reads, Writes } from '../../common/http/api-docs';
 import { Ctx } from '../../common/http/decorators';
 import type { RequestContext } from '../../common/http/request-context';
 import { Executes, AllowApiTokens, Requires } from '../../storage/consensus/access.decorators';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { Protection } from '../../access/projects/protection.rules';
-import { defaultProtection, protectionOf } from '../../access/projects/protection.rules';
+import { defaultProtection, protectionOf, listedApproversOf } from '../../access/projects/protection.rules';
 import { projectRole } from '../../access/roles/roles.permissions';
 import { removeProtection } from './commands/remove-protection.command';
-import { setProtection } from './commands/set-protection.command';
+import { setProtectionV2 } from './commands/set-protection.command';
+import { parseApprovers } from './parse-approvers';
 import { precheckAccess } from './precheck-access';
 import { ProtectionDto, SetProtectionDto } from './protections.dto';
 
-const toDto = ({ approvals, undoHours, emergency }: Protection): Protection => ({ approvals, undoHours, emergency });
+/** Unset fields are omitted, because released clients send back what they read, and released nodes would reject them. */
+function toDto(protection: Protection & Pick<ProtectionEntity, 'secrets' | 'approvers'>): ProtectionDto {
+  const { approvals, undoHours, emergency, secrets, approvers } = protection;
+  return {
+    approvals,
+    undoHours,
+    emergency,
+    ...(secrets && { secrets }),
+    ...(approvers && { approvers: listedApproversOf(protection) }),
+  };
+}
 
 @ApiTags('Requests')
 @ApiBearerAuth()
@@ -30,12 +42,12 @@ export class ProtectionsController {
     description: '`approvals` is 0 if the project is not protected. Requires the `viewer` role.',
   })
   @Reads(ProtectionDto, { problems: ['project-not-found'] })
-  get(@Param('projectId') projectId: string): Protection {
+  get(@Param('projectId') projectId: string): ProtectionDto {
     return toDto(protectionOf(this.consensus.state, projectId) ?? { approvals: 0, ...defaultProtection });
   }
 
   @Put()
-  @Executes(setProtection)
+  @Executes(setProtectionV2)
   @ApiOperation({
     operationId: 'setProtection',
     summary: 'Protect a project',
@@ -48,11 +60,12 @@ export class ProtectionsController {
     @Param('projectId') projectId: string,
     @Body() dto: SetProtectionDto,
     @Ctx() context: RequestContext,
-  ): Promise<Protection> {
+  ): Promise<ProtectionDto> {
     const { approvals, undoHours = defaultProtection.undoHours, emergency = defaultProtection.emergency } = dto;
-    const payload = { projectId, approvals, undoHours, emergency };
-    precheckAccess(this.consensus, setProtection, payload, context);
-    return toDto((await this.consensus.execute(setProtection, payload, context)).result);
+    const approvers = dto.approvers && parseApprovers(this.consensus.state, projectId, dto.approvers);
+    const payload = { projectId, approvals, undoHours, emergency, secrets: dto.secrets, approvers };
+    precheckAccess(this.consensus, setProtectionV2, payload, context);
+    return toDto((await this.consensus.execute(setProtectionV2, payload, context)).result);
   }
 
   @Delete()

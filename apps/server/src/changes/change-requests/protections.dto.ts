@@ -1,5 +1,5 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { IsIn, IsInt, Max, Min, ValidateIf } from 'class-validator';
+import { IsIn, IsInt, Max, Min, ValidateIf, IsBoolean, IsArray, ArrayMaxSize } from 'class-validator';
 import type { EmergencyRole } from '../../access/projects/protection.entity';
 import { emergencyRoles } from '../../access/projects/protection.rules';
 
@@ -27,8 +27,22 @@ export class ProtectionDto {
     description: 'The minimum role that can make emergency changes without approval.',
   })
   readonly emergency: EmergencyRole;
+
+  @ApiPropertyOptional({
+    example: true,
+    description: 'Present if approvals and required stages also apply to secrets.',
+  })
+  readonly secrets?: boolean;
+
+  @ApiPropertyOptional({
+    type: [String],
+    example: ['group:sre'],
+    description: 'Present if only these users (`user:ID`) and SSO groups (`group:NAME`) can review changes.',
+  })
+  readonly approvers?: readonly string[];
 }
 
+const maxApprovers = 50;
 const approvalsError = { message: 'must be an integer from 1 to 5' };
 const undoHoursError = { message: 'must be an integer number of hours from 0 to 720' };
 
@@ -50,4 +64,24 @@ export class SetProtectionDto {
   @ValidateIf((_dto, value) => value !== undefined)
   @IsIn(emergencyRoles)
   readonly emergency?: EmergencyRole;
+
+  @ApiPropertyOptional({
+    description: 'Whether approvals and required stages also apply to secrets. Unchanged if omitted.',
+  })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsBoolean({ message: 'must be true or false' })
+  readonly secrets?: boolean;
+
+  @ApiPropertyOptional({
+    type: [String],
+    maxItems: maxApprovers,
+    example: ['group:sre'],
+    description:
+      'The only users and SSO groups that can review changes: email addresses, `user:ID` or `group:NAME`. ' +
+      'An empty list lets everyone with the role review. Unchanged if omitted.',
+  })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsArray()
+  @ArrayMaxSize(maxApprovers)
+  readonly approvers?: readonly unknown[];
 }

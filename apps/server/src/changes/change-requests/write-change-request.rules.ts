@@ -161,7 +161,7 @@ function toItemRow({ projectId, key, operation, expectedVersion, baseVersion, ..
   };
 }
 
-function enforceChangeRequestLimit(state: StateView, projectId: string): void {
+export function enforceChangeRequestLimit(state: StateView, projectId: string): void {
   // Emergency changes have a separate limit.
   const pending = [...changeRequestsOf(state, projectId)].filter(({ emergency }) => emergency === null);
   if (pending.length >= maxChangeRequests)

@@ -159,7 +159,7 @@ export function findAuthorProblem(state: StateView, changeRequest: ChangeRequest
 }
 
 /** Checks the roles again at publish time, because the author or an approver may have lost a role in the meantime. */
-function requireAuthorAndApprovals(state: StateView, changeRequest: ChangeRequestEntity): void {
+export function requireAuthorAndApprovals(state: StateView, changeRequest: ChangeRequestEntity): void {
   const problem = findAuthorProblem(state, changeRequest);
   if (problem !== undefined) reject('request-not-ready', problem);
   const shortfall = approvalShortfallOf(state, changeRequest);

@@ -160,13 +160,28 @@ export function parseEventNote(note: string): ParsedNote {
 export const parseReopenedNote = (note: string): string | undefined =>
   /^Reopened as the change request ([0-9a-f-]{36})\.$/.exec(note)?.[1];
 
-/** The audit summaries of `protection.set@1` are the only history of a project's protection. */
-export function parseProtectionSummary(
-  summary: string,
-): { approvals: number; undoHours: number; emergency: string } | undefined {
-  const [, approvals, undoHours, emergency] =
-    /^protect project: (\d+) approvals, undo for (\d+) hours, emergencies by (\w+)$/.exec(summary) ?? [];
-  return emergency ? { approvals: Number(approvals), undoHours: Number(undoHours), emergency } : undefined;
+/** The audit summaries of `protection.set` are the only history of a project's protection. */
+export function parseProtectionSummary(summary: string): ProtectionSummary | undefined {
+  const [, approvals, undoHours, emergency, secrets, approverCount] =
+    /^protect project: (\d+) approvals, undo for (\d+) hours, emergencies by (\w+)(, including secrets)?(?:, (\d+) listed to approve: .*)?$/s.exec(
+      summary,
+    ) ?? [];
+  if (!emergency) return undefined;
+  return {
+    approvals: Number(approvals),
+    undoHours: Number(undoHours),
+    emergency,
+    ...(secrets && { secrets: true }),
+    ...(approverCount && { approverCount: Number(approverCount) }),
+  };
+}
+
+export interface ProtectionSummary {
+  readonly approvals: number;
+  readonly undoHours: number;
+  readonly emergency: string;
+  readonly secrets?: true;
+  readonly approverCount?: number;
 }
 
 /** The audit summaries of `safeguards.set@1` are the only history of a project's safeguards. */

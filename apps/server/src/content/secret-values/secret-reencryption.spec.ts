@@ -1,6 +1,8 @@
 import type { PinoLogger } from 'nestjs-pino';
 import { aConfigMachine, consensusOf, root } from '../../../../../test/support/config-machine';
 import { secretsOf } from '../../../../../test/support/secret-services';
+import { changeRequestsFeature } from '../../changes/change-requests/change-requests.feature';
+import { openRotation } from '../../changes/change-requests/commands/open-rotation.command';
 import { newestClusterVersion } from '../../common/release';
 import { kidOf } from '../../common/string-cipher';
 import { putSecret, putSecretKeepingPrevious } from '../secrets/commands/put-secret.command';
@@ -10,13 +12,13 @@ import { KeyInventory } from '../../storage/encryption/key-inventory';
 import { deleteProject } from '../../access/projects/commands/delete-project.command';
 import { SecretReencryption } from './secret-reencryption';
 import { secretValuesFeature } from './secret-values.feature';
-import { keptSecrets, secrets } from './secrets.table';
+import { keptSecrets, secrets, pendingSecrets } from './secrets.table';
 
 const key = (kid: string): string => `${kid}:${kid.repeat(32)}`;
 
 /** Creates the given secrets, each encrypted with the named key. */
 function aMachineWithSecrets(rows: readonly (readonly [projectId: string, name: string, kid: string])[]) {
-  const machine = aConfigMachine();
+  const machine = aConfigMachine(changeRequestsFeature);
   machine.state.clusterVersion = newestClusterVersion;
   const consensus = consensusOf(machine);
   for (const [projectId, name, kid] of rows) {
@@ -62,6 +64,21 @@ describe('SecretReencryption', () => {
     expect(undecryptable).toEqual([{ noun: 'secret', kid: 'a', count: 1 }]);
     await leaderWith(`${key('b')},${key('a')}`).perform();
     expect(Array.from(machine.state.of(keptSecrets).all(), (kept) => values.decrypt(kept))).toEqual(['value of db']);
+  });
+
+  it('re-encrypts a pending value, which needs the old key until then and is bound to its change request', async () => {
+    const { machine, leaderWith } = aMachineWithSecrets([['p1', 'db', 'b']]);
+    const pending = { projectId: 'p1', name: 'db', requestId: 'r1' };
+    const sealed = secretsOf(consensusOf(machine), machine.events, key('a')).values.encrypt(pending, 'new');
+    machine.run(openRotation, { ...pending, sealed, note: null, keepPrevious: true }, root);
+    const { values, keyring } = secretsOf(consensusOf(machine), machine.events, key('b'));
+    const { undecryptable } = await new KeyInventory(secretValuesFeature.encrypted ?? [], keyring).scan(machine.state);
+    expect(undecryptable).toEqual([{ noun: 'secret', kid: 'a', count: 1 }]);
+    await leaderWith(`${key('b')},${key('a')}`).perform();
+    const row = machine.state.of(pendingSecrets).get('r1')!;
+    expect(values.decrypt(row)).toBe('new');
+    expect(values.tryDecrypt({ ...row, requestId: 'r2' })).toBeUndefined();
+    expect(values.tryDecrypt({ ...row, version: 2 })).toBeUndefined();
   });
 
   it('skips secrets whose key is missing and logs that key', async () => {

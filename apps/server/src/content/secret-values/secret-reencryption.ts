@@ -6,9 +6,9 @@ import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { LeaderTask } from '../../storage/consensus/leader-tasks';
 import { LeaderTasks } from '../../storage/consensus/leader-tasks';
 import { Keyring } from '../../storage/encryption/keyring';
-import type { ReencryptSecrets } from './commands/reencrypt-secrets.command';
-import { reencryptSecrets, reencryptSecretsAndKept } from './commands/reencrypt-secrets.command';
-import { encryptedSecrets } from './encrypted-secrets';
+import { reencryptSecrets, reencryptAllSecrets } from './commands/reencrypt-secrets.command';
+import type { ReencryptAllSecrets } from './commands/reencrypt-secrets.command';
+import { encryptedSecrets, identityOf } from './encrypted-secrets';
 import { SecretValues } from './secret-values';
 
 const scanIntervalMs = 5_000;
@@ -16,7 +16,7 @@ const batchSize = 20;
 
 interface ScanResult {
   /** The secrets to store, already re-encrypted with the newest key. */
-  readonly items: ReencryptSecrets['items'][number][];
+  readonly items: ReencryptAllSecrets['items'][number][];
   /** The names of keys that this node does not have. */
   readonly missingKeys: Set<string>;
   /** The number of secrets scanned. */
@@ -52,7 +52,7 @@ export class SecretReencryption implements LeaderTask, OnModuleInit {
     if (items.length < batchSize) this.#lastScanAt = now;
     if (items.length > 0) {
       this.#logOnce('info', `re-encrypting secrets with the key "${newestKey}"`);
-      await this.consensus.executeAsSystem(reencryptSecretsAndKept, { items });
+      await this.consensus.executeAsSystem(reencryptAllSecrets, { items });
     } else if (missingKeys.size > 0) {
       const keys = Array.from(missingKeys, (kid) => `"${kid}"`).join(', ');
       this.#logOnce('warn', `some secrets are still encrypted with a key that is missing from SECRETS_KEYS: ${keys}`);
@@ -67,9 +67,8 @@ export class SecretReencryption implements LeaderTask, OnModuleInit {
       const kid = kidOf(secret.sealed);
       if (kid === newestKey) continue;
       const value = this.values.tryDecrypt(secret);
-      const { projectId, name, version } = secret;
       if (value === undefined) result.missingKeys.add(kid);
-      else result.items.push({ projectId, name, version, sealed: this.values.encrypt(secret, value) });
+      else result.items.push({ ...identityOf(secret), sealed: this.values.encrypt(secret, value) });
       if (result.items.length === batchSize) break;
     }
     return result;

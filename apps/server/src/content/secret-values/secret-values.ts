@@ -14,14 +14,16 @@ import { referencesIn, secretNamesIn, resolveReferences } from './secret-referen
 import type { SecretEntity } from './secret.entity';
 import { secretPut } from './secret.events';
 import type { SecretVersionsField } from './secret.rules';
-import { hasTemplates, secretOf, secretVersionsOf } from './secret.rules';
-import { secrets } from './secrets.table';
+import { hasTemplates, secretOf, secretVersionsOf, pendingVersion } from './secret.rules';
+import { secrets, pendingSecrets } from './secrets.table';
 import { createPlaceholderLookup, hideTemplates, placeholdersIn, resolveTemplates } from './templates';
 
 /** The parts of a config version needed to resolve its secret references. */
 interface ConfigWithSecrets extends SecretVersionsField {
   readonly projectId: string;
   readonly content: string;
+  /** Set for a candidate of a rollout. */
+  readonly requestId?: string;
 }
 
 /** Large enough to hold the secrets rotated by one batch of log entries. */
@@ -95,7 +97,7 @@ export class SecretValues {
     const values = new Map(
       secretNamesIn(row.content, hasTemplates(row)).map((name) => [
         name,
-        this.decrypt(this.#findVersion(row.projectId, name, versions[name] ?? 0)),
+        this.decrypt(this.#findVersion(row, name, versions[name] ?? 0)),
       ]),
     );
     const resolved = {
@@ -131,9 +133,7 @@ export class SecretValues {
 
   #growsBeyond(row: ConfigWithSecrets, maxGrowth: number): boolean {
     const versions = secretVersionsOf(row);
-    const textOf = createPlaceholderLookup((name) =>
-      this.decrypt(this.#findVersion(row.projectId, name, versions[name] ?? 0)),
-    );
+    const textOf = createPlaceholderLookup((name) => this.decrypt(this.#findVersion(row, name, versions[name] ?? 0)));
     let growth = 0;
     for (const name of referencesIn(row.content)) if ((growth += textOf({ name }).length) > maxGrowth) return true;
     if (!hasTemplates(row)) return false;
@@ -150,14 +150,18 @@ export class SecretValues {
     const versions = secretVersionsOf(row);
     const undecryptable = new Set<string>();
     const content = resolveReferences(row.content, (name) => {
-      const value = this.tryDecrypt(this.#findVersion(row.projectId, name, versions[name] ?? 0));
+      const value = this.tryDecrypt(this.#findVersion(row, name, versions[name] ?? 0));
       if (value === undefined) undecryptable.add(name);
       return value ?? '';
     });
     return { content, undecryptable };
   }
 
-  #findVersion(projectId: string, name: string, version: number): SecretEntity {
+  #findVersion({ projectId, requestId }: ConfigWithSecrets, name: string, version: number): EncryptedSecret {
+    if (version === pendingVersion && requestId !== undefined) {
+      const pending = this.consensus.state.withDeleted(pendingSecrets).get(requestId);
+      if (pending?.name === name) return pending;
+    }
     // Include soft-deleted projects: their configs must stay valid, because they can be restored.
     const current = this.consensus.state.withDeleted(secrets).get(projectId, name);
     const secret = current?.version === version ? current : this.#recent.get(purposeOf({ projectId, name, version }));

@@ -23,6 +23,9 @@ export interface SecretVersionsField {
 /** No secret can have this name. */
 export const templatesMarker = '$templates';
 
+/** In the candidates of a rotation, this version refers to the pending value of their change request. */
+export const pendingVersion = 0;
+
 export const templateSupport = { since: 4 } as const satisfies VersionChain;
 
 /** Returns whether each `{"$template": "..."}` in this version is a template. Otherwise it is plain data. */

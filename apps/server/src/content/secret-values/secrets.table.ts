@@ -1,8 +1,10 @@
 import type { ReferenceDefinition } from '../../storage/consensus/state/table-definition';
-import { defineTable, stamps } from '../../storage/consensus/state/table-definition';
+import { defineTable, stamps, deletedWith } from '../../storage/consensus/state/table-definition';
 import type { ProjectEntity } from '../../access/projects/project.entity';
 import { projects } from '../../access/projects/projects.table';
+import { changeRequests } from '../write-gate/tables/change-request.table';
 import { KeptSecretEntity } from './kept-secret.entity';
+import { PendingSecretEntity } from './pending-secret.entity';
 import { SecretEntity } from './secret.entity';
 
 export const secrets = defineTable<SecretEntity>()({
@@ -32,3 +34,14 @@ export const keptSecretProjectRef: ReferenceDefinition<KeptSecretEntity, Project
   ...secretProjectRef,
   from: keptSecrets,
 };
+
+export const pendingSecrets = defineTable<PendingSecretEntity>()({
+  name: 'pending_secrets',
+  entity: PendingSecretEntity,
+  originalColumns: ['requestId', 'projectId', 'name', 'sealed', 'modIndex'],
+  key: ['requestId'],
+  indexes: { byProject: ['projectId'], byRequest: ['requestId'] },
+});
+
+/** Closing a change request deletes its row, and with it the pending value. */
+export const pendingSecretRequestRef = deletedWith(changeRequests, 'byRequest')(pendingSecrets);

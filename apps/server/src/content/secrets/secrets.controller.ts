@@ -21,6 +21,8 @@ const rotationProblems = [
   'content-invalid',
   'validation-cut-off',
   'too-many-secrets',
+  'approval-required',
+  'too-many-emergencies',
 ] as const;
 
 /** Secrets are write-only here: no route in this controller returns a value. */
@@ -52,8 +54,9 @@ export class SecretsController {
     operationId: 'putSecret',
     summary: 'Set or rotate a secret',
     description:
-      'Creates the secret or replaces its value. Configs that reference it get a new version without approval, ' +
-      'and services receive the new value immediately. Requires the `editor` role.',
+      'Creates the secret or replaces its value. Configs that reference it get a new version immediately. ' +
+      'If the protection has `secrets`, a name that ever had a value needs `emergency` or a change request. ' +
+      'Requires the `editor` role.',
   })
   @Writes(SecretDto, { problems: rotationProblems, takesIfMatch: false })
   put(
@@ -71,7 +74,9 @@ export class SecretsController {
   @ApiOperation({
     operationId: 'undoSecret',
     summary: 'Undo the last rotation of a secret',
-    description: 'Rotates to the value that `keepPrevious` kept, and keeps nothing. Requires the `editor` role.',
+    description:
+      'Rotates to the value that `keepPrevious` kept, and keeps nothing. If the protection has `secrets`, ' +
+      'this needs `emergency` after the undo window. Requires the `editor` role.',
   })
   @Writes(SecretDto, { problems: [...rotationProblems, 'secret-not-found', 'secret-not-kept'], takesIfMatch: false })
   undo(

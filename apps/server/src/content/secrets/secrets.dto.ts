@@ -3,6 +3,7 @@ import { IsBoolean, IsInt, IsOptional, IsString, Max, Min } from 'class-validato
 import { nameProperty, StampedDto } from '../../common/http/stamped.dto';
 import { maxVersion } from '../schemas/expected-version';
 import { secretNamePattern } from '../secret-values/secret.rules';
+import { ChangeIntentDto } from '../write-gate/change-intent.dto';
 
 export const secretNameProperty = { pattern: secretNamePattern.source, maxLength: 255, example: 'db-password' };
 
@@ -15,7 +16,7 @@ const expectedVersionProperty = {
 } as const;
 const versionMessage = { message: 'must be a non-negative integer' };
 
-export class PutSecretDto {
+export class PutSecretDto extends PickType(ChangeIntentDto, ['emergency']) {
   @ApiProperty({
     example: 's3cret',
     description:
@@ -37,7 +38,7 @@ export class PutSecretDto {
   readonly keepPrevious?: boolean;
 }
 
-export class UndoSecretDto extends PickType(PutSecretDto, ['expectedVersion']) {}
+export class UndoSecretDto extends PickType(PutSecretDto, ['expectedVersion', 'emergency']) {}
 
 /** A secret's metadata, without its value. */
 export class SecretDto extends StampedDto {

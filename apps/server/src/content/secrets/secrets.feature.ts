@@ -1,12 +1,20 @@
 import type { Feature } from '../../storage/consensus/command.registry';
 import { deleteSecret } from './commands/delete-secret.command';
 import { purgeKeptSecret } from './commands/purge-kept-secret.command';
-import { putSecret, putSecretKeepingPrevious } from './commands/put-secret.command';
-import { undoSecret } from './commands/undo-secret.command';
+import { putSecret, putSecretKeepingPrevious, putSecretInEmergency } from './commands/put-secret.command';
+import { undoSecret, undoSecretInEmergency } from './commands/undo-secret.command';
 
 /** Creates, rotates and deletes secrets. This layer is above `configs/`, because a rotation also changes configs. */
 export const secretsFeature: Feature = {
-  commands: [putSecret, putSecretKeepingPrevious, undoSecret, deleteSecret, purgeKeptSecret],
+  commands: [
+    putSecret,
+    putSecretKeepingPrevious,
+    putSecretInEmergency,
+    undoSecret,
+    undoSecretInEmergency,
+    deleteSecret,
+    purgeKeptSecret,
+  ],
   subjects: { secret: (_state, name) => name },
   tags: { Secrets: 'Encrypted values that configs reference and only services can read.' },
   module: async () => (await import('./secrets.module.js')).SecretsModule,

@@ -11,5 +11,6 @@ import { SecretsService } from './secrets.service';
   imports: [ConfigsModule, SchemasModule, SecretValuesModule],
   controllers: [SecretsController],
   providers: [SecretsService, FutureUsage, KeptSecretPurge],
+  exports: [SecretsService],
 })
 export class SecretsModule {}

@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { JsonText } from '@config-guardian/values';
+import { randomUUID } from 'node:crypto';
 import { decodeCursor, toPage } from '../../common/http/pagination/page';
 import type { Page, PageQuery } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
@@ -17,10 +18,17 @@ import { KeyComparison } from '../../storage/encryption/key-comparison';
 import { actorName } from '../../access/roles/actor-name.rules';
 import { SchemaChecks } from '../schemas/schema-checks';
 import { validateAndPropose } from '../../storage/consensus/validate-and-propose';
+import { enforceIntentLimits } from '../write-gate/change-intent';
+import type { Emergency } from '../write-gate/change-intent.rules';
 import { deleteSecret } from './commands/delete-secret.command';
-import { putSecret, putSecretKeepingPrevious, requireVersion } from './commands/put-secret.command';
-import type { SecretName } from './commands/put-secret.command';
-import { rejectNotKept, undoSecret } from './commands/undo-secret.command';
+import {
+  putSecret,
+  putSecretKeepingPrevious,
+  requireVersion,
+  putSecretInEmergency,
+} from './commands/put-secret.command';
+import type { SecretName, DirectSecretWrite, PutSecret } from './commands/put-secret.command';
+import { rejectNotKept, undoSecret, undoSecretInEmergency } from './commands/undo-secret.command';
 import { secretNamesIn } from '../secret-values/secret-references';
 import { withRedactedErrors } from '../secret-values/secret-validation';
 import { SecretValues } from '../secret-values/secret-values';
@@ -34,6 +42,7 @@ import {
 } from '../secret-values/secret.rules';
 import { secrets } from '../secret-values/secrets.table';
 import { FutureUsage } from './future-usage';
+import { authorizeDirectWrite, protectsSecrets } from './secret-protection.rules';
 import type { PutSecretDto, SecretDto, UndoSecretDto } from './secrets.dto';
 
 const maxValueBytes = 64 * 1024;
@@ -80,14 +89,33 @@ export class SecretsService {
     this.consensus.requireSupported(command);
     requireName(secret.name);
     requireValue(dto.value);
-    const kept = dto.keepPrevious && secretOf(this.consensus.state, secret.projectId, secret.name);
-    if (kept && this.values.tryDecrypt(kept) === undefined)
-      reject('validation-failed', 'The previous value cannot be decrypted. Rotate the secret without keeping it.');
-    const readValue = (): string => {
-      if (dto.keepPrevious) this.#requireNotRepeated(secret, dto);
-      return dto.value;
+    const { keepPrevious = false, expectedVersion } = dto;
+    if (keepPrevious) this.requireKeepable(secret);
+    const emergency = this.#toEmergency(secret, dto, context);
+    const prepare = async (): Promise<DirectSecretWrite> => {
+      const { state, now } = this.consensus;
+      if (protectsSecrets(state, secret.projectId))
+        requireVersion(secretOf(state, secret.projectId, secret.name), expectedVersion ?? null);
+      // This precedes the comparison, or an editor who cannot rotate the secret could test guesses of its value.
+      authorizeDirectWrite(state, { ...secret, emergency }, context, now);
+      if (keepPrevious) this.#requireNotRepeated(secret, dto);
+      const write = await this.prepareWrite(secret, dto.value, expectedVersion);
+      return emergency ? { ...write, emergency, keepPrevious } : write;
     };
-    return this.#store(command, secret, readValue, dto.expectedVersion, context);
+    return this.#store(emergency ? putSecretInEmergency : command, secret, prepare, context);
+  }
+
+  requireKeepable({ projectId, name }: SecretName): void {
+    const current = secretOf(this.consensus.state, projectId, name);
+    if (current && this.values.tryDecrypt(current) === undefined)
+      reject('validation-failed', 'The previous value cannot be decrypted. Rotate the secret without keeping it.');
+  }
+
+  /** Returns undefined if there is no approval to bypass. */
+  #toEmergency({ projectId }: SecretName, dto: UndoSecretDto, context: RequestContext): Emergency | undefined {
+    if (!dto.emergency || !protectsSecrets(this.consensus.state, projectId)) return undefined;
+    enforceIntentLimits(this.consensus, dto, [projectId], context);
+    return { id: randomUUID(), reason: dto.emergency };
   }
 
   /** Repeating a rotation would overwrite the kept value with the current one, so an undo would restore nothing. */
@@ -102,33 +130,46 @@ export class SecretsService {
     reject('validation-failed', { errors: [{ pointer: '/value', message }] });
   }
 
-  async undo(secret: SecretName, { expectedVersion }: UndoSecretDto, context: RequestContext): Promise<SecretDto> {
+  async undo(secret: SecretName, dto: UndoSecretDto, context: RequestContext): Promise<SecretDto> {
     this.consensus.requireSupported(undoSecret);
-    const readKeptValue = (): string => {
+    const { expectedVersion } = dto;
+    const emergency = this.#toEmergency(secret, dto, context);
+    const prepare = async (): Promise<DirectSecretWrite> => {
       const { state, now } = this.consensus;
       const current = secretOf(state, secret.projectId, secret.name) ?? reject('secret-not-found');
       requireVersion(current, expectedVersion ?? null);
-      return this.values.decrypt(keptValueOf(state, secret, now) ?? rejectNotKept(secret.name));
+      const value = this.values.decrypt(keptValueOf(state, secret, now) ?? rejectNotKept(secret.name));
+      const write = await this.prepareWrite(secret, value, expectedVersion);
+      return emergency ? { ...write, emergency } : write;
     };
-    return this.#store(undoSecret, secret, readKeptValue, expectedVersion, context);
+    return this.#store(emergency ? undoSecretInEmergency : undoSecret, secret, prepare, context);
+  }
+
+  /** Validates the value against the configs that use the secret, and encrypts it for the next version. */
+  async prepareWrite(secret: SecretName, value: string, expectedVersion?: number): Promise<PutSecret> {
+    const { state, appliedIndex: checkedIndex } = this.consensus;
+    const version = (state.of(secrets).get(secret.projectId, secret.name)?.version ?? 0) + 1;
+    const sealed = this.values.encrypt({ ...secret, version }, value);
+    await this.#requireConfigsStayValid(secret, value);
+    return { ...secret, version, sealed, expectedVersion: expectedVersion ?? null, checkedIndex };
+  }
+
+  /** Validates the value like `prepareWrite`, and returns it encrypted for a change request. */
+  async preparePending(secret: SecretName, requestId: string, value: string): Promise<string> {
+    requireName(secret.name);
+    requireValue(value);
+    await this.keys.recheckIfNoUsableKey();
+    await this.#requireConfigsStayValid(secret, value);
+    return this.values.encrypt({ ...secret, requestId }, value);
   }
 
   async #store(
     command: typeof putSecret,
     secret: SecretName,
-    readValue: () => string,
-    expectedVersion: number | undefined,
+    prepare: () => Promise<DirectSecretWrite>,
     context: RequestContext,
   ): Promise<SecretDto> {
     await this.keys.recheckIfNoUsableKey();
-    const prepare = async () => {
-      const { state, appliedIndex: checkedIndex } = this.consensus;
-      const version = (state.of(secrets).get(secret.projectId, secret.name)?.version ?? 0) + 1;
-      const value = readValue();
-      const sealed = this.values.encrypt({ ...secret, version }, value);
-      await this.#requireConfigsStayValid(secret, value);
-      return { ...secret, version, sealed, expectedVersion: expectedVersion ?? null, checkedIndex };
-    };
     await validateAndPropose(this.consensus, command, prepare, context);
     const row = secretOf(this.consensus.state, secret.projectId, secret.name) ?? reject('secret-not-found');
     return this.#toDto(row, await this.#findUsage(secret.projectId, [row]), context);

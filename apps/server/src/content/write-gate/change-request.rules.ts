@@ -1,5 +1,6 @@
 // Roles, approvals, events and timers of change requests. An emergency change, which bypasses approval, is also kept as
 // a change request (with its reason in `emergency`) until another user acknowledges it.
+import { hash } from 'node:crypto';
 import { hasRestrictedToken } from '../../common/caller';
 import type { Caller } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
@@ -7,7 +8,7 @@ import type { ApplyContext, VersionChain } from '../../storage/consensus/command
 import type { StateView } from '../../storage/consensus/state/state';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 import { projects } from '../../access/projects/projects.table';
-import { protectionOf } from '../../access/projects/protection.rules';
+import { protectionOf, passesApproverList } from '../../access/projects/protection.rules';
 import type { RoleName } from '../../access/roles/role.entity';
 import { includesRole } from '../../access/roles/role.rules';
 import { roleOf } from '../../access/roles/roles.permissions';
@@ -116,6 +117,21 @@ export function requireRoles(state: StateView, caller: Caller, requiredRoles: re
     reject('forbidden', 'This needs the role in every project of the request that its changes need there.');
 }
 
+/** Returns whether the caller has the roles, and is a listed approver in each of the projects that has a list. */
+export const mayReviewAll = (state: StateView, caller: Caller, requiredRoles: readonly RequiredRole[]): boolean =>
+  hasRequiredRoles(state, caller, requiredRoles) &&
+  requiredRoles.every(({ projectId }) => passesApproverList(state, projectId, caller.actorId));
+
+/** Rejects if a project in which the caller has the role lists only other approvers. */
+export function requireListedApprover(state: StateView, caller: Caller, requiredRoles: readonly RequiredRole[]): void {
+  const callerRoles = requiredRoles.filter((requiredRole) => hasRequiredRoles(state, caller, [requiredRole]));
+  if (callerRoles.some(({ projectId }) => !passesApproverList(state, projectId, caller.actorId)))
+    reject(
+      'forbidden',
+      "Only the approvers that the project's protection lists can review this change. Ask one of them.",
+    );
+}
+
 /** The strictest project determines the number of approvals. */
 export const approvalsNeeded = (state: StateView, requiredRoles: readonly Pick<RequiredRole, 'projectId'>[]): number =>
   Math.max(0, ...requiredRoles.map(({ projectId }) => protectionOf(state, projectId)?.approvals ?? 0));
@@ -132,7 +148,7 @@ export function reviewableProjectsOf(
   caller: Caller,
   requiredRoles: readonly RequiredRole[],
 ): readonly string[] {
-  const callerRoles = requiredRoles.filter((requiredRole) => hasRequiredRoles(state, caller, [requiredRole]));
+  const callerRoles = requiredRoles.filter((requiredRole) => mayReviewAll(state, caller, [requiredRole]));
   const mayReviewPart = state.clusterVersion >= approvalsByProject.since && approvalsNeeded(state, callerRoles) > 0;
   const hasAllRoles = callerRoles.length === requiredRoles.length;
   return hasAllRoles || mayReviewPart ? callerRoles.map(({ projectId }) => projectId) : [];
@@ -146,6 +162,7 @@ export function requireReviewer(
 ): readonly string[] {
   const projectIds = reviewableProjectsOf(state, caller, requiredRoles);
   if (projectIds.length > 0) return projectIds;
+  requireListedApprover(state, caller, requiredRoles);
   // Both paths reject. While older nodes may be present, the message must be the one that they produce.
   if (state.clusterVersion < approvalsByProject.since) requireRoles(state, caller, requiredRoles);
   const role = requiredRoles.every((required) => required.role === 'admin')
@@ -166,8 +183,8 @@ export interface ProjectApprovals {
 }
 
 /**
- * Lists the valid approvals per project. An approval counts for the projects in its scope where the approver still has
- * the role. Approvals from before cluster version 4 have no scope, and need the roles in all projects.
+ * Lists the valid approvals per project. An approval counts for the projects in its scope where the approver may still
+ * review. Approvals from before cluster version 4 have no scope, and need the roles in all projects.
  */
 export function projectApprovalsOf(state: StateView, changeRequest: ChangeRequestEntity): readonly ProjectApprovals[] {
   const requiredRoles = requiredRolesOf(state, changeRequest);
@@ -176,7 +193,7 @@ export function projectApprovalsOf(state: StateView, changeRequest: ChangeReques
   const countsFor = (actorId: string, requiredRole: RequiredRole): boolean => {
     const scope = scopes.get(actorId);
     if (authors.has(actorId) || (scope && !scope.includes(requiredRole.projectId))) return false;
-    return hasRequiredRoles(state, { actorId }, scope ? [requiredRole] : requiredRoles);
+    return mayReviewAll(state, { actorId }, scope ? [requiredRole] : requiredRoles);
   };
   return requiredRoles.map((requiredRole) => ({
     projectId: requiredRole.projectId,
@@ -212,6 +229,36 @@ export const isDueOnApproval = (state: StateView, changeRequest: ChangeRequestEn
   !hasLostProject(changeRequest) &&
   state.of(rollouts).get(changeRequest.id) === undefined &&
   approvalShortfallOf(state, changeRequest) === undefined;
+
+/**
+ * Returns the initial row of an emergency change or a rotation. Neither can be edited, so the hash covers only the ID.
+ * A hash of a secret's value would let reviewers test guesses.
+ */
+export const uneditableRequestRow = (
+  { id, projectId, title }: Pick<ChangeRequestEntity, 'id' | 'projectId' | 'title'>,
+  { index, at, actorId }: ApplyContext,
+): ChangeRequestEntity => ({
+  id,
+  projectId,
+  role: 'editor',
+  title,
+  hash: hash('sha256', id, 'hex'),
+  state: 'open',
+  approvals: '',
+  authors: '',
+  tokenId: null,
+  source: null,
+  problem: null,
+  publishAt: null,
+  until: null,
+  timeZone: null,
+  openedIndex: index,
+  contentIndex: index,
+  createdAt: at,
+  createdBy: actorId,
+  modIndex: index,
+  emergency: null,
+});
 
 /** Appends the event once per project, so that each project's members and webhooks are notified. */
 export function recordEvent(

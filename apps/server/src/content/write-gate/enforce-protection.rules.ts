@@ -3,14 +3,14 @@
 // 2. Ask `decideWrite` whether protection and safeguards allow the write.
 // 3. Halt the config's rollout, and record an emergency change for acknowledgement.
 // 4. Use up or replace the config's "undo record", which lets its last change be reversed once without approval.
-import { hash } from 'node:crypto';
 import { Rejected } from '../../common/problems/rejected';
 import type { ApplyContext } from '../../storage/consensus/command';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 import { haltRollout, rolloutOfConfig } from './rollout.rules';
 import { safeguardsOf } from './safeguards.rules';
 import type { Emergency } from './change-intent.rules';
-import { recordEvent } from './change-request.rules';
+import { recordEvent, uneditableRequestRow } from './change-request.rules';
+import type { ChangeRequestEntity } from './tables/change-request.entity';
 import { changeRequests, changeRequestProjects, undoableChanges } from './tables/change-request.table';
 import { recordEmergencyWrite } from './emergency-writes.rules';
 import { temporaryValuesOf } from './temporary-values.rules';
@@ -66,33 +66,18 @@ function describeCause({ emergency }: ConfigWrite, { authorization, isUrgent }: 
 /** Records an emergency change as a change request, which stays listed until another user acknowledges it. */
 export function recordEmergency(
   state: WritableState,
-  emergencyChange: Emergency & { readonly title: string; readonly projectIds: readonly string[] },
+  emergencyChange: Emergency &
+    Pick<ChangeRequestEntity, 'title' | 'rotation'> & { readonly projectIds: readonly string[] },
   context: ApplyContext,
 ): void {
-  const { id, reason, title, projectIds } = emergencyChange;
+  const { id, reason, title, rotation, projectIds } = emergencyChange;
   const { index } = context;
   const [firstProjectId = '', ...otherProjectIds] = projectIds; // There is always at least one.
   const changeRequest = state.of(changeRequests).put({
-    id,
-    projectId: firstProjectId,
-    role: 'editor',
-    title,
-    hash: hash('sha256', id, 'hex'),
+    ...uneditableRequestRow({ id, projectId: firstProjectId, title }, context),
     state: 'published',
-    approvals: '',
-    authors: '',
-    tokenId: null,
-    source: null,
-    problem: null,
-    publishAt: null,
-    until: null,
-    timeZone: null,
-    openedIndex: index,
-    contentIndex: index,
-    createdAt: context.at,
-    createdBy: context.actorId,
-    modIndex: index,
     emergency: reason,
+    ...(rotation && { rotation }),
   });
   for (const projectId of otherProjectIds)
     state.of(changeRequestProjects).put({ projectId, requestId: id, role: 'editor', modIndex: index });

@@ -6,9 +6,10 @@ import { configs } from '../../content/configs/tables/configs.table';
 import { SecretValues } from '../../content/secret-values/secret-values';
 import { secretNamesOf } from '../../content/secret-values/secret.rules';
 import type { SecretVersionsField } from '../../content/secret-values/secret.rules';
-import { keptSecrets, secrets } from '../../content/secret-values/secrets.table';
+import { keptSecrets, secrets, pendingSecrets } from '../../content/secret-values/secrets.table';
+import { keysOf } from '../../content/write-gate/rollout.rules';
 import type { Rollout } from '../../content/write-gate/tables/rollout.entity';
-import { candidates } from '../../content/write-gate/tables/rollouts.table';
+import { candidates, rollouts } from '../../content/write-gate/tables/rollouts.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { ProjectRevisions } from '../read/project-revisions';
 import type { ProjectRevision } from '../read/project-revisions';
@@ -51,6 +52,7 @@ export class ReportTexts {
     const offered = [...this.consensus.state.of(candidates).list('byProject', [projectId])];
     const mayQuoteSecret =
       offered.some((candidate) => isPermitted(candidate.key) && usesAnySecret(candidate)) ||
+      this.#listRotatedKeys(projectId).some(isPermitted) ||
       this.#listConfigsWithSecrets(projectId).some(({ key, modIndex }) => modIndex > appliedIndex && isPermitted(key));
     return mayQuoteSecret ? withheldText : this.mask(problem, projectId);
   }
@@ -62,11 +64,19 @@ export class ReportTexts {
     return masked;
   }
 
+  /** A halt removes the candidates of a rotation, but their former holders may still report errors about its value. */
+  #listRotatedKeys(projectId: string): readonly string[] {
+    const { state } = this.consensus;
+    const pending = [...state.of(pendingSecrets).list('byProject', [projectId])];
+    return pending.flatMap(({ requestId }) => state.of(rollouts).get(requestId) ?? []).flatMap(keysOf);
+  }
+
   #listSecretValues(projectId: string): readonly string[] {
     const { state } = this.consensus;
     const rows = [
       ...state.of(secrets).list('byProject', [projectId]),
       ...state.of(keptSecrets).list('byProject', [projectId]),
+      ...state.of(pendingSecrets).list('byProject', [projectId]),
     ];
     return rows.flatMap((row) => (row.sealed === null ? [] : (this.secretValues.tryDecrypt(row) ?? [])));
   }

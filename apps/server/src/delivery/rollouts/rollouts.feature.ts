@@ -1,6 +1,7 @@
 import type { Feature } from '../../storage/consensus/command.registry';
 import { finishRollout, haltOnEvidence, updateRollout } from './commands/conduct-rollout.command';
 import { controlRollout } from './commands/control-rollout.command';
+import { startRotation, finishRotation } from './commands/roll-out-rotation.command';
 import { setSafeguards } from './commands/set-safeguards.command';
 import { startRollout } from './commands/start-rollout.command';
 import { storeEvidence } from './commands/store-evidence.command';
@@ -14,6 +15,8 @@ export const rolloutsFeature: Feature = {
     haltOnEvidence,
     finishRollout,
     storeEvidence,
+    startRotation,
+    finishRotation,
     setSafeguards,
     succeedClusterV2,
   ],

@@ -1,4 +1,5 @@
 import { formatCount, truncate } from '@config-guardian/values';
+import type { ProtectionSummary } from '../../common/problems/released-messages';
 import type { EventChange, WebhookEvent } from './webhook-message';
 
 /** Display names for the IDs in an event. */
@@ -7,6 +8,8 @@ export interface ChatNames {
   readonly actor: string | null;
   /** The names of the affected projects and environments. */
   readonly projects: readonly string[];
+  /** The listed approvers who are asked to review a change request. */
+  readonly approvers?: readonly string[];
   /** The titles of the changed configs' outdated schedules. Null if they could not be looked up. */
   readonly stoppedSchedules?: readonly string[] | null;
 }
@@ -28,12 +31,19 @@ export const escapeChatText = (input: string): string =>
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;');
 
+/** Decodes the entities of `escapeChatText`, for a receiver that shows text as it is. */
+export const decodeEntities = (text: string): string =>
+  text.replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&amp;', '&');
+
 const quoted = (input: string): string => `“${escapeChatText(input)}”`;
 
 /** Formats an event as a human-readable chat message. */
 export function formatChatMessage(event: WebhookEvent, names: ChatNames, link?: string): string {
-  return `${describeEvent(event, names)}${endingOf(event)}${describeStoppedSchedules(names)}${link === undefined ? '' : ` <${link}|View in the console>`}`;
+  return `${describeEvent(event, names)}${endingOf(event)}${describeApprovers(names)}${describeStoppedSchedules(names)}${link === undefined ? '' : ` <${link}|View in the console>`}`;
 }
+
+const describeApprovers = ({ approvers = [] }: ChatNames): string =>
+  approvers.length === 0 ? '' : `\nApprovers: ${formatList(approvers.map(escapeChatText))}.`;
 
 function describeStoppedSchedules({ stoppedSchedules: titles = [] }: ChatNames): string {
   if (titles === null) return '\nCould not check whether this stopped a scheduled change.';
@@ -61,9 +71,9 @@ function describeEvent(
     case 'config.changed':
       return `${actorLabel} ${formatList(changes.map(describeChange))} in ${projectsLabel}`;
     case 'config.emergency':
-      return `Emergency: ${actorLabel} ${formatList(changes.map(describeChange))} in ${projectsLabel} without approval`;
+      return `Emergency: ${actorLabel} ${secret ? describeRotation(secret) : formatList(changes.map(describeChange))} in ${projectsLabel} without approval`;
     case 'request.opened':
-      return `${actorLabel} ${request?.state === 'approved' ? 'prepared' : 'requested approval for'} ${requestLabel}, which changes ${keys}`;
+      return `${actorLabel} ${request?.state === 'approved' ? 'prepared' : 'requested approval for'} ${requestLabel}${changes.length === 0 ? '' : `, which changes ${keys}`}`;
     case 'request.approved':
       return `${actorLabel} approved ${requestLabel}${request?.state === 'approved' ? '' : ', which needs more approvals'}`;
     case 'request.rejected':
@@ -91,7 +101,7 @@ function describeEvent(
     case 'protection.lifted':
       return `${actorLabel} lifted the protection of ${projectsLabel}`;
     case 'secret.rotated':
-      return `${actorLabel} rotated the secret \`${secret?.name ?? ''}\` in ${projectsLabel}`;
+      return `${actorLabel} ${describeRotation(secret)} in ${projectsLabel}`;
     case 'api-key.changed':
       return `${actorLabel} ${namedKey?.action ?? 'changed'} the API key \`${namedKey?.name ?? ''}\` of ${projectsLabel}`;
     case 'project.api-key-regenerated':
@@ -105,8 +115,19 @@ function describeEvent(
   }
 }
 
-const describeProtection = ({ approvals, undoHours, emergency }: NonNullable<WebhookEvent['protection']>): string =>
-  `${formatCount(approvals, 'approval')}, undo for ${formatCount(undoHours, 'hour')}, emergency changes by ${emergency}`;
+const describeRotation = (secret: WebhookEvent['secret']): string =>
+  `${secret?.isUndo ? 'undid the rotation of' : 'rotated'} the secret \`${secret?.name ?? ''}\``;
+
+function describeProtection({ approvals, undoHours, emergency, secrets, approverCount }: ProtectionSummary): string {
+  const parts = [
+    formatCount(approvals, 'approval'),
+    `undo for ${formatCount(undoHours, 'hour')}`,
+    `emergency changes by ${emergency}`,
+  ];
+  if (secrets) parts.push('including secrets');
+  if (approverCount) parts.push(formatCount(approverCount, 'listed approver'));
+  return parts.join(', ');
+}
 
 const describeSafeguards = ({
   requiresStages,

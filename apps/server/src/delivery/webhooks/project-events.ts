@@ -174,6 +174,10 @@ export async function readProjectEvents(
     const note = await filterEventNote(transaction, { ...row, requestId: row.request_id, index }, coveredProjectIds);
     events.set(index, toRequestEvent({ ...row, note }, projectId, events.get(index)));
   }
+  for (const { index, type } of rolloutRows) {
+    const event = events.get(Number(index));
+    if (event && type === 'finished') events.set(event.index, { ...event, finishesRollout: true });
+  }
   const rolloutEvents = rolloutRows.map(({ apps, ...row }) => ({
     ...toEvent(`rollout.${row.type}`, row, projectId),
     rollout: { ...row.rollout, ...(apps !== null && { untried: describeUntried(appsOf({ apps })) }) },
@@ -190,7 +194,10 @@ function detailsOf(type: EventType, row: AuditedRow): Partial<WebhookEvent> {
   if (type.startsWith('webhook.')) return { webhookId: row.subject_id };
   if (row.command === 'api-key.create') return { namedKey: { name: row.subject_id, action: 'created' } };
   if (row.command === 'api-key.revoke') return { namedKey: { name: row.subject_id, action: 'revoked' } };
-  if (type === 'secret.rotated') return { secret: { name: row.subject_id, version: Number(row.version_after) } };
+  if (type === 'secret.rotated') {
+    const secret = { name: row.subject_id, version: Number(row.version_after) };
+    return { secret: row.command === 'secret.undo' ? { ...secret, isUndo: true } : secret };
+  }
   if (type === 'safeguards.changed') return { safeguards: parseSafeguardsSummary(row.summary) };
   return type === 'protection.changed' ? { protection: parseProtectionSummary(row.summary) } : {};
 }
@@ -205,6 +212,7 @@ function toRequestEvent(row: RequestRow, projectId: string, configEvent: Webhook
     ...toEvent(type, row, projectId),
     changes: (hasAppliedChanges ? configEvent?.changes : proposedChanges) ?? [],
     request: { id, title, state, note, ...(row.is_failed_expiry && { isLive: true }) },
+    ...(configEvent?.secret && { secret: configEvent.secret }),
     ...(configEvent && { fallback: configEvent }),
   };
 }

@@ -1,7 +1,10 @@
+import { isChatFormat } from '@config-guardian/values';
 import { Inject, Injectable } from '@nestjs/common';
+import { listedApproversOf, protectionOf, userIdOf, groupOf } from '../../access/projects/protection.rules';
 import { StoppedSchedules } from '../../changes/change-requests/stopped-schedules';
 import { Deadline } from '../../common/deadline';
 import { SETTINGS, type Settings } from '../../common/settings/settings';
+import { hasRequiredRoles } from '../../content/write-gate/change-request.rules';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { StateView } from '../../storage/consensus/state/state';
 import { findDeletedProject } from '../../access/projects/deleted-project.rules';
@@ -10,7 +13,9 @@ import { projects } from '../../access/projects/projects.table';
 import { actorName } from '../../access/roles/actor-name.rules';
 import type { ChatNames } from './chat-text';
 import { formatChatMessage } from './chat-text';
+import { toTeamsMessage } from './teams-card';
 import { type WebhookEvent, bodyOf } from './webhook-message';
+import type { EventChange } from './webhook-message';
 import type { EventType, WebhookRow } from './webhook.rules';
 
 const writeEventTypes: ReadonlySet<EventType> = new Set([
@@ -18,6 +23,7 @@ const writeEventTypes: ReadonlySet<EventType> = new Set([
   'config.emergency',
   'request.published',
   'request.ended',
+  'rollout.finished',
 ]);
 const scheduleLookupMs = 5_000;
 
@@ -52,7 +58,7 @@ export class WebhookBodies {
   async of({ format }: Pick<WebhookRow, 'format'>, event: WebhookEvent): Promise<string> {
     const { publicUrl } = this.settings;
     const link = publicUrl === null ? undefined : consoleUrlOf(publicUrl, event);
-    if (format !== 'slack') return bodyOf(event, link);
+    if (!isChatFormat(format)) return bodyOf(event, link);
     const { state } = this.consensus;
     // Anyone in the chat channel can read the message, so look up the name as an anonymous caller, which hides the
     // full email address.
@@ -63,14 +69,18 @@ export class WebhookBodies {
     const names: ChatNames = {
       actor: actorId === null ? null : (actor ?? 'A deleted user'),
       projects: projectIds.map((id) => projectLabel(state, id)),
+      approvers: findAskedApprovers(state, event, projectIds),
       // A failed lookup must not hold back the message.
       stoppedSchedules: await this.#findStoppedSchedules(event, projectIds).catch(() => null),
     };
+    if (format === 'teams') return JSON.stringify(toTeamsMessage(formatChatMessage(event, names), link));
     return JSON.stringify({ text: formatChatMessage(event, names, link) });
   }
 
   async #findStoppedSchedules(event: WebhookEvent, projectIds: readonly string[]): Promise<readonly string[]> {
-    const { type, index, changes = [] } = event;
+    const { type, index, rollout } = event;
+    const changes: readonly Pick<EventChange, 'projectId' | 'key'>[] =
+      rollout?.keys.map((key) => ({ key })) ?? event.changes ?? [];
     if (!writeEventTypes.has(type) || (changes.length === 0 && type !== 'config.emergency')) return [];
     const deadline = Deadline.after(scheduleLookupMs);
     const titles = new Map<string, string>();
@@ -81,6 +91,25 @@ export class WebhookBodies {
     }
     return [...titles.values()];
   }
+}
+
+/** Names the listed approvers for a new change request, except its author and users who are not editors. */
+function findAskedApprovers(
+  state: StateView,
+  { type, request, actorId }: WebhookEvent,
+  projectIds: readonly string[],
+): readonly string[] {
+  if (type !== 'request.opened' || request?.state !== 'open') return [];
+  const names = projectIds.flatMap((projectId) =>
+    listedApproversOf(protectionOf(state, projectId)).flatMap((approver) => {
+      const userId = userIdOf(approver);
+      if (userId === undefined) return `the group ${groupOf(approver)}`;
+      const isEditor = hasRequiredRoles(state, { actorId: userId }, [{ projectId, role: 'editor' }]);
+      if (userId === actorId || !isEditor) return [];
+      return actorName(state, { actorId: null }, userId, []) ?? [];
+    }),
+  );
+  return [...new Set(names)];
 }
 
 function projectLabel(state: StateView, projectId: string): string {

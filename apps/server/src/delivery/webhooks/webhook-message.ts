@@ -1,4 +1,5 @@
 import { createHmac, randomBytes } from 'node:crypto';
+import type { ProtectionSummary } from '../../common/problems/released-messages';
 import type { Untried } from '../rollouts/rule/untried.rules';
 import type { RevisionOperation } from '../../content/configs/tables/config-revision.entity';
 import type { EventType } from './webhook.rules';
@@ -48,11 +49,13 @@ export interface WebhookEvent {
   readonly webhookId?: string;
   readonly changes?: readonly EventChange[];
   readonly request?: EventChangeRequest;
-  readonly protection?: { readonly approvals: number; readonly undoHours: number; readonly emergency: string };
+  readonly protection?: ProtectionSummary;
   readonly safeguards?: { readonly requiresStages: boolean; readonly checkCount: number; readonly sizeGuard: boolean };
   readonly rollout?: EventRollout;
-  readonly secret?: { readonly name: string; readonly version: number };
+  readonly secret?: { readonly name: string; readonly version: number; readonly isUndo?: true };
   readonly namedKey?: { readonly name: string; readonly action: 'created' | 'revoked' };
+  /** Set if the same log entry also has a `rollout.finished` event. */
+  readonly finishesRollout?: true;
   /** A more general event for the same log entry, for webhooks that do not subscribe to this type. */
   readonly fallback?: WebhookEvent;
 }

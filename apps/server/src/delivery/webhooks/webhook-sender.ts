@@ -1,3 +1,4 @@
+import { isChatFormat } from '@config-guardian/values';
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
@@ -118,6 +119,8 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
       isActive: () => isCurrent() && webhook()?.disabledReason === null && this.#isLeaderIn(term),
       eventFor: (event) => {
         const types = webhook()?.events.split(',') ?? [];
+        const isRepetitive = event.finishesRollout && types.includes('rollout.finished');
+        if (isRepetitive && isChatFormat(webhook()?.format)) return undefined;
         return eventFor(event, ({ type, webhookId: subjectId }) => subjectId !== webhookId && types.includes(type));
       },
       post: (event) => this.#post(webhookId, event),

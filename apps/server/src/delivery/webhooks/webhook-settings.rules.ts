@@ -1,6 +1,6 @@
 import type { Caller } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
-import type { ApplyContext } from '../../storage/consensus/command';
+import type { ApplyContext, VersionChain } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 import { environmentsOf } from '../../access/projects/environment.rules';
@@ -15,6 +15,9 @@ export interface V2Settings {
   readonly format?: WebhookFormat;
   readonly includeEnvironments?: boolean;
 }
+
+/** An older leader would post the standard format to Microsoft Teams. */
+export const teamsFormat = { since: 6 } as const satisfies VersionChain;
 
 /** Strips these settings for nodes that do not support them. Rejects if a non-default value would be lost. */
 export function withoutV2Settings<Payload extends V2Settings>(input: Payload): object {
@@ -34,7 +37,7 @@ export function applyV2Settings(
   if (includesEnvironments && environmentsSince === null) requireAdminInEnvironments(state, webhook, context);
   return state.of(webhooks).put({
     ...webhook,
-    format: format === 'slack' ? format : null,
+    format: format === 'standard' ? null : format,
     environmentsSince: includesEnvironments ? (environmentsSince ?? context.index) : null,
   });
 }

@@ -1,3 +1,4 @@
+import { isChatFormat } from '@config-guardian/values';
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { kidOf } from '../../common/string-cipher';
@@ -65,7 +66,7 @@ export class WebhookUrls implements LeaderTask, OnModuleInit {
     const items: EncryptedUrl[] = [];
     for (const webhook of this.consensus.state.withDeleted(webhooks).all()) {
       const ciphertext = ciphertextOf(webhook);
-      const isOutdated = ciphertext ? kidOf(ciphertext.sealed) !== targetKeyId : webhook.format === 'slack';
+      const isOutdated = ciphertext ? kidOf(ciphertext.sealed) !== targetKeyId : isChatFormat(webhook.format);
       const url = isOutdated ? this.decrypt(webhook) : undefined;
       if (url === undefined) continue;
       const { id: webhookId, modIndex } = webhook;

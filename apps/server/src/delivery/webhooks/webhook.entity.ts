@@ -6,8 +6,8 @@ import { ProjectEntity } from '../../access/projects/project.entity';
 /** `paused`: disabled by a user. `gone`: the receiver returned 410. `failing`: no delivery succeeded for days. */
 export type DisabledReason = 'paused' | 'gone' | 'failing';
 
-/** `slack` sends a human-readable message that Slack, Mattermost and Rocket.Chat accept. */
-export const webhookFormats = ['standard', 'slack'] as const;
+/** `slack` sends a human-readable message that Slack, Mattermost and Rocket.Chat accept, `teams` an Adaptive Card. */
+export const webhookFormats = ['standard', 'slack', 'teams'] as const;
 export type WebhookFormat = (typeof webhookFormats)[number];
 
 @Entity({ name: 'webhooks', comment: 'URLs that are notified of events in a project.' })
@@ -38,8 +38,8 @@ export class WebhookEntity extends StampedEntity {
   readonly disabledReason: DisabledReason | null;
 
   /** Null means the Standard Webhooks format. */
-  @Column({ type: 'text', nullable: true, comment: 'slack, or null for the Standard Webhooks format.' })
-  readonly format?: 'slack' | null;
+  @Column({ type: 'text', nullable: true, comment: 'slack, teams, or null for the Standard Webhooks format.' })
+  readonly format?: 'slack' | 'teams' | null;
 
   /** The log index after which the webhook also receives the events of the project's environments. Null if it does not. */
   @Column({

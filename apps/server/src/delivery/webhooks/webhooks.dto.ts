@@ -38,7 +38,8 @@ const formatProperty = {
   enumName: 'WebhookFormat',
   example: 'standard' as const,
   description:
-    'The payload format. `slack` sends a human-readable `text` that Slack, Mattermost and Rocket.Chat accept.',
+    'The payload format. `slack` sends a human-readable `text` that Slack, Mattermost and Rocket.Chat accept. ' +
+    '`teams` sends it as an Adaptive Card, for a workflow of Microsoft Teams.',
 };
 const includeEnvironmentsProperty = {
   example: false,

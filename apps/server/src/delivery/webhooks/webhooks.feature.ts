@@ -1,5 +1,5 @@
 import type { Feature } from '../../storage/consensus/command.registry';
-import { createWebhookV1, createWebhook } from './commands/create-webhook.command';
+import { createWebhookV1, createWebhook, createWebhookV3 } from './commands/create-webhook.command';
 import { deleteWebhook } from './commands/delete-webhook.command';
 import { hardDeleteWebhook } from './commands/hard-delete-webhook.command';
 import { disableWebhook } from './commands/disable-webhook.command';
@@ -10,7 +10,7 @@ import { removeWebhook } from './commands/remove-webhook.command';
 import { restoreWebhook } from './commands/restore-webhook.command';
 import { rotateWebhookSecret } from './commands/rotate-webhook-secret.command';
 import { testWebhook } from './commands/test-webhook.command';
-import { updateWebhookV1, updateWebhook } from './commands/update-webhook.command';
+import { updateWebhookV1, updateWebhook, updateWebhookV3 } from './commands/update-webhook.command';
 import { encryptedUrls } from './stored-url';
 import { hostOf } from './webhook.rules';
 import {
@@ -27,8 +27,10 @@ export const webhooksFeature: Feature = {
   commands: [
     createWebhookV1,
     createWebhook,
+    createWebhookV3,
     updateWebhookV1,
     updateWebhook,
+    updateWebhookV3,
     hardDeleteWebhook,
     deleteWebhook,
     restoreWebhook,

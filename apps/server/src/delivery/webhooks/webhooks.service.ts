@@ -1,3 +1,4 @@
+import { isChatFormat } from '@config-guardian/values';
 import { Inject, Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
 import type { DeletionPreviewDto } from '../../common/http/deletion-preview';
@@ -16,11 +17,11 @@ import {
 } from '../../storage/consensus/deletions/deletion.rules';
 import { projectNamesOf } from '../../access/projects/project.rules';
 import { actorName } from '../../access/roles/actor-name.rules';
-import { createWebhook } from './commands/create-webhook.command';
+import { createWebhook, createWebhookV3 } from './commands/create-webhook.command';
 import { deleteWebhook } from './commands/delete-webhook.command';
 import { restoreWebhook } from './commands/restore-webhook.command';
 import { rotateWebhookSecret } from './commands/rotate-webhook-secret.command';
-import { updateWebhook } from './commands/update-webhook.command';
+import { updateWebhook, updateWebhookV3 } from './commands/update-webhook.command';
 import { generateSecret } from './webhook-message';
 import { requireAdminInEnvironments } from './webhook-settings.rules';
 import { WebhookTargets } from './webhook-targets';
@@ -80,14 +81,15 @@ export class WebhooksService {
     const payload = {
       projectId,
       webhookId,
-      url: format === 'slack' ? this.urls.encrypt({ id: webhookId, url }) : url,
+      url: isChatFormat(format) ? this.urls.encrypt({ id: webhookId, url }) : url,
       events,
       description,
       secret,
       format,
       includeEnvironments,
     };
-    const { result, repeated } = await this.consensus.execute(createWebhook, payload, context);
+    const command = format === 'teams' ? createWebhookV3 : createWebhook;
+    const { result, repeated } = await this.consensus.execute(command, payload, context);
     return { ...this.#view(result), ...(!repeated && { secret }) };
   }
 
@@ -106,7 +108,7 @@ export class WebhooksService {
     const { result } = await this.#withEtagInRejection(
       webhookId,
       context,
-      this.consensus.execute(updateWebhook, payload, context),
+      this.consensus.execute(format === 'teams' ? updateWebhookV3 : updateWebhook, payload, context),
     );
     return this.#view(result);
   }
@@ -164,7 +166,7 @@ export class WebhooksService {
     // Redirecting environment events requires the same roles as subscribing to them.
     if (includeEnvironments && dto.includeEnvironments !== false && url !== this.urls.decrypt(webhook))
       requireAdminInEnvironments(state, webhook, context);
-    return (dto.format ?? format) === 'slack' ? this.urls.encrypt({ id: webhookId, url }) : url;
+    return isChatFormat(dto.format ?? format) ? this.urls.encrypt({ id: webhookId, url }) : url;
   }
 
   /**

@@ -110,6 +110,11 @@ export class ActivityTemporaryDto {
 
 export class RotatedSecretDto extends PickType(SecretDto, ['projectId', 'name', 'version']) {}
 
+export class ActivityRotationDto extends PickType(SecretDto, ['name']) {
+  @ApiProperty({ example: false, description: 'Whether it restored the value that the previous rotation kept.' })
+  readonly isUndo: boolean;
+}
+
 export class ActivityDto {
   @ApiProperty({ type: 'integer', example: 42, description: 'The log index that identifies the change.' })
   readonly index: number;
@@ -223,6 +228,9 @@ export class ActivityDto {
       'already undone.',
   })
   readonly undo: UndoDto | null;
+
+  @ApiPropertyOptional({ type: ActivityRotationDto, description: 'Set if a secret got another value.' })
+  readonly rotation?: ActivityRotationDto;
 
   @ApiPropertyOptional({ type: RotatedSecretDto, description: 'Set for a secret rotation that an editor can undo.' })
   readonly undoableSecret?: RotatedSecretDto;

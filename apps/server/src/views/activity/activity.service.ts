@@ -165,6 +165,9 @@ export class ActivityService {
       isPartlyUndone: change.isPartlyUndone,
       hasMore: differences.hasMore || visibleItems.length > previewItems.length,
       undo: canUndo ? describeUndo(state, context, items, new Date(this.consensus.now).toISOString()) : null,
+      ...(change.rotatedSecret && {
+        rotation: { name: change.rotatedSecret.name, isUndo: change.isSecretUndo === true },
+      }),
       undoableSecret: findUndoableSecret(state, change, this.consensus.now),
     };
   }

@@ -14,6 +14,8 @@ export interface AppliedChange {
   readonly changeset: { readonly id: string; readonly title: string; readonly revertedBy: string | null } | null;
   /** Set for a secret rotation, which only bumps the version of the configs that reference the secret. */
   readonly rotatedSecret: { readonly projectId: string; readonly name: string; readonly version: number } | null;
+  /** True if the rotation restored the value that the previous one kept. */
+  readonly isSecretUndo?: boolean;
   /** True if the change was reverted, or the next version of each config restored the previous content. */
   readonly isUndone: boolean;
   /** True if only some of its values or configs were undone. */
@@ -31,6 +33,7 @@ const revisionsSql = `SELECT revision.project_id AS "projectId", revision.key, r
     CASE records.subject_type WHEN 'secret' THEN json_build_object(
       'projectId', records.project_id, 'name', records.subject_id, 'version', records.version_after
     ) END AS "rotatedSecret",
+    records.command LIKE 'secret.undo@%' AS "isSecretUndo",
     ${restoredBySql} AS "restoredBy"
   FROM unnest($1::text[], $2::bigint[]) AS requested(project_id, mod_index)
   JOIN config_revisions AS revision USING (project_id, mod_index) JOIN audit_records AS records ON records.index = revision.mod_index
@@ -39,7 +42,7 @@ const revisionsSql = `SELECT revision.project_id AS "projectId", revision.key, r
 type SingleChange = Omit<AppliedChange, 'isUndone' | 'isPartlyUndone'> & { readonly restoredBy: number | null };
 
 type Revision = Pick<AppliedItem, 'projectId' | 'key' | 'operation' | 'version'> &
-  Pick<SingleChange, 'createdBy' | 'note' | 'rotatedSecret' | 'restoredBy'> & {
+  Pick<SingleChange, 'createdBy' | 'note' | 'rotatedSecret' | 'isSecretUndo' | 'restoredBy'> & {
     readonly index: string;
     readonly createdAt: Date | string;
   };
@@ -51,7 +54,16 @@ async function loadSingleChanges(
   const parameters = [locations.map(({ projectId }) => projectId), locations.map(({ index }) => index)];
   const rows = locations.length === 0 ? [] : await transaction.query<Revision[]>(revisionsSql, parameters);
   const byIndex = new Map<number, SingleChange & { readonly items: AppliedItem[] }>();
-  for (const { index: indexText, createdAt, createdBy, note, rotatedSecret, restoredBy, ...item } of rows) {
+  for (const {
+    index: indexText,
+    createdAt,
+    createdBy,
+    note,
+    rotatedSecret,
+    isSecretUndo,
+    restoredBy,
+    ...item
+  } of rows) {
     const index = Number(indexText);
     const metadata: Omit<SingleChange, 'changeset' | 'items'> = {
       index,
@@ -59,6 +71,7 @@ async function loadSingleChanges(
       createdBy,
       note,
       rotatedSecret,
+      isSecretUndo,
       restoredBy,
     };
     const change = byIndex.get(index) ?? { ...metadata, changeset: null, items: [] };

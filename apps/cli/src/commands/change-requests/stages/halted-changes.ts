@@ -72,6 +72,8 @@ async function describeRepeat(
   );
   if (writes.length === 0) return [];
   const request = await api.get<ChangeRequestDetails>(`/v1/requests/${rollout.requestId}`);
+  // A rotation changes no content, so no write of a config repeats it.
+  if (request.rotation) return [];
   const ignoredBefore = new Set<string>(request.ignore);
   // A halt advises --ignore if the change is meant to affect that signal, so this retry is deliberate.
   if (options.ignore?.some((signal) => !ignoredBefore.has(signal))) return [];

@@ -4,7 +4,7 @@ import type { Api } from '../../../api/api';
 import { ApiError } from '../../../api/api-error';
 import type { ApiSchemas } from '../../../api/api-schemas';
 import type { ChangeRequestDetails } from '../change-request';
-import { describeItems, shortId } from '../change-request';
+import { shortId, describeContent } from '../change-request';
 import { abortCommand } from '../../../terminal/command-error';
 import type { RolloutContext } from './follow-rollout';
 import {
@@ -65,7 +65,7 @@ export const startRollout = (
 
 /** Prints the diff, unless the output is the one JSON document at the end. */
 export function showDiff({ out }: RolloutContext, request: ChangeRequestDetails): void {
-  if (out.format === undefined || out.format === 'table') out.differences(request, describeItems(request.items));
+  if (out.format === undefined || out.format === 'table') out.differences(request, describeContent(request));
 }
 
 /** Follows a rollout that has just started. With `--detach`, prints `detachedResult` and returns. */

@@ -4,6 +4,7 @@ import {
   recordEvent,
   requiredRolesOf,
   requireChangeRequest,
+  requireListedApprover,
 } from '../../../content/write-gate/change-request.rules';
 import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
@@ -30,6 +31,7 @@ export const acknowledgeEmergency = defineCommand<Acknowledgement, ChangeRequest
     const requiredRoles = requiredRolesOf(state, changeRequest);
     if (!hasRequiredRoles(state, context, requiredRoles))
       reject('forbidden', 'This needs the role editor in each of its projects.');
+    requireListedApprover(state, context, requiredRoles);
     const result = resultOf(state, changeRequest);
     recordEvent(state, changeRequest, requiredRoles, { type: 'seen', note }, context);
     closeChangeRequest(state, changeRequest, 'published', context);

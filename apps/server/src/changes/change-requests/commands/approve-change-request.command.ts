@@ -17,6 +17,7 @@ import {
   setTimer,
 } from '../../../content/write-gate/change-request.rules';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import { requirePendingRotation } from '../rotations/rotation.rules';
 import { changeRequestAuditNote, requireUnchangedHash, resultOf } from '../write-change-request.rules';
 import type { ChangeRequestResult } from '../write-change-request.rules';
 
@@ -37,6 +38,7 @@ export const approveChangeRequest = defineCommand<ReviewChangeRequest, ChangeReq
     const { actorId, index: modIndex } = context;
     const changeRequest = requireChangeRequest(state, context, requestId);
     requireUnchangedHash(changeRequest, hash);
+    if (changeRequest.rotation) requirePendingRotation(state, requestId);
     if (changeRequest.state === 'rejected') reject('request-not-ready', 'It was rejected: its author can edit it.');
     if (actorId === null || authorsOf(changeRequest).has(actorId))
       reject('forbidden', 'Nobody approves their own request, administrators neither.');

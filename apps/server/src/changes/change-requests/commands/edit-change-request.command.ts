@@ -4,6 +4,7 @@ import { anyUser } from '../../../access/users/users.permissions';
 import { recordEvent, requiredRolesOf, requireChangeRequest } from '../../../content/write-gate/change-request.rules';
 import { ignoringSignals } from '../../../content/write-gate/stages.rules';
 import { valueChanges } from '../../../content/write-gate/temporary-values.rules';
+import { requireNoRotation } from '../rotations/rotation.rules';
 import { changeRequestAuditNote, requireAuthor, resultOf, writeChangeRequest } from '../write-change-request.rules';
 import type { ChangeRequestResult, ChangeRequestInput } from '../write-change-request.rules';
 
@@ -18,6 +19,7 @@ export const editChangeRequest = defineCommand<ChangeRequestInput, ChangeRequest
     const current = requireChangeRequest(state, context, payload.requestId);
     if (current.state === 'published') reject('request-closed', 'It is published.');
     requireAuthor(current, context);
+    requireNoRotation(current);
     const changeRequest = writeChangeRequest(state, payload, current, context);
     const requiredRoles = requiredRolesOf(state, changeRequest);
     recordEvent(state, changeRequest, requiredRoles, { type: 'edited', note: payload.note }, context);

@@ -52,7 +52,12 @@ export const openChangeRequestV2 = defineCommand<ChangeRequestInput & Reopening,
 /** Like version 2, but the payload may have `ignore`. */
 export const openChangeRequestV3 = defineCommand({ ...openChangeRequestV2, version: 3, since: ignoringSignals.since });
 
-function withdraw(state: WritableState, changeRequest: ChangeRequestEntity, note: string, context: ApplyContext): void {
+export function withdraw(
+  state: WritableState,
+  changeRequest: ChangeRequestEntity,
+  note: string,
+  context: ApplyContext,
+): void {
   recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), { type: 'withdrawn', note }, context);
   closeChangeRequest(state, { ...changeRequest, problem: note }, 'withdrawn', context);
 }

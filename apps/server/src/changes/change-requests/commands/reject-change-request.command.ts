@@ -1,3 +1,4 @@
+import { pendingSecrets } from '../../../content/secret-values/secrets.table';
 import { defineCommand } from '../../../storage/consensus/command';
 import { haltRollout } from '../../../content/write-gate/rollout.rules';
 import { anyUser } from '../../../access/users/users.permissions';
@@ -13,7 +14,7 @@ import { changeRequestAuditNote, requireUnchangedHash, resultOf } from '../write
 import type { ChangeRequestResult } from '../write-change-request.rules';
 import type { ReviewChangeRequest } from './approve-change-request.command';
 
-/** Rejects a change request. Its author can reopen it by editing it. */
+/** Rejects a change request. Its author can reopen it by editing it, except for a rotation, whose value is deleted. */
 export const rejectChangeRequest = defineCommand<ReviewChangeRequest, ChangeRequestResult>({
   type: 'request.reject',
   version: 1,
@@ -26,6 +27,7 @@ export const rejectChangeRequest = defineCommand<ReviewChangeRequest, ChangeRequ
     requireReviewer(state, context, requiredRoles);
     setTimer(state, requestId, null, context);
     haltRollout(state, requestId, 'The change request was rejected.', context);
+    if (state.of(pendingSecrets).get(requestId)) state.of(pendingSecrets).delete(requestId);
     const rejectedFields = { state: 'rejected', approvals: '', problem: note, modIndex: context.index } as const;
     const rejected = state.of(changeRequests).put({ ...changeRequest, ...rejectedFields });
     recordEvent(state, rejected, requiredRoles, { type: 'rejected', note }, context);

@@ -1,12 +1,19 @@
 import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
+import type { ApplyContext } from '../../../storage/consensus/command';
 import { stampChange, stampCreation } from '../../../storage/consensus/stamp';
 import type { ProtectionEntity } from '../../../access/projects/protection.entity';
 import type { Protection } from '../../../access/projects/protection.rules';
-import { isWeaker, protectionOf } from '../../../access/projects/protection.rules';
+import {
+  isWeaker,
+  protectionOf,
+  extendedProtection,
+  listedApproversOf,
+} from '../../../access/projects/protection.rules';
 import { protections } from '../../../access/projects/projects.table';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { requireActor } from '../../../access/users/users.permissions';
+import type { WritableState } from '../../../storage/consensus/state/transaction';
 
 export interface SetProtection extends Protection {
   readonly projectId: string;
@@ -18,15 +25,59 @@ export const setProtection = defineCommand<SetProtection, ProtectionEntity>({
   version: 1,
   since: 3,
   requires: projectRole('admin'),
-  apply(state, { projectId, approvals, undoHours, emergency }, context) {
-    const current = protectionOf(state, projectId);
-    const requested = { projectId, approvals, undoHours, emergency };
-    if (current && isWeaker(current, requested) && !requireActor(state, context).isAdmin)
-      reject('forbidden', 'A weaker protection needs a system administrator.');
-    return state.of(protections).put({ ...(current ?? stampCreation(context)), ...requested, ...stampChange(context) });
-  },
+  apply: (state, { projectId, approvals, undoHours, emergency }, context) =>
+    saveProtection(state, { projectId, approvals, undoHours, emergency }, context),
   audit: ({ projectId, approvals, undoHours, emergency }) => ({
     subject: { type: 'project', id: projectId, projectId },
     summary: `protect project: ${approvals} approvals, undo for ${undoHours} hours, emergencies by ${emergency}`,
   }),
 });
+
+/** An omitted field keeps its value. `false` and an empty list clear it. */
+export interface SetProtectionV2 extends SetProtection {
+  readonly secrets?: boolean;
+  readonly approvers?: readonly string[];
+}
+
+export const setProtectionV2 = defineCommand<SetProtectionV2, ProtectionEntity>({
+  ...setProtection,
+  version: 2,
+  ...extendedProtection,
+  before: { command: setProtection, payload: toVersion1 },
+  apply(state, { secrets, approvers, ...settings }, context) {
+    const requested = {
+      ...settings,
+      ...(secrets !== undefined && { secrets: secrets || null }),
+      ...(approvers && { approvers: approvers.length > 0 ? JSON.stringify(approvers) : null }),
+    };
+    return saveProtection(state, requested, context);
+  },
+  audit(payload, result) {
+    const record = setProtection.audit(payload, result);
+    const approvers = result ? listedApproversOf(result) : (payload.approvers ?? []);
+    const parts = [record.summary];
+    if ((result ?? payload).secrets) parts.push('including secrets');
+    if (approvers.length > 0) parts.push(`${approvers.length} listed to approve: ${approvers.join(', ')}`);
+    return { ...record, summary: parts.join(', ') };
+  },
+});
+
+function toVersion1({ secrets, approvers = [], ...settings }: SetProtectionV2): SetProtection {
+  if (!secrets && approvers.length === 0) return settings;
+  return reject('cluster-upgrading', {
+    detail: 'A protection can cover secrets and list approvers once every node runs release 0.6.0 or later.',
+    retryAfterSeconds: 5,
+  });
+}
+
+function saveProtection(
+  state: WritableState,
+  requested: SetProtection & Pick<ProtectionEntity, 'secrets' | 'approvers'>,
+  context: ApplyContext,
+): ProtectionEntity {
+  const current = protectionOf(state, requested.projectId);
+  const next = { ...(current ?? stampCreation(context)), ...requested, ...stampChange(context) };
+  if (current && isWeaker(current, next) && !requireActor(state, context).isAdmin)
+    reject('forbidden', 'A weaker protection needs a system administrator.');
+  return state.of(protections).put(next);
+}

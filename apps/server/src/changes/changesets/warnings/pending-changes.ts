@@ -2,11 +2,13 @@ import { Injectable } from '@nestjs/common';
 import { changeRequestsOf } from '../../../content/write-gate/change-request.rules';
 import type { RequestContext } from '../../../common/http/request-context';
 import type { ConfigName } from '../../../common/config-name';
+import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
-import { isActive } from '../../../content/write-gate/rollout.rules';
+import { isActive, rolloutOfConfig } from '../../../content/write-gate/rollout.rules';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
+import type { StateView } from '../../../storage/consensus/state/state';
 import type { AffectedRequestDto } from '../changesets.dto';
 import { contentJobs } from '../content-jobs';
 
@@ -63,7 +65,7 @@ export class PendingChanges {
     const items = await this.#loadPendingItems(write, context);
     const sharedPaths = await findSharedPaths(write, items);
 
-    const affectedRequests: AffectedRequestDto[] = [];
+    const affectedRequests = findRunningRotation(this.consensus.state, write);
     for (const item of items) {
       const effect = await this.#findEffect(write, item.changeRequest, sharedPaths.get(item), context);
       if (!effect) continue;
@@ -142,4 +144,11 @@ async function findSharedPaths(
 
 function hasPatch(item: PendingItem): item is PendingItem & { readonly patch: string } {
   return item.patch !== null;
+}
+
+/** A rotation has no items, so only its candidate links it to the config. */
+function findRunningRotation(state: StateView, { projectId, key }: ConfigName): AffectedRequestDto[] {
+  const rollout = rolloutOfConfig(state, projectId, key);
+  if (!rollout || !state.of(changeRequests).get(rollout.requestId)?.rotation) return [];
+  return [{ id: rollout.requestId, title: rollout.title, publishAt: null, pointer: '', isRollingOut: true }];
 }

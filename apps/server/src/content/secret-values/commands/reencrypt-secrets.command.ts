@@ -1,5 +1,8 @@
+import { extendedProtection } from '../../../access/projects/protection.rules';
 import { defineCommand, theSystem } from '../../../storage/consensus/command';
-import { keptSecrets, secrets } from '../secrets.table';
+import type { AuditNote } from '../../../storage/consensus/command';
+import type { SecretIdentity } from '../encrypted-secrets';
+import { keptSecrets, secrets, pendingSecrets } from '../secrets.table';
 
 export interface ReencryptSecrets {
   readonly items: readonly {
@@ -31,10 +34,7 @@ export const reencryptSecrets = defineCommand<ReencryptSecrets, { readonly count
     }
     return { count };
   },
-  audit: ({ items }) => ({
-    subject: { type: 'cluster', id: 'secrets' },
-    summary: `encrypt ${items.length} secrets anew`,
-  }),
+  audit: describeReencryption,
 });
 
 export const reencryptSecretsAndKept = defineCommand<ReencryptSecrets, { readonly count: number }>({
@@ -53,3 +53,32 @@ export const reencryptSecretsAndKept = defineCommand<ReencryptSecrets, { readonl
     return { count };
   },
 });
+
+export interface ReencryptAllSecrets {
+  readonly items: readonly (SecretIdentity & { readonly sealed: string })[];
+}
+
+/** Also covers the pending values of change requests, which do not exist below its cluster version. */
+export const reencryptAllSecrets = defineCommand<ReencryptAllSecrets, { readonly count: number }>({
+  type: 'secret.reseal',
+  version: 3,
+  ...extendedProtection,
+  before: { command: reencryptSecretsAndKept, payload: (payload) => payload },
+  requires: theSystem,
+  apply(state, { items }, context) {
+    const versions = items.filter((item) => 'version' in item);
+    let { count } = reencryptSecretsAndKept.apply(state, { items: versions }, context);
+    for (const { requestId, sealed } of items.filter((item) => 'requestId' in item)) {
+      const pending = state.withDeleted(pendingSecrets).get(requestId);
+      if (!pending) continue;
+      state.of(pendingSecrets).put({ ...pending, sealed, modIndex: context.index });
+      count += 1;
+    }
+    return { count };
+  },
+  audit: describeReencryption,
+});
+
+function describeReencryption({ items }: ReencryptAllSecrets): AuditNote {
+  return { subject: { type: 'cluster', id: 'secrets' }, summary: `encrypt ${items.length} secrets anew` };
+}

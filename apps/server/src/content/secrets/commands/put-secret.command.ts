@@ -1,3 +1,4 @@
+import { extendedProtection } from '../../../access/projects/protection.rules';
 import { reject } from '../../../common/problems/rejected';
 import type { ConfigEntity } from '../../configs/tables/config.entity';
 import { configsChanged, configUpdated } from '../../configs/config.events';
@@ -14,11 +15,16 @@ import type { ApplyContext } from '../../../storage/consensus/command';
 import { stampChange, stampCreation } from '../../../storage/consensus/stamp';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { projectRole } from '../../../access/roles/roles.permissions';
+import type { SecretEntity } from '../../secret-values/secret.entity';
+import type { Emergency } from '../../write-gate/change-intent.rules';
+import { withIntent } from '../../write-gate/change-intent.rules';
 import { rolloutChanged } from '../../write-gate/rollout.events';
+import { haltRollout } from '../../write-gate/rollout.rules';
 import { candidates } from '../../write-gate/tables/rollouts.table';
 import { secretPut } from '../../secret-values/secret.events';
 import { withSecretVersion } from '../../secret-values/secret.rules';
-import { keptSecrets, secrets } from '../../secret-values/secrets.table';
+import { keptSecrets, secrets, pendingSecrets } from '../../secret-values/secrets.table';
+import { enforceSecretProtection } from '../secret-protection.rules';
 
 export interface SecretName {
   readonly projectId: string;
@@ -39,66 +45,97 @@ export interface PutSecret extends SecretName {
 /** The limit per project, including the names of deleted secrets. */
 const maxSecretNames = 1_000;
 
-/**
- * Stores a secret value and bumps the version of every config that references it, so that watchers are notified. Needs
- * no approval, because a reviewer could not see the value anyway.
- */
-export const putSecret = defineCommand<PutSecret, { readonly name: string; readonly version: number }>({
+const keepForMs = 7 * 24 * 60 * 60 * 1000;
+
+export interface WrittenSecret {
+  readonly name: string;
+  readonly version: number;
+}
+
+export interface SecretWrite extends PutSecret {
+  /** Keeps the replaced value for an undo. */
+  readonly keepPrevious?: boolean;
+}
+
+/** Stores an authorized value, and bumps the version of every config that references it so that watchers are notified. */
+export function writeSecret(state: WritableState, write: SecretWrite, context: ApplyContext): WrittenSecret {
+  const { projectId, name, version, sealed, expectedVersion, checkedIndex, keepPrevious } = write;
+  const current = state.of(secrets).get(projectId, name);
+  requireVersion(current, expectedVersion);
+  // `schema-changed` makes the proposer retry, and encrypt the value for the next version.
+  if (version !== (current?.version ?? 0) + 1) reject('schema-changed');
+  if (!current && [...state.of(secrets).list('byProject', [projectId])].length >= maxSecretNames)
+    reject('too-many-secrets', `A project has at most ${maxSecretNames} names of secrets, deleted ones included.`);
+  const referencingConfigs = findReferencingConfigs(state, projectId, name);
+  enforceRotationLimits(name, referencingConfigs);
+  // Halting removes the candidates of a rotation, which would otherwise go on to try this value in place of theirs.
+  for (const pending of state.of(pendingSecrets).list('byProject', [projectId]))
+    if (pending.name === name) haltRollout(state, pending.requestId, `The secret ${name} was changed.`, context);
+  const referencingCandidates = findReferencingCandidates(state, projectId, name);
+  requireConfigsUnchangedSince(state, [...referencingConfigs, ...referencingCandidates], checkedIndex);
+  const stamp = current && current.sealed !== null ? { ...current, ...stampChange(context) } : stampCreation(context);
+  const secret = state.of(secrets).put({ ...stamp, projectId, name, version, sealed });
+  // Emit this before the config events, whose listeners need the new value.
+  state.emit(secretPut({ secret, before: current }));
+  const changes = referencingConfigs.map((config) =>
+    configUpdated({ config: bumpConfigVersion(state, config, name, version, context) }),
+  );
+  if (changes.length > 0) state.emit(configsChanged({ projectId, changes }));
+  for (const candidate of referencingCandidates) {
+    const secretVersions = withSecretVersion(candidate, name, version);
+    state.of(candidates).put({ ...candidate, secrets: secretVersions, modIndex: context.index });
+  }
+  if (referencingCandidates.length > 0) state.emit(rolloutChanged({ projectId }));
+  if (keepPrevious && current) keepValue(state, current, context);
+  return { name, version };
+}
+
+function keepValue(
+  state: WritableState,
+  { projectId, name, version, sealed }: SecretEntity,
+  context: ApplyContext,
+): void {
+  if (!sealed) return;
+  const expiresAt = new Date(context.atMs + keepForMs).toISOString();
+  state.of(keptSecrets).put({ projectId, name, version, sealed, expiresAt, modIndex: context.index });
+}
+
+export interface DirectSecretWrite extends SecretWrite {
+  readonly emergency?: Emergency;
+}
+
+/** Creates or rotates a secret without a change request. Versions 4 and 5 publish one. */
+export const putSecret = defineCommand<DirectSecretWrite, WrittenSecret>({
   type: 'secret.put',
   version: 1,
   since: 3,
   requires: projectRole('editor'),
   allowsApiTokens: true,
-  apply(state, { projectId, name, version, sealed, expectedVersion, checkedIndex }, context) {
-    const current = state.of(secrets).get(projectId, name);
-    requireVersion(current, expectedVersion);
-    // `schema-changed` makes the proposer retry, and encrypt the value for the next version.
-    if (version !== (current?.version ?? 0) + 1) reject('schema-changed');
-    if (!current && [...state.of(secrets).list('byProject', [projectId])].length >= maxSecretNames)
-      reject('too-many-secrets', `A project has at most ${maxSecretNames} names of secrets, deleted ones included.`);
-    const referencingConfigs = findReferencingConfigs(state, projectId, name);
-    enforceRotationLimits(name, referencingConfigs);
-    const referencingCandidates = findReferencingCandidates(state, projectId, name);
-    requireConfigsUnchangedSince(state, [...referencingConfigs, ...referencingCandidates], checkedIndex);
-    const stamp = current && current.sealed !== null ? { ...current, ...stampChange(context) } : stampCreation(context);
-    const secret = state.of(secrets).put({ ...stamp, projectId, name, version, sealed });
-    // Emit this before the config events, whose listeners need the new value.
-    state.emit(secretPut({ secret, before: current }));
-    const changes = referencingConfigs.map((config) =>
-      configUpdated({ config: bumpConfigVersion(state, config, name, version, context) }),
-    );
-    if (changes.length > 0) state.emit(configsChanged({ projectId, changes }));
-    for (const candidate of referencingCandidates) {
-      const secretVersions = withSecretVersion(candidate, name, version);
-      state.of(candidates).put({ ...candidate, secrets: secretVersions, modIndex: context.index });
-    }
-    if (referencingCandidates.length > 0) state.emit(rolloutChanged({ projectId }));
-    return { name, version };
+  apply(state, payload, context) {
+    enforceSecretProtection(state, payload, context);
+    return writeSecret(state, payload, context);
   },
-  audit: ({ projectId, name }, result) => ({
+  audit: ({ projectId, name, emergency }, result) => ({
     subject: { type: 'secret', id: name, projectId },
-    summary: `put secret ${name}`,
+    summary: withIntent(`put secret ${name}`, { emergency }),
     versionBefore: result && result.version > 1 ? result.version - 1 : undefined,
     versionAfter: result?.version,
   }),
 });
-
-const keepForMs = 7 * 24 * 60 * 60 * 1000;
 
 /** Also keeps the replaced value for an undo. It has no fallback, which would silently lose that value. */
 export const putSecretKeepingPrevious: typeof putSecret = defineCommand({
   ...putSecret,
   version: 2,
   since: 5,
-  apply(state, payload, context) {
-    const previous = state.of(secrets).get(payload.projectId, payload.name);
-    const result = putSecret.apply(state, payload, context);
-    if (!previous?.sealed) return result;
-    const { projectId, name, version, sealed } = previous;
-    const expiresAt = new Date(context.atMs + keepForMs).toISOString();
-    state.of(keptSecrets).put({ projectId, name, version, sealed, expiresAt, modIndex: context.index });
-    return result;
-  },
+  apply: (state, payload, context) => putSecret.apply(state, { ...payload, keepPrevious: true }, context),
+});
+
+/** Like version 1, but only this version's payload may have `emergency` and `keepPrevious`. */
+export const putSecretInEmergency: typeof putSecret = defineCommand({
+  ...putSecret,
+  version: 3,
+  ...extendedProtection,
 });
 
 /** Rejects unless the current version is the expected one. A deleted secret counts as version 0. */

@@ -119,4 +119,11 @@ export class ChangeRequestEntity {
     comment: 'JSON object with the IDs of the projects that each user approved.',
   })
   readonly approvalScopes?: string | null;
+
+  @Column({
+    type: 'text',
+    nullable: true,
+    comment: 'JSON object that names the secret, if the change request rotates one.',
+  })
+  readonly rotation?: string | null;
 }

@@ -72,4 +72,11 @@ export class ClosedRequestEntity {
 
   @Column({ type: 'text', nullable: true, comment: 'JSON list of the signals that the rollout ignores.' })
   readonly ignore?: string | null;
+
+  @Column({
+    type: 'text',
+    nullable: true,
+    comment: 'JSON object that names the secret, if the change request rotates one.',
+  })
+  readonly rotation?: string | null;
 }

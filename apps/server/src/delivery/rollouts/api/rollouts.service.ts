@@ -2,6 +2,11 @@ import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
 import { ChangeRequestPublisher } from '../../../changes/change-requests/change-request-publisher';
+import { RotationWriter } from '../../../changes/change-requests/rotations/rotation-writer';
+import {
+  requirePublishableRotation,
+  requireStageableConfigs,
+} from '../../../changes/change-requests/rotations/rotation.rules';
 import { serializeChecks, serializeIgnore, serializeStages } from '../../../changes/change-requests/stages.dto';
 import { allowsStages, safeguardsOf, stagesRequiredError } from '../../../content/write-gate/safeguards.rules';
 import { defaultStages, stagesOf } from '../../../content/write-gate/stages.rules';
@@ -9,7 +14,6 @@ import { enforceIntentLimits } from '../../../content/write-gate/change-intent';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import { requireChangeRequest } from '../../../content/write-gate/change-request.rules';
 import { ChangesetWriter } from '../../../changes/changesets/changeset-writer';
-import type { ChangesetInput } from '../../../changes/changesets/changeset-writer';
 import type { RequestContext } from '../../../common/http/request-context';
 import { listNames } from '../../../common/problems/list-names';
 import { reject, Rejected, rejectionWithAdvice } from '../../../common/problems/rejected';
@@ -17,6 +21,8 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { validateAndPropose } from '../../../storage/consensus/validate-and-propose';
 import { controlRollout } from '../commands/control-rollout.command';
 import type { RolloutAction } from '../commands/control-rollout.command';
+import type { StartRotation } from '../commands/roll-out-rotation.command';
+import { startRotation } from '../commands/roll-out-rotation.command';
 import { checksFor, startRollout } from '../commands/start-rollout.command';
 import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
 import { comparingRollouts } from '../rule/comparison.rules';
@@ -37,6 +43,12 @@ import type {
   StartRolloutDto,
 } from './rollouts.dto';
 
+interface StartOptions {
+  /** Whether the schedule or the last approval starts it, not a user. */
+  readonly isDue: boolean;
+  readonly allowsUnstaged: boolean;
+}
+
 /** Starts rollouts, and carries out what users ask of them. */
 @Injectable()
 export class RolloutsService implements OnModuleInit {
@@ -44,6 +56,7 @@ export class RolloutsService implements OnModuleInit {
     private readonly consensus: ConsensusService,
     private readonly publisher: ChangeRequestPublisher,
     private readonly writer: ChangesetWriter,
+    private readonly rotations: RotationWriter,
     private readonly instances: InstancesService,
     private readonly survey: RolloutSurvey,
     private readonly checks: RolloutChecks,
@@ -52,8 +65,8 @@ export class RolloutsService implements OnModuleInit {
   ) {}
 
   onModuleInit(): void {
-    this.publisher.useRolloutStarter((changeRequest, changeset, context) =>
-      this.#start(changeRequest, changeset, false, context),
+    this.publisher.useRolloutStarter((changeRequest, context, { isDue }) =>
+      this.#start(changeRequest, { isDue, allowsUnstaged: false }, context),
     );
   }
 
@@ -62,7 +75,7 @@ export class RolloutsService implements OnModuleInit {
     if (!this.consensus.findRepeated(context)) {
       const changeRequest = requireChangeRequest(this.consensus.state, context, requestId);
       if (changeRequest.hash !== hash) reject('request-changed');
-      await this.#start(changeRequest, await this.publisher.toChangeset(changeRequest, context), unstaged, context);
+      await this.#start(changeRequest, { isDue: false, allowsUnstaged: unstaged }, context);
     }
     return this.#finishIfAsked(requestId, context);
   }
@@ -119,12 +132,34 @@ export class RolloutsService implements OnModuleInit {
     return this.reader.get(requestId, context);
   }
 
-  async #start(
+  #start(changeRequest: ChangeRequestEntity, options: StartOptions, context: RequestContext): Promise<void> {
+    return changeRequest.rotation
+      ? this.#startRotation(changeRequest, options, context)
+      : this.#startChangeset(changeRequest, options, context);
+  }
+
+  async #startRotation(
     changeRequest: ChangeRequestEntity,
-    changeset: ChangesetInput,
-    allowsUnstaged: boolean,
+    { isDue, allowsUnstaged }: StartOptions,
     context: RequestContext,
   ): Promise<void> {
+    const prepare = async (): Promise<StartRotation> => {
+      const rotation = requirePublishableRotation(this.consensus.state, context, changeRequest.id);
+      const { requestId, checkedIndex } = await this.rotations.prepare(rotation);
+      const payload = { requestId, isDue, checkedIndex };
+      this.#precheck(startRotation, { ...payload, apps: [] }, context);
+      const keys = requireStageableConfigs(this.consensus.state, rotation.pending).map(({ key }) => key);
+      return { ...payload, apps: await this.#cutFirstStage(changeRequest, keys, allowsUnstaged) };
+    };
+    await validateAndPropose(this.consensus, startRotation, prepare, context);
+  }
+
+  async #startChangeset(
+    changeRequest: ChangeRequestEntity,
+    { isDue, allowsUnstaged }: StartOptions,
+    context: RequestContext,
+  ): Promise<void> {
+    const changeset = await this.publisher.toChangeset(changeRequest, context, { isDue });
     const prepareChangeset = await this.writer.preparePayload(changeset, context);
     let apps: readonly AppProgress[] | undefined;
     const prepare = async () => {

@@ -1,4 +1,5 @@
 import { setTimer } from '../../../content/write-gate/change-request.rules';
+import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
 import { requireSafeguards } from '../../../changes/change-requests/staged-request.rules';
 import type { ApplyChangeset } from '../../../changes/changesets/changeset-payload';
@@ -8,6 +9,7 @@ import { isDueSchedule, requirePublishable } from '../../../changes/changesets/p
 import { reject } from '../../../common/problems/rejected';
 import { requireConfig, requireStillValid } from '../../../content/configs/config.rules';
 import { defineCommand } from '../../../storage/consensus/command';
+import type { ApplyContext } from '../../../storage/consensus/command';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { checkProjectRole } from '../../../access/projects/projects.permissions';
 import { anyUser } from '../../../access/users/users.permissions';
@@ -22,6 +24,7 @@ import { candidates, rollouts } from '../../../content/write-gate/tables/rollout
 import { safeguardsOf } from '../../../content/write-gate/safeguards.rules';
 import { checksOf, stagedRollouts } from '../../../content/write-gate/stages.rules';
 import type { Check } from '../../../content/write-gate/stages.rules';
+import type { WritableState } from '../../../storage/consensus/state/transaction';
 import type { AppProgress } from '../rule/progress.rules';
 import { resultOf, rolloutAuditNote } from './rollout-access.rules';
 import type { RolloutResult } from './rollout-access.rules';
@@ -58,15 +61,11 @@ export const startRollout = defineCommand<StartRollout, RolloutResult>({
   requires: anyUser,
   allowsApiTokens: true,
   apply(state, { apps, ...changeset }, context) {
-    const { index, at, actorId } = context;
+    const { index } = context;
     const changeRequest = requirePublishable(state, changeset, context);
-    const { id: requestId, projectId, role, title, stages, ignore } = changeRequest;
+    const { id: requestId, projectId, role, title } = changeRequest;
     const { items, request: _request, ...pending } = changeset;
-    if (!stages) return reject('request-not-ready', 'It has no stages. Publish it, or edit it to add stages.');
-    if (activeRolloutOf(state, requestId)) reject('rollout-not-ready', 'Its rollout is in progress already.');
-    // The approver's node and the leader both start a due rollout, and the slower one must not undo a halt.
-    if (changeset.request === 'due' && state.of(rollouts).get(requestId))
-      reject('rollout-not-ready', 'Its rollout was halted. Only a user can start it again.');
+    const stages = requireStartable(state, changeRequest, { isDue: changeset.request === 'due' });
     checkProjectRole(state, context, { projectId }, role);
     tryEach(items, (item) => requireExpectedVersion(state, item));
     const isUndo = changeset.undo !== undefined;
@@ -83,33 +82,66 @@ export const startRollout = defineCommand<StartRollout, RolloutResult>({
         .of(candidates)
         .put({ projectId, key, requestId, schemaId, content, secrets, item: JSON.stringify(fields), modIndex: index });
     });
-    setTimer(state, requestId, null, context);
-    state.of(changeRequests).put({ ...changeRequest, state: 'open', problem: null, modIndex: index });
-    const checks = checksFor(state, changeRequest);
-    const isUnstaged = apps.length === 0;
-    const rollout = {
-      requestId,
-      projectId,
-      attempt: index,
-      title,
-      state: isUnstaged ? 'finishing' : 'running',
-      keys: JSON.stringify(items.map(({ key }) => key)),
-      stages,
-      checks: checks.length === 0 ? null : JSON.stringify(checks),
-      ...(ignore && { ignore }),
-      stage: 1,
-      apps: JSON.stringify(apps),
-      reason: null,
-      isUnstaged,
-      startedAt: at,
-      startedBy: actorId,
-      stageStartedAt: at,
-      stateChangedAt: at,
-      changeset: JSON.stringify(pending satisfies PendingChangeset),
-      modIndex: index,
-    } as const;
-    return resultOf(saveRollout(state, rollout, 'started', context));
+    const keys = items.map(({ key }) => key);
+    return recordStart(state, changeRequest, { stages, keys, apps, changeset: pending }, context);
   },
   audit: ({ changesetId, apps }, result) =>
     rolloutAuditNote(apps.length === 0 ? 'start unstaged' : 'start', changesetId, result),
 });
+
+/** Returns the stages of the change request, as JSON text. */
+export function requireStartable(
+  state: StateView,
+  { id: requestId, stages }: ChangeRequestEntity,
+  { isDue }: { readonly isDue: boolean },
+): string {
+  if (!stages) return reject('request-not-ready', 'It has no stages. Publish it, or edit it to add stages.');
+  if (activeRolloutOf(state, requestId)) reject('rollout-not-ready', 'Its rollout is in progress already.');
+  // The approver's node and the leader both start a due rollout, and the slower one must not undo a halt.
+  if (isDue && state.of(rollouts).get(requestId))
+    reject('rollout-not-ready', 'Its rollout was halted. Only a user can start it again.');
+  return stages;
+}
+
+interface Start extends Pick<StartRollout, 'apps'> {
+  readonly stages: string;
+  readonly keys: readonly string[];
+  /** Null for a rotation. */
+  readonly changeset: PendingChangeset | null;
+}
+
+export function recordStart(
+  state: WritableState,
+  changeRequest: ChangeRequestEntity,
+  { stages, keys, apps, changeset }: Start,
+  context: ApplyContext,
+): RolloutResult {
+  const { index, at, actorId } = context;
+  const { id: requestId, projectId, title, ignore } = changeRequest;
+  setTimer(state, requestId, null, context);
+  state.of(changeRequests).put({ ...changeRequest, state: 'open', problem: null, modIndex: index });
+  const checks = checksFor(state, changeRequest);
+  const isUnstaged = apps.length === 0;
+  const rollout = {
+    requestId,
+    projectId,
+    attempt: index,
+    title,
+    state: isUnstaged ? 'finishing' : 'running',
+    keys: JSON.stringify(keys),
+    stages,
+    checks: checks.length === 0 ? null : JSON.stringify(checks),
+    ...(ignore && { ignore }),
+    stage: 1,
+    apps: JSON.stringify(apps),
+    reason: null,
+    isUnstaged,
+    startedAt: at,
+    startedBy: actorId,
+    stageStartedAt: at,
+    stateChangedAt: at,
+    changeset: JSON.stringify(changeset),
+    modIndex: index,
+  } as const;
+  return resultOf(saveRollout(state, rollout, 'started', context));
+}

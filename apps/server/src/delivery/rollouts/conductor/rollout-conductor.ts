@@ -3,15 +3,19 @@ import type { OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { JsonText } from '@config-guardian/values';
 import { describePermanentFailure } from '../../../changes/change-requests/change-request-scheduler';
+import { RotationWriter } from '../../../changes/change-requests/rotations/rotation-writer';
+import { requirePendingRotation } from '../../../changes/change-requests/rotations/rotation.rules';
 import type { ChangesetItem } from '../../../changes/changesets/changeset.rules';
 import { ItemValidator } from '../../../changes/changesets/item-validator';
 import { Rejected } from '../../../common/problems/rejected';
+import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { LeaderTasks } from '../../../storage/consensus/leader-tasks';
 import type { LeaderTask } from '../../../storage/consensus/leader-tasks';
 import { hasTemplates } from '../../../content/secret-values/secret.rules';
 import { finishRollout, haltOnEvidence, updateRollout } from '../commands/conduct-rollout.command';
 import type { UpdateRollout } from '../commands/conduct-rollout.command';
+import { finishRotation } from '../commands/roll-out-rotation.command';
 import type { PendingChangeset } from '../commands/start-rollout.command';
 import type { CandidateEntity, RolloutEntity } from '../../../content/write-gate/tables/rollout.entity';
 import { activeRolloutOf, isActive, keysOf } from '../../../content/write-gate/rollout.rules';
@@ -40,6 +44,7 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
     private readonly ledgers: RolloutLedgers,
     private readonly recorder: EvidenceRecorder,
     private readonly validator: ItemValidator,
+    private readonly rotations: RotationWriter,
     private readonly logger: PinoLogger,
   ) {}
 
@@ -80,6 +85,7 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
     const { state } = this.consensus;
     const rows = keysOf(rollout).flatMap((key) => state.of(candidates).get(projectId, key) ?? []);
     try {
+      if (state.of(changeRequests).get(requestId)?.rotation) return await this.#finishRotation(rollout);
       const items: ChangesetItem[] = [];
       for (const row of rows) items.push(await this.#toItem(row));
       if (activeRolloutOf(this.consensus.state, requestId)?.modIndex !== modIndex) return;
@@ -95,6 +101,12 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
         reason: `The change could not be published: ${problem}`,
       });
     }
+  }
+
+  async #finishRotation({ requestId, modIndex }: RolloutEntity): Promise<void> {
+    const write = await this.rotations.prepare(requirePendingRotation(this.consensus.state, requestId));
+    if (activeRolloutOf(this.consensus.state, requestId)?.modIndex !== modIndex) return;
+    await this.consensus.executeAsSystem(finishRotation, { ...write, modIndex });
   }
 
   /** Validates the candidate again, because its schema and secrets may have new versions. */

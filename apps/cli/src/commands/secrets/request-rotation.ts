@@ -1,0 +1,65 @@
+import { Option } from 'commander';
+import type { Command } from 'commander';
+import { ApiError } from '../../api/api-error';
+import type { Project } from '../../api/find-project';
+import { abortCommand } from '../../terminal/command-error';
+import { warnAboutMissingApprovers } from '../change-requests/approvers';
+import type { ChangeOptions } from '../change-requests/change-options';
+import type { ChangeRequestDetails } from '../change-requests/change-request';
+import { showItems } from '../change-requests/change-request';
+import { describeOpened } from '../change-requests/open-request';
+import type { RolloutOptions } from '../change-requests/stages/rollout-options';
+import { withRolloutOptions } from '../change-requests/stages/rollout-options';
+import { toRolloutFields, rollOut } from '../change-requests/stages/start-rollout';
+import type { Context } from '../shared/command';
+import { secretsPath } from '../shared/secrets';
+
+export interface RotationOptions
+  extends RolloutOptions, Pick<ChangeOptions, 'note' | 'request' | 'publishOnApproval' | 'emergency'> {
+  /** If undefined, only a change request keeps the previous value. */
+  readonly keep?: boolean;
+}
+
+export const emergencyOption = (): Option =>
+  new Option('--emergency <reason>', 'Bypass the protection of secrets. The reason is shown to reviewers');
+
+export function withRotationOptions(command: Command): Command {
+  const options = [
+    new Option('--request', 'Open a change request. If it needs no approval, it is published immediately'),
+    new Option('--publish-on-approval', 'Open a change request that its last approval publishes'),
+    new Option('--note <text>', 'Note for the reviewers of the change request'),
+    emergencyOption().conflicts(['request', 'publishOnApproval']),
+  ];
+  for (const option of options) command.addOption(option.helpGroup('Approval:'));
+  return withRolloutOptions(command);
+}
+
+/** Opens a change request for the new value. With `--stages`, also waits for its approvals and follows its rollout. */
+export async function requestRotation(
+  context: Context,
+  project: Project,
+  { name, value }: { readonly name: string; readonly value: string },
+  options: RotationOptions,
+): Promise<void> {
+  const { api, out, targetFlags } = context;
+  const { note, publishOnApproval, keep: keepPrevious } = options;
+  const staging = await toRolloutFields(api, project.id, options);
+  const path = `${secretsPath(project)}/${encodeURIComponent(name)}/rotations`;
+  const body = { value, note, publishOnApproval, keepPrevious, ...staging };
+  const request = await api.change<ChangeRequestDetails>('POST', path, body).catch((error: unknown) => {
+    if (error instanceof ApiError && error.code === 'route-not-found')
+      abortCommand(
+        'failed',
+        'Nothing was changed: change requests for secrets need a server of release 0.6.0 or later.',
+      );
+    throw error;
+  });
+  await warnAboutMissingApprovers(context, request);
+  if (options.stages) return rollOut(context, request, options);
+  showItems(out, request);
+  out.message(describeOpened(request, targetFlags));
+}
+
+/** The server's own advice names its API. If an emergency was rejected, its message is the one to show. */
+export const isMissingApproval = (error: unknown, { emergency }: Pick<RotationOptions, 'emergency'>): boolean =>
+  error instanceof ApiError && error.code === 'approval-required' && emergency === undefined;

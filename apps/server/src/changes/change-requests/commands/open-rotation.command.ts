@@ -1,0 +1,61 @@
+import { extendedProtection } from '../../../access/projects/protection.rules';
+import { projectRole } from '../../../access/roles/roles.permissions';
+import { reject } from '../../../common/problems/rejected';
+import { secrets, pendingSecrets } from '../../../content/secret-values/secrets.table';
+import type { SecretName } from '../../../content/secrets/commands/put-secret.command';
+import { findMissingStages, rotationTitle } from '../../../content/secrets/secret-protection.rules';
+import type { Rotation } from '../../../content/secrets/secret-protection.rules';
+import type { RequestOptions } from '../../../content/write-gate/change-intent.rules';
+import { optionsOf } from '../../../content/write-gate/change-intent.rules';
+import { uneditableRequestRow, recordEvent } from '../../../content/write-gate/change-request.rules';
+import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import { defineCommand } from '../../../storage/consensus/command';
+import { findSuperseded } from '../author-access.rules';
+import { requireStageableConfigs } from '../rotations/rotation.rules';
+import type { ChangeRequestResult } from '../write-change-request.rules';
+import { enforceChangeRequestLimit, resultOf, changeRequestAuditNote } from '../write-change-request.rules';
+import { withdraw } from './open-change-request.command';
+
+export interface OpenRotation extends SecretName, Omit<RequestOptions, 'reverts' | 'confirm'> {
+  readonly requestId: string;
+  /** The new value, encrypted for the change request. */
+  readonly sealed: string;
+  readonly note: string | null;
+  readonly keepPrevious: boolean;
+}
+
+/** Opens a change request that rotates a secret. It replaces the author's earlier one for that secret. */
+export const openRotation = defineCommand<OpenRotation, ChangeRequestResult>({
+  type: 'request.open-rotation',
+  version: 1,
+  ...extendedProtection,
+  requires: projectRole('editor'),
+  allowsApiTokens: true,
+  apply(state, payload, context) {
+    const { requestId, projectId, name, sealed, note, keepPrevious } = payload;
+    const current =
+      state.of(secrets).get(projectId, name) ??
+      reject('secret-not-found', `The secret ${name} does not exist. Create it without a change request.`);
+    const source = `secret ${name}`;
+    for (const earlier of findSuperseded(state, context, source, [{ projectId }]))
+      if (earlier.rotation) withdraw(state, earlier, 'A newer rotation by the same author replaces it.', context);
+    enforceChangeRequestLimit(state, projectId);
+    if (payload.stages) requireStageableConfigs(state, payload);
+    const missingStages = findMissingStages(state, payload, name);
+    if (missingStages) throw missingStages;
+
+    const rotation = JSON.stringify({ name, replacedVersion: current.version, keepPrevious } satisfies Rotation);
+    const changeRequest = state.of(changeRequests).put({
+      ...uneditableRequestRow({ id: requestId, projectId, title: rotationTitle(name) }, context),
+      ...optionsOf(payload),
+      tokenId: context.token?.tokenId ?? null,
+      source,
+      rotation,
+    });
+    state.of(pendingSecrets).put({ requestId, projectId, name, sealed, modIndex: context.index });
+    recordEvent(state, changeRequest, [{ projectId }], { type: 'opened', note }, context);
+    return resultOf(state, changeRequest);
+  },
+  audit: ({ requestId, projectId, name }) =>
+    changeRequestAuditNote('open', requestId, { id: requestId, title: rotationTitle(name), projectId }),
+});

@@ -1,0 +1,33 @@
+import { extendedProtection } from '../../../access/projects/protection.rules';
+import { anyUser } from '../../../access/users/users.permissions';
+import { reject } from '../../../common/problems/rejected';
+import type { PutSecret, WrittenSecret } from '../../../content/secrets/commands/put-secret.command';
+import { writeSecret, putSecret } from '../../../content/secrets/commands/put-secret.command';
+import { defineCommand } from '../../../storage/consensus/command';
+import { recordPublished } from '../../changesets/publication.rules';
+import { requirePublishableRotation } from '../rotations/rotation.rules';
+
+/** The proposer has encrypted the pending value for the secret's next version. */
+export interface PublishRotation extends PutSecret {
+  readonly requestId: string;
+}
+
+/** It is a version of `secret.put`, because webhooks and the history find rotations by that type. */
+export const publishRotation = defineCommand<PublishRotation, WrittenSecret>({
+  type: 'secret.put',
+  version: 4,
+  ...extendedProtection,
+  requires: anyUser,
+  allowsApiTokens: true,
+  apply(state, payload, context) {
+    const { changeRequest, rotation } = requirePublishableRotation(state, context, payload.requestId);
+    if (changeRequest.stages)
+      reject('request-not-ready', 'It has stages. Start its rollout with POST /v1/rollouts (cg rollout start).');
+    recordPublished(state, changeRequest, [], context);
+    return writeSecret(state, { ...payload, keepPrevious: rotation.keepPrevious }, context);
+  },
+  audit: (payload, result) => ({
+    ...putSecret.audit(payload, result),
+    summary: `rotate secret ${payload.name} by change request ${payload.requestId}`,
+  }),
+});

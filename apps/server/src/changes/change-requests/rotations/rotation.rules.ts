@@ -1,0 +1,81 @@
+// A rotation is a change request without items. It replaces the value of one secret.
+import type { Caller } from '../../../common/caller';
+import { reject, Rejected } from '../../../common/problems/rejected';
+import { findReferencingConfigs } from '../../../content/configs/secret-usage';
+import type { ConfigEntity } from '../../../content/configs/tables/config.entity';
+import type { PendingSecretEntity } from '../../../content/secret-values/pending-secret.entity';
+import { secrets, pendingSecrets } from '../../../content/secret-values/secrets.table';
+import type { SecretName } from '../../../content/secrets/commands/put-secret.command';
+import { rotationOf, findMissingStages } from '../../../content/secrets/secret-protection.rules';
+import type { Rotation } from '../../../content/secrets/secret-protection.rules';
+import { requireChangeRequest, requireRoles, requiredRolesOf } from '../../../content/write-gate/change-request.rules';
+import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
+import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import type { StateView } from '../../../storage/consensus/state/state';
+import { requireAuthorAndApprovals } from '../../changesets/publication.rules';
+
+/** The same limit as for the items of a change request. */
+const maxCandidates = 200;
+
+const retryAdvice = 'Open a new change request for the secret.';
+
+export function requireNoRotation({ rotation }: ChangeRequestEntity): void {
+  if (rotation) reject('request-not-ready', `A rotation cannot be edited, updated or reopened. ${retryAdvice}`);
+}
+
+/** Returns the reason why no approval can make the rotation publishable, or undefined. */
+export function findRotationConflict(state: StateView, changeRequest: ChangeRequestEntity): Rejected | undefined {
+  const rotation = rotationOf(changeRequest);
+  // A rollout was checked when it started, and any write of the secret since then would have halted it.
+  if (!rotation || changeRequest.state === 'published' || activeRolloutOf(state, changeRequest.id)) return undefined;
+  const { name, replacedVersion } = rotation;
+  if (state.of(secrets).get(changeRequest.projectId, name)?.version === replacedVersion)
+    return findMissingStages(state, changeRequest, name);
+  return new Rejected('version-conflict', {
+    detail: `The secret ${name} has changed since this change request was opened. ${retryAdvice}`,
+  });
+}
+
+export interface PendingRotation {
+  readonly changeRequest: ChangeRequestEntity;
+  readonly rotation: Rotation;
+  readonly pending: PendingSecretEntity;
+}
+
+export function requirePendingRotation(state: StateView, requestId: string): PendingRotation {
+  const changeRequest = state.of(changeRequests).get(requestId) ?? reject('request-not-found');
+  const rotation = rotationOf(changeRequest) ?? reject('request-changed');
+  if (changeRequest.state === 'published') reject('request-closed', 'The change request is already published.');
+  const pending =
+    state.of(pendingSecrets).get(requestId) ??
+    reject('request-not-ready', `The rotation was rejected, which deleted its value. ${retryAdvice}`);
+  return { changeRequest, rotation, pending };
+}
+
+/** Rejects unless the rotation is approved and up to date, and the caller may publish it. */
+export function requirePublishableRotation(state: StateView, caller: Caller, requestId: string): PendingRotation {
+  const changeRequest = requireChangeRequest(state, caller, requestId);
+  requireRoles(state, caller, requiredRolesOf(state, changeRequest));
+  const pendingRotation = requirePendingRotation(state, requestId);
+  const conflict = findRotationConflict(state, changeRequest);
+  if (conflict) throw conflict;
+  requireAuthorAndApprovals(state, changeRequest);
+  return pendingRotation;
+}
+
+/** Returns the configs in which a rollout tries the new value. */
+export function requireStageableConfigs(state: StateView, { projectId, name }: SecretName): readonly ConfigEntity[] {
+  const referencing = findReferencingConfigs(state, projectId, name);
+  if (referencing.length === 0)
+    reject(
+      'request-not-ready',
+      `No config uses the secret ${name}, so there is nothing to roll out. Rotate it without stages.`,
+    );
+  if (referencing.length > maxCandidates)
+    reject(
+      'too-many-secrets',
+      `${referencing.length} configs use the secret ${name}, but a rollout covers at most ${maxCandidates}. Move some of them to another secret first.`,
+    );
+  return referencing;
+}

@@ -1,0 +1,104 @@
+// The write policy for secrets. It applies only in projects whose protection has `secrets`.
+import { protectionOf } from '../../access/projects/protection.rules';
+import type { Caller } from '../../common/caller';
+import { rejectionWithAdvice } from '../../common/problems/rejected';
+import type { Rejected } from '../../common/problems/rejected';
+import type { ApplyContext } from '../../storage/consensus/command';
+import type { StateView } from '../../storage/consensus/state/state';
+import type { WritableState } from '../../storage/consensus/state/transaction';
+import { findReferencingConfigs, findReferencingCandidates } from '../configs/secret-usage';
+import type { SecretEntity } from '../secret-values/secret.entity';
+import { secrets } from '../secret-values/secrets.table';
+import type { Emergency } from '../write-gate/change-intent.rules';
+import { recordEmergency } from '../write-gate/enforce-protection.rules';
+import { safeguardsOf, allowsStages, stagesRequiredError } from '../write-gate/safeguards.rules';
+import type { ChangeRequestEntity } from '../write-gate/tables/change-request.entity';
+import { hourMs, findEmergencyRejection } from '../write-gate/write-policy.rules';
+
+/** The `rotation` column of a change request. The new value is in `pendingSecrets`. */
+export interface Rotation {
+  readonly name: string;
+  /** Any write of the secret changes its version, and so outdates the change request. */
+  readonly replacedVersion: number;
+  readonly keepPrevious: boolean;
+}
+
+export const rotationOf = ({ rotation }: Pick<ChangeRequestEntity, 'rotation'>): Rotation | undefined =>
+  rotation ? (JSON.parse(rotation) as Rotation) : undefined;
+
+const maxTitleLength = 200;
+
+/** Released clients show nothing else of a rotation, so its author cannot choose the title. */
+export const rotationTitle = (name: string, { isUndo = false } = {}): string =>
+  `${isUndo ? 'Undo the rotation of' : 'Rotate'} secret ${name}`.slice(0, maxTitleLength);
+
+export const protectsSecrets = (state: StateView, projectId: string): boolean =>
+  protectionOf(state, projectId)?.secrets === true;
+
+/** A write of a secret without a change request. */
+export interface DirectWrite extends Pick<SecretEntity, 'projectId' | 'name'> {
+  readonly isUndo?: boolean;
+  readonly keepPrevious?: boolean;
+  readonly emergency?: Emergency | undefined;
+}
+
+/** Rejects a write that needs a change request. Returns its emergency, if only that allows it. */
+export function authorizeDirectWrite(
+  state: StateView,
+  { projectId, name, isUndo, emergency }: DirectWrite,
+  caller: Caller,
+  atMs: number,
+): Emergency | undefined {
+  const protection = protectionOf(state, projectId);
+  // Unused and deleted secrets count, because an approved change request or an undo can bring them into use.
+  const current = state.of(secrets).get(projectId, name);
+  if (!protection?.secrets || !current) return undefined;
+  const isInUndoWindow = atMs < Date.parse(current.updatedAt) + protection.undoHours * hourMs;
+  if (isUndo && isInUndoWindow) return undefined;
+  if (!emergency) {
+    const cause = isUndo
+      ? `The undo window for the secret ${name} has closed.`
+      : `Changing the secret ${name} requires approval.`;
+    const emergencyHint = protection.emergency === 'nobody' ? '' : ' In an emergency, give the reason in "emergency".';
+    throw rejectionWithAdvice(
+      'approval-required',
+      cause,
+      `Open a change request with POST /v1/projects/${projectId}/secrets/${name}/rotations.${emergencyHint}`,
+    );
+  }
+  const rejection = findEmergencyRejection(state, protection, caller);
+  if (rejection) throw rejection;
+  return emergency;
+}
+
+/** Authorizes a write in `apply`, and records an emergency for acknowledgement. */
+export function enforceSecretProtection(
+  state: WritableState,
+  write: DirectWrite & Pick<SecretEntity, 'version'>,
+  context: ApplyContext,
+): void {
+  const emergency = authorizeDirectWrite(state, write, context, context.atMs);
+  if (!emergency) return;
+  const { projectId, name, version, keepPrevious = false } = write;
+  const rotation = JSON.stringify({ name, replacedVersion: version - 1, keepPrevious } satisfies Rotation);
+  recordEmergency(
+    state,
+    { ...emergency, title: rotationTitle(name, write), rotation, projectIds: [projectId] },
+    context,
+  );
+}
+
+/** Returns a rejection if the secret is in use, and these stages are less cautious than the project requires. */
+export function findMissingStages(
+  state: StateView,
+  { projectId, stages }: Pick<ChangeRequestEntity, 'projectId' | 'stages'>,
+  name: string,
+): Rejected | undefined {
+  const safeguards = safeguardsOf(state, projectId);
+  if (!safeguards || !protectsSecrets(state, projectId) || allowsStages(safeguards, stages)) return undefined;
+  const uses = [
+    ...findReferencingConfigs(state, projectId, name),
+    ...findReferencingCandidates(state, projectId, name),
+  ];
+  return uses.length > 0 ? stagesRequiredError(safeguards) : undefined;
+}
