@@ -85,9 +85,10 @@ describe('the OpenAPI document', () => {
       'https-required',
       'client-certificate-required',
     ];
-    // The console's own routes are not part of the document.
+    // The console's own routes and static files are not part of the document.
     const inConsole = ['sign-in-refused', 'account-not-linked', 'account-linked', 'provider-away'];
-    const undocumentedCodes = new Set<string>([...beforeAnyRoute, ...inConsole]);
+    const forStaticFiles = ['range-not-satisfiable'];
+    const undocumentedCodes = new Set<string>([...beforeAnyRoute, ...inConsole, ...forStaticFiles]);
     const missing = Object.keys(problems).filter(
       (code) => !undocumentedCodes.has(code) && !committed.includes(`\`${code}\``),
     );
