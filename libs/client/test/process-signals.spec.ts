@@ -1,9 +1,10 @@
 import { channel } from 'node:diagnostics_channel';
-import { once } from 'node:events';
+import { on, once } from 'node:events';
 import { createServer, get, request as sendRequest } from 'node:http';
-import type { ServerResponse } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import { connect, constants, createServer as createHttp2Server } from 'node:http2';
 import type { ServerHttp2Stream } from 'node:http2';
+import { connect as connectSocket } from 'node:net';
 import type { AddressInfo, Server } from 'node:net';
 import { finished } from 'node:stream/promises';
 import { itUnless } from '../../../test/support/skip-reasons';
@@ -88,10 +89,23 @@ describe('incoming requests', () => {
     expect(signals.read()).toMatchObject({ responses: { all: 1, bad: 0 }, latency: { all: 0 } });
   });
 
+  it('count separately in a pipeline', async () => {
+    const responses = on(server, 'request');
+    const socket = connectSocket(Number(new URL(url).port), '127.0.0.1');
+    socket.write('GET / HTTP/1.1\r\nHost: test\r\n\r\n'.repeat(3));
+    const [{ socket: accepted }, first] = (await responses.next()).value as [IncomingMessage, ServerResponse];
+    await responses.return?.();
+    first.end();
+    await once(socket, 'data');
+    socket.end();
+    await once(accepted, 'close');
+    expect(signals.read()).toMatchObject({ responses: { all: 3, bad: 2 }, latency: { all: 1 } });
+  });
+
   it('leave room for as many listeners as without counting', async () => {
     const measureRoom = async (): Promise<number> => {
       const { response, closed } = await open();
-      const room = response.getMaxListeners() - response.listenerCount('close');
+      const room = response.socket!.getMaxListeners() - response.socket!.listenerCount('close');
       response.end();
       await closed;
       return room;

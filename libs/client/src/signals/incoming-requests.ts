@@ -10,7 +10,14 @@ import { Tally } from './tally';
 
 type Response = ServerResponse | ServerHttp2Stream;
 
+interface HttpMessage {
+  readonly request: IncomingMessage;
+  readonly response: ServerResponse;
+  readonly socket: EventEmitter;
+}
+
 interface OpenRequest {
+  readonly response: Response;
   readonly startedAt: number;
   readonly isProbe: boolean;
 }
@@ -40,40 +47,36 @@ const grpcServerErrors: ReadonlySet<number> = new Set([2, 4, 12, 13, 14, 15]);
 
 /** Counts each request to this process's HTTP, HTTP/2 and gRPC servers once: when it ends, or after 30 s. */
 export class IncomingRequests {
-  /** Ordered by start time. */
-  readonly #open = new Map<Response, OpenRequest>();
+  /**
+   * The open requests of each socket or HTTP/2 stream, oldest first. A map entry and a listener for each response would
+   * cost far more than this.
+   */
+  readonly #queues = new WeakMap<EventEmitter, OpenRequest[]>();
+  readonly #activeQueues = new Set<OpenRequest[]>();
   readonly #responses = new Tally();
   readonly #refusals = new Tally();
   readonly #latency = { all: 0, totalMs: 0 };
   readonly #probes = new ProbeSeconds();
-  /** All responses share this listener, which saves a closure for each. */
-  readonly #onClose: (this: ServerResponse) => void;
 
   readonly subscribers: Subscribers = {
-    'http.server.request.start': ({ request, response }: { request: IncomingMessage; response: ServerResponse }) => {
-      addListenerQuietly(response, 'close', this.#onClose);
-      this.#start(response, findUserAgent(request));
+    'http.server.request.start': ({ request, response, socket }: HttpMessage) => {
+      this.#start(socket, response, findUserAgent(request));
     },
-    'http.server.response.finish': ({ response }: { response: ServerResponse }) => {
-      this.#end(response, response.statusCode, 'finished');
+    'http.server.response.finish': ({ response, socket }: HttpMessage) => {
+      this.#finish(socket, response, response.statusCode);
     },
     'http2.server.stream.start': ({ stream, headers }: { stream: ServerHttp2Stream; headers: IncomingHttpHeaders }) => {
       const isServerPush = (stream.id ?? 0) % 2 === 0;
-      if (!isServerPush) this.#start(stream, headers['user-agent'], headers[':path']?.startsWith(grpcHealthPath));
+      const isHealthRoute = headers[':path']?.startsWith(grpcHealthPath);
+      if (!isServerPush) this.#start(stream, stream, headers['user-agent'], isHealthRoute);
     },
     'http2.server.stream.close': ({ stream }: { stream: ServerHttp2Stream }) => {
-      this.#end(stream, statusOf(stream), stream.aborted || stream.rstCode ? 'unfinished' : 'finished');
+      if (stream.aborted || stream.rstCode) this.#abandon(this.#queues.get(stream) ?? []);
+      else this.#finish(stream, stream, statusOf(stream));
     },
   };
 
-  constructor(private readonly clock: Clock) {
-    const abandon = (response: ServerResponse): void => {
-      if (this.#open.has(response)) this.#end(response, statusOf(response), 'unfinished');
-    };
-    this.#onClose = function () {
-      abandon(this);
-    };
-  }
+  constructor(private readonly clock: Clock) {}
 
   read(): SignalTotals {
     const probes = this.#probes.read(this.clock.now());
@@ -87,23 +90,46 @@ export class IncomingRequests {
 
   /** Call it regularly. A hung handler that has not read its request's body never learns that the caller has left. */
   endOverdue(): void {
-    const now = this.clock.now();
-    for (const [response, { startedAt }] of this.#open) {
-      if (now - startedAt < maxOpenMs) return;
-      this.#end(response, statusOf(response), 'unfinished');
+    const startedBy = this.clock.now() - maxOpenMs;
+    for (const queue of this.#activeQueues) {
+      this.#abandon(queue, startedBy);
+      if (queue.length === 0) this.#activeQueues.delete(queue);
     }
   }
 
-  #start(response: Response, userAgent = '', isHealthRoute = false): void {
+  #start(connection: EventEmitter, response: Response, userAgent = '', isHealthRoute = false): void {
     const isMonitor = monitorPattern.test(userAgent);
     if (isMonitor && userAgent.startsWith(scraperAgent)) return;
-    this.#open.set(response, { startedAt: this.clock.now(), isProbe: isMonitor || isHealthRoute });
+    const queue = this.#queues.get(connection) ?? this.#addQueue(connection);
+    queue.push({ response, startedAt: this.clock.now(), isProbe: isMonitor || isHealthRoute });
+    this.#activeQueues.add(queue);
   }
 
-  #end(response: Response, status: number, state: 'finished' | 'unfinished'): void {
-    const request = this.#open.get(response);
-    if (!request) return;
-    this.#open.delete(response);
+  #addQueue(connection: EventEmitter): OpenRequest[] {
+    const queue: OpenRequest[] = [];
+    // This runs before the service's listeners, which may still write a response that nobody receives.
+    prependListenerQuietly(connection, 'close', () => this.#abandon(queue));
+    this.#queues.set(connection, queue);
+    return queue;
+  }
+
+  /** Responses finish in the order of their requests, so one that is not first is overdue or was never queued. */
+  #finish(connection: EventEmitter, response: Response, status: number): void {
+    const queue = this.#queues.get(connection) ?? [];
+    const request = queue[0];
+    if (request?.response !== response) return;
+    queue.shift();
+    this.#count(request, status, 'finished');
+  }
+
+  #abandon(queue: OpenRequest[], startedBy = Infinity): void {
+    for (let request = queue[0]; request && request.startedAt <= startedBy; request = queue[0]) {
+      queue.shift();
+      this.#count(request, statusOf(request.response), 'unfinished');
+    }
+  }
+
+  #count(request: OpenRequest, status: number, state: 'finished' | 'unfinished'): void {
     if (request.isProbe) return this.#probes.record(this.clock.now(), status >= 400);
     const result = classifyResponse(status);
     this.#responses.add(result === 'bad');
@@ -116,10 +142,10 @@ export class IncomingRequests {
 }
 
 /** Raises the emitter's limit too, so that the listener cannot cause a MaxListenersExceededWarning in the service. */
-function addListenerQuietly(emitter: EventEmitter, event: string, listener: () => void): void {
+function prependListenerQuietly(emitter: EventEmitter, event: string, listener: () => void): void {
   const limit = emitter.getMaxListeners();
   if (limit > 0) emitter.setMaxListeners(limit + 1);
-  emitter.on(event, listener);
+  emitter.prependListener(event, listener);
 }
 
 /** Reading `headers` would make Node build that object. */
@@ -132,8 +158,9 @@ function findUserAgent({ rawHeaders }: IncomingMessage): string | undefined {
 }
 
 /** Returns the HTTP status that was sent, or its equivalent. */
-function statusOf(response: Response): number {
-  if (!response.headersSent) return unansweredStatus;
+function statusOf(response: Response | undefined): number {
+  // This also runs in timers and listeners, where another library's malformed message must not cause an exception.
+  if (!response?.headersSent) return unansweredStatus;
   if ('statusCode' in response) return response.statusCode;
   const { sentHeaders, sentTrailers } = response as Partial<ServerHttp2Stream>;
   // The HTTP status of a gRPC response is 200 even if the call fails.
