@@ -15,7 +15,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [simulators, fleets, clusters, cases, slow, nightly, model, drills, formats, interop, kubernetes]
+        part:
+          [simulators, fleets, clusters, cases, slow, nightly, model, drills, formats, interop, languages, kubernetes]
         node: ['20.19', '24']
         exclude:
           - { part: simulators, node: '20.19' }

@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -16,7 +16,7 @@ export const fastJvmStart = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xs
  */
 export async function install(name: string, script: string, sources?: string): Promise<string> {
   const hash = createHash('sha256').update(script);
-  if (sources) for (const file of readdirSync(sources).sort()) hash.update(readFileSync(join(sources, file)));
+  if (sources) for (const file of listFiles(sources)) hash.update(readFileSync(file));
   const folder = join(cache, `${name}-${hash.digest('hex').slice(0, 12)}`);
   if (existsSync(join(folder, '.installed'))) return folder;
 
@@ -24,12 +24,17 @@ export async function install(name: string, script: string, sources?: string): P
   const steps = [
     '[ ! -e "$1/.installed" ] || exit 0',
     'rm -rf "$1"; mkdir "$1"; cd "$1"',
-    '[ -z "$2" ] || cp "$2"/* .',
+    '[ -z "$2" ] || cp -R "$2"/* .',
     `{ ${script}; } >&2`,
     'touch .installed',
   ];
   await promisify(execFile)('flock', [`${folder}.lock`, 'sh', '-ec', steps.join('\n'), name, folder, sources ?? '']);
   return folder;
+}
+
+function listFiles(folder: string): readonly string[] {
+  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name));
+  return paths.filter((path) => statSync(path).isFile()).sort();
 }
 
 /** Downloads the dependencies in `pom.xml`, compiles the Java files next to it, and returns the class path. */

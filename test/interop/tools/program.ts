@@ -48,15 +48,23 @@ export class Program {
   }
 
   /** Like `eventually`, but fails as soon as the program exits, and adds its output to the error. */
-  async until<T>(description: string, find: () => T | Promise<T>): Promise<Exclude<T, undefined | false>> {
-    return eventually(description, async (seen) => {
-      const hadExited = !running.has(this);
-      const found = await find();
-      const output = seen(this.output.slice(-6_000));
-      if (hadExited && (found === undefined || found === false))
-        throw new Error(`${this.command} exited while waiting until ${description}:\n${output}`);
-      return found;
-    });
+  async until<T>(
+    description: string,
+    find: () => T | Promise<T>,
+    timeoutMs?: number,
+  ): Promise<Exclude<T, undefined | false>> {
+    return eventually(
+      description,
+      async (seen) => {
+        const hadExited = !running.has(this);
+        const found = await find();
+        const output = seen(this.output.slice(-6_000));
+        if (hadExited && (found === undefined || found === false))
+          throw new Error(`${this.command} exited while waiting until ${description}:\n${output}`);
+        return found;
+      },
+      timeoutMs,
+    );
   }
 
   async untilPrinted(text: string): Promise<void> {
