@@ -45,7 +45,8 @@ function findLabel(labels: Labels, names: readonly string[]): string {
 /** FastAPI's exporter groups statuses, as in `5xx`. */
 function statusOf(labels: Labels): number | undefined {
   const status = findLabel(labels, statusLabels);
-  return /^[1-5](\d\d|xx)$/.test(status) ? Number(status.replace('xx', '00')) : undefined;
+  const code = status.endsWith('xx') ? 100 * Number(status[0]) : Number(status);
+  return code >= 100 && code < 600 ? code : undefined;
 }
 
 function classifyHttpResponse(labels: Labels): Result | undefined {

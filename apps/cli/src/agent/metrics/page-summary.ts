@@ -1,6 +1,6 @@
 import { PageError } from './download-page';
 import { type AgentPaths, type Family, isFailedProbe, isStream, purposeOf } from './families';
-import { metricNameOf, parseSample, type Sample } from './sample';
+import { metricNameOf, type Sample, SampleParser } from './sample';
 import { emptyTally, type Tally } from './tally';
 
 type SampleHandler = (sample: Sample) => void;
@@ -12,6 +12,7 @@ export class PageSummary {
   readonly #handlers = new Map<string, readonly SampleHandler[]>();
   readonly #tallies = new Map<Family, Tally>();
   readonly #present = new Set<Family>();
+  readonly #parser = new SampleParser();
   #lineNumber = 0;
 
   constructor(
@@ -34,7 +35,7 @@ export class PageSummary {
     this.#lineNumber += 1;
     const handlers = this.#handlers.get(metricNameOf(line) ?? '');
     if (!handlers) return;
-    const sample = parseSample(line);
+    const sample = this.#parser.parse(line);
     if (!sample)
       throw new PageError(
         'unusable',

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { cases } from '../../../../../test/support/cases';
-import { metricNameOf, parseSample } from './sample';
+import { metricNameOf, SampleParser } from './sample';
 
 const labelValue = fc.string({ unit: fc.constantFrom(...'"\\\n\r\tn{},=# 1é😀\u2028') });
 const samples = fc.record({
@@ -21,6 +21,8 @@ const styles = fc.record({
 const escape = (text: string): string => text.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n');
 
 describe('a line of a metrics page', () => {
+  const parser = new SampleParser();
+
   it('gives back the name, labels and value that were written, in any style', () => {
     const property = fc.property(samples, styles, ({ name, labels, value }, style) => {
       const { gap } = style;
@@ -28,7 +30,8 @@ describe('a line of a metrics page', () => {
       const braces = pairs.length > 0 ? `{${pairs.join()}${style.trailingComma}}` : style.noLabels;
       const number = String(value).replace('e', style.exponent).replace(/^Inf/, '+Inf').replace('inity', '');
       const line = `${gap}${name}${gap}${braces} ${number}${style.timestamp}${style.exemplar}${style.lineEnd}`;
-      expect([metricNameOf(line), parseSample(line)]).toEqual([name, { labels, value }]);
+      expect([metricNameOf(line), parser.parse(line)]).toEqual([name, { labels, value }]);
+      expect(parser.parse(`${name}_sum${braces} 1`)).toEqual({ labels, value: 1 });
     });
     fc.assert(property, { numRuns: cases(300) });
   });
@@ -40,7 +43,7 @@ describe('a line of a metrics page', () => {
   it.each(['a1', 'a{b="c"}', 'a{b="c} 1', 'a{b=c} 1', 'a{b="c" d="e"} 1', 'a 1x', 'a 1,5'])(
     'is invalid if it is %s',
     (line) => {
-      expect(parseSample(line)).toBeUndefined();
+      expect(parser.parse(line)).toBeUndefined();
     },
   );
 });

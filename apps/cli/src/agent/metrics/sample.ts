@@ -7,30 +7,49 @@ export interface Sample {
   readonly value: number;
 }
 
-const namePattern = /^\s*([a-zA-Z_:][\w:]*)/;
+const noLabels: Labels = new Map();
+const namePattern = /\s*([a-zA-Z_:][\w:]*)/y;
 const openingPattern = /\s*\{/y;
-const labelPattern = /\s*([a-zA-Z_]\w*)\s*=\s*"([^"\\]*(?:\\.[^"\\]*)*)"\s*(?:,|(?=\}))/y;
+const labelPattern = /\s*[a-zA-Z_]\w*\s*=\s*"[^"\\]*(?:\\.[^"\\]*)*"\s*(?:,|(?=\}))/y;
 const closingPattern = /\s*\}/y;
 /** A timestamp and an exemplar may follow the value. */
 const valuePattern = /\s*([+-]?)(?:((?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?|nan)|inf(?:inity)?)(?:\s|$)/iy;
 
 /** Returns undefined for a comment or an empty line. */
-export const metricNameOf = (line: string): string | undefined => namePattern.exec(line)?.[1];
+export const metricNameOf = (line: string): string | undefined => new Scanner(line).take(namePattern)?.[1];
 
-/** Returns undefined if the line is not a valid sample. */
-export function parseSample(line: string): Sample | undefined {
-  const scanner = new Scanner(line);
-  if (!scanner.take(namePattern)) return undefined;
-  const labels = new Map<string, string>();
-  if (scanner.take(openingPattern)) {
-    for (let label = scanner.take(labelPattern); label; label = scanner.take(labelPattern))
-      labels.set(label[1] ?? '', unescapeLabel(label[2] ?? ''));
-    if (!scanner.take(closingPattern)) return undefined;
+/** Parses the samples of one page. A `_sum` and its `_count` are adjacent, so their labels are parsed only once. */
+export class SampleParser {
+  #previous: { readonly text: string; readonly labels: Labels } = { text: '}', labels: noLabels };
+
+  /** Returns undefined if the line is not a valid sample. */
+  parse(line: string): Sample | undefined {
+    const scanner = new Scanner(line);
+    if (!scanner.skip(namePattern)) return undefined;
+    const labels = scanner.skip(openingPattern) ? this.#parseLabels(line, scanner) : noLabels;
+    const value = scanner.take(valuePattern);
+    if (!labels || !value) return undefined;
+    const magnitude = Number(value[2] ?? Infinity);
+    return { labels, value: value[1] === '-' ? -magnitude : magnitude };
   }
-  const value = scanner.take(valuePattern);
-  if (!value) return undefined;
-  const [, sign, magnitude = 'Infinity'] = value;
-  return { labels, value: Number(`${sign}${magnitude}`) };
+
+  #parseLabels(line: string, scanner: Scanner): Labels | undefined {
+    const from = scanner.position;
+    const previous = this.#previous;
+    if (line.slice(from, from + previous.text.length) === previous.text) {
+      scanner.position += previous.text.length;
+      return previous.labels;
+    }
+    const labels = new Map<string, string>();
+    for (let start = from; scanner.skip(labelPattern); start = scanner.position) {
+      const name = line.slice(start, line.indexOf('=', start)).trim();
+      const text = line.slice(line.indexOf('"', start) + 1, line.lastIndexOf('"', scanner.position - 1));
+      labels.set(name, unescapeLabel(text));
+    }
+    if (!scanner.skip(closingPattern)) return undefined;
+    this.#previous = { text: line.slice(from, scanner.position), labels };
+    return labels;
+  }
 }
 
 export function unescapeLabel(text: string): string {
@@ -43,6 +62,13 @@ export class Scanner {
   position = 0;
 
   constructor(private readonly text: string) {}
+
+  skip(pattern: RegExp): boolean {
+    pattern.lastIndex = this.position;
+    if (!pattern.test(this.text)) return false;
+    this.position = pattern.lastIndex;
+    return true;
+  }
 
   take(pattern: RegExp): RegExpExecArray | null {
     pattern.lastIndex = this.position;

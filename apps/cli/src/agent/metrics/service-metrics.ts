@@ -1,3 +1,4 @@
+import { setFlagsFromString } from 'node:v8';
 import type { SignalSource, SignalTotals } from '../../../../../libs/client/src/signals/signal-source';
 import type { AgentLog } from '../agent-log';
 import { sleep } from '../delays';
@@ -65,6 +66,8 @@ export class ServiceMetrics implements SignalSource {
   }
 
   async run(signal: AbortSignal): Promise<void> {
+    // Parsing leaves much garbage. A sidecar has little memory, so V8 should collect it instead of growing its heap.
+    setFlagsFromString('--semi-space-growth-factor=1 --incremental-marking-hard-trigger=20');
     while (!signal.aborted) await sleep(await this.scrape(), signal);
   }
 
