@@ -38,7 +38,7 @@ describeUnless(withoutTools('bash', 'npm'), 'the client package, installed alone
   it('contains only its code, types and licence, and has no dependencies', async () => {
     const listed = await type('find node_modules -type f | grep -v package-lock');
     const allowedFile =
-      /^node_modules\/@config-guardian\/client\/(LICENSE|README\.md|package\.json|src\/[\w-]+(\.d\.ts|\.js))$/;
+      /^node_modules\/@config-guardian\/client\/(LICENSE|README\.md|package\.json|src(\/[\w-]+)+(\.d\.ts|\.js))$/;
     expect(
       listed
         .trim()
