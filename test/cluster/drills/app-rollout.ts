@@ -7,7 +7,7 @@ import { poll } from './drill';
 import type { DrillResult } from './drill';
 import type { SupervisedService } from './supervised-service';
 
-const timeoutMs = 240_000;
+const timeoutMs = 720_000;
 
 /** A rollout of one app's config, with assertions about its end. */
 export class AppRollout {

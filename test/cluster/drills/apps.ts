@@ -11,7 +11,12 @@ export interface AppSpec {
   readonly follows?: string;
   /** How each process ends after a few seconds, whatever its config. */
   readonly ending?: 'return' | 'exit' | 'crash';
+  /** Runs `workload.cjs`, whose work is separate from the supervisor's probes. */
+  readonly workload?: 'http' | 'grpc' | 'jobs';
+  readonly isNeverRestarted?: true;
 }
+
+const httpPair = { runtime: 'node', size: 2, workload: 'http' } as const;
 
 const specs = {
   api: { runtime: 'node', size: 6 },
@@ -38,6 +43,27 @@ const specs = {
   prices: { runtime: 'node', size: 2 },
   ads: { runtime: 'node', size: 2, follows: 'prices' },
   payroll: { runtime: 'pod', size: 2 },
+  errors: httpPair,
+  unready: httpPair,
+  'unknown-probes': httpPair,
+  'hung-probes': httpPair,
+  hangs: httpPair,
+  timeouts: httpPair,
+  resets: httpPair,
+  unauthorized: httpPair,
+  forbidden: httpPair,
+  throttled: httpPair,
+  redirects: httpPair,
+  slow: httpPair,
+  fallback: httpPair,
+  overload: httpPair,
+  blip: httpPair,
+  redeploy: httpPair,
+  scanner: httpPair,
+  'long-polls': httpPair,
+  grpc: { runtime: 'node', size: 2, workload: 'grpc' },
+  jobs: { runtime: 'node', size: 2, workload: 'jobs' },
+  consumer: { runtime: 'node', size: 1, workload: 'jobs', isNeverRestarted: true },
 } as const;
 
 export type App = keyof typeof specs;

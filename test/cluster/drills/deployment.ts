@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -39,7 +40,7 @@ const initialFields = {
   nginx: { maxBodySize: '1m' },
 };
 
-/** Three nodes, a Prometheus, and the supervised instances of some apps. */
+/** A cluster, a Prometheus, and the supervised instances of some apps. */
 export class Deployment {
   readonly #services = new Set<SupervisedService>();
   readonly #reaper = new Reaper();
@@ -52,10 +53,10 @@ export class Deployment {
     private readonly prometheusPort: number,
   ) {}
 
-  static async create(dist: string): Promise<Deployment> {
+  static async create(dist: string, nodeCount: number): Promise<Deployment> {
     const prometheusPort = await freePort();
     const cluster = await ClusterOfProcesses.create({
-      size: 3,
+      size: nodeCount,
       databases: 'own',
       variables: { PROMETHEUS_URL: `http://127.0.0.1:${prometheusPort}` },
       entryOf: () => join(dist, 'apps', 'server', 'src', 'main.js'),
@@ -68,8 +69,8 @@ export class Deployment {
     await this.cluster.start();
     const { projectId, schemaId, apiKey } = await createProject(admin, 'drills', []);
     this.#projectId = projectId;
-    mkdirSync(this.#directory, { recursive: true });
-    writeFileSync(join(this.#directory, 'api-key'), apiKey);
+    mkdirSync(this.directory, { recursive: true });
+    writeFileSync(join(this.directory, 'api-key'), apiKey);
     const items = selected.map((key) => {
       const content = { revision: randomUUID(), ...initialFields[apps[key].runtime] };
       return { projectId, key, operation: 'create', schemaId, content };
@@ -78,6 +79,7 @@ export class Deployment {
     await admin.do('PUT', `/v1/projects/${projectId}/safeguards`, { sizeGuard: true });
     for (const app of selected) for (let n = 0; n < apps[app].size; n++) await this.addService(app);
     if (selected.includes('api')) this.#startPrometheus();
+    for (const service of this.#services) await service.untilResponding();
     await this.untilSettled(selected, 180_000);
   }
 
@@ -111,6 +113,12 @@ export class Deployment {
         return { projectId: this.#projectId, key, operation: 'update', expectedVersion, content };
       }),
     );
+  }
+
+  async publish(app: App, fields: object): Promise<void> {
+    const items = await this.itemsOf({ apps: [app], revision: randomUUID(), fields });
+    await this.cluster.admin.do('POST', '/v1/changesets', { title: 'Prepare a drill', items });
+    await this.untilSettled([app]);
   }
 
   /** Returns the ID of the rollout. */
@@ -157,17 +165,25 @@ export class Deployment {
       name: `${app}-${++this.#serviceCount}`,
       zone: this.servicesOf([app]).length < 2 ? 'b' : 'a',
       port: port ?? (await freePort()),
-      directory: this.#directory,
+      directory: this.directory,
       dist: this.dist,
       nodeUrls: this.cluster.nodes.map(({ url }) => url),
-      apiKeyFile: join(this.#directory, 'api-key'),
+      apiKeyFile: join(this.directory, 'api-key'),
       reaper: this.#reaper,
     });
     this.#services.add(service);
     return service;
   }
 
-  get #directory(): string {
+  /** The program ends with the deployment at the latest. */
+  startProgram(program: string, flags: readonly string[]): ChildProcess {
+    const env = { PATH: `${process.env['PATH']}:/usr/sbin` };
+    const child = spawn(program, flags, { cwd: this.directory, env, stdio: 'ignore' });
+    this.#reaper.watch(child);
+    return child;
+  }
+
+  get directory(): string {
     return join(this.cluster.directory, 'logs', 'services');
   }
 
@@ -176,14 +192,14 @@ export class Deployment {
       targets: [`127.0.0.1:${options.port}`],
       labels: { pod: name },
     }));
-    const file = join(this.#directory, 'prometheus.yml');
+    const file = join(this.directory, 'prometheus.yml');
     const job = { job_name: 'api', scrape_interval: '2s', static_configs: targets };
     writeFileSync(file, JSON.stringify({ scrape_configs: [job] }));
     const flags = [
       `--config.file=${file}`,
-      `--storage.tsdb.path=${join(this.#directory, 'prometheus')}`,
+      `--storage.tsdb.path=${join(this.directory, 'prometheus')}`,
       `--web.listen-address=127.0.0.1:${this.prometheusPort}`,
     ];
-    this.#reaper.watch(spawn('prometheus', flags, { stdio: 'ignore' }));
+    this.startProgram('prometheus', flags);
   }
 }

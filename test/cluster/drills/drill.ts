@@ -22,6 +22,7 @@ export interface Drill {
   readonly description: string;
   /** Drills overlap unless they share an app. */
   readonly apps: readonly App[];
+  readonly skipReason?: string | undefined;
   run(deployment: Deployment): Promise<DrillResult>;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Rolls out bad and good changes to supervised services on three nodes, and prints the results as a Markdown table.
+ * Rolls out bad and good changes to supervised services, and prints the results as a Markdown table.
  * Usage: `npm run drills -- [NAME…] [--runs N]`. With `--mutants [NAME…]`, it removes each halt rule in turn from a copy
  * of the build, and requires the rule's drill to fail.
  */
@@ -18,9 +18,17 @@ import type { Drill, DrillResult } from './drill';
 import { drillMutations } from './drill-mutations';
 import { fleetEventDrills } from './fleet-events';
 import { goodChangeDrill } from './good-change';
+import { lostWorkDrills } from './lost-work';
 import { nodeFailureDrills } from './node-failures';
+import { noisyTrafficDrills } from './noisy-traffic';
 import { partialFailureDrills } from './partial-failures';
 import { globalModules } from './supervised-service';
+
+/** Drills that share a cluster. */
+interface Batch {
+  readonly nodeCount: number;
+  readonly drills: readonly Drill[];
+}
 
 const interrupted = new Promise<never>((_, reject) => {
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => reject(new Error(`Interrupted by ${signal}.`)));
@@ -61,15 +69,15 @@ function runOverlapping(deployment: Deployment, drills: readonly Drill[]): Promi
 /** Keeps the logs unless `isExpected` accepts every result. */
 async function deployAndRun(
   dist: string,
-  drills: readonly Drill[],
+  { nodeCount, drills }: Batch,
   isExpected: (result: DrillResult) => boolean,
 ): Promise<readonly DrillResult[]> {
   const selectedApps = [...new Set(drills.flatMap((drill) => drill.apps))];
-  const deployment = await Deployment.create(dist);
+  const deployment = await Deployment.create(dist, nodeCount);
   let keepLogs = true;
   try {
     await Promise.race([deployment.start(selectedApps), interrupted]);
-    printProgress(`3 nodes and ${deployment.servicesOf(selectedApps).length} services are up`);
+    printProgress(`the cluster and ${deployment.servicesOf(selectedApps).length} services are up`);
     const results = await Promise.race([runOverlapping(deployment, drills), interrupted]);
     keepLogs = !results.every(isExpected);
     return results;
@@ -79,15 +87,14 @@ async function deployAndRun(
   }
 }
 
-/** Each batch gets a new cluster. */
-async function runDrills(batches: readonly (readonly Drill[])[]): Promise<boolean> {
+async function runDrills(batches: readonly Batch[]): Promise<boolean> {
   const hasPassed = ({ failures }: DrillResult): boolean => failures.length === 0;
   const loads: number[] = [];
   setInterval(() => loads.push(loadavg()[0] ?? 0), 1_000);
-  const drills = batches.flat();
+  const drills = batches.flatMap((batch) => batch.drills);
   const results: DrillResult[] = [];
   for (const batch of batches)
-    if (batch.length > 0) results.push(...(await deployAndRun(join(process.cwd(), 'dist'), batch, hasPassed)));
+    if (batch.drills.length > 0) results.push(...(await deployAndRun(join(process.cwd(), 'dist'), batch, hasPassed)));
   const rows = results.map((result, n) => {
     const { name, description, apps: drillApps } = drills[n]!;
     const { touched, total = apps[drillApps[0]!].size, haltMs, recoveryMs, summary, failures } = result;
@@ -112,9 +119,9 @@ async function runMutants(names: readonly string[]): Promise<boolean> {
     const directory = mkdtempSync(join(tmpdir(), 'config-guardian-mutant-'));
     try {
       writeMutatedBuild(directory, mutation);
-      const drills = select(badChangeDrills, [mutation.drill]);
+      const batch = { nodeCount: 1, drills: select(badChangeDrills, [mutation.drill]) };
       const isDetected = ({ failures }: DrillResult): boolean => failures.some((text) => mutation.failure.test(text));
-      for (const result of await deployAndRun(join(directory, mutation.name, 'dist'), drills, isDetected)) {
+      for (const result of await deployAndRun(join(directory, mutation.name, 'dist'), batch, isDetected)) {
         areAllDetected &&= isDetected(result);
         const verdict = isDetected(result) ? 'detected' : 'NOT DETECTED';
         rows.push([mutation.name, mutation.drill, verdict, result.failures.join('; ')]);
@@ -133,19 +140,24 @@ async function main(): Promise<boolean> {
     options: { mutants: { type: 'boolean' }, runs: { type: 'string', default: '1' } },
   });
   if (!/^[1-9]\d*$/.test(values.runs)) throw new Error('--runs needs a positive integer.');
-  const missing = ['nginx', 'prometheus', 'python3'].filter(
+  const missing = ['haproxy', 'nginx', 'prometheus', 'python3', 'redis-server'].filter(
     (tool) => spawnSync('sh', ['-c', `PATH=$PATH:/usr/sbin command -v ${tool}`]).status !== 0,
   );
-  if (!existsSync(join(globalModules, 'fastify'))) missing.push('fastify');
+  missing.push(...['fastify', '@grpc/grpc-js'].filter((name) => !existsSync(join(globalModules, name))));
   if (missing.length > 0) throw new Error(`The drills need ${missing.join(', ')}. Run .ci/install drills.`);
   if (values.mutants) return runMutants(names);
-  const batches = [
-    [...badChangeDrills, goodChangeDrill(Number(values.runs))],
-    [...partialFailureDrills, ...fleetEventDrills],
-    nodeFailureDrills,
+  const batches: readonly Batch[] = [
+    { nodeCount: 3, drills: [...badChangeDrills, goodChangeDrill(Number(values.runs))] },
+    { nodeCount: 3, drills: [...partialFailureDrills, ...fleetEventDrills] },
+    // A new leader waits longer before it halts, so an election on a busy machine would distort these times.
+    { nodeCount: 1, drills: [...lostWorkDrills, ...noisyTrafficDrills] },
+    { nodeCount: 3, drills: nodeFailureDrills },
   ];
-  const selected = select(batches.flat(), names);
-  return runDrills(batches.map((batch) => batch.filter((drill) => selected.includes(drill))));
+  const allDrills = batches.flatMap((batch) => batch.drills);
+  const selected = select(allDrills, names);
+  for (const { name, skipReason } of selected) if (skipReason) printProgress(`NOT CHECKED: ${name}: ${skipReason}`);
+  const isIncluded = (drill: Drill): boolean => selected.includes(drill) && !drill.skipReason;
+  return runDrills(batches.map((batch) => ({ ...batch, drills: batch.drills.filter(isIncluded) })));
 }
 
 // Waiting for a reaper does not keep the event loop alive, so the process could otherwise end before its verdict.

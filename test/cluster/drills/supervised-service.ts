@@ -33,13 +33,13 @@ const livenessTimeoutMs = 50_000;
 const stopTimeoutMs = 20_000;
 const drainMs = 9_000;
 
-/** Fastify is installed here, because only the drills need it. */
+/** Fastify and gRPC are installed here, because only the drills need them. */
 export const globalModules = execFileSync('npm', ['root', '--global'], { encoding: 'utf8' }).trim();
 const program = (file: string): string => join(__dirname, 'services', file);
 
 /**
  * One instance under a supervisor, which restarts it when it exits or stops responding. The supervisor knows nothing of
- * rollouts, and its probes are the service's traffic.
+ * rollouts, and its probes are the traffic of a service without a workload.
  */
 export class SupervisedService {
   restarts = 0;
@@ -92,7 +92,8 @@ export class SupervisedService {
 
   /** Resolves with the status and the revision in use, such as `200 abc`, or undefined without a response. */
   probe(path = '/', timeoutMs = probeIntervalMs): Promise<string | undefined> {
-    const options = { agent: false, signal: AbortSignal.timeout(timeoutMs) };
+    const headers = apps[this.options.app].workload ? { 'User-Agent': 'kube-probe/1.31' } : {};
+    const options = { agent: false, headers, signal: AbortSignal.timeout(timeoutMs) };
     return new Promise((resolve) => {
       get(`http://127.0.0.1:${this.options.port}${path}`, options, (response) => {
         text(response).then(
@@ -150,7 +151,9 @@ export class SupervisedService {
       this.#podService = spawn('python3', [program('service.py')], { cwd: this.#directory, env, stdio: 'ignore' });
       reaper.watch(this.#podService);
     }
-    const child = spawn(process.execPath, this.#arguments(), { cwd: this.#directory, env, stdio: 'pipe' });
+    // Linux can share the CPU by process session. A workload gets its own, as a pod does, because its latency is judged.
+    const detached = apps[app].workload !== undefined;
+    const child = spawn(process.execPath, this.#arguments(), { cwd: this.#directory, env, stdio: 'pipe', detached });
     reaper.watch(child);
     this.#child = child;
     this.#respondedAt = performance.now();
@@ -165,7 +168,7 @@ export class SupervisedService {
     child.once('exit', (code, signal) => {
       log(`exited: ${code ?? signal}`);
       this.#child = undefined;
-      if (this.#isStopping) return;
+      if (this.#isStopping || apps[app].isNeverRestarted) return;
       this.restarts += 1;
       this.#restartTimer = setTimeout(() => this.#spawn(), restartDelayMs);
     });
@@ -183,7 +186,7 @@ export class SupervisedService {
     const nginx = program('nginx.sh');
     switch (apps[app].runtime) {
       case 'node':
-        return [program('service.cjs')];
+        return [program(apps[app].workload ? 'workload.cjs' : 'service.cjs')];
       case 'python':
         return [...agent, '--write', `${app}=config/service.json`, '--', 'python3', program('service.py')];
       case 'pod':
