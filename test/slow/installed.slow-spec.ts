@@ -7,6 +7,7 @@ import { fetchConsoleStatuses } from '../support/console-files';
 import { normalizeOutputs, runSession, parseSessionSteps } from '../support/documented-session';
 import { eventually } from '../support/eventually';
 import { expectDownloads } from '../support/downloads';
+import { freePort } from '../support/free-port';
 import { InstalledPackage } from '../support/installed-package';
 import { describeUnless, withoutTools } from '../support/skip-reasons';
 
@@ -105,11 +106,13 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the package', () => {
     it('runs a demo that ignores settings, halts the bad change, publishes a good one and leaves nothing', async () => {
       const temporary = join(installed.folder, 'tmp');
       mkdirSync(temporary);
+      const port = await freePort();
       const settings = `TMPDIR=${temporary} DATA_DIR=${temporary}/mine DATABASE_URL=invalid CG_OVERRIDES=missing.json`;
       const [, url = '', email = '', password = ''] = await installed.startUntil(
-        `env ${settings} npx --no -- config-guardian demo`,
+        `env ${settings} npx --no -- config-guardian demo --port ${port}`,
         /Open +(http:\/\/127\.0\.0\.1:\d+)\s+Email +(\S+)\s+Password +(\S+)\n/,
       );
+      expect(url).toBe(`http://127.0.0.1:${port}`);
       const visitor = await logIn(url, email, password);
       const waitForEnd = (id: string): Promise<RolloutSummaryDto> =>
         eventually('the rollout ends', async (seen) => {
@@ -123,6 +126,9 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the package', () => {
       expect([state, stage]).toEqual(['halted', 1]);
       expect(reason).toMatch(/^storefront: (\d+) of \1 responses failed with the change, 0 of [\d,]+ without/);
       expect(installed.output.match(/responds with 500 \(RangeError/g)).toHaveLength(1);
+      await eventually('the demo invites a fix', (seen) =>
+        /Recovered within \d+ s\.\s+Now fix it/.test(seen(installed.output)),
+      );
 
       // The demo's own stages would take half a minute.
       const stages = [{ percent: 100, seconds: 1 }];

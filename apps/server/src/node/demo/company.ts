@@ -22,6 +22,7 @@ export interface Instance {
 
 export interface Company {
   readonly visitorId: string;
+  readonly badRequestId: string;
   readonly instances: readonly Instance[];
   readonly reviewer: ApiSession;
 }
@@ -67,7 +68,7 @@ export async function createCompany(url: string, password: string): Promise<Comp
 
   const giftWrap = setFields(staging, 'features', { giftWrap: true });
   await grace('POST', '/changesets', { title: 'Try gift wrapping', items: [giftWrap] });
-  await grace('POST', '/requests', {
+  const { id: badRequestId } = await grace('POST', '/requests', {
     title: 'Show delivery dates in British format',
     note: 'Customers read 3/4 as the third of April. It is a one-line change, so I skipped staging.',
     // Java and POSIX spell locales like this, but JavaScript throws a RangeError.
@@ -75,5 +76,5 @@ export async function createCompany(url: string, password: string): Promise<Comp
     stages,
     publishOnApproval: true,
   });
-  return { visitorId: (await admin('GET', '/auth/me')).id, instances, reviewer: alan };
+  return { visitorId: (await admin('GET', '/auth/me')).id, badRequestId, instances, reviewer: alan };
 }

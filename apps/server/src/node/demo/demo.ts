@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
+import { Agent, get } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
@@ -8,23 +9,26 @@ import { printText } from '../../common/print';
 import { exitWithParent } from '../app/stop-signals';
 import { createCompany, visitorEmail } from './company';
 import type { Company, Instance } from './company';
-import { startTemporaryNode } from './temporary-node';
+import { Narrator } from './narrator';
+import { requireFreePort, startTemporaryNode } from './temporary-node';
 
+const requestIntervalMs = 200;
 const stopping = new AbortController();
 const fail = (error: unknown): void => stopping.abort(error);
 const print = (line: string): void => printText(process.stdout, `${line}\n`);
 
 /** Runs until the first signal or failure, then removes everything and exits. */
-export async function runDemo(): Promise<never> {
+export async function runDemo(port: number): Promise<never> {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT']) process.on(signal, () => stopping.abort(signal));
   process.on('uncaughtException', fail);
   if (process.env['npm_lifecycle_event']) exitWithParent();
   print('Starting the demo: a bookshop with staging, production and a running storefront.');
   const password = randomBytes(6).toString('hex');
   try {
-    const node = startTemporaryNode(visitorEmail, password, fail);
+    await requireFreePort(port);
+    const node = startTemporaryNode({ port, email: visitorEmail, password }, fail);
     node.url.then((url) => openShop(url, password)).catch(fail);
-    await once(stopping.signal, 'abort');
+    if (!stopping.signal.aborted) await once(stopping.signal, 'abort');
     await node.remove();
     if (stopping.signal.reason instanceof Error) throw stopping.signal.reason;
     print('\nStopped the demo and deleted its data.');
@@ -44,24 +48,32 @@ async function openShop(url: string, password: string): Promise<void> {
   Email     ${visitorEmail}
   Password  ${password}
 
-1. Approve Grace's change request. It fits the schema, but breaks the storefront.
-   Watch it reach one of ten instances, and halt after about 15 seconds.
-2. Under Configs, set checkout's locale in production to en-GB, with a hyphen.
-   Alan approves your change request, and this rollout passes.
+Approve Grace's change request. It fits the schema, but breaks the storefront.
+Watch the plot: the change reaches one of ten instances, halts itself, and the instance recovers.
 
 Press Ctrl-C to stop the demo and delete its data.
 `);
+  const narrator = new Narrator(url, company, print);
   for (;;) {
     await wait(2_000, undefined, { signal: stopping.signal });
     await approveVisitorRequests(company).catch((error: Error) => print(`Alan could not approve: ${error.message}`));
+    await narrator.reportResults().catch((error: Error) => print(`Could not read the rollouts: ${error.message}`));
   }
 }
 
 async function startInstance(instance: Instance): Promise<void> {
   // The SDK must not see the user's CG_OVERRIDES.
   const worker = new Worker(join(__dirname, 'storefront.js'), { workerData: instance, env: {} }).on('error', fail);
-  await once(worker, 'message');
+  const [port] = (await once(worker, 'message')) as [number];
   worker.on('message', print);
+  sendCustomers(port);
+}
+
+/** Runs outside the instance's thread, whose SDK would count these requests as its outgoing calls. */
+function sendCustomers(port: number): void {
+  const customer = { host: '127.0.0.1', port, agent: new Agent({ keepAlive: true }) };
+  // A connection can time out while the machine sleeps. The next request opens a new one.
+  setInterval(() => get(customer, (response) => response.resume()).on('error', () => undefined), requestIntervalMs);
 }
 
 /** Production is protected, so the visitor's own changes need a second person. */

@@ -1,13 +1,12 @@
 // One instance of the demo's service. It has no code for rollouts: the SDK counts its failed responses. Each instance
 // runs in its own thread, because the clients of one thread share those counts.
 import { once } from 'node:events';
-import { Agent, createServer, get } from 'node:http';
+import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { parentPort, workerData } from 'node:worker_threads';
 import { connect } from '../../../../../libs/client/src/index';
 import type { Configs, Instance } from './company';
 
-const requestIntervalMs = 200;
 const dayMs = 86_400_000;
 
 async function serve({ url, apiKey, name }: Instance): Promise<void> {
@@ -37,10 +36,7 @@ async function serve({ url, apiKey, name }: Instance): Promise<void> {
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const { port } = server.address() as AddressInfo;
-  const customer = { host: '127.0.0.1', port, agent: new Agent({ keepAlive: true }) };
-  // A connection can time out while the machine sleeps. The next request opens a new one.
-  setInterval(() => get(customer, (response) => response.resume()).on('error', () => undefined), requestIntervalMs);
-  parentPort?.postMessage('ready');
+  parentPort?.postMessage(port);
 }
 
 void serve(workerData as Instance);

@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, mkdtempSync, realpathSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stopOrphanedServer } from '../../storage/database/embedded-postgres/postmaster-file';
@@ -13,15 +14,34 @@ interface TemporaryNode {
   remove(): Promise<void>;
 }
 
-/** Starts a node on a free loopback port. It inherits none of the user's settings. */
-export function startTemporaryNode(email: string, password: string, onExit: (error: Error) => void): TemporaryNode {
+/** The node's own error would advise setting PORT, which the demo ignores. */
+export async function requireFreePort(port: number): Promise<void> {
+  const server = createServer().listen(port, '127.0.0.1');
+  await once(server, 'listening').catch(({ code }: NodeJS.ErrnoException) => {
+    throw new Error(`port ${port} is not available (${code}). Choose another one with --port.`);
+  });
+  await once(server.close(), 'close');
+}
+
+interface NodeOptions {
+  /** 0 picks a free port. */
+  readonly port: number;
+  readonly email: string;
+  readonly password: string;
+}
+
+/** Starts a node on loopback. It inherits none of the user's settings. */
+export function startTemporaryNode(
+  { port, email, password }: NodeOptions,
+  onExit: (error: Error) => void,
+): TemporaryNode {
   const directory = realpathSync(mkdtempSync(join(tmpdir(), 'cg-demo-')));
   // Under root, PostgreSQL runs as another user.
   if (process.geteuid?.() === 0) chmodSync(directory, 0o711);
   const env = {
     PATH: process.env['PATH'],
     HOST: '127.0.0.1',
-    PORT: '0',
+    PORT: String(port),
     DATA_DIR: directory,
     ADMIN_EMAIL: email,
     ADMIN_PASSWORD: password,

@@ -106,9 +106,10 @@ function resetPasswordCommand(): Command {
 }
 
 function demoCommand(): Command {
-  return createCommand('demo', { usage: '' })
+  return createCommand('demo', { usage: '[--port PORT]' })
     .description('try a staged rollout on temporary example data')
-    .action(async () => (await import('../demo/demo.js')).runDemo());
+    .option('--port <port>', 'the port of the console on 127.0.0.1 (default: any free port)', parsePort)
+    .action(async ({ port = 0 }: { readonly port?: number }) => (await import('../demo/demo.js')).runDemo(port));
 }
 
 /** Runs the CLI. Sets exit code 2 for usage errors; the commands set the other exit codes. */
@@ -169,6 +170,12 @@ function requireNonEmpty(value: string): string {
 
 function parseUrls(list: string): readonly string[] {
   return list.split(',').map((url) => requireUrl(url.trim()));
+}
+
+function parsePort(value: string): number {
+  if (!/^\d+$/.test(value) || Number(value) > 65_535)
+    throw new InvalidArgumentError('Expected a port number up to 65535, such as 8080.');
+  return Number(value);
 }
 
 function requireUrl(value: string): string {
