@@ -1,4 +1,4 @@
-# Critical alerts go to the receiver "now", and warnings to "morning". Until you add webhook_configs, email_configs or
+# Critical alerts go to the receiver "now", and all others to "morning". Until you add webhook_configs, email_configs or
 # similar, alerts only appear in the UI on port 9093.
 route:
   receiver: morning

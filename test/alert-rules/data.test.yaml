@@ -432,6 +432,26 @@ tests:
               runbook_url: docs/runbook.md#configguardianrolloutwaiting
       - eval_time: 22m
         alertname: ConfigGuardianRolloutWaiting
+  - name: 'fires once per cluster for a halted rollout, but not when a restart resets the counter'
+    interval: 1m
+    input_series:
+      - series: 'config_guardian_rollout_halts_total{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '0x4 1x30'
+      - series: 'config_guardian_rollout_halts_total{job="config-guardian",namespace="prod",service="cg",instance="b"}'
+        values: '0x4 1x19 0x10'
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: ConfigGuardianRolloutHalted
+      - eval_time: 6m
+        alertname: ConfigGuardianRolloutHalted
+        exp_alerts:
+          - exp_labels: { namespace: prod, service: cg, severity: info }
+            exp_annotations:
+              summary: 'A rollout was halted in the last 15 minutes.'
+              description: 'Its change was not published. Check that the instances that had it have recovered.'
+              runbook_url: docs/runbook.md#configguardianrollouthalted
+      - eval_time: 28m
+        alertname: ConfigGuardianRolloutHalted
   - name: 'fires for webhooks that fail for an hour, but not for a short outage'
     interval: 1m
     input_series:

@@ -217,6 +217,8 @@ tests:
       - eval_time: 80m
         alertname: ConfigGuardianRolloutWaiting
       - eval_time: 80m
+        alertname: ConfigGuardianRolloutHalted
+      - eval_time: 80m
         alertname: ConfigGuardianWebhooksFail
       - eval_time: 80m
         alertname: ConfigGuardianOutsideAway

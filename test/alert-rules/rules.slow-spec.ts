@@ -26,7 +26,7 @@ describe.each(alerts)('the alert $alert', ({ alert = '', labels, annotations }) 
   });
 
   it('has a routable severity, a summary and a description', () => {
-    expect(['critical', 'warning']).toContain(labels?.['severity']);
+    expect(['critical', 'warning', 'info']).toContain(labels?.['severity']);
     expect(annotations?.['summary']).toBeTruthy();
     expect(annotations?.['description']).toBeTruthy();
   });

@@ -397,6 +397,14 @@ groups:
           summary: 'A rollout has waited {{ $value | humanizeDuration }} past its start time or the end of its stage.'
           description: 'Part of the fleet may be using a change that has not proved healthy. The rollout halts after waiting for an hour.'
           runbook_url: docs/runbook.md#configguardianrolloutwaiting
+      - alert: ConfigGuardianRolloutHalted
+        expr: max by (namespace, service) (increase(config_guardian_rollout_halts_total{job="config-guardian"}[15m])) > 0
+        labels:
+          severity: info
+        annotations:
+          summary: 'A rollout was halted in the last 15 minutes.'
+          description: 'Its change was not published. Check that the instances that had it have recovered.'
+          runbook_url: docs/runbook.md#configguardianrollouthalted
       - alert: ConfigGuardianWebhooksFail
         expr: config_guardian_webhooks_failing{job="config-guardian"} > 0
         for: 1h
