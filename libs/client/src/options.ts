@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { hostname } from 'node:os';
 import type { SecureContextOptions } from 'node:tls';
 import { ConfigError } from './config-error';
@@ -15,7 +16,7 @@ export interface ConnectOptions<Configs extends object = AnyConfigs> {
   readonly apiKey: string | (() => string | Promise<string>);
   /** The service name, as shown by `GET /v1/projects/{id}/instances`. At most 64 bytes when percent-encoded. */
   readonly app: string;
-  /** Identifies this instance of the service. Defaults to the host name. */
+  /** Identifies this instance of the service. Defaults to the host name, with a random suffix for `localhost`. */
   readonly instance?: string;
   /** A label such as a zone or build. A rollout tries each group in its first stage, and judges it separately. */
   readonly group?: string;
@@ -94,6 +95,12 @@ const knownOptions: Readonly<Record<keyof ConnectOptions, true>> = {
 const keyPattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$/;
 const [maxKeys, maxNameBytes, maxWaitMs] = [200, 64, 600_000];
 
+const processSuffix = randomBytes(4).toString('hex');
+
+/** On Cloud Run every host is named `localhost`, so a rollout would take all of them for one instance. */
+export const defaultInstanceName = (host: string): string =>
+  host === 'localhost' ? `${host}-${processSuffix}` : host.slice(0, maxNameBytes);
+
 /** Validates the options. Throws `invalid-option` with the option's name and the expected value. */
 export function parseOptions<Configs extends object>(options: ConnectOptions<Configs>): Settings {
   if (typeof options !== 'object' || options === null)
@@ -107,7 +114,7 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
   const {
     apiKey,
     app,
-    instance = hostname().slice(0, maxNameBytes),
+    instance = defaultInstanceName(hostname()),
     cacheFile = null,
     waitMs = 5_000,
     defaults,

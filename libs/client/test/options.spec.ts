@@ -1,6 +1,6 @@
 import { hostname } from 'node:os';
 import { connect } from '../src';
-import { parseOptions } from '../src/options';
+import { defaultInstanceName, parseOptions } from '../src/options';
 
 const valid = { urls: 'http://127.0.0.1:1', apiKey: 'cfg_x', app: 'shop' };
 
@@ -41,9 +41,15 @@ describe('options', () => {
 
   it('defaults the instance name to the host name', () => {
     expect([parseOptions(valid).instance, parseOptions({ ...valid, instance: 'one' }).instance]).toEqual([
-      hostname(),
+      defaultInstanceName(hostname()),
       'one',
     ]);
+  });
+
+  it('adds one suffix for the whole process to the host name localhost, and to no other', () => {
+    expect(defaultInstanceName('localhost')).toMatch(/^localhost-[0-9a-f]{8}$/);
+    expect(defaultInstanceName('localhost')).toBe(defaultInstanceName('localhost'));
+    expect(defaultInstanceName('web-1')).toBe('web-1');
   });
 
   it('trims the trailing line break of a key read from a file', async () => {
