@@ -32,8 +32,8 @@ const anEnvironment = once(async (fixture): Promise<TestProject> => {
 const protect = ({ world }: MatrixFixture, { id }: TestProject) =>
   world.asAdmin('put', `/v1/projects/${id}/protection`).send({ approvals: 1 }).expect(200);
 
-/** Returns the path of a protected secret in an environment that lists the editor and the viewer as approvers. */
-const aProtectedSecret = once(async (fixture): Promise<string> => {
+/** Returns the path of an environment that protects secrets, and lists the editor and the viewer as approvers. */
+const aListingEnvironment = once(async (fixture): Promise<string> => {
   const { world, project, viewer, tokens } = fixture;
   await anAuthor(fixture);
   const { body: editor } = await world.as({ accessToken: tokens.editor! }, 'get', '/v1/auth/me').expect(200);
@@ -46,9 +46,15 @@ const aProtectedSecret = once(async (fixture): Promise<string> => {
     .asAdmin('put', `${path}/protection`)
     .send({ approvals: 1, secrets: true, approvers: [editor.email, viewer.email] })
     .expect(200);
-  await world.asAdmin('put', `${path}/secrets/db`).send({ value: 'old' }).expect(200);
-  return `${path}/secrets/db`;
+  return path;
 });
+
+/** Each call creates a secret, because a rotation replaces its author's earlier one for the same secret. */
+async function aProtectedSecret(fixture: MatrixFixture): Promise<string> {
+  const path = `${await aListingEnvironment(fixture)}/secrets/${unique('secret')}`;
+  await fixture.world.asAdmin('put', path).send({ value: 'old' }).expect(200);
+  return path;
+}
 
 async function aRotation(fixture: MatrixFixture): Promise<Call> {
   const path = `${await aProtectedSecret(fixture)}/rotations`;

@@ -127,6 +127,7 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
   listRollouts: queries('limit=200'),
   putSecret: () => [{ body: '{"value":"t"}' }, { body: `{"value":"${'t'.repeat(64 * 1024)}","keepPrevious":true}` }],
   undoSecret: () => [{ body: '{}' }],
+  createRotation: () => ['t', 't'.repeat(64 * 1024)].map((value) => ({ body: JSON.stringify({ value }) })),
   createConfig: ({ content, strictSchemaId }) => [
     { body: withContent(content(5), `"key":"invalid","schemaId":"${strictSchemaId}",`) },
   ],
