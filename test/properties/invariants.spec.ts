@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { rollouts } from '../../apps/server/src/content/write-gate/tables/rollouts.table';
 import { sampleUnlessNightly } from '../support/cases';
 import type { AppliedEntry } from '../../apps/server/src/storage/consensus/state-machine';
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
@@ -24,6 +25,11 @@ function alter({ machine }: MachineHistory, table: string, change: object): void
   const rows = machine.state.table(table);
   const row = [...rows.rows()].at(-1) as VersionedRow;
   rows.set({ ...row, ...change });
+}
+
+function alterRunningRollout({ machine }: MachineHistory, change: object): void {
+  const running = [...machine.state.of(rollouts).all()].find(({ state }) => state === 'running');
+  machine.state.table(rollouts.name).set({ ...running!, ...change });
 }
 
 const withoutHistory = (applied: readonly AppliedEntry[], table: string, index: number): AppliedEntry[] =>
@@ -111,12 +117,12 @@ describe('the invariants', () => {
     [
       'a candidate of a halted rollout',
       'candidates exist',
-      (history) => alter(history, 'rollouts', { state: 'halted' }),
+      (history) => alterRunningRollout(history, { state: 'halted' }),
     ],
     [
       'two rollouts of a config',
       'a config is in at most one',
-      (history) => alter(history, 'rollouts', { requestId: 'twin' }),
+      (history) => alterRunningRollout(history, { requestId: 'twin' }),
     ],
     [
       'a halted rollout that was published',
@@ -142,6 +148,11 @@ describe('the invariants', () => {
       (history) => alter(history, 'configs', { content: '0' }),
     ],
     ['a row with the wrong modIndex', 'every row names', (history) => alter(history, 'configs', { modIndex: 1 })],
+    [
+      'a pending value of a closed change request',
+      'pending values exist',
+      ({ machine }) => void machine.state.table('change_requests').remove('pending'),
+    ],
   ];
 
   it.each(sampleUnlessNightly(faults, (_, index) => index % 6 === 2))('detect %s', (_fault, name, tamper) => {

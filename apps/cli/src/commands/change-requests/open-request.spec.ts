@@ -21,7 +21,8 @@ async function openWithRejection(status: number, problem: object): Promise<reado
       : Promise.resolve({ id: '3f2a9c1e', state: 'open', approvalsNeeded: 1, items: [] });
   };
   const out = { message: jest.fn(), differences: jest.fn() } as unknown as Output;
-  const context = { api: { change } as unknown as Api, out, targetFlags: '' };
+  const get = () => Promise.resolve({ projects: [] });
+  const context = { api: { change, get } as unknown as Api, out, targetFlags: '' };
   await applyOrOpenRequest(context, { request: true }, () => draft, jest.fn());
   return operations;
 }
