@@ -8,9 +8,7 @@ import { eventually } from '../support/eventually';
 import { fastDirectory } from '../support/postgres-directory';
 import { describeUnless } from '../support/skip-reasons';
 import { buildRelease, releasedBuilds, withoutRelease } from './builds/released-build';
-import { withReplicas } from './database-engine/with-replicas';
-import { withCluster } from './processes/cluster-of-processes';
-import type { ClusterOfProcesses, ClusterOptions } from './processes/cluster-of-processes';
+import { engines } from './rollouts/engines';
 import {
   fragileKey,
   key,
@@ -24,10 +22,11 @@ import {
 } from './rollouts/mixed-builds';
 import { hasEnded } from './rollouts/staged-project';
 import type { StagedProject } from './rollouts/staged-project';
+import { sampleBySeed } from './seed';
 import { hangTimeoutMs } from './timeout';
 
-/** This release has rollouts without controls, and its clients decide from the cuts whether they hold a candidate. */
-const release = '0.4.0';
+/** Release 0.4.0 has rollouts without controls, and its clients decide from the cuts whether they hold a candidate. */
+const releases = ['0.4.0', '0.5.0'] as const;
 const stages = [
   { percent: 10, seconds: 15 },
   { percent: 50, seconds: 2 },
@@ -35,19 +34,11 @@ const stages = [
 ];
 const switched = ['initial', 'candidate'];
 
-type WithEngine = (
-  work: (cluster: ClusterOfProcesses) => Promise<void>,
-  options: Partial<ClusterOptions>,
-) => Promise<void>;
-const engines: Readonly<Record<string, WithEngine>> = {
-  Raft: (work, options) => withCluster({ size: 3, ...options }, work),
-  'a shared database': withReplicas,
-};
-
 let directory: string;
+let releasedDist: string;
 let releasedServer: string;
 let connectReleased: typeof connect;
-const releasedFile = (path: string): string => join(directory, release, 'dist', path);
+const releasedFile = (path: string): string => join(releasedDist, path);
 const namesOf = (count: number): readonly string[] => Array.from({ length: count }, (_, n) => `pod-${n}`);
 
 /** Starts ten services, half of them with the released library, two released agents and four fragile services. */
@@ -72,12 +63,9 @@ async function startFleet(staged: StagedProject) {
 
 type MixedFleet = Awaited<ReturnType<typeof startFleet>>;
 
-const control = ({ cluster }: StagedProject, id: string, action: 'pause' | 'resume'): Promise<unknown> =>
-  cluster.admin.do('POST', `/v1/rollouts/${id}/${action}`, {});
-
 async function startPaused(staged: StagedProject, configKey: string): Promise<string> {
   const id = await staged.start(configKey, stages);
-  await control(staged, id, 'pause');
+  await staged.control(id, 'pause');
   return id;
 }
 
@@ -115,7 +103,7 @@ async function rollOutToMixedFleet(staged: StagedProject): Promise<void> {
   // High ranks put this app's cut above all instances that start later.
   const early = await startRanked(2, 0.9, 1);
   await admin.do('POST', '/v1/rollouts', { requestId, hash });
-  await control(staged, good, 'pause');
+  await staged.control(good, 'pause');
   const growing = [early, await startRanked(1, 0, 0.1), await startRanked(17, 0.1, 0.9)];
 
   for (const { startWork } of fleet.fragile) startWork();
@@ -131,7 +119,7 @@ async function rollOutToMixedFleet(staged: StagedProject): Promise<void> {
       { app: 'released-agent', total: 2, holders: 1 },
     ],
   });
-  await control(staged, good, 'resume');
+  await staged.control(good, 'resume');
   await expectFinish(staged, good, fleet);
   expect([...fleet.services, ...growing.flat()].flatMap(({ warnings }) => warnings)).toEqual([]);
 }
@@ -155,38 +143,40 @@ async function upgradeDuringRollouts(staged: StagedProject): Promise<void> {
   await waitForVersion(cluster, newestClusterVersion);
   expect(fleet.countReached()).toBe(2);
 
-  await control(staged, good, 'resume');
+  await staged.control(good, 'resume');
   await expectFinish(staged, good, fleet);
   await expectHaltAfterOneCrash(staged, crashing, fleet);
   await cluster.waitForConvergence();
 }
 
-describeUnless(withoutRelease(release), `rollouts and release ${release}`, () => {
-  beforeAll(() => {
-    directory = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'));
-    releasedServer = buildRelease(release, directory);
-    connectReleased = (createRequire(__filename)(releasedFile('libs/client')) as { connect: typeof connect }).connect;
-  });
-  afterAll(() => rmSync(directory, { recursive: true, force: true }));
+for (const release of releases)
+  describeUnless(withoutRelease(release), `rollouts and release ${release}`, () => {
+    beforeAll(() => {
+      directory = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'));
+      releasedServer = buildRelease(release, directory);
+      releasedDist = join(directory, release, 'dist');
+      connectReleased = (createRequire(__filename)(releasedFile('libs/client')) as { connect: typeof connect }).connect;
+    });
+    afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-  describe.each(Object.entries(engines))('with %s', (_engine, withEngine) => {
-    it(
-      'its library and agent are holders and controls, and keep to the share in a growing app',
-      () => withEngine((cluster) => withStagedProject(cluster, rollOutToMixedFleet), { size: 1 }),
-      2 * hangTimeoutMs,
-    );
+    describe.each(sampleBySeed(Object.entries(engines)))('with %s', (_engine, withEngine) => {
+      it(
+        'its library and agent are holders and controls, and keep to the share in a growing app',
+        () => withEngine((cluster) => withStagedProject(cluster, rollOutToMixedFleet), { size: 1 }),
+        2 * hangTimeoutMs,
+      );
 
-    it(
-      'its rollouts survive a rolling upgrade, and then a good one finishes and a bad one halts',
-      () =>
-        withEngine(
-          async (cluster) => {
-            await waitForVersion(cluster, releasedBuilds[release].clusterVersion);
-            await withStagedProject(cluster, upgradeDuringRollouts);
-          },
-          { entryOf: () => releasedServer },
-        ),
-      2 * hangTimeoutMs,
-    );
+      it(
+        'its rollouts survive a rolling upgrade, and then a good one finishes and a bad one halts',
+        () =>
+          withEngine(
+            async (cluster) => {
+              await waitForVersion(cluster, releasedBuilds[release].clusterVersion);
+              await withStagedProject(cluster, upgradeDuringRollouts);
+            },
+            { entryOf: () => releasedServer },
+          ),
+        2 * hangTimeoutMs,
+      );
+    });
   });
-});

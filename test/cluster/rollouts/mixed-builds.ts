@@ -15,6 +15,9 @@ export const fragileKey = 'pool';
 
 let stops: (() => Promise<unknown>)[] = [];
 
+/** Registers a cleanup for the end of `withStagedProject`. */
+export const stopWithProject = (stop: () => Promise<unknown>): void => void stops.push(stop);
+
 /** Connects a service with this build of the library. `seen` has the origin of each value that its listener got. */
 export async function startService(
   connectWith: typeof connect,
@@ -38,7 +41,12 @@ export async function startService(
 }
 
 /** Starts a released agent with a child process, which makes it take part in rollouts from 0.4.0 on. */
-export function startAgent(cg: string, { cluster, project }: StagedProject, instance = 'one'): () => readonly string[] {
+export function startAgent(
+  cg: string,
+  { cluster, project }: StagedProject,
+  instance = 'one',
+  flags: readonly string[] = [],
+): () => readonly string[] {
   const [keyFile = '', file = '', log = ''] = ['key', 'menu.json', 'starts'].map((name) =>
     join(cluster.directory, `${instance}-${name}`),
   );
@@ -48,7 +56,7 @@ export function startAgent(cg: string, { cluster, project }: StagedProject, inst
   const child = ['sh', '-c', 'grep -o "initial\\|candidate" "$0" >> "$1"; exec sleep 600', file, log];
   const agent = spawn(
     process.execPath,
-    [cg, 'agent', ...options, ...identity, '--write', `${key}=${file}`, '--restart', '--', ...child],
+    [cg, 'agent', ...options, ...identity, ...flags, '--write', `${key}=${file}`, '--restart', '--', ...child],
     { stdio: ['ignore', 'ignore', 'pipe'] },
   );
   let errors = '';

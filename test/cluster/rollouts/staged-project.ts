@@ -66,6 +66,10 @@ export class StagedProject {
     return String(id);
   }
 
+  async control(id: string, action: 'pause' | 'resume'): Promise<void> {
+    await this.cluster.admin.do('POST', `/v1/rollouts/${id}/${action}`, {});
+  }
+
   async get(id: string): Promise<RolloutView> {
     return (await this.cluster.admin.do('GET', `/v1/rollouts/${id}`)) as unknown as RolloutView;
   }

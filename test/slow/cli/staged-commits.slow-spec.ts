@@ -62,6 +62,7 @@ describe('cg apply, for a commit that creates, updates and deletes configs', () 
       [[], /Use --stages/],
       [['--stages', '100%/1s'], /at least as cautious/],
       [['--stages'], /No connected instance/],
+      [['--stages', '--ignore', 'refusal'], /must be one of .*refusals/],
       [['--stages', '--detach'], /--detach/],
     ] as const)
       for (const mode of [['--dry-run'], []])
@@ -84,6 +85,21 @@ describe('cg apply, for a commit that creates, updates and deletes configs', () 
     expect(await published()).toEqual({ web: 1, old: 1 });
     expect(await applyOther('4', '--dry-run')).toMatchObject({ code: 0, err: expect.not.stringContaining('Wait') });
     expect((await applyOther('1', '--detach')).err).toMatch(/Nothing to change.*is still rolling out/s);
+  });
+
+  it('replaces its halted rollout when the same commit is applied with --ignore', async () => {
+    await rollouts.connect({ instance: 'web-1' });
+    const job = apply('--stages');
+    const haltedId = await runningId(job);
+    await rollouts.control(haltedId, 'halt').expect(200);
+    await job;
+
+    const repeated = apply('--stages', '--ignore', 'refusals', '--strict');
+    expect((await finish(await runningId(repeated))).body).toMatchObject({ ignore: ['refusals'] });
+
+    expect(await repeated).toMatchObject({ code: 0 });
+    expect(await published()).toEqual({ new: 2, web: 2 });
+    expect(await get(`/v1/requests/${haltedId}`)).toMatchObject({ state: 'withdrawn' });
   });
 
   it('keeps the creations after a halt, does not retry it, and applies a revert of what was published', async () => {

@@ -1,0 +1,14 @@
+import { withReplicas } from '../database-engine/with-replicas';
+import { withCluster } from '../processes/cluster-of-processes';
+import type { ClusterOfProcesses, ClusterOptions } from '../processes/cluster-of-processes';
+
+type WithEngine = (
+  work: (cluster: ClusterOfProcesses) => Promise<void>,
+  options: Partial<ClusterOptions>,
+) => Promise<void>;
+
+/** Both consensus engines, with three nodes by default. */
+export const engines: Readonly<Record<string, WithEngine>> = {
+  Raft: (work, options) => withCluster({ size: 3, ...options }, work),
+  'a shared database': withReplicas,
+};
