@@ -37,6 +37,19 @@ async function call(url: string, headers: Record<string, string>, path: string, 
   return reply.body;
 }
 
+/** The counters of a Node service that handles ten requests a second. */
+function goodWork(duration: number): object {
+  const requests = { all: 10 * duration, bad: 0 };
+  return {
+    seconds: duration,
+    responses: requests,
+    refusals: requests,
+    calls: requests,
+    latency: { all: requests.all, totalMs: 20 * requests.all },
+    stalls: { all: duration, bad: 0 },
+  };
+}
+
 /** Sends the health reports of the instances that the rollout has picked, spread over the report interval. */
 function startReports(streams: readonly RolloutStream[], apiKey: string): { count: number; stop(): Promise<void> } {
   const startedAt = performance.now();
@@ -50,7 +63,8 @@ function startReports(streams: readonly RolloutStream[], apiKey: string): { coun
         if (isStopped) return;
         const uptimeMs = Math.floor(performance.now() - startedAt);
         const report = { ...identity, rollout, attempt, status: 'healthy', used: true, uptimeMs, healthyMs: uptimeMs };
-        await call(url, { 'x-api-key': apiKey }, '/v1/watch/health', report);
+        const counters = { before: goodWork(600), since: goodWork(Math.floor(uptimeMs / 1_000)) };
+        await call(url, { 'x-api-key': apiKey }, '/v1/watch/health', { ...report, counters });
       }
     })();
   });
@@ -114,8 +128,10 @@ class Measurement {
     await this.#start();
     const reports = startReports(this.streams, this.target.apiKey);
     await wait(10_000);
+    const firstIndex = await this.#commitIndex();
     const running = await coresDuring(this.nodes, idle);
     const followed = await coresDuring(this.nodes, follow);
+    const entryCount = (await this.#commitIndex()) - firstIndex;
     const { state, reason } = await this.#call(this.#path);
     if (state !== 'running') throw new Error(`the rollout did not keep running: ${String(reason)}`);
     await this.#halt();
@@ -132,6 +148,7 @@ class Measurement {
         row(`the same, with ${statusReads} status reads in ${seconds} s`, followed),
       ],
     );
+    process.stdout.write(`The running rollout wrote ${entryCount} log entries in ${2 * seconds} s.\n`);
   }
 
   async printHalts(): Promise<void> {
@@ -160,6 +177,10 @@ class Measurement {
       rows,
     );
     process.stdout.write(`A halt takes ${(cpuMs / halts).toFixed(0)} ms of CPU time, in all nodes together.\n`);
+  }
+
+  async #commitIndex(): Promise<number> {
+    return Number((await this.#call('/v1/cluster'))['commitIndex']);
   }
 
   async #start(): Promise<void> {
