@@ -10,7 +10,7 @@ import type { AppEvent, Scenario } from './scenario';
 import { simulate } from './simulation';
 import type { Result } from './simulation';
 
-const usage = `npm run sim:fleet -- [--fleets 20000] [--first 2000000] [--changes NAME,...] [--ambiguous | --mutants [--only TEXT]]
+const usage = `npm run sim:fleet -- [--fleets 20000] [--first 3000000] [--changes NAME,...] [--ambiguous | --mutants [--only TEXT]]
   --fleets 1  also prints the scenario and its result
   --changes   runs only the fleets with these changes, such as good,outage
   --ambiguous runs only the good changes that meet an ambiguous event, and counts the halts by event and stage
@@ -81,7 +81,7 @@ function main(): number {
   const { values } = parseArgs({
     options: { fleets: text, first: text, changes: text, only: text, mutants: flag, ambiguous: flag },
   });
-  const [count, first] = [Number(values.fleets ?? fullRun), Number(values.first ?? 2_000_000)];
+  const [count, first] = [Number(values.fleets ?? fullRun), Number(values.first ?? 3_000_000)];
   const mutants = fleetMutants.filter(({ name }) => name.includes(values.only ?? ''));
   if (![count, first, mutants.length].every((number) => Number.isInteger(number) && number > 0)) {
     console.error(usage);

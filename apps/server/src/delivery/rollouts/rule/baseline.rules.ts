@@ -10,6 +10,8 @@ import type { Usual, Work } from './signals.rules';
 export type Baseline = Pick<AppProgress, 'earlierShares' | 'earlierRates'>;
 
 export const minEarlierCount = 20;
+const healthyShare = 0.05;
+const maxOwnShare = 0.4;
 
 /** Adds up one signal over the processes that measure it. */
 export function sumWork(signal: string, periods: readonly Counters[]): Work {
@@ -42,9 +44,13 @@ function toUsual(signal: string, { all, bad, seconds }: Work): Usual {
 /** Returns the worse of some instances' own past and their app's. */
 export function usualOf(signal: string, before: Work, { earlierShares, earlierRates }: Baseline): Usual {
   const own = toUsual(signal, before);
+  const appShare = earlierShares?.[signal];
+  // In an app that was healthy at the start, an outage in an instance's past may be the work of earlier holders.
+  const wasAppHealthy = signal !== 'latency' && appShare !== undefined && appShare < healthyShare;
+  const ownShare = wasAppHealthy ? Math.min(own.share, maxOwnShare) : own.share;
   const appRate = earlierRates?.[signal];
   return {
-    share: Math.max(own.share, earlierShares?.[signal] ?? 0),
+    share: Math.max(ownShare, appShare ?? 0),
     goodRate: own.goodRate === undefined ? appRate : Math.min(own.goodRate, appRate ?? Infinity),
   };
 }

@@ -10,6 +10,7 @@ interface Pod extends Partial<Pick<ObservedProcess, 'role' | 'group' | 'roleSinc
   /** The bad share, or the mean latency, in the five seconds up to a time. Null means that there was no work. */
   readonly shareAt: (seconds: number) => number | null;
   readonly earlierShare?: number;
+  readonly unmeasuredAt?: number;
   readonly isUnread?: true;
   readonly client?: 'released' | 'unmeasured';
 }
@@ -55,7 +56,7 @@ function observe(pod: Pod, instance: string, signal: string, seconds: number): O
       },
     },
     unmeasured: {},
-  }[pod.client ?? 'current'];
+  }[seconds === pod.unmeasuredAt ? 'unmeasured' : (pod.client ?? 'current')];
   return {
     app: 'shop',
     instance,
@@ -165,6 +166,20 @@ describe('failing holders', () => {
     expect(play([failing(0, Infinity, 0.5)], { apps }).untried).toContain('short-lived');
     expect(play([failing(0, Infinity, 0.5)], { apps }).kind).toBe('pass');
     expect(play([failing()], { apps }).kind).toBe('halt');
+  });
+
+  it('are counted once if a report in between has no counters', () => {
+    expect(play([{ ...failing(), unmeasuredAt: 15 }])).toMatchObject({
+      at: 30,
+      reason: expect.stringContaining('300 of 300'),
+    });
+  });
+
+  it('are not excused by an outage that began during the rollout, before they were picked', () => {
+    const apps = [
+      { app: 'shop', cut: 0, reportCut: null, picked: [], earlierShares: { responses: 0 }, earlierRates: {} },
+    ];
+    expect(play([{ ...failing(), earlierShare: 1 }], { apps }).kind).toBe('halt');
   });
 
   it('halt with the windows of a released client', () => {

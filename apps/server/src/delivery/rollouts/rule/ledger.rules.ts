@@ -45,9 +45,11 @@ export function stepLedger(
   const takeSample = (process: ObservedProcess): Sample | undefined => {
     const report = reportOf(process);
     const counters = report && countersOf(report);
-    if (!counters || hasDropped(process)) return undefined;
-    const key = report.role + processKeyOf(process);
+    const key = process.role + processKeyOf(process);
     const previous = ledger.counted.get(key);
+    // An agent sends no counters while it cannot read the metrics, and then continues from the same totals.
+    if (previous) counted.set(key, previous);
+    if (!counters || hasDropped(process)) return undefined;
     // When a node fails, an older report from another node can take the place of the last one.
     const latest = previous && previous.at > report.at ? previous : report;
     counted.set(key, latest);
