@@ -65,7 +65,7 @@ export default [
       '**/*.spec.tsx',
       // These parse frozen text that releases have stored.
       'apps/server/src/common/problems/released-messages.ts',
-      'apps/cli/src/commands/gitops/commit-notes.ts',
+      'apps/cli/src/commands/gitops/git/commit-notes.ts',
       // These match errors of Node, OpenSSL, PostgreSQL and Redis.
       'apps/server/src/storage/{database,redis}/**',
       'apps/server/src/**/{fetch-backup,key-pair,unreadable-requests}.ts',

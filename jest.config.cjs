@@ -1,11 +1,11 @@
-const { entriesOf, kinds } = require('./test/support/test-files.cjs');
+const { entriesOf, kinds } = require('./test/support/runner/test-files.cjs');
 
 const options = {
   ...JSON.parse(require('node:fs').readFileSync(`${__dirname}/.swcrc`, 'utf8')),
   swcrc: false,
   exclude: [],
 };
-const swc = ['<rootDir>/test/support/jest-transform.cjs', options];
+const swc = ['<rootDir>/test/support/runner/jest-transform.cjs', options];
 /** React components. */
 const react = {
   parser: { syntax: 'typescript', tsx: true },
@@ -40,15 +40,15 @@ const esmOnly = [
 const shared = {
   // A shared id gives all projects one transform cache.
   id: 'config-guardian',
-  testEnvironment: '<rootDir>/test/support/jest-environment.cjs',
-  setupFiles: ['<rootDir>/test/support/low-bcrypt-cost.cjs'],
+  testEnvironment: '<rootDir>/test/support/runner/jest-environment.cjs',
+  setupFiles: ['<rootDir>/test/support/runner/low-bcrypt-cost.cjs'],
   transform: { '^.+\\.ts$': swc, '^.+\\.tsx$': swcForReact, '^.+\\.m?js$': swc },
   transformIgnorePatterns: [`/node_modules/(?!(${esmOnly.join('|')})/)`, '<rootDir>/dist/'],
   // Built packages have the same names as their sources.
   modulePathIgnorePatterns: ['<rootDir>/dist/'],
   moduleNameMapper: {
     '\\.css$': '<rootDir>/apps/console/test/no-style.cjs',
-    '^fast-check$': '<rootDir>/test/support/seeded-fast-check.cjs',
+    '^fast-check$': '<rootDir>/test/support/runner/seeded-fast-check.cjs',
     '^@config-guardian/client$': '<rootDir>/libs/client/src/index.ts',
     // Dynamic imports name the compiled file.
     '^(\\./(?:[\\w-]+/)*[\\w-]+\\.module)\\.js$': '$1',
@@ -63,12 +63,12 @@ const shared = {
   },
 };
 const postgres = {
-  globalSetup: '<rootDir>/test/support/jest-global-setup.ts',
-  globalTeardown: '<rootDir>/test/support/jest-global-teardown.ts',
+  globalSetup: '<rootDir>/test/support/runner/jest-global-setup.ts',
+  globalTeardown: '<rootDir>/test/support/runner/jest-global-teardown.ts',
 };
 const nodes = {
   ...postgres,
-  globalSetup: '<rootDir>/test/support/e2e-global-setup.ts',
+  globalSetup: '<rootDir>/test/support/runner/e2e-global-setup.ts',
 };
 const setupByKind = {
   integration: postgres,
@@ -78,8 +78,8 @@ const setupByKind = {
   interop: nodes,
   cluster: {
     ...postgres,
-    globalSetup: '<rootDir>/test/support/cluster-global-setup.ts',
-    setupFilesAfterEnv: ['<rootDir>/test/support/cluster-test-timeout.cjs'],
+    globalSetup: '<rootDir>/test/support/runner/cluster-global-setup.ts',
+    setupFilesAfterEnv: ['<rootDir>/test/support/runner/cluster-test-timeout.cjs'],
   },
 };
 
@@ -87,8 +87,8 @@ const setupByKind = {
 module.exports = {
   // Only stops tests that hang: a busy machine can make a test ten times slower, and more generated cases make it longer.
   testTimeout: 300_000 * Math.max(1, Number(process.env.CASES ?? 1)),
-  testSequencer: '<rootDir>/test/support/jest-sequencer.cjs',
-  reporters: ['default', '<rootDir>/test/support/slowest-reporter.cjs'],
+  testSequencer: '<rootDir>/test/support/runner/jest-sequencer.cjs',
+  reporters: ['default', '<rootDir>/test/support/runner/slowest-reporter.cjs'],
   // Tests of whole nodes often wait, so it takes this many to keep two cores busy.
   maxWorkers: 5,
   // A worker keeps much of each suite's memory, which slows down garbage collection in the next one.

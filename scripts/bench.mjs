@@ -1,10 +1,10 @@
-// npm run bench -- NAME [ARGUMENT...] builds the product and runs test/load/NAME.bench.ts.
+// npm run bench -- NAME [ARGUMENT...] builds the product and runs test/bench/NAME.bench.ts.
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { build, buildAll, toolFolders } from './build.mjs';
 
 const [name, ...args] = process.argv.slice(2);
-const names = readdirSync('test/load')
+const names = readdirSync('test/bench')
   .filter((file) => file.endsWith('.bench.ts'))
   .map((file) => file.replace('.bench.ts', ''));
 if (!names.includes(name)) {
@@ -14,7 +14,7 @@ if (!names.includes(name)) {
 
 await buildAll();
 await build('dist/tools', toolFolders);
-const program = `dist/tools/test/load/${name}.bench.js`;
+const program = `dist/tools/test/bench/${name}.bench.js`;
 const { status } = spawnSync(process.execPath, ['--expose-gc', '--no-warnings', program, ...args], {
   stdio: 'inherit',
 });

@@ -18,7 +18,7 @@ const generators = {
   ...defaultGenerators,
   // These run only when named: they need Go, take minutes, or append to a file that is frozen at release.
   helm: () => runNode(['scripts/render-chart.mjs']),
-  sessions: () => runNode(['scripts/test.mjs', 'test/slow/guides.slow-spec.ts'], { UPDATE_SESSIONS: 'true' }),
+  sessions: () => runNode(['scripts/test.mjs', 'test/slow/node/guides.slow-spec.ts'], { UPDATE_SESSIONS: 'true' }),
   async golden() {
     await build('dist/tools', toolFolders);
     runNode(['dist/tools/test/golden/write-golden.js']);

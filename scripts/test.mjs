@@ -3,7 +3,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { run } from 'jest';
-import { kindOf, kinds, root, testFiles } from '../test/support/test-files.cjs';
+import { kindOf, kinds, root, testFiles } from '../test/support/runner/test-files.cjs';
 
 const args = process.argv.slice(2);
 const firstOption = args.findIndex((arg) => arg.startsWith('-'));

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { aCertificateAuthority } from '../../libs/raft-node/test/test-certificates';
 import { dashboards, queriesOf } from '../compose/dashboards';
-import { freePort } from '../support/free-port';
-import { NodeProcess } from '../support/node-process';
+import { freePort } from '../support/common/free-port';
+import { NodeProcess } from '../support/node/node-process';
 import { recordedSeries, rules } from './rules';
 import { parseMetrics, selectorsOf } from './selectors';
 

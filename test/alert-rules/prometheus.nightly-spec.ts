@@ -8,11 +8,11 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { stringify } from 'yaml';
 import { aCertificateAuthority } from '../../libs/raft-node/test/test-certificates';
 import { dashboards, queriesOf } from '../compose/dashboards';
-import { eventually } from '../support/eventually';
-import { describeUnless, requiredInCi, withoutTools } from '../support/skip-reasons';
-import { freePort } from '../support/free-port';
-import { NodeProcess } from '../support/node-process';
-import { logIn, RemoteWorld } from '../support/remote-world';
+import { eventually } from '../support/common/eventually';
+import { describeUnless, requiredInCi, withoutTools } from '../support/runner/skip-reasons';
+import { freePort } from '../support/common/free-port';
+import { NodeProcess } from '../support/node/node-process';
+import { logIn, RemoteWorld } from '../support/node/remote-world';
 import { alerts, rules, rulesDirectory } from './rules';
 import { selectorTexts, withoutThresholds } from './selectors';
 

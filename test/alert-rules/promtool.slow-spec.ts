@@ -3,8 +3,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expandQuery } from '../../apps/server/src/delivery/rollouts/rule/check-results.rules';
-import { sampleUnlessNightly } from '../support/cases';
-import { describeUnless, requiredInCi, withoutTools } from '../support/skip-reasons';
+import { sampleUnlessNightly } from '../support/runner/cases';
+import { describeUnless, requiredInCi, withoutTools } from '../support/runner/skip-reasons';
 import { rulesDirectory } from './rules';
 
 const skipReason = withoutTools('promtool');

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
-import { describeUnless, requiredInCi, withoutTools } from '../support/skip-reasons';
+import { describeUnless, requiredInCi, withoutTools } from '../support/runner/skip-reasons';
 import { rulesDirectory } from './rules';
 import { ScrapedCluster, scrapeSeconds } from './scraped-cluster';
 

@@ -1,11 +1,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { newestClusterVersion } from '../../apps/server/src/common/release';
-import { CommandLine } from '../support/command-line';
-import { eventually } from '../support/eventually';
-import { fastDirectory } from '../support/postgres-directory';
-import { itUnless } from '../support/skip-reasons';
-import { replace } from '../support/value-changes';
+import { CommandLine } from '../support/cli/command-line';
+import { eventually } from '../support/common/eventually';
+import { fastDirectory } from '../support/postgres/postgres-directory';
+import { itUnless } from '../support/runner/skip-reasons';
+import { replace } from '../support/changes/value-changes';
 import { buildRelease, releasedBuilds, withoutRelease } from './builds/released-build';
 import { readActivity, readEvents, readHistories } from './change-requests/config-history';
 import { ProtectedProject } from './change-requests/protected-project';
@@ -40,7 +40,7 @@ function withOldCluster(work: (cluster: ClusterOfProcesses, clock: Clock) => Pro
     at: (minute) => new Date(startMs + minute * 60_000).toISOString(),
     skipTo: (minute) => writeFileSync(clockFile, String(startMs + minute * 60_000 - Date.now())),
   };
-  const preload = join(__dirname, '..', 'support', 'adjustable-clock.cjs');
+  const preload = join(__dirname, '..', 'support', 'preloads', 'adjustable-clock.cjs');
   const variables = { NODE_OPTIONS: `--require ${JSON.stringify(preload)}`, CLOCK_AHEAD_FILE: clockFile };
   return withCluster({ size, entryOf: () => oldBuild, variables }, async (cluster) => {
     await waitForVersion(cluster, oldVersion);

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Random } from '../sim/random';
-import { eventually } from '../support/eventually';
-import { fastDirectory } from '../support/postgres-directory';
+import { eventually } from '../support/common/eventually';
+import { fastDirectory } from '../support/postgres/postgres-directory';
 import { writeMutatedBuild } from './builds/build-mutations';
 import { createProject } from './clients/workload';
 import { Nemesis } from './nemesis/nemesis';
@@ -17,7 +17,7 @@ import { sampleBySeed, seed } from './seed';
 
 const keys = ['alpha', 'beta', 'gamma', 'delta', 'epsilon'];
 const lengthMs = Number(process.env.CLUSTER_SECONDS ?? 20) * 1_000;
-const clockAhead = join(__dirname, '..', 'support', 'clock-ahead.cjs');
+const clockAhead = join(__dirname, '..', 'support', 'preloads', 'clock-ahead.cjs');
 
 describe('a protected project', () => {
   it('accepts only authorized changes while nodes and links fail', () =>

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Random } from '../sim/random';
-import { eventually } from '../support/eventually';
+import { eventually } from '../support/common/eventually';
 import type { Administrator } from './clients/administrator';
 import { takeBackup, restoreBackup } from './clients/backups';
 import type { TestedProject } from './clients/config-client';

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { eventually } from '../support/eventually';
+import { eventually } from '../support/common/eventually';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';

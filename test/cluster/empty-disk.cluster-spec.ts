@@ -1,4 +1,4 @@
-import { eventually } from '../support/eventually';
+import { eventually } from '../support/common/eventually';
 import { withCluster } from './processes/cluster-of-processes';
 
 /** The settings of a node that started standalone and gained peers later. */

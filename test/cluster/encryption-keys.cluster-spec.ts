@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from '../../libs/client/src';
-import { eventually } from '../support/eventually';
-import { itUnless } from '../support/skip-reasons';
-import { fastDirectory } from '../support/postgres-directory';
+import { eventually } from '../support/common/eventually';
+import { itUnless } from '../support/runner/skip-reasons';
+import { fastDirectory } from '../support/postgres/postgres-directory';
 import { buildRelease, withoutRelease } from './builds/released-build';
 import { withReplicas } from './database-engine/with-replicas';
 import type { ClusterNode } from './processes/cluster-node';

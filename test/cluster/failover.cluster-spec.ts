@@ -1,4 +1,4 @@
-import { cpuStallTimeMs } from '../support/cpu-pressure';
+import { cpuStallTimeMs } from '../support/common/cpu-pressure';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import type { RetryingWriter } from './clients/retrying-writer';
 import { createProject } from './clients/workload';

@@ -1,4 +1,4 @@
-import { eventually } from '../support/eventually';
+import { eventually } from '../support/common/eventually';
 import type { Administrator } from './clients/administrator';
 import { codeOf, replyText } from './clients/request';
 import type { NodeResponse } from './clients/request';

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Random } from '../sim/random';
-import { eventually } from '../support/eventually';
+import { eventually } from '../support/common/eventually';
 import { createProject, Workload } from './clients/workload';
 import { Nemesis } from './nemesis/nemesis';
 import type { Fault } from './nemesis/schedule';

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Tap } from '../../libs/raft-node/test/tap';
 import { Random } from '../sim/random';
-import { eventually } from '../support/eventually';
+import { eventually } from '../support/common/eventually';
 import type { RetryingWriter } from './clients/retrying-writer';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';

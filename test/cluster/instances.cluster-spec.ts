@@ -1,7 +1,7 @@
 import type { InstancesDto } from '../../apps/server/src/delivery/instances/instances.dto';
 import { connect } from '../../libs/client/src';
-import { EventStream } from '../support/event-stream';
-import { eventually } from '../support/eventually';
+import { EventStream } from '../support/delivery/event-stream';
+import { eventually } from '../support/common/eventually';
 import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';

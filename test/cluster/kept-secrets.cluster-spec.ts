@@ -1,5 +1,5 @@
-import { eventually } from '../support/eventually';
-import { logIn, RemoteWorld } from '../support/remote-world';
+import { eventually } from '../support/common/eventually';
+import { logIn, RemoteWorld } from '../support/node/remote-world';
 import { adminEmail, adminPassword } from './clients/administrator';
 import { restoreBackup, takeBackup } from './clients/backups';
 import { withReplicas } from './database-engine/with-replicas';

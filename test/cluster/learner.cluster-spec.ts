@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { eventually } from '../support/eventually';
+import { eventually } from '../support/common/eventually';
 import { ResumingWatcher } from './clients/resuming-watcher';
 import { RetryingReader } from './clients/retrying-reader';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';

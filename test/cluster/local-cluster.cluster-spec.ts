@@ -8,8 +8,8 @@ import {
   postgresProcessesOf,
   inspectProcess,
 } from '../../apps/server/src/storage/database/embedded-postgres/running-process';
-import { eventually } from '../support/eventually';
-import { fastDirectory } from '../support/postgres-directory';
+import { eventually } from '../support/common/eventually';
+import { fastDirectory } from '../support/postgres/postgres-directory';
 import { sampleBySeed } from './seed';
 
 const nodeNumbers = [1, 2, 3];

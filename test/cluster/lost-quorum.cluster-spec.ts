@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually } from '../support/eventually';
-import { OperatorCommand } from '../support/operator-command';
+import { eventually } from '../support/common/eventually';
+import { OperatorCommand } from '../support/node/operator-command';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { replyText } from './clients/request';
 import { createProject } from './clients/workload';

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { eventually } from '../support/eventually';
-import { cpuStallTimeMs } from '../support/cpu-pressure';
+import { eventually } from '../support/common/eventually';
+import { cpuStallTimeMs } from '../support/common/cpu-pressure';
 import { createProject } from './clients/workload';
 import type { NodeResponse, Reply } from './clients/request';
 import { codeOf, indexOf, replyText } from './clients/request';

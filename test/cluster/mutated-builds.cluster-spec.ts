@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Random } from '../sim/random';
-import { eventually } from '../support/eventually';
-import { fastDirectory } from '../support/postgres-directory';
+import { eventually } from '../support/common/eventually';
+import { fastDirectory } from '../support/postgres/postgres-directory';
 import {
   changesetsItemByItem,
   unboundedStaleness,

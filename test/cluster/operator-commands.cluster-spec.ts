@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually } from '../support/eventually';
-import { itUnless } from '../support/skip-reasons';
-import { OperatorCommand } from '../support/operator-command';
-import { fastDirectory } from '../support/postgres-directory';
+import { eventually } from '../support/common/eventually';
+import { itUnless } from '../support/runner/skip-reasons';
+import { OperatorCommand } from '../support/node/operator-command';
+import { fastDirectory } from '../support/postgres/postgres-directory';
 import { buildRelease, withoutRelease } from './builds/released-build';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';

@@ -1,4 +1,4 @@
-import { replace } from '../support/value-changes';
+import { replace } from '../support/changes/value-changes';
 import { readHistories } from './change-requests/config-history';
 import { replyText } from './clients/request';
 import { createProject } from './clients/workload';

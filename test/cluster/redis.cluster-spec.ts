@@ -1,9 +1,9 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Random } from '../sim/random';
-import { eventually } from '../support/eventually';
-import { describeUnless } from '../support/skip-reasons';
-import type { RedisServer } from '../support/redis-server';
-import { withoutRedis } from '../support/redis-server';
+import { eventually } from '../support/common/eventually';
+import { describeUnless } from '../support/runner/skip-reasons';
+import type { RedisServer } from '../support/storage/redis-server';
+import { withoutRedis } from '../support/storage/redis-server';
 import type { TestedProject } from './clients/config-client';
 import { overflowLog } from './clients/overflow-log';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';

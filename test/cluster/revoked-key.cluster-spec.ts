@@ -1,5 +1,5 @@
-import { EventStream } from '../support/event-stream';
-import { eventually } from '../support/eventually';
+import { EventStream } from '../support/delivery/event-stream';
+import { eventually } from '../support/common/eventually';
 import type { TestedProject } from './clients/config-client';
 import { codeOf, isRetryable, replyText, send } from './clients/request';
 import { createProject } from './clients/workload';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import type { RolloutDto } from '../../apps/server/src/delivery/rollouts/api/rollouts.dto';
-import { eventually } from '../support/eventually';
+import { eventually } from '../support/common/eventually';
 import { withReplicas } from './database-engine/with-replicas';
 import { withCluster } from './processes/cluster-of-processes';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';

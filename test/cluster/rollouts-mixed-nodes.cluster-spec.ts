@@ -1,10 +1,10 @@
 // An operator may leave one node on the previous release for as long as a downgrade should stay possible.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually } from '../support/eventually';
-import { fastDirectory } from '../support/postgres-directory';
-import { RolloutHolder } from '../support/rollout-holder';
-import { describeUnless } from '../support/skip-reasons';
+import { eventually } from '../support/common/eventually';
+import { fastDirectory } from '../support/postgres/postgres-directory';
+import { RolloutHolder } from '../support/delivery/rollout-holder';
+import { describeUnless } from '../support/runner/skip-reasons';
 import { buildRelease, withoutRelease } from './builds/released-build';
 import { withCluster } from './processes/cluster-of-processes';
 import { hasEnded, StagedProject } from './rollouts/staged-project';

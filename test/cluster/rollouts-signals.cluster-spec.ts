@@ -2,9 +2,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { newestClusterVersion } from '../../apps/server/src/common/release';
-import { eventually } from '../support/eventually';
-import { fastDirectory } from '../support/postgres-directory';
-import { describeUnless } from '../support/skip-reasons';
+import { eventually } from '../support/common/eventually';
+import { fastDirectory } from '../support/postgres/postgres-directory';
+import { describeUnless } from '../support/runner/skip-reasons';
 import { buildRelease, releasedBuilds, withoutRelease } from './builds/released-build';
 import { withCluster } from './processes/cluster-of-processes';
 import { engines } from './rollouts/engines';

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { newestClusterVersion } from '../../apps/server/src/common/release';
 import { maxRank, rankOf } from '../../apps/server/src/delivery/rollouts/rule/cuts.rules';
 import { connect } from '../../libs/client/src';
-import { eventually } from '../support/eventually';
-import { fastDirectory } from '../support/postgres-directory';
-import { describeUnless } from '../support/skip-reasons';
+import { eventually } from '../support/common/eventually';
+import { fastDirectory } from '../support/postgres/postgres-directory';
+import { describeUnless } from '../support/runner/skip-reasons';
 import { buildRelease, releasedBuilds, withoutRelease } from './builds/released-build';
 import { engines } from './rollouts/engines';
 import {

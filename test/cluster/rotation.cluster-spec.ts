@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { aCertificateAuthority } from '../../libs/raft-node/test/test-certificates';
-import { temporaryDirectory } from '../support/postgres-directory';
+import { temporaryDirectory } from '../support/postgres/postgres-directory';
 import { trust } from './clients/request';
 import { RetryingReader } from './clients/retrying-reader';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';

@@ -1,12 +1,12 @@
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { waitForExit } from '../support/command-line';
-import { eventually } from '../support/eventually';
-import { fastDirectory } from '../support/postgres-directory';
-import { RemoteWorld, logIn } from '../support/remote-world';
-import type { Session } from '../support/remote-world';
-import { describeUnless } from '../support/skip-reasons';
+import { waitForExit } from '../support/cli/command-line';
+import { eventually } from '../support/common/eventually';
+import { fastDirectory } from '../support/postgres/postgres-directory';
+import { RemoteWorld, logIn } from '../support/node/remote-world';
+import type { Session } from '../support/node/remote-world';
+import { describeUnless } from '../support/runner/skip-reasons';
 import { withoutRelease, buildRelease } from './builds/released-build';
 import { adminEmail, adminPassword } from './clients/administrator';
 import { takeBackup, restoreBackup } from './clients/backups';

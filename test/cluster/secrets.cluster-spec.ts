@@ -1,4 +1,4 @@
-import { eventually } from '../support/eventually';
+import { eventually } from '../support/common/eventually';
 import { Nemesis } from './nemesis/nemesis';
 import { schedule, formatScheduledFault } from './nemesis/schedule';
 import { withCluster } from './processes/cluster-of-processes';

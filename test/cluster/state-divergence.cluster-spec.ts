@@ -1,4 +1,4 @@
-import { eventually } from '../support/eventually';
+import { eventually } from '../support/common/eventually';
 import { codeOf } from './clients/request';
 import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import { OtlpReceiver } from '../support/otlp-receiver';
-import { logIn, RemoteWorld } from '../support/remote-world';
+import { OtlpReceiver } from '../support/node/otlp-receiver';
+import { logIn, RemoteWorld } from '../support/node/remote-world';
 import { adminEmail, adminPassword } from './clients/administrator';
 import { withCluster } from './processes/cluster-of-processes';
 

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Random } from '../sim/random';
-import { EventStream } from '../support/event-stream';
-import { eventually } from '../support/eventually';
+import { EventStream } from '../support/delivery/event-stream';
+import { eventually } from '../support/common/eventually';
 import { Administrator } from './clients/administrator';
 import { ChurningConfig } from './clients/churning-config';
 import { ResumingWatcher } from './clients/resuming-watcher';

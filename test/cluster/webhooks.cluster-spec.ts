@@ -1,6 +1,6 @@
-import { eventually } from '../support/eventually';
-import type { ReceivedDelivery } from '../support/webhook-receiver';
-import { verifyDelivery, WebhookReceiver } from '../support/webhook-receiver';
+import { eventually } from '../support/common/eventually';
+import type { ReceivedDelivery } from '../support/delivery/webhook-receiver';
+import { verifyDelivery, WebhookReceiver } from '../support/delivery/webhook-receiver';
 import type { RetryingWriter } from './clients/retrying-writer';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';

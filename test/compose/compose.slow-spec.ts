@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
-import { withoutCondaTools } from '../support/conda-tools';
-import { requiredInCi, itUnless, withoutTools } from '../support/skip-reasons';
+import { withoutCondaTools } from '../support/runner/conda-tools';
+import { requiredInCi, itUnless, withoutTools } from '../support/runner/skip-reasons';
 import { compose, readYaml, interpolate, nodes, root } from './compose';
 
 // Debian installs haproxy in /usr/sbin, which is only on root's PATH.

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { alerts } from '../alert-rules/rules';
-import { sampleUnlessNightly } from '../support/cases';
-import { describeUnless, requiredInCi, itUnless, withoutTools } from '../support/skip-reasons';
+import { sampleUnlessNightly } from '../support/runner/cases';
+import { describeUnless, requiredInCi, itUnless, withoutTools } from '../support/runner/skip-reasons';
 import { readYaml, root } from './compose';
 
 const run = (program: string, ...args: readonly string[]): string =>

@@ -1,11 +1,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { documentedUrl } from '../support/documented-session';
-import { InstalledPackage } from '../support/installed-package';
-import { describeUnless, withoutTools } from '../support/skip-reasons';
-import { findNodeBinary, supportedReleases } from '../support/node-release';
-import { WatchFixture } from '../support/watch-fixture';
-import { aWorld } from '../support/world';
+import { documentedUrl } from '../support/docs/documented-session';
+import { InstalledPackage } from '../support/node/installed-package';
+import { describeUnless, withoutTools } from '../support/runner/skip-reasons';
+import { findNodeBinary, supportedReleases } from '../support/common/node-release';
+import { WatchFixture } from '../support/delivery/watch-fixture';
+import { aWorld } from '../support/node/world';
 
 const root = join(__dirname, '..', '..');
 const guide = readFileSync(join(root, 'docs', 'clients', 'node.md'), 'utf8');

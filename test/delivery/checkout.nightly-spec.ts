@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { InstalledPackage } from '../support/installed-package';
-import { itUnless, withoutTools } from '../support/skip-reasons';
+import { InstalledPackage } from '../support/node/installed-package';
+import { itUnless, withoutTools } from '../support/runner/skip-reasons';
 
 const root = join(__dirname, '..', '..');
 const checkout = new InstalledPackage();

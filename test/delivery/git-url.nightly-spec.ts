@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { normalizeOutputs, runSession, parseSessionSteps } from '../support/documented-session';
-import { InstalledPackage } from '../support/installed-package';
-import { describeUnless, withoutTools } from '../support/skip-reasons';
+import { normalizeOutputs, runSession, parseSessionSteps } from '../support/docs/documented-session';
+import { InstalledPackage } from '../support/node/installed-package';
+import { describeUnless, withoutTools } from '../support/runner/skip-reasons';
 
 const root = join(__dirname, '..', '..');
 

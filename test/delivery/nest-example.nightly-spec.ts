@@ -1,10 +1,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expectExampleToWork } from '../support/examples';
-import { GuideReader } from '../support/guide-reader';
-import { NodeProcess } from '../support/node-process';
-import { itUnless, withoutTools } from '../support/skip-reasons';
+import { expectExampleToWork } from '../support/docs/examples';
+import { GuideReader } from '../support/docs/guide-reader';
+import { NodeProcess } from '../support/node/node-process';
+import { itUnless, withoutTools } from '../support/runner/skip-reasons';
 
 itUnless(withoutTools('bash', 'curl', 'npm'), 'examples/nest works as its README shows', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'config-guardian-example-'));

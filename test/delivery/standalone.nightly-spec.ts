@@ -1,13 +1,13 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { CommandLine, like } from '../support/command-line';
-import { eventually } from '../support/eventually';
-import { describeUnless, itUnless, withoutTools } from '../support/skip-reasons';
-import { asPid1, childrenOf, killProcessesIn, processesIn, server } from '../support/supervision';
-import { Supervisor, withoutPidNamespaces } from '../support/supervision';
-import type { TestProject, World } from '../support/world';
-import { aWorld } from '../support/world';
+import { CommandLine, like } from '../support/cli/command-line';
+import { eventually } from '../support/common/eventually';
+import { describeUnless, itUnless, withoutTools } from '../support/runner/skip-reasons';
+import { asPid1, childrenOf, killProcessesIn, processesIn, server } from '../support/cli/supervision';
+import { Supervisor, withoutPidNamespaces } from '../support/cli/supervision';
+import type { TestProject, World } from '../support/node/world';
+import { aWorld } from '../support/node/world';
 
 const outputDir = join('dist', 'standalone');
 const archive = 'cg-linux-x64.tar.gz';

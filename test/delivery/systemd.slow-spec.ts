@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { itUnless, withoutTools } from '../support/skip-reasons';
+import { itUnless, withoutTools } from '../support/runner/skip-reasons';
 
 const unit = join('deploy', 'systemd', 'config-guardian.service');
 const analyze = (...args: string[]) => spawnSync('systemd-analyze', args, { encoding: 'utf8' });

@@ -3,9 +3,9 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, w
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { withoutCondaTools } from '../support/conda-tools';
-import { itUnless } from '../support/skip-reasons';
-import { kindOf, testFiles } from '../support/test-files.cjs';
+import { withoutCondaTools } from '../support/runner/conda-tools';
+import { itUnless } from '../support/runner/skip-reasons';
+import { kindOf, testFiles } from '../support/runner/test-files.cjs';
 
 interface Job {
   /** A reusable workflow that the job calls instead of running steps. */

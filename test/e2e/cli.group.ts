@@ -1,3 +1,3 @@
-import { runOnSharedNode } from '../support/shared-node';
+import { runOnSharedNode } from '../support/runner/shared-node';
 
 runOnSharedNode(__filename);

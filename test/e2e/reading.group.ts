@@ -1,5 +1,5 @@
-import { allowedOrigin } from '../support/fast-read-cases';
-import { runOnSharedNode } from '../support/shared-node';
+import { allowedOrigin } from '../support/delivery/fast-read-cases';
+import { runOnSharedNode } from '../support/runner/shared-node';
 
 runOnSharedNode(__filename, {
   MAX_CONTENT_BYTES: '2MiB',

@@ -1,12 +1,12 @@
 import { HistoryPruner } from '../../apps/server/src/changes/retention/history-pruner';
-import { EventStream } from '../support/event-stream';
-import { eventually } from '../support/eventually';
-import { queryOnce } from '../support/postgres-directory';
-import { expectProblem } from '../support/problem';
-import { downloadBackup, tablesContaining } from '../support/stored-values';
-import { replace, ValueChanges } from '../support/value-changes';
-import { aWorld, unique } from '../support/world';
-import type { TestSchema, World } from '../support/world';
+import { EventStream } from '../support/delivery/event-stream';
+import { eventually } from '../support/common/eventually';
+import { queryOnce } from '../support/postgres/postgres-directory';
+import { expectProblem } from '../support/http/problem';
+import { downloadBackup, tablesContaining } from '../support/storage/stored-values';
+import { replace, ValueChanges } from '../support/changes/value-changes';
+import { aWorld, unique } from '../support/node/world';
+import type { TestSchema, World } from '../support/node/world';
 
 let world: World;
 let schema: TestSchema;

@@ -1,10 +1,10 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { ConsensusNode } from '../../apps/server/src/storage/consensus/consensus-node';
-import { SsoSetup } from '../support/sso-setup';
-import { PlainBrowser } from '../support/plain-browser';
-import { expectProblem } from '../support/problem';
-import type { World } from '../support/world';
-import { aWorld } from '../support/world';
+import { SsoSetup } from '../support/access/sso-setup';
+import { PlainBrowser } from '../support/access/plain-browser';
+import { expectProblem } from '../support/http/problem';
+import type { World } from '../support/node/world';
+import { aWorld } from '../support/node/world';
 
 let sso: SsoSetup;
 let world: World;

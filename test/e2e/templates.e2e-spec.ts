@@ -1,11 +1,11 @@
-import { ChangeRequests } from '../support/change-requests';
-import { EventStream } from '../support/event-stream';
-import { eventually } from '../support/eventually';
-import { freezeLogClock, inMinutes, skipMinutes } from '../support/frozen-clock';
-import { expectProblem } from '../support/problem';
-import { replace, ValueChanges } from '../support/value-changes';
-import { aWorld } from '../support/world';
-import type { TestSchema, World } from '../support/world';
+import { ChangeRequests } from '../support/changes/change-requests';
+import { EventStream } from '../support/delivery/event-stream';
+import { eventually } from '../support/common/eventually';
+import { freezeLogClock, inMinutes, skipMinutes } from '../support/common/frozen-clock';
+import { expectProblem } from '../support/http/problem';
+import { replace, ValueChanges } from '../support/changes/value-changes';
+import { aWorld } from '../support/node/world';
+import type { TestSchema, World } from '../support/node/world';
 
 let world: World;
 let anySchema: TestSchema;

@@ -2,8 +2,8 @@ import type * as ConfigsTable from '../../apps/server/src/content/configs/tables
 import { configs } from '../../apps/server/src/content/configs/tables/configs.table';
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 import type { VersionedRow } from '../../apps/server/src/storage/consensus/state/table-definition';
-import { createRegistry } from '../support/every-feature';
-import { addExtraColumns } from '../support/extra-columns';
+import { createRegistry } from '../support/node/every-feature';
+import { addExtraColumns } from '../support/storage/extra-columns';
 import type * as GoldenLog from './golden-log';
 import { goldenLines, replayGolden } from './golden-log';
 

@@ -13,7 +13,7 @@ import { removeProtection } from '../../apps/server/src/changes/change-requests/
 import { setProtection } from '../../apps/server/src/changes/change-requests/commands/set-protection.command';
 import { stopChangeRequest } from '../../apps/server/src/changes/change-requests/commands/stop-change-request.command';
 import { withdrawChangeRequest } from '../../apps/server/src/changes/change-requests/commands/withdraw-change-request.command';
-import type { ChangeRequestInput } from '../../apps/server/src/changes/change-requests/write-change-request.rules';
+import type { ChangeRequestInput } from '../../apps/server/src/changes/change-requests/rules/write-change-request.rules';
 import type { ApplyChangeset } from '../../apps/server/src/changes/changesets/changeset-payload';
 import {
   applyChangeset,

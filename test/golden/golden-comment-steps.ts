@@ -1,5 +1,5 @@
-import { addComment } from '../../apps/server/src/changes/change-requests/commands/add-comment.command';
-import { deleteComment } from '../../apps/server/src/changes/change-requests/commands/delete-comment.command';
+import { addComment } from '../../apps/server/src/changes/change-requests/comments/commands/add-comment.command';
+import { deleteComment } from '../../apps/server/src/changes/change-requests/comments/commands/delete-comment.command';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
 

@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
-import { commandsWithoutEvents, eventDifferences, eventsOfCommands } from '../support/command-events';
-import { createRegistry } from '../support/every-feature';
+import { commandsWithoutEvents, eventDifferences, eventsOfCommands } from '../support/storage/command-events';
+import { createRegistry } from '../support/node/every-feature';
 import { bytesOf, envelopeOf, goldenLines, isEntry } from './golden-log';
 
 const entries = goldenLines().filter(isEntry);

@@ -5,7 +5,7 @@ import { commandName } from '../../apps/server/src/storage/consensus/command';
 import { encodeEnvelope } from '../../apps/server/src/storage/consensus/envelope';
 import { Rejected } from '../../apps/server/src/common/problems/rejected';
 import type { RejectionDetail } from '../../apps/server/src/common/problems/rejected';
-import { createRegistry } from '../support/every-feature';
+import { createRegistry } from '../support/node/every-feature';
 import type { GoldenEntry } from './golden-log';
 import { bytesOf, envelopeOf, goldenLines, isEntry, replayGolden, rewordableSince } from './golden-log';
 import { goldenSteps } from './golden-steps';

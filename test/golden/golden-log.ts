@@ -4,7 +4,7 @@ import type { Envelope } from '../../apps/server/src/storage/consensus/envelope'
 import { decodeEnvelope } from '../../apps/server/src/storage/consensus/envelope';
 import type { Outcome } from '../../apps/server/src/storage/consensus/outcome-window';
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
-import { createRegistry } from '../support/every-feature';
+import { createRegistry } from '../support/node/every-feature';
 
 /** An immutable log entry and its expected outcome. `data` is base64, or null for an entry without a command. */
 export interface GoldenEntry {

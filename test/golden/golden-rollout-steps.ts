@@ -11,7 +11,7 @@ import {
 import { removeProtection } from '../../apps/server/src/changes/change-requests/commands/remove-protection.command';
 import { restoreProjectV2 } from '../../apps/server/src/changes/change-requests/commands/restore-project.command';
 import { setProtection } from '../../apps/server/src/changes/change-requests/commands/set-protection.command';
-import type { ChangeRequestInput } from '../../apps/server/src/changes/change-requests/write-change-request.rules';
+import type { ChangeRequestInput } from '../../apps/server/src/changes/change-requests/rules/write-change-request.rules';
 import type { ApplyChangeset } from '../../apps/server/src/changes/changesets/changeset-payload';
 import { applyChangeset } from '../../apps/server/src/changes/changesets/commands/apply-changeset.command';
 import { hashChangeRequest } from '../../apps/server/src/changes/changesets/publication.rules';

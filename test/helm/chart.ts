@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse, parseAllDocuments } from 'yaml';
-import { withoutCondaTools } from '../support/conda-tools';
+import { withoutCondaTools } from '../support/runner/conda-tools';
 
 export const root = join(__dirname, '..', '..');
 export const chart = join(root, 'helm', 'config-guardian');

@@ -2,7 +2,7 @@ import { ExternalSecret } from '@kubernetes-models/external-secrets/external-sec
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { itUnless } from '../support/skip-reasons';
+import { itUnless } from '../support/runner/skip-reasons';
 import { objectsOf, podsOf, root, valuesOf, withoutHelm } from './chart';
 
 const example = (name: string): unknown => parse(readFileSync(join(root, 'helm', 'examples', `${name}.yaml`), 'utf8'));

@@ -1,5 +1,5 @@
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
-import { itUnless } from '../support/skip-reasons';
+import { itUnless } from '../support/runner/skip-reasons';
 import type { KubernetesObject } from './chart';
 import { availableSets, isShared, objectsOf, podsOf, valueSets, onlyOfKind, valuesOf, withoutHelm } from './chart';
 import { configOf, podEnvironment, podIp } from './settings';

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
-import { itUnless } from '../support/skip-reasons';
+import { itUnless } from '../support/runner/skip-reasons';
 import type { KubernetesObject, PodSetSpec } from './chart';
 import {
   chart,

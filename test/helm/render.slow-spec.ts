@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
-import { describeUnless } from '../support/skip-reasons';
+import { describeUnless } from '../support/runner/skip-reasons';
 import type { Container } from './chart';
 import {
   chart,

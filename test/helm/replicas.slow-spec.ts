@@ -1,5 +1,5 @@
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
-import { itUnless } from '../support/skip-reasons';
+import { itUnless } from '../support/runner/skip-reasons';
 import { objectsOf, podsOf, availableSets, onlyOfKind, valuesOf, withoutHelm } from './chart';
 import { clusterDomain, configOf, podEnvironment } from './settings';
 

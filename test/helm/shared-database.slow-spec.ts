@@ -1,5 +1,5 @@
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
-import { describeUnless } from '../support/skip-reasons';
+import { describeUnless } from '../support/runner/skip-reasons';
 import type { Container, KubernetesObject, PodSetSpec } from './chart';
 import { objectsOf, podSetsOf, podsOf, valuesOf, withoutHelm } from './chart';
 import { configOf, podEnvironment } from './settings';

@@ -4,12 +4,12 @@ import { once } from 'node:events';
 import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { eventually } from '../support/eventually';
-import { isRoot } from '../support/postgres-directory';
-import { describeUnless, itUnless, withoutMounts, withoutRoot, withoutTools } from '../support/skip-reasons';
-import { fetchConsoleStatuses } from '../support/console-files';
-import { expectDownloads } from '../support/downloads';
-import { freePort } from '../support/free-port';
+import { eventually } from '../support/common/eventually';
+import { isRoot } from '../support/postgres/postgres-directory';
+import { describeUnless, itUnless, withoutMounts, withoutRoot, withoutTools } from '../support/runner/skip-reasons';
+import { fetchConsoleStatuses } from '../support/console/console-files';
+import { expectDownloads } from '../support/node/downloads';
+import { freePort } from '../support/common/free-port';
 import { ImageBuild } from './build';
 import { parseCommand, environmentOf, onlyStep, root, readStages } from './dockerfile';
 

@@ -2,11 +2,11 @@ import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import fc from 'fast-check';
-import { CommandLine } from '../support/command-line';
-import { describeUnless } from '../support/skip-reasons';
-import { Supervisor } from '../support/supervision';
-import { WatchFixture } from '../support/watch-fixture';
-import { aWorld, type World } from '../support/world';
+import { CommandLine } from '../support/cli/command-line';
+import { describeUnless } from '../support/runner/skip-reasons';
+import { Supervisor } from '../support/cli/supervision';
+import { WatchFixture } from '../support/delivery/watch-fixture';
+import { aWorld, type World } from '../support/node/world';
 import { foreignKeys, generateData, queries, staleKeys } from './consul-queries-data';
 import { type Consul, startConsul, withoutConsul } from './tools/consul';
 

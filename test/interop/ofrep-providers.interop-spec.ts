@@ -1,4 +1,4 @@
-import { itUnless } from '../support/skip-reasons';
+import { itUnless } from '../support/runner/skip-reasons';
 import { firstReport, goClient, javaOfrepClient, pythonClient, untilReported } from './clients/clients';
 import { ServedProject } from './tools/served-project';
 

@@ -1,7 +1,7 @@
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePort } from '../support/free-port';
-import { describeUnless, itUnless, withoutTools } from '../support/skip-reasons';
+import { freePort } from '../support/common/free-port';
+import { describeUnless, itUnless, withoutTools } from '../support/runner/skip-reasons';
 import { firstReport, npmClient, pythonClient, untilReported } from './clients/clients';
 import { SpringBootService, springVersions } from './clients/spring-boot-service';
 import type { ServiceOptions } from './clients/spring-boot-service';

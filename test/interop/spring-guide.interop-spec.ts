@@ -1,11 +1,11 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { parseSessionSteps } from '../support/documented-session';
-import { GuideReader, readGuide } from '../support/guide-reader';
-import { NodeProcess } from '../support/node-process';
-import { secretsKeys } from '../support/secret-services';
-import { describeUnless } from '../support/skip-reasons';
+import { parseSessionSteps } from '../support/docs/documented-session';
+import { GuideReader, readGuide } from '../support/docs/guide-reader';
+import { NodeProcess } from '../support/node/node-process';
+import { secretsKeys } from '../support/content/secret-services';
+import { describeUnless } from '../support/runner/skip-reasons';
 import { Program } from './tools/program';
 import { startSpringConfigServer, withoutJava } from './tools/spring-config-server';
 

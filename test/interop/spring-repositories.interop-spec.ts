@@ -7,12 +7,12 @@ import type { SpringEnvironment } from '@config-guardian/protocols';
 import { loadAsBoot } from '../../apps/cli/src/commands/import/spring/boot-client';
 import { convertRepository } from '../../apps/cli/src/commands/import/spring/convert-repository';
 import { listRequests } from '../../apps/cli/src/commands/import/spring/requests';
-import { CommandLine, like } from '../support/command-line';
-import type { SpringRecording } from '../support/recorded-spring-server';
-import { hardCases, readRecording, recordingPath } from '../support/recorded-spring-server';
-import { describeUnless } from '../support/skip-reasons';
-import type { TestProject, World } from '../support/world';
-import { aWorld } from '../support/world';
+import { CommandLine, like } from '../support/cli/command-line';
+import type { SpringRecording } from '../support/cli/recorded-spring-server';
+import { hardCases, readRecording, recordingPath } from '../support/cli/recorded-spring-server';
+import { describeUnless } from '../support/runner/skip-reasons';
+import type { TestProject, World } from '../support/node/world';
+import { aWorld } from '../support/node/world';
 import type { SpringConfigServer } from './tools/spring-config-server';
 import { startSpringConfigServer, withoutJava } from './tools/spring-config-server';
 

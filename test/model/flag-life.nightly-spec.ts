@@ -1,6 +1,6 @@
 // Seven weeks of a flag in three environments. After each step, `cg promote` is previewed in all six directions,
 // and its output is compared with what the test itself knows about each environment.
-import { CommandLine } from '../support/command-line';
+import { CommandLine } from '../support/cli/command-line';
 import { ControlledNode } from './node';
 
 /** Undefined if the flag does not exist. */

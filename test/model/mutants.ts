@@ -4,7 +4,7 @@ const planner = 'libs/values/src/merge/undo-planner.ts';
 const policy = 'apps/server/src/content/write-gate/write-policy.rules.ts';
 const gate = 'apps/server/src/content/write-gate/enforce-protection.rules.ts';
 const ownership = 'apps/server/src/content/write-gate/value-ownership.rules.ts';
-const scheduler = 'apps/server/src/changes/change-requests/change-request-scheduler.ts';
+const scheduler = 'apps/server/src/changes/change-requests/publishing/change-request-scheduler.ts';
 const retention = 'apps/server/src/changes/retention/retention.rules.ts';
 
 interface ModelMutant extends Mutant {

@@ -1,11 +1,11 @@
 import { Agent, request } from 'node:http';
-import { ChangeRequestScheduler } from '../../apps/server/src/changes/change-requests/change-request-scheduler';
+import { ChangeRequestScheduler } from '../../apps/server/src/changes/change-requests/publishing/change-request-scheduler';
 import { includesVersion, removedRangesOf } from '../../apps/server/src/content/configs/removed-versions.rules';
 import { ConsensusService } from '../../apps/server/src/storage/consensus/consensus.service';
 import { LogClock } from '../../apps/server/src/storage/consensus/log/log-clock';
 import { HistoryPruner } from '../../apps/server/src/changes/retention/history-pruner';
-import { adminEmail, adminPassword, aWorld } from '../support/world';
-import type { World } from '../support/world';
+import { adminEmail, adminPassword, aWorld } from '../support/node/world';
+import type { World } from '../support/node/world';
 
 export interface Response<Body> {
   readonly status: number;

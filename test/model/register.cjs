@@ -1,7 +1,7 @@
 /** Loads the server from its sources outside Jest, so that a mutant can replace text in one of them. */
 const Module = require('node:module');
 const { load } = require('../sim/register.cjs');
-require('../support/low-bcrypt-cost.cjs');
+require('../support/runner/low-bcrypt-cost.cjs');
 
 // Source maps of the whole server make every rejection slow.
 process.setSourceMapsEnabled(false);

@@ -1,6 +1,6 @@
 /** Usage: `node test/model/run-mutants.cjs [name filter]`. Fails unless the model test detects each mutant. */
 const { load } = require('./register.cjs');
-const { releaseTestServer, useTestServer } = require('../support/postgres-server.ts');
+const { releaseTestServer, useTestServer } = require('../support/postgres/postgres-server.ts');
 const { mutants } = require('./mutants.ts');
 
 const maxSteps = Number(process.env.MODEL_STEPS ?? 50_000);

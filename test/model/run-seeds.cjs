@@ -1,6 +1,6 @@
 /** Usage: `node test/model/run-seeds.cjs FIRST_SEED STEPS`. Faster than Jest, and continues after a failure. */
 require('./register.cjs');
-const { releaseTestServer, useTestServer } = require('../support/postgres-server.ts');
+const { releaseTestServer, useTestServer } = require('../support/postgres/postgres-server.ts');
 const { ControlledNode } = require('./node.ts');
 const { runSequence, stepsPerSequence } = require('./run-sequence.ts');
 

@@ -1,5 +1,5 @@
 import { Random } from '../sim/random';
-import { adminEmail, unique } from '../support/world';
+import { adminEmail, unique } from '../support/node/world';
 import { toDocument, toPatch } from './content';
 import { Instances } from './instances';
 import { Model, Refusal, reviewerRoles, roleOf, roles } from './model';

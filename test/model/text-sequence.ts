@@ -2,7 +2,7 @@
 // each of which holds a line or none, and applies the rules for the fields of an object to them.
 import assert from 'node:assert/strict';
 import { Random } from '../sim/random';
-import { adminEmail, unique } from '../support/world';
+import { adminEmail, unique } from '../support/node/world';
 import type { ControlledNode } from './node';
 
 type Slots = readonly (number | undefined)[];

@@ -1,6 +1,6 @@
-import { cases } from '../support/cases';
-import { eventually } from '../support/eventually';
-import { adminEmail, unique } from '../support/world';
+import { cases } from '../support/runner/cases';
+import { eventually } from '../support/common/eventually';
+import { adminEmail, unique } from '../support/node/world';
 import { ControlledNode } from './node';
 import { TextSequence } from './text-sequence';
 

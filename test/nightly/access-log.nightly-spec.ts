@@ -1,10 +1,10 @@
 import { join } from 'node:path';
-import { ApiClient } from '../support/api-client';
-import { eventually } from '../support/eventually';
-import { NodeProcess } from '../support/node-process';
-import { temporaryDirectory } from '../support/postgres-directory';
-import { sendRaw } from '../support/raw-http';
-import { adminPassword } from '../support/remote-world';
+import { ApiClient } from '../support/http/api-client';
+import { eventually } from '../support/common/eventually';
+import { NodeProcess } from '../support/node/node-process';
+import { temporaryDirectory } from '../support/postgres/postgres-directory';
+import { sendRaw } from '../support/http/raw-http';
+import { adminPassword } from '../support/node/remote-world';
 
 interface LogLine {
   readonly level: number;

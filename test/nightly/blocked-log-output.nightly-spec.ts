@@ -4,14 +4,14 @@ import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { eventually, waitTimeoutMs } from '../support/eventually';
-import { freePort } from '../support/free-port';
-import { preloadArgs } from '../support/node-process';
-import { createNodeDatabase } from '../support/postgres';
-import type { TestDatabase } from '../support/postgres';
-import { temporaryDirectory } from '../support/postgres-directory';
-import { adminPassword } from '../support/remote-world';
-import { itUnless, withoutMounts } from '../support/skip-reasons';
+import { eventually, waitTimeoutMs } from '../support/common/eventually';
+import { freePort } from '../support/common/free-port';
+import { preloadArgs } from '../support/node/node-process';
+import { createNodeDatabase } from '../support/postgres/postgres';
+import type { TestDatabase } from '../support/postgres/postgres';
+import { temporaryDirectory } from '../support/postgres/postgres-directory';
+import { adminPassword } from '../support/node/remote-world';
+import { itUnless, withoutMounts } from '../support/runner/skip-reasons';
 
 /** Enough log lines to fill a pipe. */
 const requestCount = 400;

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { ClientFixture } from '../../libs/client/test/client-fixture';
-import { eventually } from '../support/eventually';
+import { eventually } from '../support/common/eventually';
 
 const fixture = new ClientFixture();
 afterAll(() => fixture.close());

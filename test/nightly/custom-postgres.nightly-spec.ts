@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { Release } from '../released/release';
 import { releaseNames } from '../released/release-names';
-import { EmbeddedServer } from '../support/embedded-server';
-import { itUnless } from '../support/skip-reasons';
-import { NodeProcess } from '../support/node-process';
-import { temporaryDirectory } from '../support/postgres-directory';
+import { EmbeddedServer } from '../support/postgres/embedded-server';
+import { itUnless } from '../support/runner/skip-reasons';
+import { NodeProcess } from '../support/node/node-process';
+import { temporaryDirectory } from '../support/postgres/postgres-directory';
 
 /** Where `.ci/install` puts conda-forge's PostgreSQL, if available. */
 const condaForge = '/opt/config-guardian-tests/postgresql-18';

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
-import { ApiClient } from '../support/api-client';
-import { eventually } from '../support/eventually';
-import { NodeProcess } from '../support/node-process';
-import type { TestDatabase } from '../support/postgres';
-import { createNodeDatabase } from '../support/postgres';
-import { temporaryDirectory } from '../support/postgres-directory';
-import { adminPassword } from '../support/remote-world';
+import { ApiClient } from '../support/http/api-client';
+import { eventually } from '../support/common/eventually';
+import { NodeProcess } from '../support/node/node-process';
+import type { TestDatabase } from '../support/postgres/postgres';
+import { createNodeDatabase } from '../support/postgres/postgres';
+import { temporaryDirectory } from '../support/postgres/postgres-directory';
+import { adminPassword } from '../support/node/remote-world';
 
 const dayMs = 24 * 3_600_000;
 /** More rows than one purge step removes. */
@@ -23,7 +23,7 @@ describe('a deleted project whose node is killed', () => {
   /** Starts a node on the same data directory each time, with its clock ahead by `aheadMs`. */
   async function aNode(aheadMs: number): Promise<{ readonly node: NodeProcess; readonly client: ApiClient }> {
     const variables = { DATABASE_URL: database.url, ADMIN_PASSWORD: adminPassword, CLOCK_AHEAD_MS: String(aheadMs) };
-    const clockAhead = join(__dirname, '..', 'support', 'clock-ahead.cjs');
+    const clockAhead = join(__dirname, '..', 'support', 'preloads', 'clock-ahead.cjs');
     const node = await NodeProcess.on(join(directory.path, 'data'), variables, clockAhead);
     await node.start();
     const client = new ApiClient(node.url);

@@ -4,17 +4,17 @@ import { dirname, join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { startEmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
 import type { EmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
-import { ApiClient } from '../support/api-client';
-import type { ApiResponse } from '../support/api-client';
-import { ConfigWriter } from '../support/config-writer';
-import { eventually } from '../support/eventually';
-import { FrozenPostgres } from '../support/frozen-postgres';
-import { Replay } from '../support/log-copy';
-import { NodeProcess } from '../support/node-process';
-import { openedDataSource } from '../support/persisted-node';
-import { temporaryDirectory } from '../support/postgres-directory';
-import { databaseRows, stateRows } from '../support/state-rows';
-import { adminPassword } from '../support/remote-world';
+import { ApiClient } from '../support/http/api-client';
+import type { ApiResponse } from '../support/http/api-client';
+import { ConfigWriter } from '../support/content/config-writer';
+import { eventually } from '../support/common/eventually';
+import { FrozenPostgres } from '../support/postgres/frozen-postgres';
+import { Replay } from '../support/storage/log-copy';
+import { NodeProcess } from '../support/node/node-process';
+import { openedDataSource } from '../support/storage/persisted-node';
+import { temporaryDirectory } from '../support/postgres/postgres-directory';
+import { databaseRows, stateRows } from '../support/storage/state-rows';
+import { adminPassword } from '../support/node/remote-world';
 
 interface Outage {
   readonly name: string;

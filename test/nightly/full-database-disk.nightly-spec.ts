@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { startEmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
 import type { EmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
-import { ApiClient } from '../support/api-client';
-import { eventually } from '../support/eventually';
-import { NodeProcess } from '../support/node-process';
-import { OperatorCommand } from '../support/operator-command';
-import { queryOnce, temporaryDirectory } from '../support/postgres-directory';
-import { adminEmail, adminPassword, unique } from '../support/remote-world';
-import { describeUnless, withoutMounts } from '../support/skip-reasons';
+import { ApiClient } from '../support/http/api-client';
+import { eventually } from '../support/common/eventually';
+import { NodeProcess } from '../support/node/node-process';
+import { OperatorCommand } from '../support/node/operator-command';
+import { queryOnce, temporaryDirectory } from '../support/postgres/postgres-directory';
+import { adminEmail, adminPassword, unique } from '../support/node/remote-world';
+import { describeUnless, withoutMounts } from '../support/runner/skip-reasons';
 
 const diskFull = "The database's disk is full.";
 

@@ -4,9 +4,9 @@ import { takeBackup } from '../cluster/clients/backups';
 import type { ClusterNode } from '../cluster/processes/cluster-node';
 import { ClusterOfProcesses, clusterSecret } from '../cluster/processes/cluster-of-processes';
 import { SecretProject, untilKeyCheck } from '../cluster/secrets/secret-project';
-import { eventually } from '../support/eventually';
-import { secretsKeys } from '../support/secret-services';
-import { OperatorCommand } from '../support/operator-command';
+import { eventually } from '../support/common/eventually';
+import { secretsKeys } from '../support/content/secret-services';
+import { OperatorCommand } from '../support/node/operator-command';
 
 const standalone = { CLUSTER_SECRET: undefined };
 const peppers = { PASSWORD_PEPPERS: `old:${'p'.repeat(32)}` };

@@ -1,11 +1,11 @@
 import { connect } from '@config-guardian/client';
 import { Redis } from 'ioredis';
-import { EventStream } from '../support/event-stream';
-import { eventually } from '../support/eventually';
-import { PostgresPair } from '../support/postgres-pair';
-import { RedisServer, withoutRedis } from '../support/redis-server';
-import { SharedReplicas } from '../support/shared-replicas';
-import { describeUnless } from '../support/skip-reasons';
+import { EventStream } from '../support/delivery/event-stream';
+import { eventually } from '../support/common/eventually';
+import { PostgresPair } from '../support/postgres/postgres-pair';
+import { RedisServer, withoutRedis } from '../support/storage/redis-server';
+import { SharedReplicas } from '../support/node/shared-replicas';
+import { describeUnless } from '../support/runner/skip-reasons';
 
 describeUnless(withoutRedis, 'a failover of the shared PostgreSQL', () => {
   let pair: PostgresPair;

@@ -2,11 +2,11 @@ import { execFile } from 'node:child_process';
 import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { NodeProcess } from '../support/node-process';
-import type { CommandExit } from '../support/operator-command';
-import { createTestDatabase } from '../support/postgres';
-import type { TestDatabase } from '../support/postgres';
-import { temporaryDirectory } from '../support/postgres-directory';
+import { NodeProcess } from '../support/node/node-process';
+import type { CommandExit } from '../support/node/operator-command';
+import { createTestDatabase } from '../support/postgres/postgres';
+import type { TestDatabase } from '../support/postgres/postgres';
+import { temporaryDirectory } from '../support/postgres/postgres-directory';
 
 describe('the migration commands, in an install without dev dependencies', () => {
   const directory = temporaryDirectory();

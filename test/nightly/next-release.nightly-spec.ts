@@ -2,11 +2,11 @@ import { join } from 'node:path';
 import { writeNextRelease } from '../cluster/builds/next-release';
 import { Release } from '../released/release';
 import { releaseNames } from '../released/release-names';
-import { eventually } from '../support/eventually';
-import { NodeProcess } from '../support/node-process';
-import { createTestDatabase } from '../support/postgres';
-import type { TestDatabase } from '../support/postgres';
-import { temporaryDirectory } from '../support/postgres-directory';
+import { eventually } from '../support/common/eventually';
+import { NodeProcess } from '../support/node/node-process';
+import { createTestDatabase } from '../support/postgres/postgres';
+import type { TestDatabase } from '../support/postgres/postgres';
+import { temporaryDirectory } from '../support/postgres/postgres-directory';
 
 /** The timeout for startup and all requests, allowing for a busy machine. */
 const timeoutMs = 240_000;

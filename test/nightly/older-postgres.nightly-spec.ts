@@ -3,10 +3,10 @@ import { mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { startEmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
-import { requiredInCi, itUnless, withoutMounts } from '../support/skip-reasons';
-import { NodeProcess } from '../support/node-process';
-import { olderPostgres } from '../support/older-postgres';
-import { temporaryDirectory } from '../support/postgres-directory';
+import { requiredInCi, itUnless, withoutMounts } from '../support/runner/skip-reasons';
+import { NodeProcess } from '../support/node/node-process';
+import { olderPostgres } from '../support/postgres/older-postgres';
+import { temporaryDirectory } from '../support/postgres/postgres-directory';
 import { Release } from '../released/release';
 import { releaseNames } from '../released/release-names';
 

@@ -2,11 +2,11 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
 import { aCertificateAuthority } from '../../libs/raft-node/test/test-certificates';
-import { eventually } from '../support/eventually';
-import { freePort } from '../support/free-port';
-import { NodeProcess } from '../support/node-process';
-import { temporaryDirectory } from '../support/postgres-directory';
-import { adminPassword } from '../support/remote-world';
+import { eventually } from '../support/common/eventually';
+import { freePort } from '../support/common/free-port';
+import { NodeProcess } from '../support/node/node-process';
+import { temporaryDirectory } from '../support/postgres/postgres-directory';
+import { adminPassword } from '../support/node/remote-world';
 
 const host = '127.0.0.1';
 const authority = aCertificateAuthority('peers');

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
-import { ApiClient } from '../support/api-client';
-import { setUnusualDefaults } from '../support/database-defaults';
-import { describeUnless } from '../support/skip-reasons';
-import { NodeProcess } from '../support/node-process';
-import { PgBouncer, withoutPgBouncer } from '../support/pgbouncer';
-import { createTestDatabase } from '../support/postgres';
-import { temporaryDirectory } from '../support/postgres-directory';
-import { adminPassword } from '../support/remote-world';
+import { ApiClient } from '../support/http/api-client';
+import { setUnusualDefaults } from '../support/postgres/database-defaults';
+import { describeUnless } from '../support/runner/skip-reasons';
+import { NodeProcess } from '../support/node/node-process';
+import { PgBouncer, withoutPgBouncer } from '../support/postgres/pgbouncer';
+import { createTestDatabase } from '../support/postgres/postgres';
+import { temporaryDirectory } from '../support/postgres/postgres-directory';
+import { adminPassword } from '../support/node/remote-world';
 
 describeUnless(withoutPgBouncer, 'a node behind PgBouncer in transaction mode', () => {
   const directory = temporaryDirectory();

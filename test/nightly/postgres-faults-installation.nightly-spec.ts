@@ -12,9 +12,9 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { itUnless, withoutMounts, withoutRoot } from '../support/skip-reasons';
-import { isRoot, queryOnce, temporaryDirectory } from '../support/postgres-directory';
-import { HostProcess } from '../support/postgres-host-process';
+import { itUnless, withoutMounts, withoutRoot } from '../support/runner/skip-reasons';
+import { isRoot, queryOnce, temporaryDirectory } from '../support/postgres/postgres-directory';
+import { HostProcess } from '../support/postgres/postgres-host-process';
 import { startEmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
 import { installedBinaries } from '../../apps/server/src/storage/database/embedded-postgres/postgres-binaries';
 

@@ -2,10 +2,10 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
-import { eventually } from '../support/eventually';
-import { NodeProcess } from '../support/node-process';
-import { temporaryDirectory } from '../support/postgres-directory';
-import { sendRaw } from '../support/raw-http';
+import { eventually } from '../support/common/eventually';
+import { NodeProcess } from '../support/node/node-process';
+import { temporaryDirectory } from '../support/postgres/postgres-directory';
+import { sendRaw } from '../support/http/raw-http';
 
 const openSockets = new Set<Socket>();
 afterAll(() => {

@@ -2,9 +2,9 @@ import { readdirSync } from 'node:fs';
 import { Agent, request } from 'node:http';
 import { createServer } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
-import { eventually } from '../support/eventually';
-import { NodeWithWorkers } from '../support/node-with-workers';
-import { isRunning, findWorkerPids } from '../support/read-worker-processes';
+import { eventually } from '../support/common/eventually';
+import { NodeWithWorkers } from '../support/delivery/node-with-workers';
+import { isRunning, findWorkerPids } from '../support/delivery/read-worker-processes';
 
 let fixture: NodeWithWorkers;
 beforeAll(async () => {

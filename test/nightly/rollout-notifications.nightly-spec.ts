@@ -1,9 +1,9 @@
 import { discount, initial, RolloutSuite } from '../e2e/rollouts/suite';
-import { eventually } from '../support/eventually';
-import { freezeLogClock } from '../support/frozen-clock';
-import { longStages } from '../support/rollouts';
-import { ValueChanges } from '../support/value-changes';
-import { WebhookReceiver } from '../support/webhook-receiver';
+import { eventually } from '../support/common/eventually';
+import { freezeLogClock } from '../support/common/frozen-clock';
+import { longStages } from '../support/delivery/rollouts';
+import { ValueChanges } from '../support/changes/value-changes';
+import { WebhookReceiver } from '../support/delivery/webhook-receiver';
 
 freezeLogClock();
 

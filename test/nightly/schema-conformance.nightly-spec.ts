@@ -1,6 +1,6 @@
-import { sampleUnlessNightly } from '../support/cases';
-import { suiteFiles, withoutSuite } from '../support/json-schema-suite';
-import { describeUnless, requiredInCi } from '../support/skip-reasons';
+import { sampleUnlessNightly } from '../support/runner/cases';
+import { suiteFiles, withoutSuite } from '../support/content/json-schema-suite';
+import { describeUnless, requiredInCi } from '../support/runner/skip-reasons';
 import { canonicalText, isJsonObject, parseStored } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { Rejected } from '../../apps/server/src/common/problems/rejected';

@@ -1,7 +1,7 @@
 import { connect } from 'node:net';
 import { join } from 'node:path';
-import { NodeProcess } from '../support/node-process';
-import { temporaryDirectory } from '../support/postgres-directory';
+import { NodeProcess } from '../support/node/node-process';
+import { temporaryDirectory } from '../support/postgres/postgres-directory';
 
 const directory = temporaryDirectory();
 afterAll(() => directory.remove());

@@ -4,7 +4,7 @@ import type { SecretProject } from '../support/limits/large-state';
 import { createProject, longSecret } from '../support/limits/large-state';
 import type { RawResponse } from '../support/limits/raw-client';
 import { bodyOf, maxResponseBytes, mebibyte, SmallHeapNode } from '../support/limits/small-heap-node';
-import { allOperations } from '../support/operations';
+import { allOperations } from '../support/http/operations';
 
 const node = new SmallHeapNode();
 const { get, post } = node;

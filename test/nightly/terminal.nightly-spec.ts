@@ -2,10 +2,10 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually } from '../support/eventually';
-import { describeUnless, withoutTools } from '../support/skip-reasons';
-import { freePort } from '../support/free-port';
-import { temporaryDirectory } from '../support/postgres-directory';
+import { eventually } from '../support/common/eventually';
+import { describeUnless, withoutTools } from '../support/runner/skip-reasons';
+import { freePort } from '../support/common/free-port';
+import { temporaryDirectory } from '../support/postgres/postgres-directory';
 
 const entry = join(process.cwd(), 'dist', 'apps', 'server', 'src', 'main.js');
 

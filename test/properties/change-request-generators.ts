@@ -1,6 +1,6 @@
 import { acknowledgeEmergency } from '../../apps/server/src/changes/change-requests/commands/acknowledge-emergency.command';
-import { addComment } from '../../apps/server/src/changes/change-requests/commands/add-comment.command';
-import { deleteComment } from '../../apps/server/src/changes/change-requests/commands/delete-comment.command';
+import { addComment } from '../../apps/server/src/changes/change-requests/comments/commands/add-comment.command';
+import { deleteComment } from '../../apps/server/src/changes/change-requests/comments/commands/delete-comment.command';
 import { approveChangeRequest } from '../../apps/server/src/changes/change-requests/commands/approve-change-request.command';
 import {
   editChangeRequestV2,
@@ -18,7 +18,7 @@ import { withdrawChangeRequest } from '../../apps/server/src/changes/change-requ
 import type { ChangeRequestEntity } from '../../apps/server/src/content/write-gate/tables/change-request.entity';
 import { changeRequests, undoableChanges } from '../../apps/server/src/content/write-gate/tables/change-request.table';
 import { configsOwnedBy } from '../../apps/server/src/content/write-gate/temporary-values.rules';
-import type { ChangeRequestInput } from '../../apps/server/src/changes/change-requests/write-change-request.rules';
+import type { ChangeRequestInput } from '../../apps/server/src/changes/change-requests/rules/write-change-request.rules';
 import type { ChangesetItem } from '../../apps/server/src/changes/changesets/changeset.rules';
 import {
   applyChangesetV2,

@@ -1,10 +1,10 @@
 import { decodeEnvelope } from '../../apps/server/src/storage/consensus/envelope';
 import type { PendingRows } from '../../apps/server/src/storage/consensus/persister/pending';
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
-import { eventDifferences } from '../support/command-events';
-import { createRegistry } from '../support/every-feature';
-import { ProposingNode } from '../support/proposing-node';
-import { stateRows } from '../support/state-rows';
+import { eventDifferences } from '../support/storage/command-events';
+import { createRegistry } from '../support/node/every-feature';
+import { ProposingNode } from '../support/storage/proposing-node';
+import { stateRows } from '../support/storage/state-rows';
 import { ProtectionChecker } from './protection-checker';
 import type { ProposalGenerator } from './proposal-generator';
 import { weightedGenerators } from './command-generators';

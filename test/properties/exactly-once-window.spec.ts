@@ -1,14 +1,14 @@
 import fc from 'fast-check';
-import { cases } from '../support/cases';
+import { cases } from '../support/runner/cases';
 import type { CommandDefinition } from '../../apps/server/src/storage/consensus/command';
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 import { createProject } from '../../apps/server/src/access/projects/commands/create-project.command';
 import { projects } from '../../apps/server/src/access/projects/projects.table';
 import { createFirstAdmin } from '../../apps/server/src/access/users/commands/create-first-admin.command';
-import { createRegistry } from '../support/every-feature';
-import type { Attempt } from '../support/proposing-node';
-import { ProposingNode } from '../support/proposing-node';
-import { MachineWithLog } from '../support/state-machine';
+import { createRegistry } from '../support/node/every-feature';
+import type { Attempt } from '../support/storage/proposing-node';
+import { ProposingNode } from '../support/storage/proposing-node';
+import { MachineWithLog } from '../support/storage/state-machine';
 
 const windowLength = 10;
 const root = { userId: 'root', email: 'root@example.com', passwordHash: '-' };

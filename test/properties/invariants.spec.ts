@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { rollouts } from '../../apps/server/src/content/write-gate/tables/rollouts.table';
-import { sampleUnlessNightly } from '../support/cases';
+import { sampleUnlessNightly } from '../support/runner/cases';
 import type { AppliedEntry } from '../../apps/server/src/storage/consensus/state-machine';
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 import type { VersionedRow } from '../../apps/server/src/storage/consensus/state/table-definition';
 import { bytesOf, goldenPath, isEntry, linesOf } from '../golden/golden-log';
-import { createRegistry } from '../support/every-feature';
+import { createRegistry } from '../support/node/every-feature';
 import type { MachineHistory } from './invariants';
 import { invariants, findViolations } from './invariants';
 

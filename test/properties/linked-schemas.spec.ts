@@ -4,7 +4,7 @@ import { compileWithAjv } from '../../apps/server/src/content/schemas/validation
 import { dialectOf } from '../../apps/server/src/content/schemas/validation/dialect';
 import { compileWithHyperjump } from '../../apps/server/src/content/schemas/validation/hyperjump-engine';
 import { linkSchema } from '../../apps/server/src/content/schemas/validation/schema-compiler';
-import { cases } from '../support/cases';
+import { cases } from '../support/runner/cases';
 
 type DynamicDraft = '2019-09' | '2020-12';
 

@@ -17,7 +17,7 @@ import { StateMachine } from '../../apps/server/src/storage/consensus/state-mach
 import { createProject } from '../../apps/server/src/access/projects/commands/create-project.command';
 import { createSchema } from '../../apps/server/src/content/schemas/commands/create-schema.command';
 import { createFirstAdmin } from '../../apps/server/src/access/users/commands/create-first-admin.command';
-import { createRegistry } from '../support/every-feature';
+import { createRegistry } from '../support/node/every-feature';
 
 const silent = { warn: () => undefined, error: () => undefined };
 /** Small enough that the log is compacted in every incarnation. */

@@ -7,15 +7,15 @@ import { PendingRows } from '../../apps/server/src/storage/consensus/persister/p
 import { restoreState } from '../../apps/server/src/storage/consensus/restore-state';
 import type { AppliedEntry } from '../../apps/server/src/storage/consensus/state-machine';
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
-import { cases } from '../support/cases';
-import { createRegistry } from '../support/every-feature';
-import { aMigratedDatabase, identity, openedDataSource } from '../support/persisted-node';
-import { ProposingNode } from '../support/proposing-node';
-import { databaseRows, normalizeRows, stateRows } from '../support/state-rows';
+import { cases } from '../support/runner/cases';
+import { createRegistry } from '../support/node/every-feature';
+import { aMigratedDatabase, identity, openedDataSource } from '../support/storage/persisted-node';
+import { ProposingNode } from '../support/storage/proposing-node';
+import { databaseRows, normalizeRows, stateRows } from '../support/storage/state-rows';
 import { historyOf } from './invariants';
 import { Pick } from './pick';
 import { bursts, emptyTally, RandomRun } from './random-run';
-import { redactedRow } from '../support/redactions';
+import { redactedRow } from '../support/changes/redactions';
 import type { ContentRemovalEntity } from '../../apps/server/src/changes/retention/retention.entity';
 
 const numRuns = cases(3);

@@ -1,9 +1,9 @@
 import 'reflect-metadata';
 import type { DataSource } from 'typeorm';
 import { SimulatedDisk } from '@config-guardian/raft-node/testing';
-import { cases } from '../support/cases';
-import { aMigratedDatabase, openedDataSource } from '../support/persisted-node';
-import { databaseRows, stateRows } from '../support/state-rows';
+import { cases } from '../support/runner/cases';
+import { aMigratedDatabase, openedDataSource } from '../support/storage/persisted-node';
+import { databaseRows, stateRows } from '../support/storage/state-rows';
 import type { AcknowledgedWrite } from './node-incarnation';
 import { NodeIncarnation } from './node-incarnation';
 import { Pick } from './pick';

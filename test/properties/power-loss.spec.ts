@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import type { ConfigRevisionEntity } from '../../apps/server/src/content/configs/tables/config-revision.entity';
 import { SimulatedDisk } from '@config-guardian/raft-node/testing';
-import { cases } from '../support/cases';
+import { cases } from '../support/runner/cases';
 import type { AcknowledgedWrite } from './node-incarnation';
 import { NodeIncarnation } from './node-incarnation';
 import { historyOf, findViolations } from './invariants';

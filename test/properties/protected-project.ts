@@ -9,7 +9,7 @@ import { grantRole } from '../../apps/server/src/access/roles/commands/grant-rol
 import { createSchema } from '../../apps/server/src/content/schemas/commands/create-schema.command';
 import { createFirstAdmin } from '../../apps/server/src/access/users/commands/create-first-admin.command';
 import { createUser } from '../../apps/server/src/access/users/commands/create-user.command';
-import type { ProposingNode } from '../support/proposing-node';
+import type { ProposingNode } from '../support/storage/proposing-node';
 
 const userIds = ['ann', 'ben', 'cat', 'dan'] as const;
 

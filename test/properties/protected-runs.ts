@@ -1,5 +1,5 @@
 import 'reflect-metadata';
-import { ProposingNode } from '../support/proposing-node';
+import { ProposingNode } from '../support/storage/proposing-node';
 import type { Reason } from './protection-checker';
 import { ProtectionChecker } from './protection-checker';
 import { generators } from './command-generators';

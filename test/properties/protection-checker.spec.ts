@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 import { bytesOf, goldenLines, isEntry } from '../golden/golden-log';
-import { cases } from '../support/cases';
-import { createRegistry } from '../support/every-feature';
+import { cases } from '../support/runner/cases';
+import { createRegistry } from '../support/node/every-feature';
 import type { Reason } from './protection-checker';
 import { ProtectionChecker } from './protection-checker';
 import { protectedRuns } from './protected-runs';

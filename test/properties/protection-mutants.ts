@@ -5,7 +5,7 @@ const protectionRules = 'apps/server/src/content/write-gate/enforce-protection.r
 const policyRules = 'apps/server/src/content/write-gate/write-policy.rules.ts';
 const changeRequestRules = 'apps/server/src/content/write-gate/change-request.rules.ts';
 const publicationRules = 'apps/server/src/changes/changesets/publication.rules.ts';
-const writeRules = 'apps/server/src/changes/change-requests/write-change-request.rules.ts';
+const writeRules = 'apps/server/src/changes/change-requests/rules/write-change-request.rules.ts';
 
 /** Mutants that bypass project protection. The random runs must detect each one. */
 export const mutants: readonly Mutant[] = [

@@ -3,7 +3,7 @@ import { Rejected } from '../../apps/server/src/common/problems/rejected';
 import { commandName } from '../../apps/server/src/storage/consensus/command';
 import { tokens } from '../../apps/server/src/access/tokens/tokens.table';
 import { users } from '../../apps/server/src/access/users/users.table';
-import type { Attempt, ProposingNode } from '../support/proposing-node';
+import type { Attempt, ProposingNode } from '../support/storage/proposing-node';
 import type { ProposalGenerator, Proposal } from './proposal-generator';
 import { swapUniqueValues, generators, weightedGenerators } from './command-generators';
 import { Pick } from './pick';

@@ -7,7 +7,7 @@ import {
   openChangeRequestV3,
 } from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
 import { changeRequests } from '../../apps/server/src/content/write-gate/tables/change-request.table';
-import type { ChangeRequestInput } from '../../apps/server/src/changes/change-requests/write-change-request.rules';
+import type { ChangeRequestInput } from '../../apps/server/src/changes/change-requests/rules/write-change-request.rules';
 import { hashChangeRequest } from '../../apps/server/src/changes/changesets/publication.rules';
 import {
   finishRollout,

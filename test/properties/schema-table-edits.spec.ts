@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { pointerOf } from '@config-guardian/values';
-import { EditedDocument } from '../../apps/console/src/document/edited-document';
+import { EditedDocument } from '../../apps/console/src/editing/document/edited-document';
 import type { Path } from '../../apps/console/src/json/json-tree';
 import { findNearest, parseJson } from '../../apps/console/src/json/json-tree';
-import type { ChildRule, Rule } from '../../apps/console/src/schema-table/rule';
-import { definitionsIn, childRulesOf, kindNames, ruleAt } from '../../apps/console/src/schema-table/rule';
-import type { SchemaChange } from '../../apps/console/src/schema-table/rule-edits';
+import type { ChildRule, Rule } from '../../apps/console/src/editing/schema-table/rule';
+import { definitionsIn, childRulesOf, kindNames, ruleAt } from '../../apps/console/src/editing/schema-table/rule';
+import type { SchemaChange } from '../../apps/console/src/editing/schema-table/rule-edits';
 import {
   addRule,
   changeKind,
@@ -15,9 +15,9 @@ import {
   renameRule,
   setKeyword,
   setRequired,
-} from '../../apps/console/src/schema-table/rule-edits';
-import { cases } from '../support/cases';
-import { schemaStoreSchemas } from '../support/sample-schemas';
+} from '../../apps/console/src/editing/schema-table/rule-edits';
+import { cases } from '../support/runner/cases';
+import { schemaStoreSchemas } from '../support/content/sample-schemas';
 
 /** A table row and its parent group. */
 interface Row extends ChildRule {

@@ -4,9 +4,9 @@ import type { CommandDefinition } from '../../apps/server/src/storage/consensus/
 import { commandName } from '../../apps/server/src/storage/consensus/command';
 import { PendingRows } from '../../apps/server/src/storage/consensus/persister/pending';
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
-import { cases } from '../support/cases';
-import { createRegistry } from '../support/every-feature';
-import { anUnconnectedDataSource } from '../support/unconnected-data-source';
+import { cases } from '../support/runner/cases';
+import { createRegistry } from '../support/node/every-feature';
+import { anUnconnectedDataSource } from '../support/postgres/unconnected-data-source';
 import { generators } from './command-generators';
 import { playCheckedRun } from './checked-run';
 import { Pick } from './pick';

@@ -4,7 +4,7 @@ import { load } from 'js-yaml';
 import { settingDefinitions } from '../../apps/server/src/common/settings/settings';
 import type { Setting } from '../../apps/server/src/common/settings/setting';
 import { readSetting } from '../../apps/server/src/common/settings/setting';
-import { openApiDocument } from '../support/openapi-document';
+import { openApiDocument } from '../support/http/openapi-document';
 import type { CommandSignatures } from './compare-commands';
 import { findCommandBreaks } from './compare-commands';
 import type { ApiDocument } from './compare-documents';

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import { request as httpRequest } from 'node:http';
 import { gunzipSync } from 'node:zlib';
-import { waitTimeoutMs } from '../support/eventually';
+import { waitTimeoutMs } from '../support/common/eventually';
 import type { RecordedUser } from './recorded-users';
 import { logIn, recordedUsers } from './recorded-users';
 import type { Scenario } from './scenario';

@@ -1,4 +1,4 @@
-import { ApiClient } from '../support/api-client';
+import { ApiClient } from '../support/http/api-client';
 
 /** The users in the recorded data. The recorded requests are sent as them. */
 export const recordedUsers = {

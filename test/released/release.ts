@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually } from '../support/eventually';
+import { eventually } from '../support/common/eventually';
 import { decompress, unpackDirectory } from './archive';
 import { responseDifferences } from './compare-responses';
 import type { RecordedResponse, RecordedExchange, Recording, Tokens } from './recorded-requests';

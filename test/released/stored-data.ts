@@ -1,6 +1,6 @@
-import { sampleUnlessNightly } from '../support/cases';
-import type { StreamEvent } from '../support/event-stream';
-import { EventStream } from '../support/event-stream';
+import { sampleUnlessNightly } from '../support/runner/cases';
+import type { StreamEvent } from '../support/delivery/event-stream';
+import { EventStream } from '../support/delivery/event-stream';
 import { chatWebhookPattern } from './compare-responses';
 import { logInAll, sendRequest } from './recorded-requests';
 import type { Release } from './release';

@@ -1,11 +1,11 @@
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { EmbeddedServer } from '../support/embedded-server';
-import { eventually } from '../support/eventually';
-import { NodeProcess } from '../support/node-process';
-import { temporaryDirectory } from '../support/postgres-directory';
-import { allOperations } from '../support/operations';
+import { EmbeddedServer } from '../support/postgres/embedded-server';
+import { eventually } from '../support/common/eventually';
+import { NodeProcess } from '../support/node/node-process';
+import { temporaryDirectory } from '../support/postgres/postgres-directory';
+import { allOperations } from '../support/http/operations';
 import { compress, decompress, packDirectory } from './archive';
 import { currentCommands } from './current-commands';
 import type { RecordedExchange, Recording, Tokens } from './recorded-requests';

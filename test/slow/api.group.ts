@@ -1,4 +1,4 @@
-import { runOnSharedNode } from '../support/shared-node';
+import { runOnSharedNode } from '../support/runner/shared-node';
 
 runOnSharedNode(__filename, {
   // Requests blocked in the bulkhead suite must wait until the test releases them, not time out.

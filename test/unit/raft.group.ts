@@ -1,3 +1,3 @@
-import { runGroup } from '../support/run-group';
+import { runGroup } from '../support/runner/run-group';
 
 runGroup(__filename);

@@ -1,5 +1,5 @@
-import './mantine-styles';
-import './console.css';
+import './ui/mantine-styles';
+import './ui/console.css';
 import './shell/shell.css';
 import { MantineProvider } from '@mantine/core';
 import { QueryClientProvider } from '@tanstack/react-query';
@@ -7,9 +7,9 @@ import { RouterProvider } from '@tanstack/react-router';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { queryClient } from './api/queries';
-import { confirmLeaving, hasDrafts, reloadPage } from './document/drafts';
+import { confirmLeaving, hasDrafts, reloadPage } from './editing/document/drafts';
 import { router } from './router';
-import { cssVariables, theme } from './theme';
+import { cssVariables, theme } from './ui/theme';
 
 // An upgrade removes the previous build's files, so an open page has to reload. Drafts survive the reload.
 addEventListener('vite:preloadError', () => reloadPage());

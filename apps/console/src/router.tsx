@@ -1,6 +1,6 @@
 import { Skeleton } from '@mantine/core';
 import { createRootRoute, createRoute, createRouter, lazyRouteComponent, redirect } from '@tanstack/react-router';
-import { consoleUrl } from './urls';
+import { consoleUrl } from './api/urls';
 import { ErrorScreen } from './shell/error-screen';
 import { NotFound } from './shell/not-found';
 import { Page } from './shell/page';
@@ -12,7 +12,7 @@ import type { ConfigSearch } from './screens/config/config-search';
 import { readConfigSearch } from './screens/config/config-search';
 import { readCliLoginSearch } from './screens/cli-login/cli-login-search';
 import { readRequestSearch, readRequestsSearch } from './screens/change-requests/requests-search';
-import { readNewSchemaSearch, readSchemaSearch } from './schema-table/schema-search';
+import { readNewSchemaSearch, readSchemaSearch } from './editing/schema-table/schema-search';
 import { Notices } from './ui/notices';
 
 const root = createRootRoute({ component: Page, notFoundComponent: NotFound });
@@ -38,7 +38,7 @@ const configs = createRoute({
   getParentRoute: () => project,
   path: 'configs',
   validateSearch: (search) => stringParams(search, 'q', 'prefix', 'differing', 'environments'),
-  component: lazyRouteComponent(() => import('./screens/configs/configs-screen'), 'ConfigsScreen'),
+  component: lazyRouteComponent(() => import('./screens/value-table/configs-screen'), 'ConfigsScreen'),
 });
 
 const config = createRoute({
@@ -232,7 +232,7 @@ const globalRoutes = {
   signedIn: createRoute({
     getParentRoute: () => root,
     path: 'signed-in',
-    component: lazyRouteComponent(() => import('./screens/sign-in/signed-in-screen'), 'SignedInScreen'),
+    component: lazyRouteComponent(() => import('./shell/sign-in/signed-in-screen'), 'SignedInScreen'),
   }),
   cliLogin: createRoute({
     getParentRoute: () => root,

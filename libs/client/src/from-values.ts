@@ -1,12 +1,12 @@
-import type { Clock } from './clock';
-import { systemClock } from './clock';
+import type { Clock } from './common/clock';
+import { systemClock } from './common/clock';
 import { LiveConfigs } from './live-configs';
-import { LiveValues } from './live-values';
-import type { AnyConfigs } from './options';
-import { toJsonText } from './options';
-import type { ReceivedConfig } from './received-config';
+import { LiveValues } from './values/live-values';
+import type { AnyConfigs } from './options/options';
+import { toJsonText } from './options/options';
+import type { ReceivedConfig } from './values/received-config';
 import { Outcomes } from './signals/outcomes';
-import { Trials } from './trials';
+import { Trials } from './rollouts/trials';
 
 /** A frozen clock, so that test values never become stale, even with fake timers. */
 const frozenClock: Clock = { ...systemClock, now: () => 0 };

@@ -2,10 +2,10 @@
 export { connect } from './connect';
 export { fromValues } from './from-values';
 export type { SettableConfigs } from './from-values';
-export { ConfigError } from './config-error';
-export type { ConfigErrorCode } from './config-error';
+export { ConfigError } from './common/config-error';
+export type { ConfigErrorCode } from './common/config-error';
 export { LiveConfigs } from './live-configs';
 export type { Frozen, GetOptions, ListenOptions, Status } from './live-configs';
-export type { ConfigChange } from './listeners';
-export type { Source } from './live-values';
-export type { AnyConfigs, ConnectOptions } from './options';
+export type { ConfigChange } from './values/listeners';
+export type { Source } from './values/live-values';
+export type { AnyConfigs, ConnectOptions } from './options/options';

@@ -1,11 +1,11 @@
-import { ConfigError } from './config-error';
-import type { ConfigValue } from './config-value';
-import type { ConfigChange, Listener, GlobalListener } from './listeners';
-import type { LiveValues, Source } from './live-values';
-import { rejectOption } from './options';
-import type { AnyConfigs } from './options';
+import { ConfigError } from './common/config-error';
+import type { ConfigValue } from './common/config-value';
+import type { ConfigChange, Listener, GlobalListener } from './values/listeners';
+import type { LiveValues, Source } from './values/live-values';
+import { rejectOption } from './options/options';
+import type { AnyConfigs } from './options/options';
 import type { Outcomes } from './signals/outcomes';
-import type { Trials, Validator } from './trials';
+import type { Trials, Validator } from './rollouts/trials';
 
 /** The result of `get` is deeply frozen. */
 export type Frozen<Value> = Value extends (...parameters: never[]) => unknown

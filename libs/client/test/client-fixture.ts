@@ -1,5 +1,5 @@
 import type { ServerOptions } from 'node:https';
-import type { ConnectOptions } from '../src/options';
+import type { ConnectOptions } from '../src/options/options';
 import { connectWithRuntime } from '../src/connect';
 import type { AnyConfigs, LiveConfigs } from '../src';
 import type { SignalSource } from '../src/signals/signal-source';

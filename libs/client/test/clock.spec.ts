@@ -1,4 +1,4 @@
-import { systemClock } from '../src/clock';
+import { systemClock } from '../src/common/clock';
 
 it('starts a timer in an emulated browser, where timers are numbers', () => {
   const setTimer = jest.spyOn(globalThis, 'setTimeout').mockReturnValue(1 as unknown as NodeJS.Timeout);

@@ -1,4 +1,4 @@
-import { eventually } from '../../../test/support/eventually';
+import { eventually } from '../../../test/support/common/eventually';
 import { ClientFixture } from './client-fixture';
 import type { ScriptedNode } from './scripted-node';
 

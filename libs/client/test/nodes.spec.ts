@@ -1,5 +1,5 @@
 import { seededRandom } from '../../raft-node/src/disk/seeded-random';
-import { Nodes } from '../src/nodes';
+import { Nodes } from '../src/http/nodes';
 
 const urls = ['http://a', 'http://b', 'http://c'].map((url) => new URL(url));
 

@@ -1,6 +1,6 @@
 import { hostname } from 'node:os';
 import { connect } from '../src';
-import { defaultInstanceName, parseOptions } from '../src/options';
+import { defaultInstanceName, parseOptions } from '../src/options/options';
 
 const valid = { urls: 'http://127.0.0.1:1', apiKey: 'cfg_x', app: 'shop' };
 

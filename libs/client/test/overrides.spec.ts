@@ -1,8 +1,8 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { parseOptions } from '../src/options';
-import { Overrides } from '../src/overrides';
+import { parseOptions } from '../src/options/options';
+import { Overrides } from '../src/options/overrides';
 import { ClientFixture } from './client-fixture';
 
 const folder = mkdtempSync(join(tmpdir(), 'config-overrides-'));

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually } from '../../../test/support/eventually';
+import { eventually } from '../../../test/support/common/eventually';
 import { aCertificateAuthority } from '../../raft-node/test/test-certificates';
 import { builtLibrary, endReader, startReader } from './reader-process';
 import { ScriptedNode } from './scripted-node';

@@ -7,9 +7,9 @@ import type { ServerHttp2Stream } from 'node:http2';
 import { connect as connectSocket } from 'node:net';
 import type { AddressInfo, Server } from 'node:net';
 import { finished } from 'node:stream/promises';
-import { itUnless } from '../../../test/support/skip-reasons';
-import { NodeRequests } from '../src/node-requests';
-import { ProcessSignals } from '../src/process-signals';
+import { itUnless } from '../../../test/support/runner/skip-reasons';
+import { NodeRequests } from '../src/http/node-requests';
+import { ProcessSignals } from '../src/signals/process-signals';
 import { SimulatedClock } from './simulated-clock';
 
 const server = createServer();

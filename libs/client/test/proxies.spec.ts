@@ -1,7 +1,7 @@
 import dns from 'node:dns';
-import { eventually } from '../../../test/support/eventually';
+import { eventually } from '../../../test/support/common/eventually';
 import { aCertificateAuthority } from '../../raft-node/test/test-certificates';
-import { findProxy } from '../src/proxies';
+import { findProxy } from '../src/options/proxies';
 import { ClientFixture } from './client-fixture';
 import { ScriptedProxy } from './scripted-proxy';
 

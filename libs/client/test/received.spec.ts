@@ -1,8 +1,8 @@
 import fc from 'fast-check';
-import { EventParser } from '../src/event-parser';
-import type { StreamBlock } from '../src/event-parser';
-import { ConfigValue } from '../src/config-value';
-import { parseChanges, parseConfig, parseProject } from '../src/received-config';
+import { EventParser } from '../src/http/event-parser';
+import type { StreamBlock } from '../src/http/event-parser';
+import { ConfigValue } from '../src/common/config-value';
+import { parseChanges, parseConfig, parseProject } from '../src/values/received-config';
 
 /** Serializes with whitespace between all tokens, as another writer might. */
 const spaced = (value: unknown): string => JSON.stringify(value, null, 2);

@@ -1,10 +1,10 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually } from '../../../test/support/eventually';
+import { eventually } from '../../../test/support/common/eventually';
 import type { ConnectOptions, LiveConfigs } from '../src';
 import { fromValues } from '../src';
-import { rankOf } from '../src/rollout-offer';
+import { rankOf } from '../src/rollouts/rollout-offer';
 import { ClientFixture } from './client-fixture';
 import type { ScriptedNode } from './scripted-node';
 

@@ -14,8 +14,8 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { freePort } from '../../../test/support/free-port';
-import { eventually } from '../../../test/support/eventually';
+import { freePort } from '../../../test/support/common/free-port';
+import { eventually } from '../../../test/support/common/eventually';
 import { ClientFixture } from './client-fixture';
 
 const folder = mkdtempSync(join(tmpdir(), 'config-client-'));

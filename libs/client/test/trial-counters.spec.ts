@@ -1,7 +1,7 @@
-import type { RolloutOffer } from '../src/rollout-offer';
+import type { RolloutOffer } from '../src/rollouts/rollout-offer';
 import { SignalHistory } from '../src/signals/signal-history';
 import type { SignalTotals } from '../src/signals/signal-source';
-import { TrialCounters } from '../src/signals/trial-counters';
+import { TrialCounters } from '../src/rollouts/trial-counters';
 import { SimulatedClock } from './simulated-clock';
 
 const offer: RolloutOffer = {

@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually } from '../../../test/support/eventually';
+import { eventually } from '../../../test/support/common/eventually';
 import type { ConnectOptions, LiveConfigs } from '../src';
 import { ClientFixture } from './client-fixture';
 import type { ScriptedNode } from './scripted-node';

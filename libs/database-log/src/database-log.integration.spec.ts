@@ -1,5 +1,5 @@
 import { PeerError } from '@config-guardian/raft-node';
-import { eventually, waitTimeoutMs } from '../../../test/support/eventually';
+import { eventually, waitTimeoutMs } from '../../../test/support/common/eventually';
 import { describeReplicatedLog } from '../../raft-node/test/replicated-log.contract';
 import { ReplicaCluster, TestReplica } from '../test/test-replicas';
 

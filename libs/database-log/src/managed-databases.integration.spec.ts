@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createTestDatabase } from '../../../test/support/postgres';
-import type { TestDatabase } from '../../../test/support/postgres';
-import { queryOnce } from '../../../test/support/postgres-directory';
+import { createTestDatabase } from '../../../test/support/postgres/postgres';
+import type { TestDatabase } from '../../../test/support/postgres/postgres';
+import { queryOnce } from '../../../test/support/postgres/postgres-directory';
 import { prepareDatabaseLog } from './open-database-log';
 
 /** Returns the guide's SQL statements, with the role and database renamed for this test. */

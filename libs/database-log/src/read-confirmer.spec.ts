@@ -1,4 +1,4 @@
-import { eventually } from '../../../test/support/eventually';
+import { eventually } from '../../../test/support/common/eventually';
 import { ReadConfirmer } from './read-confirmer';
 import { Feed } from './feed';
 import { defaultLimits, defaultTiming } from './options';

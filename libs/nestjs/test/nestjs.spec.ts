@@ -4,7 +4,7 @@ import type { INestApplication } from '@nestjs/common';
 import { HealthCheck, HealthCheckService, TerminusModule } from '@nestjs/terminus';
 import { Test } from '@nestjs/testing';
 import request from 'supertest';
-import { eventually } from '../../../test/support/eventually';
+import { eventually } from '../../../test/support/common/eventually';
 import { ScriptedNode } from '../../client/test/scripted-node';
 import { ConfigGuardianHealth, ConfigGuardianModule, ConfigHandle, configToken, InjectConfig } from '../src';
 

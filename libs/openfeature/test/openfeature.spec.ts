@@ -2,7 +2,7 @@ import type { LiveConfigs } from '@config-guardian/client';
 import { fromValues } from '@config-guardian/client';
 import { OpenFeature, ProviderEvents, ProviderStatus } from '@openfeature/server-sdk';
 import type { Client, JsonValue } from '@openfeature/server-sdk';
-import { eventually } from '../../../test/support/eventually';
+import { eventually } from '../../../test/support/common/eventually';
 import { ScriptedNode } from '../../client/test/scripted-node';
 import { ConfigGuardianProvider } from '../src';
 

@@ -1,6 +1,6 @@
 import type { AppendMessage, Message } from '@config-guardian/raft';
 import { memberId } from '@config-guardian/raft';
-import { eventually } from '../../../test/support/eventually';
+import { eventually } from '../../../test/support/common/eventually';
 import type { TcpTransportOptions } from '../src/transport/tcp-transport';
 import { TcpTransport } from '../src/transport/tcp-transport';
 import type { PeerIdentity, TransportHandlers } from '../src/transport/transport';

@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { configuration, entrySize, MemoryStorage } from '@config-guardian/raft';
 import type { Entry } from '@config-guardian/raft';
-import { cases } from '../../../test/support/cases';
+import { cases } from '../../../test/support/runner/cases';
 import { Inflights } from '../src/inflights';
 import { RaftLog } from '../src/log';
 import { UnstableLog } from '../src/log-unstable';

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { cases } from '../../../test/support/cases';
+import { cases } from '../../../test/support/runner/cases';
 import { jointIndex, jointVote, majorityIndex, majorityOf, majorityVote } from '../src/quorum';
 
 const names = ['a', 'b', 'c', 'd', 'e', 'f', 'g'];

@@ -43,15 +43,15 @@ export {
 export type { SecretReferenceSite } from './json/secret-references';
 export { shortenPair, truncate } from './text/excerpts';
 export { formatCount, pluralize } from './text/plurals';
-export { nodeHealthOf } from './text/node-health';
+export { nodeHealthOf } from './product/node-health';
 export { describeNotUtf8 } from './text/not-utf8';
 export { maxQuotedLength, shorten, sliceWellFormed } from './text/shorten';
 export { describeOuterWhitespace } from './text/outer-whitespace';
 export { spellingDistance } from './text/spelling-distance';
-export { isProductionName } from './text/production-name';
+export { isProductionName } from './product/production-name';
 export { specialSpaceInName, specialSpaceInValue } from './text/special-spaces';
-export { chatEventTypes, isChatFormat } from './text/chat-events';
-export { webhookLabel } from './text/webhook-label';
+export { chatEventTypes, isChatFormat } from './product/chat-events';
+export { webhookLabel } from './product/webhook-label';
 export {
   dayMs,
   instantsOf,
@@ -103,5 +103,5 @@ export { storedInverseOf } from './merge/stored-inverse';
 export { parseContent, parseInverse, serializeOrNull } from './merge/stored-values';
 export { planExpiry, planUndo } from './merge/undo-planner';
 export type { BaseContents, ConfigState, LeftAlone } from './merge/undo-planner';
-export { formatLevel, formatSample, levelOf } from './text/signal-counts';
-export type { MeasuredCounts } from './text/signal-counts';
+export { formatLevel, formatSample, levelOf } from './product/signal-counts';
+export type { MeasuredCounts } from './product/signal-counts';

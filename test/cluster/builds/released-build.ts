@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import type { SkipReason } from '../../support/skip-reasons';
+import type { SkipReason } from '../../support/runner/skip-reasons';
 
 /** Every later release must work with the data of these releases, and with nodes that still run them. */
 export const releasedBuilds = {

@@ -4,7 +4,7 @@ import type { BuildMutation } from '../builds/build-mutations';
 export const protectionMutations: readonly (BuildMutation & { readonly expectedFault: string })[] = [
   {
     name: 'approvals-of-older-hashes',
-    file: 'apps/server/src/changes/change-requests/write-change-request.rules.js',
+    file: 'apps/server/src/changes/change-requests/rules/write-change-request.rules.js',
     original: "approvals: '',",
     mutated: "approvals: current?.approvals ?? '',",
     expectedFault: 'its final content was not approved',

@@ -1,4 +1,4 @@
-import { eventually } from '../../support/eventually';
+import { eventually } from '../../support/common/eventually';
 import { ResumingWatcher } from '../clients/resuming-watcher';
 import { RetryingReader } from '../clients/retrying-reader';
 import type { RetryingWriter } from '../clients/retrying-writer';

@@ -1,8 +1,8 @@
 import { rmSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Random } from '../../sim/random';
-import { forcedGcOptions } from '../../support/forced-gc';
-import { RedisServer, withoutRedis } from '../../support/redis-server';
+import { forcedGcOptions } from '../../support/common/forced-gc';
+import { RedisServer, withoutRedis } from '../../support/storage/redis-server';
 import { ClusterOfProcesses } from '../processes/cluster-of-processes';
 import { storedRows } from '../processes/stored-rows';
 import { ChaosClients } from './chaos-clients';

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import type { RedisServer } from '../../support/redis-server';
+import type { RedisServer } from '../../support/storage/redis-server';
 import type { Random } from '../../sim/random';
 import { Nemesis } from '../nemesis/nemesis';
 import type { Fault } from '../nemesis/schedule';

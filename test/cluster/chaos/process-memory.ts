@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { forceGc, residentKb } from '../../support/forced-gc';
+import { forceGc, residentKb } from '../../support/common/forced-gc';
 import type { ClusterNode } from '../processes/cluster-node';
 
 interface ResourceUsage {

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { eventually } from '../../support/eventually';
+import { eventually } from '../../support/common/eventually';
 import { hangTimeoutMs } from '../timeout';
 import type { NodeResponse, Reply } from './request';
 import { isAmbiguous, isRetryable, replyText, send } from './request';

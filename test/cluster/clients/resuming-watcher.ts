@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { EventStream } from '../../support/event-stream';
+import { EventStream } from '../../support/delivery/event-stream';
 import type { TestedProject } from './config-client';
 
 interface ConfigEvent {

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { eventually } from '../../support/eventually';
+import { eventually } from '../../support/common/eventually';
 import { hangTimeoutMs } from '../timeout';
 import type { TestedProject } from './config-client';
 import type { NodeResponse } from './request';

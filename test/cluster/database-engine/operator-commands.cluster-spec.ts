@@ -1,4 +1,4 @@
-import { OperatorCommand } from '../../support/operator-command';
+import { OperatorCommand } from '../../support/node/operator-command';
 import { adminEmail } from '../clients/administrator';
 import { send } from '../clients/request';
 import type { ClusterNode } from '../processes/cluster-node';

@@ -1,8 +1,8 @@
-import { setDatabaseClock } from '../../support/database-clock';
-import { requiredInCi } from '../../support/skip-reasons';
-import { olderPostgres } from '../../support/older-postgres';
-import { PostgresPair } from '../../support/postgres-pair';
-import type { PairOptions } from '../../support/postgres-pair';
+import { setDatabaseClock } from '../../support/postgres/database-clock';
+import { requiredInCi } from '../../support/runner/skip-reasons';
+import { olderPostgres } from '../../support/postgres/older-postgres';
+import { PostgresPair } from '../../support/postgres/postgres-pair';
+import type { PairOptions } from '../../support/postgres/postgres-pair';
 import type { ClusterOfProcesses, ClusterOptions } from '../processes/cluster-of-processes';
 import { withCluster } from '../processes/cluster-of-processes';
 

@@ -54,7 +54,7 @@ export const drillMutations: readonly DrillMutation[] = [
   },
   {
     name: 'no-drop',
-    file: 'libs/client/src/candidate-feed.js',
+    file: 'libs/client/src/rollouts/candidate-feed.js',
     original: 'this.trials.dropAll(',
     mutated: 'void (',
     drill: 'cut-off',

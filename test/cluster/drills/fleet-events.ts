@@ -1,6 +1,6 @@
 // Good changes, during which unrelated things happen to the fleet.
 import assert from 'node:assert/strict';
-import { eventually } from '../../support/eventually';
+import { eventually } from '../../support/common/eventually';
 import { AppRollout } from './app-rollout';
 import { apps } from './apps';
 import type { App } from './apps';

@@ -1,7 +1,7 @@
 // Bad changes that crash no process. Stages have their default length, so the times are those that users see.
 import assert from 'node:assert/strict';
 import { setTimeout as wait } from 'node:timers/promises';
-import { freePort } from '../../support/free-port';
+import { freePort } from '../../support/common/free-port';
 import { AppRollout } from './app-rollout';
 import type { App } from './apps';
 import { formatSeconds } from './drill';

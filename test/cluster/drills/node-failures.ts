@@ -1,6 +1,6 @@
 // Rollouts during which nodes fail. The drills share an app, so that they run one at a time.
 import { setTimeout as wait } from 'node:timers/promises';
-import { eventually } from '../../support/eventually';
+import { eventually } from '../../support/common/eventually';
 import type { ClusterNode } from '../processes/cluster-node';
 import { AppRollout } from './app-rollout';
 import type { Drill } from './drill';

@@ -6,7 +6,7 @@ import { get } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as wait } from 'node:timers/promises';
-import { eventually } from '../../support/eventually';
+import { eventually } from '../../support/common/eventually';
 import { LinkProxy } from '../links/link-proxy';
 import type { Reaper } from '../processes/reaper';
 import { apps } from './apps';

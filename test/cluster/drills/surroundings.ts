@@ -6,7 +6,7 @@ import { createRequire } from 'node:module';
 import { createServer as createTcpServer } from 'node:net';
 import type { AddressInfo, Server } from 'node:net';
 import { join } from 'node:path';
-import { freePort } from '../../support/free-port';
+import { freePort } from '../../support/common/free-port';
 import type { App } from './apps';
 import type { Deployment } from './deployment';
 import { globalModules } from './supervised-service';

@@ -4,8 +4,8 @@ import { decodeProperties, FileFormatError, readProperties } from '@config-guard
 import { FormatError } from '../../../apps/cli/src/files/file-format';
 import { readConfigFile, renderConfigFile } from '../../../apps/cli/src/files/file-formats';
 import { flatObjects, propertiesTexts, tomlFiles } from '../../properties/formats/generated-files';
-import { cases } from '../../support/cases';
-import { itUnless, requiredInCi } from '../../support/skip-reasons';
+import { cases } from '../../support/runner/cases';
+import { itUnless, requiredInCi } from '../../support/runner/skip-reasons';
 import { compareWithTomllib, readWithJava, withoutJdk, withoutTomllib } from './reference-readers';
 
 const sortedFields = (object: JsonObject | null | undefined) =>

@@ -6,11 +6,11 @@ import { get } from 'node:https';
 import { text } from 'node:stream/consumers';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { TLSSocket } from 'node:tls';
-import { CommandLine } from '../../support/command-line';
-import { eventually } from '../../support/eventually';
-import { freePort } from '../../support/free-port';
-import { describeUnless, withoutTools } from '../../support/skip-reasons';
-import { Supervisor } from '../../support/supervision';
+import { CommandLine } from '../../support/cli/command-line';
+import { eventually } from '../../support/common/eventually';
+import { freePort } from '../../support/common/free-port';
+import { describeUnless, withoutTools } from '../../support/runner/skip-reasons';
+import { Supervisor } from '../../support/cli/supervision';
 import { withCluster } from '../processes/cluster-of-processes';
 
 const changeCount = 100;

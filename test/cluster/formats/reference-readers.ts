@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { jsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import type { SkipReason } from '../../support/skip-reasons';
+import type { SkipReason } from '../../support/runner/skip-reasons';
 
 const succeeds = (program: string, ...args: string[]): boolean =>
   spawnSync(program, args, { stdio: 'ignore' }).status === 0;

@@ -7,7 +7,7 @@ import { parseDocument, visit } from 'yaml';
 import { outputFormats } from '../../../apps/cli/src/files/output-formats';
 import { jsonValues } from '../../properties/formats/generated-values';
 import { trickyStrings, variables } from '../../properties/formats/written-samples';
-import { describeUnless } from '../../support/skip-reasons';
+import { describeUnless } from '../../support/runner/skip-reasons';
 import { checkOutRelease, withoutRelease } from '../builds/released-build';
 
 const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);

@@ -9,7 +9,7 @@ import {
   withShellNames,
   writeSamples,
 } from '../../properties/formats/written-samples';
-import { itUnless, withoutTools } from '../../support/skip-reasons';
+import { itUnless, withoutTools } from '../../support/runner/skip-reasons';
 import { RealReaders } from './real-readers';
 
 const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);

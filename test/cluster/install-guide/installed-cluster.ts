@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually } from '../../support/eventually';
+import { eventually } from '../../support/common/eventually';
 import { Administrator } from '../clients/administrator';
 import { trust } from '../clients/request';
 import type { ClusterStatus } from '../processes/cluster-status';

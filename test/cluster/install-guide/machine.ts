@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { chmodSync, copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { SkipReason } from '../../support/skip-reasons';
-import { withoutProc, withoutTools } from '../../support/skip-reasons';
-import { isRoot } from '../../support/postgres-directory';
+import type { SkipReason } from '../../support/runner/skip-reasons';
+import { withoutProc, withoutTools } from '../../support/runner/skip-reasons';
+import { isRoot } from '../../support/postgres/postgres-directory';
 
 /** The prefix that runs a command as root. */
 export const asRoot: readonly string[] = isRoot ? [] : ['sudo', '-n'];

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createWriteStream, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { eventually } from '../../support/eventually';
+import { eventually } from '../../support/common/eventually';
 import { send } from '../clients/request';
 import { findShellBlock, substitute } from './shell-blocks';
 import type { Machine } from './machine';

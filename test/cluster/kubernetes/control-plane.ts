@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
-import { eventually } from '../../support/eventually';
-import { freePort } from '../../support/free-port';
+import { eventually } from '../../support/common/eventually';
+import { freePort } from '../../support/common/free-port';
 import { Reaper } from '../processes/reaper';
 
 /** A real etcd, API server and controller manager on loopback. There is no scheduler and no kubelet. */

@@ -1,6 +1,6 @@
 import { chart } from '../../helm/chart';
-import { withoutCondaTools } from '../../support/conda-tools';
-import { describeUnless } from '../../support/skip-reasons';
+import { withoutCondaTools } from '../../support/runner/conda-tools';
+import { describeUnless } from '../../support/runner/skip-reasons';
 import { ControlPlane } from './control-plane';
 import { Kubelet } from './kubelet';
 

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { root } from '../../helm/chart';
-import type { SkipReason } from '../../support/skip-reasons';
+import type { SkipReason } from '../../support/runner/skip-reasons';
 import type { ControlPlane } from './control-plane';
 
 interface Volume {

@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import { eventually } from '../../support/eventually';
+import { eventually } from '../../support/common/eventually';
 import type { ClusterOfProcesses } from '../processes/cluster-of-processes';
 import { statusIn } from '../processes/cluster-status';
 import type { MirroredConfig } from './mirror-observer';

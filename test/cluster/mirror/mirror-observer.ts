@@ -1,6 +1,6 @@
 import type { Redis } from 'ioredis';
 import { setTimeout as wait } from 'node:timers/promises';
-import type { RedisServer } from '../../support/redis-server';
+import type { RedisServer } from '../../support/storage/redis-server';
 
 /** A config as stored in Redis. */
 export interface MirroredConfig {

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import type { PostgresPair } from '../../support/postgres-pair';
-import type { PairServer } from '../../support/postgres-pair-server';
+import type { PostgresPair } from '../../support/postgres/postgres-pair';
+import type { PairServer } from '../../support/postgres/postgres-pair-server';
 import type { PairFault } from './schedule';
 
 /** Long enough for replicas to see the changes that have become visible. */

@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually } from '../../support/eventually';
-import { freePort } from '../../support/free-port';
-import type { PostgresPair } from '../../support/postgres-pair';
-import { fastDirectory } from '../../support/postgres-directory';
+import { eventually } from '../../support/common/eventually';
+import { freePort } from '../../support/common/free-port';
+import type { PostgresPair } from '../../support/postgres/postgres-pair';
+import { fastDirectory } from '../../support/postgres/postgres-directory';
 import { Administrator, adminEmail, adminPassword } from '../clients/administrator';
 import { Links } from '../links/links';
 import { hangTimeoutMs } from '../timeout';

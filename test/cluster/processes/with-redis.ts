@@ -1,4 +1,4 @@
-import { RedisServer } from '../../support/redis-server';
+import { RedisServer } from '../../support/storage/redis-server';
 import type { ClusterOfProcesses, ClusterOptions } from './cluster-of-processes';
 import { withCluster } from './cluster-of-processes';
 

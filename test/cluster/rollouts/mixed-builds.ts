@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { connect } from '../../../libs/client/src';
-import { eventually } from '../../support/eventually';
+import { eventually } from '../../support/common/eventually';
 import type { ClusterNode } from '../processes/cluster-node';
 import type { ClusterOfProcesses } from '../processes/cluster-of-processes';
 import { StagedProject } from './staged-project';

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { eventually } from '../../support/eventually';
+import { eventually } from '../../support/common/eventually';
 import type { TestedProject } from '../clients/config-client';
 import type { NodeResponse, Reply } from '../clients/request';
 import { isAmbiguous, isRetryable, replyText } from '../clients/request';

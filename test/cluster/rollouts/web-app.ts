@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { rankOf } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
-import { eventually } from '../../support/eventually';
+import { eventually } from '../../support/common/eventually';
 import { stopWithProject } from './mixed-builds';
 import { hasEnded } from './staged-project';
 import type { RolloutView, StagedProject } from './staged-project';

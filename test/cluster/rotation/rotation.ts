@@ -1,8 +1,8 @@
 import { randomBytes, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:tls';
-import { eventually } from '../../support/eventually';
-import { queryOnce } from '../../support/postgres-directory';
+import { eventually } from '../../support/common/eventually';
+import { queryOnce } from '../../support/postgres/postgres-directory';
 import type { Administrator } from '../clients/administrator';
 import { send, trust } from '../clients/request';
 import type { RetryingReader } from '../clients/retrying-reader';

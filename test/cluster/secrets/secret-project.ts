@@ -1,4 +1,4 @@
-import { eventually } from '../../support/eventually';
+import { eventually } from '../../support/common/eventually';
 import type { NodeResponse } from '../clients/request';
 import { replyText, send } from '../clients/request';
 import type { ClusterNode } from '../processes/cluster-node';

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { EventStream } from '../../support/event-stream';
-import { eventually } from '../../support/eventually';
+import { EventStream } from '../../support/delivery/event-stream';
+import { eventually } from '../../support/common/eventually';
 import { isAmbiguous, isRetryable, replyText, send } from '../clients/request';
 import type { NodeResponse } from '../clients/request';
 import { hangTimeoutMs } from '../timeout';

@@ -5,10 +5,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { eventually } from '../../support/eventually';
-import { freePort } from '../../support/free-port';
-import type { ProviderAccount } from '../../support/identity-provider';
-import { providerClient } from '../../support/identity-provider';
+import { eventually } from '../../support/common/eventually';
+import { freePort } from '../../support/common/free-port';
+import type { ProviderAccount } from '../../support/access/identity-provider';
+import { providerClient } from '../../support/access/identity-provider';
 
 const version = '26.5.6';
 const run = promisify(execFile);

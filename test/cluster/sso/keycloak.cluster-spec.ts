@@ -1,6 +1,6 @@
-import { describeUnless, withoutTools } from '../../support/skip-reasons';
-import type { SsoUser } from '../../support/sso-world';
-import { fullAccess, noAccess, SsoWorld } from '../../support/sso-world';
+import { describeUnless, withoutTools } from '../../support/runner/skip-reasons';
+import type { SsoUser } from '../../support/access/sso-world';
+import { fullAccess, noAccess, SsoWorld } from '../../support/access/sso-world';
 import { KeycloakServer } from './keycloak-server';
 
 describeUnless(withoutTools('java', 'mvn'), 'SSO with a real Keycloak', () => {

@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ConsoleSession } from '../../support/sso-setup';
-import { SsoSetup } from '../../support/sso-setup';
-import { eventually } from '../../support/eventually';
-import { MockProvider } from '../../support/mock-provider';
-import { temporaryDirectory } from '../../support/postgres-directory';
-import { providerProfiles } from '../../support/provider-profiles';
+import type { ConsoleSession } from '../../support/access/sso-setup';
+import { SsoSetup } from '../../support/access/sso-setup';
+import { eventually } from '../../support/common/eventually';
+import { MockProvider } from '../../support/access/mock-provider';
+import { temporaryDirectory } from '../../support/postgres/postgres-directory';
+import { providerProfiles } from '../../support/access/provider-profiles';
 import { withReplicas } from '../database-engine/with-replicas';
 import type { ClusterOfProcesses, ClusterOptions } from '../processes/cluster-of-processes';
 import { withCluster } from '../processes/cluster-of-processes';
@@ -29,7 +29,7 @@ it.each(sampleBySeed(engines))(
     const clockFile = join(directory.path, 'clock');
     const setClock = (minutes: number): void => writeFileSync(clockFile, String(minutes * 60_000));
     setClock(0);
-    const NODE_OPTIONS = `--require ${JSON.stringify(join(__dirname, '..', '..', 'support', 'adjustable-clock.cjs'))}`;
+    const NODE_OPTIONS = `--require ${JSON.stringify(join(__dirname, '..', '..', 'support', 'preloads', 'adjustable-clock.cjs'))}`;
     const variables = { ...sso.variables, OIDC_ADMIN_GROUP: 'operators', NODE_OPTIONS, CLOCK_AHEAD_FILE: clockFile };
 
     async function apiTokenOf({ user, accessToken }: ConsoleSession): Promise<string> {

@@ -1,8 +1,8 @@
-import { Changesets, update } from '../../support/changesets';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import type { Session, TestProject, World } from '../../support/world';
-import { unique } from '../../support/world';
+import { Changesets, update } from '../../support/changes/changesets';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import type { Session, TestProject, World } from '../../support/node/world';
+import { unique } from '../../support/node/world';
 
 interface AuditItem {
   readonly outcome: string;

@@ -1,8 +1,8 @@
-import { Changesets, remove, update } from '../../support/changesets';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import type { TestProject, World } from '../../support/world';
-import { unique } from '../../support/world';
+import { Changesets, remove, update } from '../../support/changes/changesets';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import type { TestProject, World } from '../../support/node/world';
+import { unique } from '../../support/node/world';
 
 let world: World;
 let changesets: Changesets;

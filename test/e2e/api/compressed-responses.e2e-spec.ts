@@ -1,5 +1,5 @@
-import { sharedWorld } from '../../support/shared-node';
-import type { TestProject, World } from '../../support/world';
+import { sharedWorld } from '../../support/runner/shared-node';
+import type { TestProject, World } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

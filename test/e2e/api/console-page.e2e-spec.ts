@@ -1,6 +1,6 @@
-import { consoleBundleSize, maxBundleSize } from '../../support/console-files';
-import { sharedWorld } from '../../support/shared-node';
-import type { World } from '../../support/world';
+import { consoleBundleSize, maxBundleSize } from '../../support/console/console-files';
+import { sharedWorld } from '../../support/runner/shared-node';
+import type { World } from '../../support/node/world';
 
 describe('serving /console', () => {
   let world: World;

@@ -1,6 +1,6 @@
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import type { TestProject, TestSchema, World } from '../../support/world';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import type { TestProject, TestSchema, World } from '../../support/node/world';
 
 let world: World;
 let anySchema: TestSchema;

@@ -1,7 +1,7 @@
 import request from 'supertest';
-import { expectDownloads } from '../../support/downloads';
-import { expectProblem } from '../../support/problem';
-import { sharedWorld } from '../../support/shared-node';
+import { expectDownloads } from '../../support/node/downloads';
+import { expectProblem } from '../../support/http/problem';
+import { sharedWorld } from '../../support/runner/shared-node';
 
 describe('/downloads/', () => {
   it('serves the client packages without a login', async () => expectDownloads((await sharedWorld()).url));

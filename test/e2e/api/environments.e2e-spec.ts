@@ -1,8 +1,8 @@
 import type { Response } from 'supertest';
-import { expectProblem } from '../../support/problem';
-import { sharedWorld } from '../../support/shared-node';
-import { unique } from '../../support/world';
-import type { Session, TestProject, TestSchema, World } from '../../support/world';
+import { expectProblem } from '../../support/http/problem';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { unique } from '../../support/node/world';
+import type { Session, TestProject, TestSchema, World } from '../../support/node/world';
 
 type Caller = Pick<Session, 'accessToken'>;
 

@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { ConsensusNode } from '../../../apps/server/src/storage/consensus/consensus-node';
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
-import { cases, sampleUnlessNightly } from '../../support/cases';
-import { EventStream } from '../../support/event-stream';
-import type { JsonSample } from '../../support/json-texts';
-import { jsonTexts } from '../../support/json-texts';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import type { TestProject, World } from '../../support/world';
-import { unique } from '../../support/world';
+import { cases, sampleUnlessNightly } from '../../support/runner/cases';
+import { EventStream } from '../../support/delivery/event-stream';
+import type { JsonSample } from '../../support/common/json-texts';
+import { jsonTexts } from '../../support/common/json-texts';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import type { TestProject, World } from '../../support/node/world';
+import { unique } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

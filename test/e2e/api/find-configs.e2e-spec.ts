@@ -1,6 +1,6 @@
-import { sharedWorld } from '../../support/shared-node';
-import type { Session, TestProject, World } from '../../support/world';
-import { unique } from '../../support/world';
+import { sharedWorld } from '../../support/runner/shared-node';
+import type { Session, TestProject, World } from '../../support/node/world';
+import { unique } from '../../support/node/world';
 
 let world: World;
 beforeAll(async () => void (world = await sharedWorld()));

@@ -1,14 +1,14 @@
 import type { Response } from 'supertest';
-import { ChangeRequestPublisher } from '../../../apps/server/src/changes/change-requests/change-request-publisher';
+import { ChangeRequestPublisher } from '../../../apps/server/src/changes/change-requests/publishing/change-request-publisher';
 import { changesetLimits } from '../../../apps/server/src/changes/changesets/changeset-size';
 import { ChangesetWriter } from '../../../apps/server/src/changes/changesets/changeset-writer';
 import { Rejected } from '../../../apps/server/src/common/problems/rejected';
 import { ChangeValidator } from '../../../apps/server/src/content/configs/change-validator';
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import type { Method, TestProject, TestSchema, World } from '../../support/world';
-import { unique } from '../../support/world';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import type { Method, TestProject, TestSchema, World } from '../../support/node/world';
+import { unique } from '../../support/node/world';
 
 interface Write {
   readonly method: Method;

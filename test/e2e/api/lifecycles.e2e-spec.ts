@@ -1,8 +1,8 @@
-import { eventually } from '../../support/eventually';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import type { Session, World } from '../../support/world';
-import { portSchema, unique } from '../../support/world';
+import { eventually } from '../../support/common/eventually';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import type { Session, World } from '../../support/node/world';
+import { portSchema, unique } from '../../support/node/world';
 
 let world: World;
 beforeAll(async () => {

@@ -1,8 +1,8 @@
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import type { TestProject, TestSchema, World } from '../../support/world';
-import { unique } from '../../support/world';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import type { TestProject, TestSchema, World } from '../../support/node/world';
+import { unique } from '../../support/node/world';
 
 let world: World;
 let shop: TestProject;

@@ -1,7 +1,7 @@
-import { expectProblem } from '../../support/problem';
-import { sharedWorld } from '../../support/shared-node';
-import { replace, ValueChanges } from '../../support/value-changes';
-import type { TestProject, World } from '../../support/world';
+import { expectProblem } from '../../support/http/problem';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { replace, ValueChanges } from '../../support/changes/value-changes';
+import type { TestProject, World } from '../../support/node/world';
 
 let world: World;
 let shop: TestProject;

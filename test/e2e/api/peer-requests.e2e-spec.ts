@@ -1,8 +1,8 @@
 import { PeerError } from '@config-guardian/raft-node';
 import { PinoLogger } from 'nestjs-pino';
 import { PeerNetwork } from '../../../apps/server/src/storage/consensus/peers/peer-network';
-import { sharedWorld } from '../../support/shared-node';
-import { unique } from '../../support/world';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { unique } from '../../support/node/world';
 
 afterEach(() => jest.restoreAllMocks());
 

@@ -1,4 +1,4 @@
-import { allOperations } from '../../support/operations';
+import { allOperations } from '../../support/http/operations';
 import { rows } from '../permission-matrix/rows';
 
 it('the permission matrix has a row for every operation', () => {

@@ -1,5 +1,5 @@
-import { sharedWorld } from '../../support/shared-node';
-import type { Session, TestProject, TestSchema, World } from '../../support/world';
+import { sharedWorld } from '../../support/runner/shared-node';
+import type { Session, TestProject, TestSchema, World } from '../../support/node/world';
 
 interface Location {
   readonly projectId: string;

@@ -1,8 +1,8 @@
 import type { Response } from 'supertest';
-import { eventually } from '../../support/eventually';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import type { Session, TestProject, TestSchema, World } from '../../support/world';
+import { eventually } from '../../support/common/eventually';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import type { Session, TestProject, TestSchema, World } from '../../support/node/world';
 
 let world: World;
 let anySchema: TestSchema;

@@ -1,11 +1,11 @@
 import { ConsensusNode } from '../../../apps/server/src/storage/consensus/consensus-node';
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
-import { ChangeRequests } from '../../support/change-requests';
-import { update } from '../../support/changesets';
-import { expectProblem } from '../../support/problem';
-import { sharedWorld } from '../../support/shared-node';
-import { unique } from '../../support/world';
-import type { Session, TestProject, World } from '../../support/world';
+import { ChangeRequests } from '../../support/changes/change-requests';
+import { update } from '../../support/changes/changesets';
+import { expectProblem } from '../../support/http/problem';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { unique } from '../../support/node/world';
+import type { Session, TestProject, World } from '../../support/node/world';
 
 type Credential = Pick<Session, 'accessToken'>;
 

@@ -1,7 +1,7 @@
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import type { Session, TestProject, World } from '../../support/world';
-import { portSchema, unique } from '../../support/world';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import type { Session, TestProject, World } from '../../support/node/world';
+import { portSchema, unique } from '../../support/node/world';
 
 let world: World;
 let [shop, other]: TestProject[] = [];

@@ -1,6 +1,6 @@
-import { sharedWorld } from '../../support/shared-node';
-import { replace, ValueChanges } from '../../support/value-changes';
-import type { World } from '../../support/world';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { replace, ValueChanges } from '../../support/changes/value-changes';
+import type { World } from '../../support/node/world';
 
 let world: World;
 let menu: ValueChanges;

@@ -1,9 +1,9 @@
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
-import { eventually } from '../../support/eventually';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import type { Session, TestProject, TestSchema, World } from '../../support/world';
-import { unique } from '../../support/world';
+import { eventually } from '../../support/common/eventually';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import type { Session, TestProject, TestSchema, World } from '../../support/node/world';
+import { unique } from '../../support/node/world';
 
 let world: World;
 let shop: TestProject;

@@ -1,8 +1,8 @@
-import { eventually } from '../../support/eventually';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import { respondWith, verifyDelivery, WebhookReceiver } from '../../support/webhook-receiver';
-import type { TestProject, TestSchema, World } from '../../support/world';
+import { eventually } from '../../support/common/eventually';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import { respondWith, verifyDelivery, WebhookReceiver } from '../../support/delivery/webhook-receiver';
+import type { TestProject, TestSchema, World } from '../../support/node/world';
 
 interface TestWebhook {
   readonly id: string;

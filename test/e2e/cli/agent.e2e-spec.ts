@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import type { AddressInfo } from 'node:net';
 import { createServer } from 'node:net';
 import type { InstancesDto } from '../../../apps/server/src/delivery/instances/instances.dto';
-import type { CommandOutput } from '../../support/command-line';
-import { CommandLine, waitForExit, like } from '../../support/command-line';
-import { eventually } from '../../support/eventually';
-import { sharedWorld } from '../../support/shared-node';
-import { WatchFixture } from '../../support/watch-fixture';
-import type { World } from '../../support/world';
+import type { CommandOutput } from '../../support/cli/command-line';
+import { CommandLine, waitForExit, like } from '../../support/cli/command-line';
+import { eventually } from '../../support/common/eventually';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { WatchFixture } from '../../support/delivery/watch-fixture';
+import type { World } from '../../support/node/world';
 
 let world: World;
 let fixture: WatchFixture;

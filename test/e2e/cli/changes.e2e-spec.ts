@@ -1,9 +1,9 @@
-import { CommandLine, like } from '../../support/command-line';
-import { eventually } from '../../support/eventually';
-import { sharedWorld } from '../../support/shared-node';
-import { replace, ValueChanges } from '../../support/value-changes';
-import type { TestProject, World } from '../../support/world';
-import { unique } from '../../support/world';
+import { CommandLine, like } from '../../support/cli/command-line';
+import { eventually } from '../../support/common/eventually';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { replace, ValueChanges } from '../../support/changes/value-changes';
+import type { TestProject, World } from '../../support/node/world';
+import { unique } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

@@ -3,11 +3,11 @@ import { writeFileSync } from 'node:fs';
 import { connect as connectTo } from 'node:net';
 import { join } from 'node:path';
 import { ScriptedProxy } from '../../../libs/client/test/scripted-proxy';
-import { CommandLine, waitForExit, like } from '../../support/command-line';
-import { eventually } from '../../support/eventually';
-import { sharedWorld } from '../../support/shared-node';
-import type { TestProject, World } from '../../support/world';
-import { unique } from '../../support/world';
+import { CommandLine, waitForExit, like } from '../../support/cli/command-line';
+import { eventually } from '../../support/common/eventually';
+import { sharedWorld } from '../../support/runner/shared-node';
+import type { TestProject, World } from '../../support/node/world';
+import { unique } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

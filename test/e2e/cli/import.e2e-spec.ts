@@ -4,11 +4,11 @@ import type { RequestListener, Server } from 'node:http';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { CommandLine, like, waitForExit } from '../../support/command-line';
-import { eventually } from '../../support/eventually';
-import { freePort } from '../../support/free-port';
-import { sharedWorld } from '../../support/shared-node';
-import type { TestProject, World } from '../../support/world';
+import { CommandLine, like, waitForExit } from '../../support/cli/command-line';
+import { eventually } from '../../support/common/eventually';
+import { freePort } from '../../support/common/free-port';
+import { sharedWorld } from '../../support/runner/shared-node';
+import type { TestProject, World } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

@@ -3,9 +3,9 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { CommandLine, like } from '../../support/command-line';
-import { sharedWorld } from '../../support/shared-node';
-import type { Session, World } from '../../support/world';
+import { CommandLine, like } from '../../support/cli/command-line';
+import { sharedWorld } from '../../support/runner/shared-node';
+import type { Session, World } from '../../support/node/world';
 
 let world: World;
 let ada: Session;

@@ -1,9 +1,9 @@
 import { chmodSync, chownSync, mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { CommandLine, like } from '../../support/command-line';
-import { sharedWorld } from '../../support/shared-node';
-import { describeUnless, withoutRoot } from '../../support/skip-reasons';
-import type { TestProject, World } from '../../support/world';
+import { CommandLine, like } from '../../support/cli/command-line';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { describeUnless, withoutRoot } from '../../support/runner/skip-reasons';
+import type { TestProject, World } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
-import { CommandLine, waitForExit } from '../../support/command-line';
-import { sharedWorld } from '../../support/shared-node';
+import { CommandLine, waitForExit } from '../../support/cli/command-line';
+import { sharedWorld } from '../../support/runner/shared-node';
 
 const root = join(__dirname, '..', '..', '..');
 

@@ -1,12 +1,12 @@
 import { stopChangeRequest } from '../../../apps/server/src/changes/change-requests/commands/stop-change-request.command';
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
-import { CommandLine, like, waitForExit } from '../../support/command-line';
-import { eventually } from '../../support/eventually';
-import { RolloutHolder } from '../../support/rollout-holder';
-import type { HolderOptions } from '../../support/rollout-holder';
-import { sharedWorld } from '../../support/shared-node';
-import { replace } from '../../support/value-changes';
-import type { TestProject, World } from '../../support/world';
+import { CommandLine, like, waitForExit } from '../../support/cli/command-line';
+import { eventually } from '../../support/common/eventually';
+import { RolloutHolder } from '../../support/delivery/rollout-holder';
+import type { HolderOptions } from '../../support/delivery/rollout-holder';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { replace } from '../../support/changes/value-changes';
+import type { TestProject, World } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

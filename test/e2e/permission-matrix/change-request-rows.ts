@@ -1,5 +1,5 @@
-import { unique } from '../../support/remote-world';
-import type { Session, TestProject } from '../../support/remote-world';
+import { unique } from '../../support/node/remote-world';
+import type { Session, TestProject } from '../../support/node/remote-world';
 import type { MatrixFixture } from './actors';
 import { row } from './row';
 import type { Call, Row } from './row';

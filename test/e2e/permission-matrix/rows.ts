@@ -1,4 +1,4 @@
-import { unique } from '../../support/remote-world';
+import { unique } from '../../support/node/remote-world';
 import { ssoRows } from './sso-rows';
 import { activityRows } from './activity-rows';
 import type { MatrixFixture } from './actors';

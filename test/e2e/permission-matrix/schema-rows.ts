@@ -1,4 +1,4 @@
-import { unique } from '../../support/remote-world';
+import { unique } from '../../support/node/remote-world';
 import type { MatrixFixture } from './actors';
 import type { Row } from './row';
 import { row } from './row';

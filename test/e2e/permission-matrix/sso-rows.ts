@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { unique } from '../../support/remote-world';
+import { unique } from '../../support/node/remote-world';
 import type { MatrixFixture } from './actors';
 import type { Row } from './row';
 import { row } from './row';

@@ -1,5 +1,5 @@
-import type { Method } from '../../support/world';
-import { adminPassword } from '../../support/remote-world';
+import type { Method } from '../../support/node/world';
+import { adminPassword } from '../../support/node/remote-world';
 import type { Case } from './case';
 import { cases } from './case';
 

@@ -1,5 +1,5 @@
 import type { Response, Test } from 'supertest';
-import type { Method, Session, TestProject, TestSchema, World } from '../../support/world';
+import type { Method, Session, TestProject, TestSchema, World } from '../../support/node/world';
 
 /** The fixture for the problem cases: a project with one config and one viewer. */
 export class ProblemFixture {

@@ -1,4 +1,4 @@
-import { portSchema, unique } from '../../support/remote-world';
+import { portSchema, unique } from '../../support/node/remote-world';
 import type { Case, ProblemFixture } from './case';
 import { cases } from './case';
 

@@ -1,5 +1,5 @@
 import { SchemaValidator } from '../../../apps/server/src/content/schemas/validation/schema-validator';
-import { unique } from '../../support/remote-world';
+import { unique } from '../../support/node/remote-world';
 import type { Case } from './case';
 import { cases } from './case';
 

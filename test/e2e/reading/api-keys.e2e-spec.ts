@@ -1,9 +1,9 @@
-import { eventually } from '../../support/eventually';
-import { limitedKeyCases } from '../../support/limited-key-cases';
-import { expectProblem } from '../../support/problem';
-import { sharedWorld } from '../../support/shared-node';
-import { WatchFixture } from '../../support/watch-fixture';
-import type { World } from '../../support/world';
+import { eventually } from '../../support/common/eventually';
+import { limitedKeyCases } from '../../support/access/limited-key-cases';
+import { expectProblem } from '../../support/http/problem';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { WatchFixture } from '../../support/delivery/watch-fixture';
+import type { World } from '../../support/node/world';
 
 describe('a limited API key', () => limitedKeyCases(sharedWorld));
 

@@ -2,11 +2,11 @@ import type { Server } from 'node:http';
 import { SampledReads } from '../../../apps/server/src/delivery/read/fast/sampled-reads';
 import { Readiness } from '../../../apps/server/src/common/readiness';
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
-import { eventually } from '../../support/eventually';
-import type { FastPathFixture } from '../../support/fast-read-cases';
-import { pathAssertions, fastReadCases, toComparable } from '../../support/fast-read-cases';
-import { sharedWorld } from '../../support/shared-node';
-import type { TestProject, World } from '../../support/world';
+import { eventually } from '../../support/common/eventually';
+import type { FastPathFixture } from '../../support/delivery/fast-read-cases';
+import { pathAssertions, fastReadCases, toComparable } from '../../support/delivery/fast-read-cases';
+import { sharedWorld } from '../../support/runner/shared-node';
+import type { TestProject, World } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

@@ -1,10 +1,10 @@
 import { connect } from '../../../libs/client/src';
 import type { InstancesDto } from '../../../apps/server/src/delivery/instances/instances.dto';
-import { EventStream } from '../../support/event-stream';
-import { eventually } from '../../support/eventually';
-import { sharedWorld } from '../../support/shared-node';
-import { WatchFixture } from '../../support/watch-fixture';
-import type { World } from '../../support/world';
+import { EventStream } from '../../support/delivery/event-stream';
+import { eventually } from '../../support/common/eventually';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { WatchFixture } from '../../support/delivery/watch-fixture';
+import type { World } from '../../support/node/world';
 
 let world: World;
 let fixture: WatchFixture;

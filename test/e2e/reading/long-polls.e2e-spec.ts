@@ -1,8 +1,8 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { eventually } from '../../support/eventually';
-import { sharedWorld } from '../../support/shared-node';
-import { WatchFixture } from '../../support/watch-fixture';
-import type { World } from '../../support/world';
+import { eventually } from '../../support/common/eventually';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { WatchFixture } from '../../support/delivery/watch-fixture';
+import type { World } from '../../support/node/world';
 
 let world: World;
 let fixture: WatchFixture;

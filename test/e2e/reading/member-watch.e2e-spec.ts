@@ -1,6 +1,6 @@
-import { EventStream } from '../../support/event-stream';
-import { sharedWorld } from '../../support/shared-node';
-import type { Session, TestProject, World } from '../../support/world';
+import { EventStream } from '../../support/delivery/event-stream';
+import { sharedWorld } from '../../support/runner/shared-node';
+import type { Session, TestProject, World } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect } from '../../../libs/client/src';
 import type { AnyConfigs, ConfigChange, ConnectOptions, LiveConfigs } from '../../../libs/client/src';
-import { sharedWorld } from '../../support/shared-node';
-import { WatchFixture } from '../../support/watch-fixture';
-import type { World } from '../../support/world';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { WatchFixture } from '../../support/delivery/watch-fixture';
+import type { World } from '../../support/node/world';
 
 let world: World;
 let fixture: WatchFixture;

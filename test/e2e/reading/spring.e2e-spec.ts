@@ -1,6 +1,6 @@
-import { expectProblem } from '../../support/problem';
-import { sharedWorld } from '../../support/shared-node';
-import type { TestProject, TestSchema, World } from '../../support/world';
+import { expectProblem } from '../../support/http/problem';
+import { sharedWorld } from '../../support/runner/shared-node';
+import type { TestProject, TestSchema, World } from '../../support/node/world';
 
 let world: World;
 let shop: TestProject;

@@ -1,6 +1,6 @@
-import type { EventStream } from '../../support/event-stream';
-import { sharedWorld } from '../../support/shared-node';
-import { WatchFixture } from '../../support/watch-fixture';
+import type { EventStream } from '../../support/delivery/event-stream';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { WatchFixture } from '../../support/delivery/watch-fixture';
 
 let staging: WatchFixture;
 let production: WatchFixture;

@@ -2,12 +2,12 @@ import { get } from 'node:http';
 import { DomainEvents } from '../../../apps/server/src/storage/consensus/domain-events';
 import { projectCreated } from '../../../apps/server/src/access/projects/project.events';
 import { ReadAdmission } from '../../../apps/server/src/delivery/read/read-admission';
-import { EventStream } from '../../support/event-stream';
-import { eventually } from '../../support/eventually';
-import { allowedOrigin } from '../../support/fast-read-cases';
-import { sharedWorld } from '../../support/shared-node';
-import { WatchFixture } from '../../support/watch-fixture';
-import type { World } from '../../support/world';
+import { EventStream } from '../../support/delivery/event-stream';
+import { eventually } from '../../support/common/eventually';
+import { allowedOrigin } from '../../support/delivery/fast-read-cases';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { WatchFixture } from '../../support/delivery/watch-fixture';
+import type { World } from '../../support/node/world';
 
 let world: World;
 let fixture: WatchFixture;

@@ -1,5 +1,5 @@
-import type { Operation } from '../../support/operations';
-import { fillPath } from '../../support/operations';
+import type { Operation } from '../../support/http/operations';
+import { fillPath } from '../../support/http/operations';
 
 export interface WrongRequest {
   readonly what: string;

@@ -1,5 +1,5 @@
-import { expectProblem } from '../../support/problem';
-import { longStages } from '../../support/rollouts';
+import { expectProblem } from '../../support/http/problem';
+import { longStages } from '../../support/delivery/rollouts';
 import { discount, initial, RolloutSuite } from './suite';
 
 const suite = new RolloutSuite();

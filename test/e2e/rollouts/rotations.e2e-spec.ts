@@ -6,12 +6,12 @@ import { pendingSecrets } from '../../../apps/server/src/content/secret-values/s
 import { ReportTexts } from '../../../apps/server/src/delivery/instances/report-texts';
 import { webhooks } from '../../../apps/server/src/delivery/webhooks/webhooks.table';
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
-import { CommandLine, like } from '../../support/command-line';
-import { eventually } from '../../support/eventually';
-import { expectProblem } from '../../support/problem';
-import { longStages } from '../../support/rollouts';
-import { WebhookReceiver } from '../../support/webhook-receiver';
-import type { Session } from '../../support/world';
+import { CommandLine, like } from '../../support/cli/command-line';
+import { eventually } from '../../support/common/eventually';
+import { expectProblem } from '../../support/http/problem';
+import { longStages } from '../../support/delivery/rollouts';
+import { WebhookReceiver } from '../../support/delivery/webhook-receiver';
+import type { Session } from '../../support/node/world';
 import { RolloutSuite } from './suite';
 
 const suite = new RolloutSuite(() => ({ WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' }));

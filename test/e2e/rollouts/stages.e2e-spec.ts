@@ -1,11 +1,11 @@
 import { connect } from '@config-guardian/client';
 import type { LiveConfigs } from '@config-guardian/client';
 import { rankOf as serverRankOf } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
-import { rankOf } from '../../../libs/client/src/rollout-offer';
-import { eventually } from '../../support/eventually';
-import { expectProblem } from '../../support/problem';
-import type { OfferedRollout, RolloutHolder } from '../../support/rollout-holder';
-import { longStages, quickStages } from '../../support/rollouts';
+import { rankOf } from '../../../libs/client/src/rollouts/rollout-offer';
+import { eventually } from '../../support/common/eventually';
+import { expectProblem } from '../../support/http/problem';
+import type { OfferedRollout, RolloutHolder } from '../../support/delivery/rollout-holder';
+import { longStages, quickStages } from '../../support/delivery/rollouts';
 import { discount, initial, RolloutSuite } from './suite';
 
 const suite = new RolloutSuite();

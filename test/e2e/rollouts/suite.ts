@@ -1,8 +1,8 @@
-import { ChangeRequests } from '../../support/change-requests';
-import { longStages, Rollouts } from '../../support/rollouts';
-import { replace, ValueChanges } from '../../support/value-changes';
-import { aWorld } from '../../support/world';
-import type { TestProject, TestSchema, World } from '../../support/world';
+import { ChangeRequests } from '../../support/changes/change-requests';
+import { longStages, Rollouts } from '../../support/delivery/rollouts';
+import { replace, ValueChanges } from '../../support/changes/value-changes';
+import { aWorld } from '../../support/node/world';
+import type { TestProject, TestSchema, World } from '../../support/node/world';
 
 export const initial = { discount: 10, title: 'Menu' };
 export const discount = (value: unknown) => [replace('/discount', value)];

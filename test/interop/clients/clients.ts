@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { withoutTools } from '../../support/skip-reasons';
-import type { SkipReason } from '../../support/skip-reasons';
+import { withoutTools } from '../../support/runner/skip-reasons';
+import type { SkipReason } from '../../support/runner/skip-reasons';
 import { fastJvmStart, install, installJava } from '../tools/install';
 import { Program } from '../tools/program';
 import { withoutJava } from '../tools/spring-config-server';

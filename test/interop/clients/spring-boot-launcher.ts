@@ -1,6 +1,6 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePort } from '../../support/free-port';
+import { freePort } from '../../support/common/free-port';
 import { fastJvmStart } from '../tools/install';
 import { Program } from '../tools/program';
 import type { SpringVersion } from './spring-boot-service';

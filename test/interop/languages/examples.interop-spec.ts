@@ -1,10 +1,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expectExampleToWork } from '../../support/examples';
-import { GuideReader } from '../../support/guide-reader';
-import { NodeProcess } from '../../support/node-process';
-import { describeUnless, itUnless, withoutTools } from '../../support/skip-reasons';
+import { expectExampleToWork } from '../../support/docs/examples';
+import { GuideReader } from '../../support/docs/guide-reader';
+import { NodeProcess } from '../../support/node/node-process';
+import { describeUnless, itUnless, withoutTools } from '../../support/runner/skip-reasons';
 
 describeUnless(withoutTools('bash', 'curl', 'npm'), 'the examples for other languages', () => {
   let directory: string;

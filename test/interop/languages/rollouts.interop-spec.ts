@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
 import { adminEmail, Administrator, adminPassword } from '../../cluster/clients/administrator';
-import { NodeProcess } from '../../support/node-process';
-import { describeUnless, withoutTools } from '../../support/skip-reasons';
+import { NodeProcess } from '../../support/node/node-process';
+import { describeUnless, withoutTools } from '../../support/runner/skip-reasons';
 import { ServiceInstance } from './service-instance';
 import { type Service, services } from './services';
 

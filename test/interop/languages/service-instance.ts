@@ -1,8 +1,8 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:http2';
 import { join } from 'node:path';
-import { documentedUrl } from '../../support/documented-session';
-import { freePort } from '../../support/free-port';
+import { documentedUrl } from '../../support/docs/documented-session';
+import { freePort } from '../../support/common/free-port';
 import { Program, tryGet } from '../tools/program';
 import type { Service } from './services';
 

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { readGuide } from '../../support/guide-reader';
+import { readGuide } from '../../support/docs/guide-reader';
 import { springVersions, type SpringVersion } from '../clients/spring-boot-service';
 import { install } from '../tools/install';
 

@@ -1,5 +1,5 @@
-import { freePort } from '../../support/free-port';
-import { withoutTools } from '../../support/skip-reasons';
+import { freePort } from '../../support/common/free-port';
+import { withoutTools } from '../../support/runner/skip-reasons';
 import { installFromCondaForge } from './install';
 import { Program, tryGet } from './program';
 

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { Reaper } from '../../cluster/processes/reaper';
-import { eventually } from '../../support/eventually';
+import { eventually } from '../../support/common/eventually';
 
 export interface ProgramOptions {
   readonly cwd?: string;

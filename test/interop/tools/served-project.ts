@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
 import { adminEmail, Administrator, adminPassword } from '../../cluster/clients/administrator';
-import { eventually } from '../../support/eventually';
-import { freePort } from '../../support/free-port';
-import { NodeProcess } from '../../support/node-process';
+import { eventually } from '../../support/common/eventually';
+import { freePort } from '../../support/common/free-port';
+import { NodeProcess } from '../../support/node/node-process';
 import { Program, tryGet } from './program';
 
 export type Configs = Readonly<Record<string, unknown>>;

@@ -1,8 +1,8 @@
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { freePort } from '../../support/free-port';
-import { withoutTools } from '../../support/skip-reasons';
+import { freePort } from '../../support/common/free-port';
+import { withoutTools } from '../../support/runner/skip-reasons';
 import { fastJvmStart, installJava } from './install';
 import { Program } from './program';
 

@@ -1,11 +1,11 @@
 import type { Browser } from 'playwright-core';
-import { SsoSetup } from '../../support/sso-setup';
-import { ConsoleUser } from '../../support/console-page';
-import { describeConsole } from '../../support/console-suite';
-import { launchChromium } from '../../support/documentation-page';
-import type { NodeProcess } from '../../support/node-process';
-import { signInAtProvider, blockExternalRequests } from '../../support/provider-pages';
-import { SharedReplicas } from '../../support/shared-replicas';
+import { SsoSetup } from '../../support/access/sso-setup';
+import { ConsoleUser } from '../../support/console/console-page';
+import { describeConsole } from '../../support/console/console-suite';
+import { launchChromium } from '../../support/docs/documentation-page';
+import type { NodeProcess } from '../../support/node/node-process';
+import { signInAtProvider, blockExternalRequests } from '../../support/access/provider-pages';
+import { SharedReplicas } from '../../support/node/shared-replicas';
 
 describeConsole('console SSO across several nodes', () => {
   let sso: SsoSetup;

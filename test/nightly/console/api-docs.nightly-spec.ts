@@ -1,9 +1,9 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { DocumentationPage, withoutChromium } from '../../support/documentation-page';
-import { describeUnless, requiredInCi } from '../../support/skip-reasons';
-import { NodeProcess } from '../../support/node-process';
+import { DocumentationPage, withoutChromium } from '../../support/docs/documentation-page';
+import { describeUnless, requiredInCi } from '../../support/runner/skip-reasons';
+import { NodeProcess } from '../../support/node/node-process';
 
 describeUnless(requiredInCi(withoutChromium), 'the API documentation at /docs', () => {
   const dataDir = mkdtempSync(join(tmpdir(), 'config-guardian-browser-'));

@@ -2,10 +2,10 @@ import { once } from 'node:events';
 import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from 'playwright-core';
-import { ConsoleUser, field, publish } from '../../support/console-page';
-import { describeConsole, setUpConsole } from '../../support/console-suite';
-import type { TestProject, World } from '../../support/world';
-import { accessTokenMs, unique } from '../../support/world';
+import { ConsoleUser, field, publish } from '../../support/console/console-page';
+import { describeConsole, setUpConsole } from '../../support/console/console-suite';
+import type { TestProject, World } from '../../support/node/world';
+import { accessTokenMs, unique } from '../../support/node/world';
 
 const jsonSchema = {
   type: 'object',

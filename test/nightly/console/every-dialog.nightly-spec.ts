@@ -1,10 +1,10 @@
 import type { Page } from 'playwright-core';
-import { sampleUnlessNightly } from '../../support/cases';
-import type { ConsoleUser } from '../../support/console-page';
-import { describeConsole, setUpConsole } from '../../support/console-suite';
-import type { World } from '../../support/world';
-import type { MarkupFixture } from '../../slow/console/markup-fixture';
-import { injectedElement, createMarkupFixture, markup } from '../../slow/console/markup-fixture';
+import { sampleUnlessNightly } from '../../support/runner/cases';
+import type { ConsoleUser } from '../../support/console/console-page';
+import { describeConsole, setUpConsole } from '../../support/console/console-suite';
+import type { World } from '../../support/node/world';
+import type { MarkupFixture } from '../../slow/console/screens/markup-fixture';
+import { injectedElement, createMarkupFixture, markup } from '../../slow/console/screens/markup-fixture';
 
 const press =
   (name: string | RegExp) =>

@@ -1,8 +1,8 @@
 import type { Browser, Locator, Page } from 'playwright-core';
-import { ConsoleUser, field } from '../../support/console-page';
-import { describeConsole, setUpBrowser } from '../../support/console-suite';
-import type { Session, TestProject, TestSchema, World } from '../../support/world';
-import { unique } from '../../support/world';
+import { ConsoleUser, field } from '../../support/console/console-page';
+import { describeConsole, setUpBrowser } from '../../support/console/console-suite';
+import type { Session, TestProject, TestSchema, World } from '../../support/node/world';
+import { unique } from '../../support/node/world';
 
 /** A user who finds everything by its visible label. Counts their taps. */
 class TapCountingUser {

@@ -1,10 +1,10 @@
-import { CommandLine } from '../../support/command-line';
-import { countClicks } from '../../support/console-clicks';
-import { ConsoleUser, field, sharedBrowser } from '../../support/console-page';
-import { startSnippet } from '../../support/console-snippets';
-import { describeConsole } from '../../support/console-suite';
-import { eventually } from '../../support/eventually';
-import { World } from '../../support/world';
+import { CommandLine } from '../../support/cli/command-line';
+import { countClicks } from '../../support/console/console-clicks';
+import { ConsoleUser, field, sharedBrowser } from '../../support/console/console-page';
+import { startSnippet } from '../../support/console/console-snippets';
+import { describeConsole } from '../../support/console/console-suite';
+import { eventually } from '../../support/common/eventually';
+import { World } from '../../support/node/world';
 
 describeConsole('the home page of a new installation', () => {
   it('leads from an empty server to a connected service in 2 clicks', async () => {

@@ -1,8 +1,8 @@
-import type { ConsoleUser } from '../../support/console-page';
-import { describeConsole, setUpConsole } from '../../support/console-suite';
-import { WebhookReceiver } from '../../support/webhook-receiver';
-import type { TestProject, World } from '../../support/world';
-import { unique } from '../../support/world';
+import type { ConsoleUser } from '../../support/console/console-page';
+import { describeConsole, setUpConsole } from '../../support/console/console-suite';
+import { WebhookReceiver } from '../../support/delivery/webhook-receiver';
+import type { TestProject, World } from '../../support/node/world';
+import { unique } from '../../support/node/world';
 
 describeConsole('navigating the console', () => {
   let world: World;

@@ -3,10 +3,10 @@ import { adminEmail, adminPassword } from '../../cluster/clients/administrator';
 import { createProject } from '../../cluster/clients/workload';
 import type { ClusterOfProcesses } from '../../cluster/processes/cluster-of-processes';
 import { withCluster } from '../../cluster/processes/cluster-of-processes';
-import { ConsoleUser, field, publish } from '../../support/console-page';
-import { describeConsole } from '../../support/console-suite';
-import { launchChromium } from '../../support/documentation-page';
-import { eventually } from '../../support/eventually';
+import { ConsoleUser, field, publish } from '../../support/console/console-page';
+import { describeConsole } from '../../support/console/console-suite';
+import { launchChromium } from '../../support/docs/documentation-page';
+import { eventually } from '../../support/common/eventually';
 
 const key = 'typed';
 const admin = { email: adminEmail, password: adminPassword };

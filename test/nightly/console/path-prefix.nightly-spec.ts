@@ -3,9 +3,9 @@ import type { Server } from 'node:http';
 import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser } from 'playwright-core';
-import { ConsoleUser, field, publish } from '../../support/console-page';
-import { describeConsole, setUpBrowser } from '../../support/console-suite';
-import type { World } from '../../support/world';
+import { ConsoleUser, field, publish } from '../../support/console/console-page';
+import { describeConsole, setUpBrowser } from '../../support/console/console-suite';
+import type { World } from '../../support/node/world';
 
 /** The proxy serves the node under this prefix, like `location /settings/ { proxy_pass http://node/; }`. */
 const prefix = '/settings';

@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
-import { field } from '../../support/console-page';
-import type { ConsoleUser } from '../../support/console-page';
-import { describeConsole, setUpConsole } from '../../support/console-suite';
-import type { TestProject, World } from '../../support/world';
+import { field } from '../../support/console/console-page';
+import type { ConsoleUser } from '../../support/console/console-page';
+import { describeConsole, setUpConsole } from '../../support/console/console-suite';
+import type { TestProject, World } from '../../support/node/world';
 
 const key = 'menu';
 const inHours = (hours: number): string => new Date(Date.now() + hours * 3_600_000).toISOString();

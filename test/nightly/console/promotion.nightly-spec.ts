@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
-import type { ConsoleUser } from '../../support/console-page';
-import { field } from '../../support/console-page';
-import { describeConsole, setUpConsole } from '../../support/console-suite';
-import type { TestProject, World } from '../../support/world';
+import type { ConsoleUser } from '../../support/console/console-page';
+import { field } from '../../support/console/console-page';
+import { describeConsole, setUpConsole } from '../../support/console/console-suite';
+import type { TestProject, World } from '../../support/node/world';
 
 describeConsole('the promotion dialog', () => {
   let world: World;

@@ -1,9 +1,9 @@
 import type { Locator, Page } from 'playwright-core';
-import type { ConsoleUser } from '../../support/console-page';
-import { describeConsole, setUpConsole } from '../../support/console-suite';
-import { eventually } from '../../support/eventually';
-import { replace, ValueChanges } from '../../support/value-changes';
-import type { World } from '../../support/world';
+import type { ConsoleUser } from '../../support/console/console-page';
+import { describeConsole, setUpConsole } from '../../support/console/console-suite';
+import { eventually } from '../../support/common/eventually';
+import { replace, ValueChanges } from '../../support/changes/value-changes';
+import type { World } from '../../support/node/world';
 
 describeConsole('retention and erasure in the console', () => {
   let world: World;

@@ -1,9 +1,9 @@
-import { ConsoleUser } from '../../support/console-page';
-import { describeConsole } from '../../support/console-suite';
-import { launchChromium } from '../../support/documentation-page';
-import { MockProvider } from '../../support/mock-provider';
-import { providerProfiles } from '../../support/provider-profiles';
-import { SsoWorld } from '../../support/sso-world';
+import { ConsoleUser } from '../../support/console/console-page';
+import { describeConsole } from '../../support/console/console-suite';
+import { launchChromium } from '../../support/docs/documentation-page';
+import { MockProvider } from '../../support/access/mock-provider';
+import { providerProfiles } from '../../support/access/provider-profiles';
+import { SsoWorld } from '../../support/access/sso-world';
 
 describeConsole('the console with an identity provider that issues no refresh tokens', () => {
   it('warns admins, renews the session between screens, and marks suspended users', async () => {

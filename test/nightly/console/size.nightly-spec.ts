@@ -1,10 +1,10 @@
 import type { Browser } from 'playwright-core';
-import { consoleBundleSize, gzippedSize, maxBundleSize } from '../../support/console-files';
-import { ConsoleUser } from '../../support/console-page';
-import { describeConsole } from '../../support/console-suite';
-import { launchChromium } from '../../support/documentation-page';
-import { eventually } from '../../support/eventually';
-import { World } from '../../support/world';
+import { consoleBundleSize, gzippedSize, maxBundleSize } from '../../support/console/console-files';
+import { ConsoleUser } from '../../support/console/console-page';
+import { describeConsole } from '../../support/console/console-suite';
+import { launchChromium } from '../../support/docs/documentation-page';
+import { eventually } from '../../support/common/eventually';
+import { World } from '../../support/node/world';
 
 describeConsole('the download size of the console', () => {
   // The empty home page needs a node of its own.

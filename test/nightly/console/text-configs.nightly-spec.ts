@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import type { Locator } from 'playwright-core';
-import type { ConsoleUser } from '../../support/console-page';
-import { field, publish } from '../../support/console-page';
-import { describeConsole, setUpConsole } from '../../support/console-suite';
-import type { TestProject, World } from '../../support/world';
+import type { ConsoleUser } from '../../support/console/console-page';
+import { field, publish } from '../../support/console/console-page';
+import { describeConsole, setUpConsole } from '../../support/console/console-suite';
+import type { TestProject, World } from '../../support/node/world';
 
 /** Has a BOM, mixed line endings, tabs, markup and no last newline. */
 const nginxConf =

@@ -1,7 +1,7 @@
 import type { Browser, Locator, Page } from 'playwright-core';
-import { ConsoleUser, field } from '../../support/console-page';
-import { describeConsole, setUpBrowser } from '../../support/console-suite';
-import type { TestProject, World } from '../../support/world';
+import { ConsoleUser, field } from '../../support/console/console-page';
+import { describeConsole, setUpBrowser } from '../../support/console/console-suite';
+import type { TestProject, World } from '../../support/node/world';
 
 describeConsole('the date and time fields', () => {
   let world: World;

@@ -3,14 +3,14 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join, resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { CommandLine, waitForExit, like } from '../../support/command-line';
-import type { CommandOutput } from '../../support/command-line';
-import { eventually } from '../../support/eventually';
-import { freePort } from '../../support/free-port';
-import { withoutRedis, RedisServer } from '../../support/redis-server';
-import { describeUnless } from '../../support/skip-reasons';
-import type { Session, World } from '../../support/world';
-import { aWorld } from '../../support/world';
+import { CommandLine, waitForExit, like } from '../../support/cli/command-line';
+import type { CommandOutput } from '../../support/cli/command-line';
+import { eventually } from '../../support/common/eventually';
+import { freePort } from '../../support/common/free-port';
+import { withoutRedis, RedisServer } from '../../support/storage/redis-server';
+import { describeUnless } from '../../support/runner/skip-reasons';
+import type { Session, World } from '../../support/node/world';
+import { aWorld } from '../../support/node/world';
 
 interface Service {
   readonly child: ChildProcess;

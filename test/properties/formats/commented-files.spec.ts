@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { envFile } from '../../../apps/cli/src/files/env-file';
 import { FormatError } from '../../../apps/cli/src/files/file-format';
 import { jsonFile } from '../../../apps/cli/src/files/json-file';
-import { cases } from '../../support/cases';
+import { cases } from '../../support/runner/cases';
 
 /** Whitespace and comments to insert between tokens, used cyclically. */
 const gaps = fc.array(

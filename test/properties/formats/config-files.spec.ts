@@ -3,7 +3,7 @@ import { isSameJsonValue, jsonText, splitLines } from '@config-guardian/values';
 import type { FormatName, JsonObject, JsonValue } from '@config-guardian/values';
 import { FormatError } from '../../../apps/cli/src/files/file-format';
 import { readConfigFile, renderConfigFile } from '../../../apps/cli/src/files/file-formats';
-import { cases } from '../../support/cases';
+import { cases } from '../../support/runner/cases';
 import { flatObjects, propertiesTexts, tomlFiles, tomlObjects } from './generated-files';
 import { texts } from './generated-values';
 

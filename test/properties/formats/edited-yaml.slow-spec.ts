@@ -2,8 +2,8 @@ import type { JsonValue } from '@config-guardian/values';
 import fc from 'fast-check';
 import { FormatError } from '../../../apps/cli/src/files/file-format';
 import { yamlFile } from '../../../apps/cli/src/files/yaml-file';
-import { cases } from '../../support/cases';
-import { requiredInCi, itUnless } from '../../support/skip-reasons';
+import { cases } from '../../support/runner/cases';
+import { requiredInCi, itUnless } from '../../support/runner/skip-reasons';
 import { readWithPyYaml, withoutPyYaml } from './py-yaml';
 
 const { value: values } = fc.letrec<{ value: JsonValue }>((tie) => ({

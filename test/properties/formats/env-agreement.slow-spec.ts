@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { envFile } from '../../../apps/cli/src/files/env-file';
 import { FormatError } from '../../../apps/cli/src/files/file-format';
-import { cases } from '../../support/cases';
-import { requiredInCi, itUnless } from '../../support/skip-reasons';
+import { cases } from '../../support/runner/cases';
+import { requiredInCi, itUnless } from '../../support/runner/skip-reasons';
 import { texts } from './generated-values';
 
 const names = fc.stringMatching(/^[A-Z][A-Z0-9_]{0,5}$/).map((name) => `T_${name}`);

@@ -3,8 +3,8 @@ import { parseEnv } from 'node:util';
 import fc from 'fast-check';
 import { envFile } from '../../../apps/cli/src/files/env-file';
 import { FormatError } from '../../../apps/cli/src/files/file-format';
-import { cases } from '../../support/cases';
-import { itUnless, withoutTools } from '../../support/skip-reasons';
+import { cases } from '../../support/runner/cases';
+import { itUnless, withoutTools } from '../../support/runner/skip-reasons';
 import { texts } from './generated-values';
 
 const names = fc.stringMatching(/^[A-Z][A-Z0-9_]{0,5}$/).map((name) => `T_${name}`);

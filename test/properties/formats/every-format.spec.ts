@@ -14,7 +14,7 @@ import fc from 'fast-check';
 import { applyPatch } from 'rfc6902';
 import { fileFormats } from '../../../apps/cli/src/files/file-formats';
 import { parseJson as parseInConsole } from '../../../apps/console/src/json/json-tree';
-import { cases } from '../../support/cases';
+import { cases } from '../../support/runner/cases';
 import { jsonValues } from './generated-values';
 
 const isSame = (one: JsonValue, other: JsonValue): boolean => {

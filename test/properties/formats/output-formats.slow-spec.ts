@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import { cases } from '../../support/cases';
-import { itUnless, requiredInCi } from '../../support/skip-reasons';
+import { cases } from '../../support/runner/cases';
+import { itUnless, requiredInCi } from '../../support/runner/skip-reasons';
 import { readWithPyYaml, withoutPyYaml } from './py-yaml';
 import { trickyStrings, writeSamples } from './written-samples';
 

@@ -2,8 +2,8 @@ import { parseEnv } from 'node:util';
 import fc from 'fast-check';
 import { jsonText } from '@config-guardian/values';
 import { readProperties, readToml } from '@config-guardian/values/formats';
-import { cases } from '../../support/cases';
-import { itUnless, withoutTools } from '../../support/skip-reasons';
+import { cases } from '../../support/runner/cases';
+import { itUnless, withoutTools } from '../../support/runner/skip-reasons';
 import {
   expectShellToRead,
   hasValueLike,

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import type { SkipReason } from '../../support/skip-reasons';
+import type { SkipReason } from '../../support/runner/skip-reasons';
 
 /** Prefer Debian's Python, which has `python3-yaml`. Another one on the PATH may not. */
 const python = ['/usr/bin/python3', 'python3'].find(

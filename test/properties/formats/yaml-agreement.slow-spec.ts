@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { jsonText, parseStored } from '@config-guardian/values';
 import { readYaml, YamlSyntaxError, yamlText } from '@config-guardian/values/yaml';
 import { parse } from 'yaml';
-import { cases } from '../../support/cases';
-import { requiredInCi, itUnless } from '../../support/skip-reasons';
+import { cases } from '../../support/runner/cases';
+import { requiredInCi, itUnless } from '../../support/runner/skip-reasons';
 import { jsonValues } from './generated-values';
 import { readWithPyYaml, withoutPyYaml } from './py-yaml';
 

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { jsonText, parseStored } from '@config-guardian/values';
 import { readYaml, yamlText } from '@config-guardian/values/yaml';
 import { parseDocument } from 'yaml';
-import { cases } from '../../support/cases';
+import { cases } from '../../support/runner/cases';
 import { jsonValues } from './generated-values';
 
 const samples = (count: number) =>

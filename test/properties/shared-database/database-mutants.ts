@@ -1,4 +1,4 @@
-import { PostgresPair } from '../../support/postgres-pair';
+import { PostgresPair } from '../../support/postgres/postgres-pair';
 import type { Mutant } from '../../sim/mutants';
 import type * as Scenarios from './failover-scenarios';
 

@@ -5,12 +5,12 @@ import { HashCheckpoints } from '../../../apps/server/src/storage/consensus/hash
 import { NodeObservation } from '../../../apps/server/src/storage/consensus/observation/node-observation';
 import { SharedState } from '../../../apps/server/src/storage/consensus/shared-database/shared-state';
 import { runMigrations } from '../../../apps/server/src/storage/database/run-migrations';
-import { eventually, waitTimeoutMs } from '../../support/eventually';
-import { openedDataSource } from '../../support/persisted-node';
-import { queryOnce } from '../../support/postgres-directory';
-import type { PostgresPair } from '../../support/postgres-pair';
-import { aProjectRow } from '../../support/rows';
-import { aRowRegistry, changeEntry } from '../../support/state-rows';
+import { eventually, waitTimeoutMs } from '../../support/common/eventually';
+import { openedDataSource } from '../../support/storage/persisted-node';
+import { queryOnce } from '../../support/postgres/postgres-directory';
+import type { PostgresPair } from '../../support/postgres/postgres-pair';
+import { aProjectRow } from '../../support/storage/rows';
+import { aRowRegistry, changeEntry } from '../../support/storage/state-rows';
 import { TestReplica } from '../../../libs/database-log/test/test-replicas';
 
 /** Injects a failure into a primary/standby pair. Returns the violated guarantee, or undefined. */

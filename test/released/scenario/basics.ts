@@ -1,4 +1,4 @@
-import { ApiClient } from '../../support/api-client';
+import { ApiClient } from '../../support/http/api-client';
 import { recordedUsers } from '../recorded-users';
 import { largeContent, edgeCaseContents } from './edge-case-contents';
 import type { Created, Seeder } from './seeder';

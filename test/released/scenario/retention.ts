@@ -1,4 +1,4 @@
-import { eventually } from '../../support/eventually';
+import { eventually } from '../../support/common/eventually';
 import { open, untilState } from './change-requests';
 import type { Created, Seeder } from './seeder';
 import { patch } from './value-changes';

@@ -1,5 +1,5 @@
-import { eventually } from '../../support/eventually';
-import { RolloutHolder } from '../../support/rollout-holder';
+import { eventually } from '../../support/common/eventually';
+import { RolloutHolder } from '../../support/delivery/rollout-holder';
 import type { SeededBasics } from './basics';
 import { open } from './change-requests';
 import type { Seeder } from './seeder';

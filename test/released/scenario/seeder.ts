@@ -1,4 +1,4 @@
-import { ApiClient } from '../../support/api-client';
+import { ApiClient } from '../../support/http/api-client';
 
 export interface Created {
   readonly id: string;

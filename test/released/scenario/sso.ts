@@ -1,8 +1,8 @@
 import { hash, randomBytes } from 'node:crypto';
-import { ApiClient } from '../../support/api-client';
-import type { SsoSetup } from '../../support/sso-setup';
-import { eventually } from '../../support/eventually';
-import { PlainBrowser } from '../../support/plain-browser';
+import { ApiClient } from '../../support/http/api-client';
+import type { SsoSetup } from '../../support/access/sso-setup';
+import { eventually } from '../../support/common/eventually';
+import { PlainBrowser } from '../../support/access/plain-browser';
 import type { Created, Seeder } from './seeder';
 
 interface SsoUser {

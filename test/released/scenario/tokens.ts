@@ -1,5 +1,5 @@
-import { ApiClient } from '../../support/api-client';
-import { eventually } from '../../support/eventually';
+import { ApiClient } from '../../support/http/api-client';
+import { eventually } from '../../support/common/eventually';
 import { logInAs } from '../recorded-users';
 import type { SeededBasics } from './basics';
 import type { Seeder } from './seeder';

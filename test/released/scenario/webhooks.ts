@@ -1,5 +1,5 @@
-import { eventually } from '../../support/eventually';
-import { respondWith, WebhookReceiver } from '../../support/webhook-receiver';
+import { eventually } from '../../support/common/eventually';
+import { respondWith, WebhookReceiver } from '../../support/delivery/webhook-receiver';
 import type { SeededBasics } from './basics';
 import type { Created, Seeder } from './seeder';
 

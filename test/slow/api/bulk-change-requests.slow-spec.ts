@@ -1,8 +1,8 @@
-import { ChangeRequests, expectChangeRequest } from '../../support/change-requests';
-import { update } from '../../support/changesets';
-import { expectProblem } from '../../support/problem';
-import { sharedWorld } from '../../support/shared-node';
-import type { TestProject, World } from '../../support/world';
+import { ChangeRequests, expectChangeRequest } from '../../support/changes/change-requests';
+import { update } from '../../support/changes/changesets';
+import { expectProblem } from '../../support/http/problem';
+import { sharedWorld } from '../../support/runner/shared-node';
+import type { TestProject, World } from '../../support/node/world';
 
 let world: World;
 let requests: ChangeRequests;

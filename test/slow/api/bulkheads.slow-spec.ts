@@ -4,11 +4,11 @@ import type { Response } from 'supertest';
 import { History } from '../../../apps/server/src/storage/consensus/history';
 import { SchemaValidator } from '../../../apps/server/src/content/schemas/validation/schema-validator';
 import { PasswordHasher } from '../../../apps/server/src/access/users/password-hasher';
-import { eventually } from '../../support/eventually';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import type { Session, TestProject, TestSchema, World } from '../../support/world';
-import { portSchema, unique } from '../../support/world';
+import { eventually } from '../../support/common/eventually';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import type { Session, TestProject, TestSchema, World } from '../../support/node/world';
+import { portSchema, unique } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

@@ -1,11 +1,11 @@
-import { update } from '../../support/changesets';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import { ChangeRequests } from '../../support/change-requests';
-import { replace, ValueChanges } from '../../support/value-changes';
-import type { ReceivedDelivery } from '../../support/webhook-receiver';
-import { respondWith, verifyDelivery, WebhookReceiver } from '../../support/webhook-receiver';
-import type { Session, TestProject, World } from '../../support/world';
+import { update } from '../../support/changes/changesets';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import { ChangeRequests } from '../../support/changes/change-requests';
+import { replace, ValueChanges } from '../../support/changes/value-changes';
+import type { ReceivedDelivery } from '../../support/delivery/webhook-receiver';
+import { respondWith, verifyDelivery, WebhookReceiver } from '../../support/delivery/webhook-receiver';
+import type { Session, TestProject, World } from '../../support/node/world';
 
 const requestEvents = ['opened', 'approved', 'rejected', 'published', 'failed', 'ended'].map(
   (type) => `request.${type}`,

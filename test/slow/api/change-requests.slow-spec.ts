@@ -1,9 +1,9 @@
-import { remove, update } from '../../support/changesets';
-import { eventually } from '../../support/eventually';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import { ChangeRequests, expectChangeRequest } from '../../support/change-requests';
-import type { Session, TestProject, World } from '../../support/world';
+import { remove, update } from '../../support/changes/changesets';
+import { eventually } from '../../support/common/eventually';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import { ChangeRequests, expectChangeRequest } from '../../support/changes/change-requests';
+import type { Session, TestProject, World } from '../../support/node/world';
 
 let world: World;
 let requests: ChangeRequests;

@@ -1,7 +1,7 @@
-import { Changesets, update } from '../../support/changesets';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import type { World } from '../../support/world';
+import { Changesets, update } from '../../support/changes/changesets';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import type { World } from '../../support/node/world';
 
 let world: World;
 let changesets: Changesets;

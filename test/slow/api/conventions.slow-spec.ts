@@ -1,9 +1,9 @@
 import type { Response } from 'supertest';
-import { eventually } from '../../support/eventually';
-import { expectProblem } from '../../support/problem';
-import { sharedWorld } from '../../support/shared-node';
-import type { Method, TestProject, World } from '../../support/world';
-import { unique } from '../../support/world';
+import { eventually } from '../../support/common/eventually';
+import { expectProblem } from '../../support/http/problem';
+import { sharedWorld } from '../../support/runner/shared-node';
+import type { Method, TestProject, World } from '../../support/node/world';
+import { unique } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

@@ -4,12 +4,12 @@ import { Deadline } from '../../../apps/server/src/common/deadline';
 import type { RequestContext } from '../../../apps/server/src/common/http/request-context';
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { hardDeleteProject } from '../../../apps/server/src/access/projects/commands/hard-delete-project.command';
-import { Changesets } from '../../support/changesets';
-import { eventually } from '../../support/eventually';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import { respondWith, WebhookReceiver } from '../../support/webhook-receiver';
-import type { TestProject, World } from '../../support/world';
+import { Changesets } from '../../support/changes/changesets';
+import { eventually } from '../../support/common/eventually';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import { respondWith, WebhookReceiver } from '../../support/delivery/webhook-receiver';
+import type { TestProject, World } from '../../support/node/world';
 
 describe('a webhook that includes environments', () => {
   let world: World;

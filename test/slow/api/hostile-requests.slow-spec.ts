@@ -1,11 +1,11 @@
 import type { Server } from 'node:http';
 import { gzipSync } from 'node:zlib';
 import { applyPatch } from 'rfc6902';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import { sendRaw } from '../../support/raw-http';
-import type { TestProject, TestSchema, World } from '../../support/world';
-import { unique } from '../../support/world';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import { sendRaw } from '../../support/http/raw-http';
+import type { TestProject, TestSchema, World } from '../../support/node/world';
+import { unique } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

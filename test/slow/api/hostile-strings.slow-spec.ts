@@ -1,9 +1,9 @@
 import { ConsensusNode } from '../../../apps/server/src/storage/consensus/consensus-node';
-import { eventually } from '../../support/eventually';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import type { Method, TestProject, TestSchema, World } from '../../support/world';
-import { unique } from '../../support/world';
+import { eventually } from '../../support/common/eventually';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import type { Method, TestProject, TestSchema, World } from '../../support/node/world';
+import { unique } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

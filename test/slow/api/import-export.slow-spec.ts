@@ -1,9 +1,9 @@
 import { gzipSync } from 'node:zlib';
 import type { Response, Test } from 'supertest';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import type { Session, TestProject, World } from '../../support/world';
-import { unique } from '../../support/world';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import type { Session, TestProject, World } from '../../support/node/world';
+import { unique } from '../../support/node/world';
 
 let world: World;
 beforeAll(async () => void (world = await sharedWorld()));

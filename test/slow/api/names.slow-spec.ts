@@ -1,6 +1,6 @@
-import { sharedWorld } from '../../support/shared-node';
-import type { Session, TestProject, TestSchema, World } from '../../support/world';
-import { adminEmail, unique } from '../../support/world';
+import { sharedWorld } from '../../support/runner/shared-node';
+import type { Session, TestProject, TestSchema, World } from '../../support/node/world';
+import { adminEmail, unique } from '../../support/node/world';
 
 type Caller = Pick<Session, 'accessToken'>;
 

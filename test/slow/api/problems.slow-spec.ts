@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { problemCodes } from '../../../apps/server/src/common/problems/problems';
-import { expectProblem } from '../../support/problem';
-import { sendRaw } from '../../support/raw-http';
-import { root, testFiles } from '../../support/test-files.cjs';
-import type { World } from '../../support/world';
-import { aWorld, unique } from '../../support/world';
+import { expectProblem } from '../../support/http/problem';
+import { sendRaw } from '../../support/http/raw-http';
+import { root, testFiles } from '../../support/runner/test-files.cjs';
+import type { World } from '../../support/node/world';
+import { aWorld, unique } from '../../support/node/world';
 import { accessProblems } from '../../e2e/problem-cases/access';
 import { badRequests } from '../../e2e/problem-cases/bad-requests';
 import { ProblemFixture } from '../../e2e/problem-cases/case';

@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, parse } from 'node:path';
-import { sampleUnlessNightly } from '../../support/cases';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
-import type { TestProject, World } from '../../support/world';
+import { sampleUnlessNightly } from '../../support/runner/cases';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { expectProblem } from '../../support/http/problem';
+import type { TestProject, World } from '../../support/node/world';
 
 /** Schemas and documents from schemastore.org. */
 const store = join(__dirname, '..', '..', 'schemastore');

@@ -1,7 +1,7 @@
 import { PinoLogger } from 'nestjs-pino';
 import { History } from '../../../apps/server/src/storage/consensus/history';
-import { sharedWorld } from '../../support/shared-node';
-import { replace, ValueChanges } from '../../support/value-changes';
+import { sharedWorld } from '../../support/runner/shared-node';
+import { replace, ValueChanges } from '../../support/changes/value-changes';
 
 it.each([
   ['admin_shutdown', 'warn', { status: 200, body: { hasAllMarks: false } }],

@@ -1,9 +1,9 @@
-import { ChangeRequests } from '../../support/change-requests';
-import { Changesets, remove, update } from '../../support/changesets';
-import { expectProblem } from '../../support/problem';
-import { sharedWorld } from '../../support/shared-node';
-import type { Session, TestProject, World } from '../../support/world';
-import { unique } from '../../support/world';
+import { ChangeRequests } from '../../support/changes/change-requests';
+import { Changesets, remove, update } from '../../support/changes/changesets';
+import { expectProblem } from '../../support/http/problem';
+import { sharedWorld } from '../../support/runner/shared-node';
+import type { Session, TestProject, World } from '../../support/node/world';
+import { unique } from '../../support/node/world';
 
 let world: World;
 let changesets: Changesets;

@@ -1,7 +1,7 @@
 import type { PinoLogger } from 'nestjs-pino';
-import { createTestDatabase } from '../../support/postgres';
-import type { TestDatabase } from '../../support/postgres';
-import { queryOnce } from '../../support/postgres-directory';
+import { createTestDatabase } from '../../support/postgres/postgres';
+import type { TestDatabase } from '../../support/postgres/postgres';
+import { queryOnce } from '../../support/postgres/postgres-directory';
 import { parseSettings } from '../../../apps/server/src/common/settings/settings';
 import { describeDatabaseFailure } from '../../../apps/server/src/storage/database/database-fault';
 import { NodeDatabase } from '../../../apps/server/src/storage/database/node-database';

@@ -2,11 +2,11 @@ import 'reflect-metadata';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { aCertificateAuthority } from '../../../libs/raft-node/test/test-certificates';
-import { describeUnless } from '../../support/skip-reasons';
-import { PgBouncer, withoutPgBouncer } from '../../support/pgbouncer';
-import { createTestDatabase } from '../../support/postgres';
-import type { TestDatabase } from '../../support/postgres';
-import { temporaryDirectory } from '../../support/postgres-directory';
+import { describeUnless } from '../../support/runner/skip-reasons';
+import { PgBouncer, withoutPgBouncer } from '../../support/postgres/pgbouncer';
+import { createTestDatabase } from '../../support/postgres/postgres';
+import type { TestDatabase } from '../../support/postgres/postgres';
+import { temporaryDirectory } from '../../support/postgres/postgres-directory';
 import { createDataSource } from '../../../apps/server/src/storage/database/data-source';
 import { openDatabase } from '../../../apps/server/src/storage/database/open-database';
 

@@ -1,6 +1,6 @@
-import { aContext } from '../../support/consensus';
-import type { TestProject, TestSchema, World } from '../../support/world';
-import { aWorld, portSchema } from '../../support/world';
+import { aContext } from '../../support/storage/consensus';
+import type { TestProject, TestSchema, World } from '../../support/node/world';
+import { aWorld, portSchema } from '../../support/node/world';
 import type { RequestContext } from '../../../apps/server/src/common/http/request-context';
 import type { Rejected } from '../../../apps/server/src/common/problems/rejected';
 import type { ChangesetResponse } from '../../../apps/server/src/changes/changesets/changeset-history';

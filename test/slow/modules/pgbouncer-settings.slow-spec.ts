@@ -1,11 +1,11 @@
 import 'reflect-metadata';
 import type { DataSource, QueryRunner } from 'typeorm';
-import { setUnusualDefaults } from '../../support/database-defaults';
-import { describeUnless } from '../../support/skip-reasons';
-import { openedDataSource } from '../../support/persisted-node';
-import type { PoolMode } from '../../support/pgbouncer';
-import { PgBouncer, withoutPgBouncer } from '../../support/pgbouncer';
-import { createTestDatabase } from '../../support/postgres';
+import { setUnusualDefaults } from '../../support/postgres/database-defaults';
+import { describeUnless } from '../../support/runner/skip-reasons';
+import { openedDataSource } from '../../support/storage/persisted-node';
+import type { PoolMode } from '../../support/postgres/pgbouncer';
+import { PgBouncer, withoutPgBouncer } from '../../support/postgres/pgbouncer';
+import { createTestDatabase } from '../../support/postgres/postgres';
 import { migrations } from '../../../apps/server/src/storage/database/migrations';
 import { openDatabase } from '../../../apps/server/src/storage/database/open-database';
 import { runMigrations } from '../../../apps/server/src/storage/database/run-migrations';

@@ -1,7 +1,7 @@
 import 'reflect-metadata';
-import { eventually } from '../../support/eventually';
-import { PostgresPair } from '../../support/postgres-pair';
-import { queryOnce } from '../../support/postgres-directory';
+import { eventually } from '../../support/common/eventually';
+import { PostgresPair } from '../../support/postgres/postgres-pair';
+import { queryOnce } from '../../support/postgres/postgres-directory';
 import { createDataSource } from '../../../apps/server/src/storage/database/data-source';
 import { openDatabase } from '../../../apps/server/src/storage/database/open-database';
 import { commitsWaitForStandby } from '../../../apps/server/src/storage/database/standby-wait';

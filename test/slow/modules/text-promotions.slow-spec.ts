@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { mergeTexts } from '../../../apps/server/src/changes/environments/merge/merge-texts';
 import type { TextMode } from '../../../apps/server/src/changes/environments/merge/merge-texts';
 import { Random } from '../../sim/random';
-import { cases } from '../../support/cases';
+import { cases } from '../../support/runner/cases';
 
 type Lines = readonly string[];
 type Sides<Value> = Readonly<Record<'ancestor' | 'current' | 'incoming', Value>>;

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 it('a minor garbage collection frees a finished transaction', () => {
   // A separate process with these flags makes the result independent of other tests and of the machine's load.
   const v8Flags = ['--expose-gc', '--predictable', '--no-incremental-marking'];
-  const probe = ['--no-warnings', '-r', './test/sim/register.cjs', 'test/support/transaction-memory-probe.ts'];
+  const probe = ['--no-warnings', '-r', './test/sim/register.cjs', 'test/support/storage/transaction-memory-probe.ts'];
   const retainedBytes: unknown = JSON.parse(
     execFileSync(process.execPath, [...v8Flags, ...probe], { encoding: 'utf8' }),
   );

@@ -1,8 +1,8 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
-import { NodeProcess } from '../node-process';
-import { temporaryDirectory } from '../postgres-directory';
-import { adminPassword } from '../remote-world';
+import { NodeProcess } from '../node/node-process';
+import { temporaryDirectory } from '../postgres/postgres-directory';
+import { adminPassword } from '../node/remote-world';
 import type { RawResponse } from './raw-client';
 import { RawClient } from './raw-client';
 

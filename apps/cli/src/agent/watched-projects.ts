@@ -6,7 +6,7 @@ import { copyFile, readFile, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { Backoff, formatCount } from '@config-guardian/values';
 import { connectWithRuntime, systemRuntime } from '../../../../libs/client/src/connect';
-import { Overrides } from '../../../../libs/client/src/overrides';
+import { Overrides } from '../../../../libs/client/src/options/overrides';
 import type { SignalSource } from '../../../../libs/client/src/signals/signal-source';
 import { isKey } from '../api/config-path';
 import { abortCommand } from '../terminal/command-error';

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ScriptedNode } from '../../../../libs/client/test/scripted-node';
-import { eventually } from '../../../../test/support/eventually';
+import { eventually } from '../../../../test/support/common/eventually';
 import type { Flags } from './settings/merge-options';
 import { parseSettings } from './settings/parse-settings';
 import { writeOnce } from './write-once';

@@ -3,7 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as wait } from 'node:timers/promises';
 import { backoffMs, jsonText, parseStored } from '@config-guardian/values';
-import type { StreamBlock } from '../../../../libs/client/src/event-parser';
+import type { StreamBlock } from '../../../../libs/client/src/http/event-parser';
 import type { Page } from './api-schemas';
 import type { Progress } from '../terminal/progress';
 import { withWriteInFlight } from '../terminal/signals';

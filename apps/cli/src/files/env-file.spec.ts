@@ -1,7 +1,7 @@
 import { parseEnv } from 'node:util';
 import fc from 'fast-check';
 import { withTypesOf } from '@config-guardian/values/formats';
-import { cases } from '../../../../test/support/cases';
+import { cases } from '../../../../test/support/runner/cases';
 import type { JsonValue } from '@config-guardian/values';
 import { envFile } from './env-file';
 import { toEnvVariables } from './env-variables';

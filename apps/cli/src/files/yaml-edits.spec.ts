@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { isSameJsonValue } from '@config-guardian/values';
-import { cases } from '../../../../test/support/cases';
+import { cases } from '../../../../test/support/runner/cases';
 import type { JsonValue } from '@config-guardian/values';
 import { yamlFile } from './yaml-file';
 

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { cases } from '../../../../test/support/cases';
+import { cases } from '../../../../test/support/runner/cases';
 import { isSameJsonValue, jsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { FormatError } from './file-format';

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { itUnless } from '../../../../test/support/skip-reasons';
+import { itUnless } from '../../../../test/support/runner/skip-reasons';
 import { listProcesses, listWithPs } from './process-table';
 
 describe.each([

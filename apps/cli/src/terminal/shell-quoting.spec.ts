@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { itUnless, withoutTools } from '../../../../test/support/skip-reasons';
+import { itUnless, withoutTools } from '../../../../test/support/runner/skip-reasons';
 import { quoteForShell } from './shell-quoting';
 import { terminalText } from './terminal-text';
 

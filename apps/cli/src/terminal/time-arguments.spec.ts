@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { itUnless } from '../../../../test/support/skip-reasons';
+import { itUnless } from '../../../../test/support/runner/skip-reasons';
 import { formatTime, parseFutureTime, parsePastTime } from './time-arguments';
 
 /** The name of a function, followed by its arguments. */

@@ -1,5 +1,5 @@
 import createClient from 'openapi-fetch';
-import { nodeUrl } from '../urls';
+import { nodeUrl } from './urls';
 import { readJson, writeJson } from '../json/json-text';
 import type { components, paths } from './api-types';
 import { login } from './login';

@@ -1,4 +1,4 @@
-import { consoleUrl, nodeUrl } from '../urls';
+import { consoleUrl, nodeUrl } from './urls';
 import type { components } from './api-types';
 import { health } from './node-health';
 import { Problem, problemOf, unreachableProblem } from './problem';

@@ -1,4 +1,4 @@
-import { nodeUrl } from '../urls';
+import { nodeUrl } from './urls';
 import { Subject, useSubject } from './subject';
 
 export type NodeHealth =

@@ -13,7 +13,7 @@ import { TargetSummary } from '../ui/target-summary';
 import type { Target } from '../ui/target-summary';
 import { UserText } from '../ui/user-text';
 import { Form } from '../ui/form';
-import { MissingInstances, untrackedReadsNote } from './connected-instances';
+import { MissingInstances, untrackedReadsNote } from '../editing/publishing/connected-instances';
 
 /** Environments count as projects. `other` covers resources that no service reads, such as users. */
 type Kind = 'project' | 'config' | 'other';

@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import type { ChangeRequest } from '../api/change-requests';
 import { decideRequest, cacheRequest, waitingChangeRequestsQuery } from '../api/change-requests';
-import { useChange } from '../api/use-change';
+import { useChange } from '../ui/use-change';
 import { ChangeButton } from '../ui/change-button';
 import { environmentNameOf } from '../ui/environment';
 import { Icon } from '../ui/icons';
@@ -11,8 +11,8 @@ import { TextLink } from '../ui/links';
 import { Person } from '../ui/people';
 import { RelativeTime } from '../ui/relative-time';
 import { UserText } from '../ui/user-text';
-import type { Project } from './project-family';
-import { useProjectFamily } from './project-family';
+import type { Project } from '../ui/project-family';
+import { useProjectFamily } from '../ui/project-family';
 
 const maxReasonLength = 160;
 

@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import { EnvironmentBadge } from '../ui/environment';
 import type { Destination } from './destinations';
-import { useProjectFamily } from './project-family';
+import { useProjectFamily } from '../ui/project-family';
 
 /** Shows which environment a screen applies to, and links to the same screen in the others. */
 export function EnvironmentTabs({ projectId, to }: { projectId: string | undefined; to: Destination['to'] }) {

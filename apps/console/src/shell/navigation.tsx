@@ -6,12 +6,12 @@ import { health } from '../api/node-health';
 import { cluster, currentUserQuery } from '../api/queries';
 import { waitingChangeRequestsQuery } from '../api/change-requests';
 import { useSubject } from '../api/subject';
-import { useDrafts } from '../document/drafts';
-import logoUrl from '../icon.svg';
+import { useDrafts } from '../editing/document/drafts';
+import logoUrl from '../ui/icon.svg';
 import { NavigationLink, TextLink } from '../ui/links';
 import { UserText } from '../ui/user-text';
 import { useCurrentDestination } from './destinations';
-import { useProjectFamily } from './project-family';
+import { useProjectFamily } from '../ui/project-family';
 
 const statusLabels: Readonly<Record<NodeHealth['status'], string>> = {
   healthy: 'ready',

@@ -13,7 +13,7 @@ import { UserText } from '../ui/user-text';
 import type { Destination } from './destinations';
 import { useDestinations } from './destinations';
 import { SearchMatches, searchTermsOf } from './search-matches';
-import { isInProduction, QualifiedName, useProjectInfos } from './project-info';
+import { isInProduction, QualifiedName, useProjectInfos } from '../editing/publishing/project-info';
 
 const debounceMs = 200;
 const maxConfigs = 12;

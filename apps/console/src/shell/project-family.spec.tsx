@@ -4,7 +4,7 @@ import { screen } from '@testing-library/react';
 import type { ReactNode } from 'react';
 import { mockApi, renderPage } from '../../test/render-page';
 import { Emergencies } from './emergencies';
-import { useProjectFamily } from './project-family';
+import { useProjectFamily } from '../ui/project-family';
 
 const environment = (name: string) => ({ id: name, name, environment: name, parentId: 'shop' });
 const emergencyIn = (projectId: string) => ({

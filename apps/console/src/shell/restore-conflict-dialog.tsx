@@ -1,6 +1,6 @@
 import { Button, Group, Modal, Stack, TextInput } from '@mantine/core';
 import { useState } from 'react';
-import { useChange } from '../api/use-change';
+import { useChange } from '../ui/use-change';
 import { ErrorAlert } from '../ui/error-alert';
 import { UserText } from '../ui/user-text';
 import { Form } from '../ui/form';

@@ -2,7 +2,7 @@ import { Modal, Stack, Text } from '@mantine/core';
 import { useEffect, useState } from 'react';
 import type { User } from '../api/login';
 import { useSubject } from '../api/subject';
-import { SignInOptions } from '../screens/sign-in/sign-in-options';
+import { SignInOptions } from './sign-in/sign-in-options';
 import { closePalette, isPaletteOpen } from './palette';
 
 const pauseMs = 2_000;

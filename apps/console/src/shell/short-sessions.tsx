@@ -4,8 +4,8 @@ import { useRouterState } from '@tanstack/react-router';
 import { formatCount } from '@config-guardian/values';
 import { login } from '../api/login';
 import { useSubject } from '../api/subject';
-import { reloadPage } from '../document/drafts';
-import { ssoUrl } from '../screens/sign-in/sso-result';
+import { reloadPage } from '../editing/document/drafts';
+import { ssoUrl } from './sign-in/sso-result';
 import { Icon } from '../ui/icons';
 
 /**

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { environmentsQuery, projectPermissionsQuery, projectQuery, queryClient } from '../api/queries';
-import type { Project } from './project-family';
+import type { Project } from '../ui/project-family';
 
 /** Lists the environments that a project admin's change leaves untouched. Empty for other users and in environments. */
 export function useEnvironments(projectId: string): readonly Project[] {

@@ -5,7 +5,7 @@ import type { ChangeLocation } from '../json/pointer-labels';
 import { formatChangePath, referenceSuffix } from '../json/pointer-labels';
 import { formatSecretChange } from '../json/secret-references';
 import { textChangeOf } from '../json/text-values';
-import { useIsPlainData } from '../secrets/plain-data-context';
+import { useIsPlainData } from './plain-data-context';
 import type { ShownHunk } from './line-diff';
 import { LineDiff, TextDiff } from './line-diff';
 import { UserText } from './user-text';

@@ -1,5 +1,5 @@
 import { Stack, Tabs, Text } from '@mantine/core';
-import { nodeUrl } from '../urls';
+import { nodeUrl } from '../api/urls';
 import { CopyableText } from './copyable-text';
 
 interface Snippet {

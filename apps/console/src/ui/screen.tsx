@@ -5,7 +5,7 @@ import { useParams } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { createContext, use } from 'react';
 import { waitingChangeRequestsQuery } from '../api/change-requests';
-import { useProjectFamily } from '../shell/project-family';
+import { useProjectFamily } from './project-family';
 import { fullNameOf } from './environment';
 import { Icon } from './icons';
 import { UserText } from './user-text';

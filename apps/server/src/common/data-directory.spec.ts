@@ -11,7 +11,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { itUnless, withoutRoot } from '../../../../test/support/skip-reasons';
+import { itUnless, withoutRoot } from '../../../../test/support/runner/skip-reasons';
 import { prepareDataDirectory } from './data-directory';
 import { explainPermissionError, findNonRootOwner } from './directory-owner';
 import { InvalidSettingError } from './settings/setting';

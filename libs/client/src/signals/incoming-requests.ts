@@ -1,7 +1,7 @@
 import type { EventEmitter } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
-import type { Clock } from '../clock';
+import type { Clock } from '../common/clock';
 import type { Subscribers } from './channels';
 import { ProbeSeconds } from './probe-seconds';
 import { classifyResponse, maxLatencyMs } from './signal-source';

@@ -1,5 +1,5 @@
 import type { ClientRequest } from 'node:http';
-import { userAgentPrefix } from '../node-requests';
+import { userAgentPrefix } from '../http/node-requests';
 import type { Subscribers } from './channels';
 import { isFailedCall } from './signal-source';
 import type { Count } from './signal-source';

@@ -1,4 +1,4 @@
-import type { Clock } from '../clock';
+import type { Clock } from '../common/clock';
 import type { Count, Latency, SignalSource, SignalTotals } from './signal-source';
 
 /** The work of one period, in whole numbers. */

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { memberId } from '@config-guardian/raft';
-import { eventually } from '../../../../test/support/eventually';
+import { eventually } from '../../../../test/support/common/eventually';
 import { PeerError } from '../transport/transport';
 import { Formation, FormationError } from './formation';
 import { decodeJson, encodeJson } from './formation-messages';

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { connect, createServer } from 'node:net';
-import { eventually } from '../../../../test/support/eventually';
+import { eventually } from '../../../../test/support/common/eventually';
 import { Tap } from '../../test/tap';
 import { anIdentity, aTransport, closeAll, closeAfterTest } from '../../test/test-transport';
 import type { TransportUnderTest } from '../../test/test-transport';

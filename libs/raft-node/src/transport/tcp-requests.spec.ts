@@ -1,4 +1,4 @@
-import { eventually } from '../../../../test/support/eventually';
+import { eventually } from '../../../../test/support/common/eventually';
 import { Tap } from '../../test/tap';
 import { anIdentity, aTransport, closeAll, closeAfterTest, twoTransports } from '../../test/test-transport';
 import { PeerError } from './transport';

@@ -1,5 +1,5 @@
 import type { AppendMessage } from '@config-guardian/raft';
-import { eventually } from '../../../../test/support/eventually';
+import { eventually } from '../../../../test/support/common/eventually';
 import { aCertificateAuthority } from '../../test/test-certificates';
 import { aTransport, closeAll } from '../../test/test-transport';
 

@@ -1,6 +1,6 @@
 import { memberId } from '@config-guardian/raft';
 import type { LookupFunction } from 'node:net';
-import { eventually } from '../../../../test/support/eventually';
+import { eventually } from '../../../../test/support/common/eventually';
 import { Tap } from '../../test/tap';
 import { anIdentity, aTransport, closeAll, closeAfterTest, twoTransports } from '../../test/test-transport';
 import { countOpenTimers } from '../../test/open-timers';

@@ -1,4 +1,4 @@
-import { cases } from '../../../../test/support/cases';
+import { cases } from '../../../../test/support/runner/cases';
 import { crashRun } from '../../test/crash-run';
 import { seededRandom } from '../disk/seeded-random';
 import { SimulatedDisk } from '../disk/simulated-disk';

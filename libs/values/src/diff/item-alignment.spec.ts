@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { cases, isNightly } from '../../../../test/support/cases';
+import { cases, isNightly } from '../../../../test/support/runner/cases';
 import { alignItems } from './item-alignment';
 
 const sequences = fc.array(fc.nat(12), { maxLength: 30 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { applyPatch } from 'rfc6902';
-import { cases } from '../../../../test/support/cases';
+import { cases } from '../../../../test/support/runner/cases';
 import { canonicalText } from '../json/canonical-text';
 import { diffJson as diffWithin } from './json-diff';
 import { tokensOf, valueAt } from '../json/json-pointer';

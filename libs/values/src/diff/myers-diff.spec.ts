@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { cases } from '../../../../test/support/cases';
+import { cases } from '../../../../test/support/runner/cases';
 import { myersDiff } from './myers-diff';
 
 /** The textbook dynamic programming solution. */

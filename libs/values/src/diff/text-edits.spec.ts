@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { cases } from '../../../../test/support/cases';
+import { cases } from '../../../../test/support/runner/cases';
 import { applyEdits, invertEdits, textEdits } from './text-edits';
 
 const text = fc

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { cases } from '../../../../test/support/cases';
+import { cases } from '../../../../test/support/runner/cases';
 import { canonicalText } from './canonical-text';
 import { RawNumber } from './json-text';
 import { MalformedJson } from './json-scanner';

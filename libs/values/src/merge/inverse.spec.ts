@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { cases } from '../../../../test/support/cases';
+import { cases } from '../../../../test/support/runner/cases';
 import { jsonText } from '../json/json-text';
 import type { JsonValue } from '../json/json-value';
 import { parseStored } from '../json/parse-json';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { gzipSync } from 'node:zlib';
-import { cases } from '../../../../test/support/cases';
+import { cases } from '../../../../test/support/runner/cases';
 import { describeNotUtf8 } from './not-utf8';
 
 const utf16 = (text: string, mark: string): Buffer => Buffer.from(mark + text, 'utf16le');

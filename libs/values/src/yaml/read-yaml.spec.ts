@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { load, YAML11_SCHEMA } from 'js-yaml';
 import { parse } from 'yaml';
-import { cases } from '../../../../test/support/cases';
-import { jsonTexts } from '../../../../test/support/json-texts';
+import { cases } from '../../../../test/support/runner/cases';
+import { jsonTexts } from '../../../../test/support/common/json-texts';
 import { jsonText } from '../json/json-text';
 import type { JsonValue } from '../json/json-value';
 import { parseStored } from '../json/parse-json';

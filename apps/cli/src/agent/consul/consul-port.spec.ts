@@ -3,8 +3,8 @@ import { createServer, type IncomingMessage, request, type Server, type ServerRe
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { parseConsulMap } from '@config-guardian/protocols';
-import { FakeAgentValues } from '../../../../../test/support/fake-agent-values';
-import { sendRaw } from '../../../../../test/support/raw-http';
+import { FakeAgentValues } from '../../../../../test/support/cli/fake-agent-values';
+import { sendRaw } from '../../../../../test/support/http/raw-http';
 import { AgentLog } from '../agent-log';
 import type { AgentConfig } from '../agent-values';
 import { type ConsulPort, type ConsulSettings, openConsulPort } from './consul-port';

@@ -4,8 +4,8 @@ import type { EvaluationFailureResponse, EvaluationSuccessResponse } from '@open
 import { handleEvaluationError, OFREPApi, toResolutionDetails } from '@openfeature/ofrep-core';
 import type { Client, JsonValue, Provider, ResolutionDetails } from '@openfeature/server-sdk';
 import { OpenFeature } from '@openfeature/server-sdk';
-import { FakeAgentValues } from '../../../../../test/support/fake-agent-values';
-import { readResponse } from '../../../../../test/support/raw-http';
+import { FakeAgentValues } from '../../../../../test/support/cli/fake-agent-values';
+import { readResponse } from '../../../../../test/support/http/raw-http';
 import type { OpenPort } from './listener';
 import { openPort } from './open-port';
 

@@ -1,6 +1,6 @@
-import { FakeAgentValues } from '../../../../../test/support/fake-agent-values';
-import type { RawResponse } from '../../../../../test/support/raw-http';
-import { sendRaw } from '../../../../../test/support/raw-http';
+import { FakeAgentValues } from '../../../../../test/support/cli/fake-agent-values';
+import type { RawResponse } from '../../../../../test/support/http/raw-http';
+import { sendRaw } from '../../../../../test/support/http/raw-http';
 import { rejectWebPages } from './browser-guard';
 import { checkAgent } from './check-agent';
 import type { OpenPort } from './listener';

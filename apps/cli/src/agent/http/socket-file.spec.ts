@@ -5,7 +5,7 @@ import type { IncomingMessage } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { FakeAgentValues } from '../../../../../test/support/fake-agent-values';
+import { FakeAgentValues } from '../../../../../test/support/cli/fake-agent-values';
 import { checkAgent } from './check-agent';
 import type { OpenPort } from './listener';
 import { openPort } from './open-port';

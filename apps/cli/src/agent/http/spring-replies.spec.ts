@@ -1,4 +1,4 @@
-import { FakeAgentValues } from '../../../../../test/support/fake-agent-values';
+import { FakeAgentValues } from '../../../../../test/support/cli/fake-agent-values';
 import type { OpenPort } from './listener';
 import { openPort } from './open-port';
 

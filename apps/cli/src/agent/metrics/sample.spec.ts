@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { cases } from '../../../../../test/support/cases';
+import { cases } from '../../../../../test/support/runner/cases';
 import { metricNameOf, SampleParser } from './sample';
 
 const labelValue = fc.string({ unit: fc.constantFrom(...'"\\\n\r\tn{},=# 1é😀\u2028') });

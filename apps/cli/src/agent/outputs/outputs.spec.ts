@@ -15,7 +15,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { itUnless, withoutMounts } from '../../../../../test/support/skip-reasons';
+import { itUnless, withoutMounts } from '../../../../../test/support/runner/skip-reasons';
 import { AgentLog } from '../agent-log';
 import type { AgentValues } from '../agent-values';
 import { outputFormatOf } from '../../files/output-formats';

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually } from '../../../../../test/support/eventually';
+import { eventually } from '../../../../../test/support/common/eventually';
 import { AgentLog } from '../agent-log';
 import { findProcesses } from './processes';
 import type { ReloadAction } from './reload-scheduler';

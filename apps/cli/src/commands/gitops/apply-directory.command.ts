@@ -22,38 +22,47 @@ import { listPendingIfPossible, reportRunningChanges } from '../change-requests/
 import type { CreatedSchema } from '../configs/inferred-schema';
 import { confirmRisk, confirmRisks, refuseIfStrict, yesOption } from '../shared/risky-changes';
 import { warnAboutExposedValues } from '../secrets/reference-changes';
-import { type Part, requireOnePart, sendParts, splitIntoParts, validateParts } from './changeset-parts';
-import { describeOlderSecrets, describeReusedNames } from './cipher-secrets';
-import { applyTitlePrefix, formatCommitNote, formatRangeNote } from './commit-notes';
-import { findCommitRequest, findRequestOrigin, withdrawEarlierRequest } from './commit-requests';
-import { type Comparison, compareDirectory, convertUntypedValues, warnAboutFiles } from './compare-directory';
-import { requireMergedFiles, requireNoConflict } from './conflicts';
-import { warnAboutDeletionsInUse, warnAboutOverrides } from './deletion-warnings';
-import { type Difference, describeDifferences, describeDrift, listDifferences } from './differences';
-import { earlierAppliesIn, reportEarlierApplies } from './earlier-applies';
-import { confirmHaltedCommits } from './halted-commits';
-import { parseDirectory, readDirectory } from './local-configs';
-import { toOrderedPatch } from './ordered-patch';
-import { type Step, deletedKeys } from './plan';
-import { createProposedSchemas, deleteUnusedSchemas } from './proposed-schemas';
-import { describeLostMapping, requireEarlierPhases, requireSafePrune } from './prune-guard';
-import { awaitsPublication } from './published-requests';
-import { recordApplied, recordRequested, recordSent, recordUnchanged } from './record-apply';
-import { describeLostSchemas } from './renamed-configs';
-import { describeRisks } from './risky-steps';
-import { SchemasFile } from './schemas-file';
+import { type Part, requireOnePart, sendParts, splitIntoParts, validateParts } from './apply/changeset-parts';
+import { describeOlderSecrets, describeReusedNames } from './checks/cipher-secrets';
+import { applyTitlePrefix, formatCommitNote, formatRangeNote } from './git/commit-notes';
+import { findCommitRequest, findRequestOrigin, withdrawEarlierRequest } from './merge-base/commit-requests';
+import {
+  type Comparison,
+  compareDirectory,
+  convertUntypedValues,
+  warnAboutFiles,
+} from './comparison/compare-directory';
+import { requireMergedFiles, requireNoConflict } from './comparison/conflicts';
+import { warnAboutDeletionsInUse, warnAboutOverrides } from './checks/deletion-warnings';
+import { type Difference, describeDifferences, describeDrift, listDifferences } from './comparison/differences';
+import { earlierAppliesIn, reportEarlierApplies } from './apply/earlier-applies';
+import { confirmHaltedCommits } from './checks/halted-commits';
+import { parseDirectory, readDirectory } from './directory/local-configs';
+import { toOrderedPatch } from './plan/ordered-patch';
+import { type Step, deletedKeys } from './plan/plan';
+import { createProposedSchemas, deleteUnusedSchemas } from './plan/proposed-schemas';
+import { describeLostMapping, requireEarlierPhases, requireSafePrune } from './checks/prune-guard';
+import { awaitsPublication } from './merge-base/published-requests';
+import { recordApplied, recordRequested, recordSent, recordUnchanged } from './apply/record-apply';
+import { describeLostSchemas } from './checks/renamed-configs';
+import { describeRisks } from './checks/risky-steps';
+import { SchemasFile } from './directory/schemas-file';
 import {
   type Changeset,
   rethrowWithFileLocations,
   sendChangeset,
   toChangesetItems,
   withFileLocations,
-} from './send-changeset';
-import { describeStaleValues, findStaleValues, requireNoRevertedPull } from './stale-values';
-import { describeKeptExpiries, findTemporaryDeletionsOrWarn, warnAboutTemporaryMatches } from './temporary-changes';
-import { describeTemporaryCommits } from './temporary-commits';
-import { describeSchemaEdits, describeSkippedKeys } from './unapplied-edits';
-import { reportUnmappedFiles } from './unmapped-files';
+} from './apply/send-changeset';
+import { describeStaleValues, findStaleValues, requireNoRevertedPull } from './checks/stale-values';
+import {
+  describeKeptExpiries,
+  findTemporaryDeletionsOrWarn,
+  warnAboutTemporaryMatches,
+} from './comparison/temporary-changes';
+import { describeTemporaryCommits } from './checks/temporary-commits';
+import { describeSchemaEdits, describeSkippedKeys } from './checks/unapplied-edits';
+import { reportUnmappedFiles } from './checks/unmapped-files';
 
 interface Options extends ChangeOptions {
   readonly base?: string;

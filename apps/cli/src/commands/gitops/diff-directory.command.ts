@@ -2,15 +2,15 @@ import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { type Context, defineCommand, withContext } from '../shared/command';
 import { exitCodes, abortCommand } from '../../terminal/command-error';
-import { compareDirectory, convertUntypedValues, warnAboutFiles } from './compare-directory';
-import { describeMissingBase } from './conflicts';
-import { describeDifferences, listDifferences } from './differences';
-import { parseDirectory, readDirectory } from './local-configs';
-import { describeRisks } from './risky-steps';
-import { SchemasFile } from './schemas-file';
-import { describeStaleValues, findStaleValues } from './stale-values';
-import { findTemporaryDeletionsOrWarn, warnAboutTemporaryMatches } from './temporary-changes';
-import { reportUnmappedFiles } from './unmapped-files';
+import { compareDirectory, convertUntypedValues, warnAboutFiles } from './comparison/compare-directory';
+import { describeMissingBase } from './comparison/conflicts';
+import { describeDifferences, listDifferences } from './comparison/differences';
+import { parseDirectory, readDirectory } from './directory/local-configs';
+import { describeRisks } from './checks/risky-steps';
+import { SchemasFile } from './directory/schemas-file';
+import { describeStaleValues, findStaleValues } from './checks/stale-values';
+import { findTemporaryDeletionsOrWarn, warnAboutTemporaryMatches } from './comparison/temporary-changes';
+import { reportUnmappedFiles } from './checks/unmapped-files';
 
 export const diffCommand = (): Command =>
   defineCommand('diff', 'Compare local files with the server. Exits with 1 if they differ', [

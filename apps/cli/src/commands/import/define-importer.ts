@@ -8,8 +8,8 @@ import { type RiskOptions, refuseIfStrict, isStrict } from '../shared/risky-chan
 import { abortCommand } from '../../terminal/command-error';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { FormatError } from '../../files/file-format';
-import { parseConfigFile, parseDirectory } from '../gitops/local-configs';
-import { importFolderName } from '../gitops/proposed-schemas';
+import { parseConfigFile, parseDirectory } from '../gitops/directory/local-configs';
+import { importFolderName } from '../gitops/plan/proposed-schemas';
 import type { EarlierKeys } from './config-keys';
 import type { EntryForms } from './entry-forms';
 import { formsName, parseForms } from './entry-forms';

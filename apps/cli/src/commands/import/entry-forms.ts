@@ -2,7 +2,7 @@
 import { isJsonObject } from '@config-guardian/values';
 import { FormatError } from '../../files/file-format';
 import { fileFormats } from '../../files/file-formats';
-import { importFolderName } from '../gitops/proposed-schemas';
+import { importFolderName } from '../gitops/plan/proposed-schemas';
 
 export const formsName = `${importFolderName}/forms.json`;
 

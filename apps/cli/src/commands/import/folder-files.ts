@@ -3,10 +3,10 @@ import { findSecretReferences, isSameJsonValue, templateText, textOf } from '@co
 import { inferSchema } from '@config-guardian/values/formats';
 import { FormatError } from '../../files/file-format';
 import { renderConfigFile } from '../../files/file-formats';
-import type { FileMapping } from '../gitops/file-mappings';
-import { formatMappings, mappingsFileName } from '../gitops/file-mappings';
-import { parseConfigFile } from '../gitops/local-configs';
-import { importFolderName, proposedSchemaName } from '../gitops/proposed-schemas';
+import type { FileMapping } from '../gitops/directory/file-mappings';
+import { formatMappings, mappingsFileName } from '../gitops/directory/file-mappings';
+import { parseConfigFile } from '../gitops/directory/local-configs';
+import { importFolderName, proposedSchemaName } from '../gitops/plan/proposed-schemas';
 import type { EarlierKeys } from './config-keys';
 import { formsName } from './entry-forms';
 import type { ImportedConfig, ImportNote, ImportResult } from './import-result';

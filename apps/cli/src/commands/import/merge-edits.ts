@@ -3,7 +3,7 @@ import { isJsonArray, isJsonObject, mergeDocuments, referencedSecretName } from 
 import type { FormatName, JsonValue, Override } from '@config-guardian/values';
 import { FormatError } from '../../files/file-format';
 import { readConfigFile, renderConfigFile } from '../../files/file-formats';
-import { mergeText } from '../gitops/merge-text';
+import { mergeText } from '../gitops/plan/merge-text';
 
 /** A reference that stays in place of a value of the source. The secret may have another value than the source. */
 export interface KeptSecret {

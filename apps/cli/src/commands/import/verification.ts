@@ -9,7 +9,7 @@ import type { Context } from '../shared/command';
 import { decodeFile } from '../../files/file-text';
 import { abortCommand } from '../../terminal/command-error';
 import { readConfigs } from '../shared/stored-config';
-import { readDirectory, unwrapPlainTemplate } from '../gitops/local-configs';
+import { readDirectory, unwrapPlainTemplate } from '../gitops/directory/local-configs';
 import type { Project } from '../../api/find-project';
 import { isSecretOrTemplate } from '../shared/templates';
 

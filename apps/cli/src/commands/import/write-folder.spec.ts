@@ -11,8 +11,8 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { JsonValue } from '@config-guardian/values';
-import { readDirectory } from '../gitops/local-configs';
-import { findSkippedFiles } from '../gitops/skipped-files';
+import { readDirectory } from '../gitops/directory/local-configs';
+import { findSkippedFiles } from '../gitops/checks/skipped-files';
 import { toFolderFiles } from './folder-files';
 import { writeFolder } from './write-folder';
 

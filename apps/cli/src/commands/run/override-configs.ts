@@ -1,5 +1,5 @@
 import { type JsonValue, jsonText, parseStored, setOwnField, tokensOf, valueAt } from '@config-guardian/values';
-import type { Overrides } from '../../../../../libs/client/src/overrides';
+import type { Overrides } from '../../../../../libs/client/src/options/overrides';
 import type { SecretReference } from '../shared/secrets';
 import type { StoredConfig } from '../shared/stored-config';
 

@@ -1,7 +1,7 @@
 import { closeSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { jsonText, setOwnField, type JsonValue, tokensOf } from '@config-guardian/values';
 import type { Command } from 'commander';
-import { Overrides } from '../../../../../libs/client/src/overrides';
+import { Overrides } from '../../../../../libs/client/src/options/overrides';
 import { defineCommand, withContext } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import type { Output } from '../shared/output';

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { toExpression, typeErrors } from '../../../../../test/support/type-check';
+import { toExpression, typeErrors } from '../../../../../test/support/common/type-check';
 import type { StoredSchema } from './write-types';
 import { writeTypes } from './write-types';
 

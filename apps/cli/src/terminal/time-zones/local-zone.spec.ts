@@ -10,7 +10,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describeUnless } from '../../../../../test/support/skip-reasons';
+import { describeUnless } from '../../../../../test/support/runner/skip-reasons';
 import type { TimeZone } from './local-zone';
 import { localZone, namedZone } from './local-zone';
 

@@ -2,7 +2,7 @@
 import { screen } from '@testing-library/react';
 import { mockApi, postedBodies, problem, renderPage } from '../../../test/render-page';
 import { login } from '../../api/login';
-import type { Project } from '../../shell/project-family';
+import type { Project } from '../../ui/project-family';
 import { Notices } from '../../ui/notices';
 import { FamilyAccess } from './access-screen';
 

@@ -8,7 +8,7 @@ import { hasCode } from '../../api/problem';
 import { currentUserQuery, queryClient, usersQuery } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
 import { useSubject } from '../../api/subject';
-import type { Project } from '../../shell/project-family';
+import type { Project } from '../../ui/project-family';
 import { ChangeButton } from '../../ui/change-button';
 import { environmentNameOf } from '../../ui/environment';
 import { ErrorAlert } from '../../ui/error-alert';

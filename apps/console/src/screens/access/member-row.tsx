@@ -1,6 +1,6 @@
 import { Group } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
-import type { Project } from '../../shell/project-family';
+import type { Project } from '../../ui/project-family';
 import { Avatar } from '../../ui/avatar';
 import { environmentNameOf } from '../../ui/environment';
 import { Icon } from '../../ui/icons';

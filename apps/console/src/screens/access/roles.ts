@@ -3,7 +3,7 @@ import { api, dataOf } from '../../api/client';
 import { messageOf } from '../../api/problem';
 import { queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
-import type { Project } from '../../shell/project-family';
+import type { Project } from '../../ui/project-family';
 import { environmentNameOf } from '../../ui/environment';
 import { notifySuccess, notifyWarning } from '../../ui/notices';
 

@@ -2,7 +2,7 @@ import { queryOptions, useQueries } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { allMembersQuery, projectPermissionsQuery } from '../../api/queries';
-import type { Project, ProjectFamily } from '../../shell/project-family';
+import type { Project, ProjectFamily } from '../../ui/project-family';
 import type { Member } from './roles';
 
 type Grant = Pick<ApiSchemas['RoleDto'], 'role' | 'higher'>;

@@ -1,7 +1,7 @@
 import { Button, Group, PasswordInput, Stack } from '@mantine/core';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
-import { useChange } from '../../api/use-change';
+import { useChange } from '../../ui/use-change';
 import { ErrorAlert } from '../../ui/error-alert';
 import { Form } from '../../ui/form';
 

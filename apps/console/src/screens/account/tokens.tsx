@@ -5,7 +5,7 @@ import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { projectQuery, projectsQuery, apiTokensQuery } from '../../api/queries';
-import { useChange } from '../../api/use-change';
+import { useChange } from '../../ui/use-change';
 import { FormDialog } from '../../ui/form-dialog';
 import { QueryView } from '../../ui/query-view';
 import { ConfirmButton } from '../../ui/confirm-button';

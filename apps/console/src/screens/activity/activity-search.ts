@@ -1,5 +1,5 @@
 import { stringParams } from '../../shell/search-params';
-import { timeParams } from '../../timeline/time-search';
+import { timeParams } from '../../ui/timeline/time-search';
 
 /**
  * Reads the feed's filters from the URL. `who` is the author's ID, `where` is the ID of a project or an environment, and

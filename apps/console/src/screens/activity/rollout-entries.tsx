@@ -1,6 +1,6 @@
 import { Alert } from '@mantine/core';
 import type { RolloutActivity } from '../../api/activity';
-import { RolloutLink } from '../../rollouts/rollout-link';
+import { RolloutLink } from '../../editing/publishing/stages/rollout-link';
 import { ClampedText } from '../../ui/clamped-text';
 import { ProjectName } from '../../ui/environment';
 import { Icon } from '../../ui/icons';

@@ -1,7 +1,7 @@
 import { TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
-import { useChange } from '../../api/use-change';
+import { useChange } from '../../ui/use-change';
 import { CurrentEnvironment } from '../../shell/current-environment';
 import { ApiKeyReveal } from '../../ui/api-key-reveal';
 import { FormDialog } from '../../ui/form-dialog';

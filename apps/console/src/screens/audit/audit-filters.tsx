@@ -2,9 +2,9 @@ import { Select } from '@mantine/core';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { allMembersQuery, usersQuery } from '../../api/queries';
-import { FilterBar } from '../../timeline/filter-bar';
-import { ConfigFilter, ProjectFilter, SuggestInput, useSyncedText } from '../../timeline/filter-inputs';
-import type { FilterInputProps } from '../../timeline/filter-inputs';
+import { FilterBar } from '../../ui/timeline/filter-bar';
+import { ConfigFilter, ProjectFilter, SuggestInput, useSyncedText } from '../../ui/timeline/filter-inputs';
+import type { FilterInputProps } from '../../ui/timeline/filter-inputs';
 import type { AuditSearch } from './audit-search';
 import { readAuditSearch } from './audit-search';
 

@@ -7,7 +7,7 @@ import { changesBetween } from '../../json/json-changes';
 import type { JsonText } from '../../json/json-text';
 import { compact, parseJson } from '../../json/json-tree';
 import { QueryView } from '../../ui/query-view';
-import { holdsPlainData } from '../../secrets/plain-data-context';
+import { holdsPlainData } from '../../ui/plain-data-context';
 import { ChangeList, schemaOf, toChanges } from '../../ui/change-list';
 import { TextLink } from '../../ui/links';
 import { MissingChanges } from '../../ui/removed-content';

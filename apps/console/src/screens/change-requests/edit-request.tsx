@@ -4,15 +4,25 @@ import { useCallback, useState } from 'react';
 import type { ChangeItem, ChangeRequestDetail } from '../../api/change-requests';
 import { editRequest, cacheRequest } from '../../api/change-requests';
 import { hasCode } from '../../api/problem';
-import { useChange } from '../../api/use-change';
-import { editPatch, patchBetween } from '../../json/json-patches';
+import { useChange } from '../../ui/use-change';
+import { editPatch, patchBetween } from '../../api/json-patches';
 import { JsonText } from '../../json/json-text';
-import { PublishOnApproval, ScheduleFields, validateTimes, toScheduleFields } from '../../publishing/schedule-fields';
-import { useProtection } from '../../publishing/use-protection';
-import { IgnoreFields } from '../../rollouts/ignored-signals';
-import { CheckFields, StageFields } from '../../rollouts/plan-fields';
-import { fromPlan, toPlan, validatePlan } from '../../rollouts/rollout-plan';
-import { isExplained, SafeguardNotices, StagesRequired, useSafeguardErrors } from '../../rollouts/safeguard-notices';
+import {
+  PublishOnApproval,
+  ScheduleFields,
+  validateTimes,
+  toScheduleFields,
+} from '../../editing/publishing/schedule-fields';
+import { useProtection } from '../../editing/publishing/use-protection';
+import { IgnoreFields } from '../../editing/publishing/stages/ignored-signals';
+import { CheckFields, StageFields } from '../../editing/publishing/stages/plan-fields';
+import { fromPlan, toPlan, validatePlan } from '../../editing/publishing/stages/rollout-plan';
+import {
+  isExplained,
+  SafeguardNotices,
+  StagesRequired,
+  useSafeguardErrors,
+} from '../../editing/publishing/stages/safeguard-notices';
 import { ChangeButton } from '../../ui/change-button';
 import { toDateTimeField } from '../../ui/local-time';
 import { NoteInput } from '../../ui/note-input';
@@ -23,7 +33,7 @@ import { UserText } from '../../ui/user-text';
 import { canRollOut } from '../promotion/config-preview';
 import type { EditedItem } from './edit-item';
 import { EditItem } from './edit-item';
-import { RequestProject } from './request-project';
+import { RequestProject } from '../../editing/publishing/request-project';
 
 type Item = ChangeRequestDetail['items'][number];
 const idOf = ({ projectId, key }: Pick<Item, 'projectId' | 'key'>): string => `${projectId} ${key}`;

@@ -1,9 +1,9 @@
 import { summarizePatch, truncate } from '@config-guardian/values';
-import type { PatchOperation } from '../../json/json-patches';
+import type { PatchOperation } from '../../api/json-patches';
 import { formatSecretReferences } from '../../json/secret-references';
 import { summarizeText } from '../../json/text-values';
 import { formatPointer } from '../../json/pointer-labels';
-import { useIsPlainData } from '../../secrets/plain-data-context';
+import { useIsPlainData } from '../../ui/plain-data-context';
 import { UserText } from '../../ui/user-text';
 
 const wordings: Readonly<Record<PatchOperation['op'], readonly [verb: string, beforeValue: string]>> = {

@@ -1,7 +1,7 @@
 import { useNavigate } from '@tanstack/react-router';
 import type { ChangeRequest } from '../../api/change-requests';
 import { api, dataOf } from '../../api/client';
-import { useChange } from '../../api/use-change';
+import { useChange } from '../../ui/use-change';
 import { ChangeButton } from '../../ui/change-button';
 
 /** Lets an editor take over a change request that its author can no longer publish. */

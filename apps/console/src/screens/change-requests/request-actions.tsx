@@ -12,13 +12,13 @@ import {
   changeRequestQuery as requestQuery,
   cacheRequest,
 } from '../../api/change-requests';
-import { useChange } from '../../api/use-change';
-import { targetIdsOf } from '../../publishing/effective-changes';
-import { toRollout } from '../../rollouts/rollout-link';
-import { WriteErrorAlert } from '../../rollouts/safeguard-notices';
-import { StartButton } from '../../rollouts/start-rollout';
-import { PublishTarget } from '../../shell/connected-instances';
-import { PublishButton } from '../../shell/publish-button';
+import { useChange } from '../../ui/use-change';
+import { targetIdsOf } from '../../editing/publishing/effective-changes';
+import { toRollout } from '../../editing/publishing/stages/rollout-link';
+import { WriteErrorAlert } from '../../editing/publishing/stages/safeguard-notices';
+import { StartButton } from '../../editing/publishing/stages/start-rollout';
+import { PublishTarget } from '../../editing/publishing/connected-instances';
+import { PublishButton } from '../../editing/publishing/publish-button';
 import { ChangeButton } from '../../ui/change-button';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { notifySuccess, notifyWarning } from '../../ui/notices';

@@ -1,15 +1,15 @@
 import { Alert } from '@mantine/core';
 import type { ChangeRequestDetail } from '../../api/change-requests';
 import { isActive } from '../../api/rollouts';
-import { targetIdsOf } from '../../publishing/effective-changes';
+import { targetIdsOf } from '../../editing/publishing/effective-changes';
 import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
 import { ScheduledTime } from '../../ui/scheduled-time';
 import { UserText } from '../../ui/user-text';
-import { RequestApprovers } from './approvers';
+import { RequestApprovers } from '../../editing/publishing/approvers';
 import { People } from './request-byline';
 import { blockingReasonOf, isAwaitingPublication } from './request-problem';
-import { RequestProjects } from './request-project';
+import { RequestProjects } from '../../editing/publishing/request-project';
 import { RolloutFacts } from './request-rollout';
 
 /** Explains why the change request cannot be published right now, if there is a reason. */

@@ -5,7 +5,7 @@ import type { ChangeRequestDetail } from '../../api/change-requests';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import { fetchAllPages } from '../../api/queries';
-import { useChange } from '../../api/use-change';
+import { useChange } from '../../ui/use-change';
 import { ChangeButton } from '../../ui/change-button';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { ErrorAlert } from '../../ui/error-alert';

@@ -2,12 +2,12 @@ import { Alert } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { ChangeRequestDetail } from '../../api/change-requests';
 import { isActive, rolloutQuery, rolloutWarningsQuery } from '../../api/rollouts';
-import { formatIgnored } from '../../rollouts/ignored-signals';
-import { CheckList } from '../../rollouts/plan-fields';
-import { RolloutLink } from '../../rollouts/rollout-link';
-import { formatStages } from '../../rollouts/rollout-plan';
-import { BlockedRequest } from '../../rollouts/safeguard-notices';
-import { StartFailure } from '../../rollouts/start-rollout';
+import { formatIgnored } from '../../editing/publishing/stages/ignored-signals';
+import { CheckList } from '../../editing/publishing/stages/plan-fields';
+import { RolloutLink } from '../../editing/publishing/stages/rollout-link';
+import { formatStages } from '../../editing/publishing/stages/rollout-plan';
+import { BlockedRequest } from '../../editing/publishing/stages/safeguard-notices';
+import { StartFailure } from '../../editing/publishing/stages/start-rollout';
 import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';
 

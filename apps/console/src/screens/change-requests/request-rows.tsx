@@ -7,7 +7,7 @@ import { RequestStatus } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
 import { RequestByline } from './request-byline';
 import { blockingReasonOf, isAwaitingPublication, isOnlyWaiting } from './request-problem';
-import { RequestProjects } from './request-project';
+import { RequestProjects } from '../../editing/publishing/request-project';
 import './requests.css';
 
 interface RequestRowsProps {

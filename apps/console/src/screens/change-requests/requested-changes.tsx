@@ -4,11 +4,11 @@ import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { formatCount } from '@config-guardian/values';
 import { revisionQuery } from '../../api/queries';
-import { DiffView } from '../../document/diff-view';
+import { DiffView } from '../../editing/document/diff-view';
 import { pretty } from '../../json/json-tree';
 import { textChangeOf } from '../../json/text-values';
-import { effectiveChanges, targetIdsOf } from '../../publishing/effective-changes';
-import { PlainDataContext } from '../../secrets/plain-data-context';
+import { effectiveChanges, targetIdsOf } from '../../editing/publishing/effective-changes';
+import { PlainDataContext } from '../../ui/plain-data-context';
 import { QueryView } from '../../ui/query-view';
 import { TextLink } from '../../ui/links';
 import { MissingChanges } from '../../ui/removed-content';
@@ -18,7 +18,7 @@ import { ItemChanges, wouldBeRejected } from '../promotion/config-preview';
 import { groupEqualChanges } from './change-groups';
 import type { ChangeGroup, RequestedItem } from './change-groups';
 import { PatchList } from './patch-list';
-import { RequestProject, RequestProjects } from './request-project';
+import { RequestProject, RequestProjects } from '../../editing/publishing/request-project';
 
 /** With more configs than this, full diffs are shown on demand. */
 const maxOpenDiffs = 3;

@@ -1,7 +1,7 @@
 import { formatCount } from '@config-guardian/values';
 import { Title } from '@mantine/core';
 import type { ApiSchemas } from '../../api/client';
-import { InstanceCount } from '../../shell/connected-instances';
+import { InstanceCount } from '../../editing/publishing/connected-instances';
 import { TextLink } from '../../ui/links';
 import { UserText } from '../../ui/user-text';
 import { SecretUsages } from '../secrets/secret-usages';

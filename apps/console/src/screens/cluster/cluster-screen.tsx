@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { formatCount, nodeHealthOf } from '@config-guardian/values';
 import { api, dataOf } from '../../api/client';
 import { cluster, currentUserQuery } from '../../api/queries';
-import { useChange } from '../../api/use-change';
+import { useChange } from '../../ui/use-change';
 import { QueryView } from '../../ui/query-view';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { Screen } from '../../ui/screen';

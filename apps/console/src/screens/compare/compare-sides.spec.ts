@@ -1,4 +1,4 @@
-import type { Project } from '../../shell/project-family';
+import type { Project } from '../../ui/project-family';
 import { resolveSides } from './compare-sides';
 
 const [base, staging, production] = ['base', 'staging', 'production'].map((id) => ({ id }) as Project) as [

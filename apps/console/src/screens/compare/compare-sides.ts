@@ -1,4 +1,4 @@
-import type { ProjectFamily } from '../../shell/project-family';
+import type { ProjectFamily } from '../../ui/project-family';
 
 export interface CompareSearch {
   readonly left?: string;

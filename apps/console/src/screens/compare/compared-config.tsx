@@ -3,7 +3,7 @@ import { memo, useMemo, useState } from 'react';
 import type { Compared } from '../../api/comparison';
 import { formatSecretChange } from '../../json/secret-references';
 import { summarizeText, textChangeOf } from '../../json/text-values';
-import type { Project } from '../../shell/project-family';
+import type { Project } from '../../ui/project-family';
 import { formatChangePath } from '../../json/pointer-labels';
 import { shortenSides } from '../../ui/change-list';
 import { TextDiff } from '../../ui/line-diff';

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { activeChangeRequestsQuery, changeRequestQuery } from '../../api/change-requests';
 import type { ApiSchemas } from '../../api/client';
 import { isActive } from '../../api/rollouts';
-import { RolloutLink } from '../../rollouts/rollout-link';
+import { RolloutLink } from '../../editing/publishing/stages/rollout-link';
 import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
 import { ScheduledTime } from '../../ui/scheduled-time';

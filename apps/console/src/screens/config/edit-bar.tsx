@@ -3,7 +3,7 @@ import { useId } from 'react';
 import { formatCount } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/client';
 import { useSubject } from '../../api/subject';
-import type { EditSession } from '../../document/edit-session';
+import type { EditSession } from '../../editing/document/edit-session';
 import { CurrentEnvironment } from '../../shell/current-environment';
 import { Icon } from '../../ui/icons';
 import { disabledAttributes } from '../../ui/use-deferred-action';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
-import type { EditSession } from '../../document/edit-session';
+import type { EditSession } from '../../editing/document/edit-session';
 import { SchemaGenerator } from '../new-config/schema-generator';
 import { PublishWithSchema } from './publish-with-schema';
 

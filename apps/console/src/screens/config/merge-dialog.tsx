@@ -8,7 +8,7 @@ import { parseJson } from '../../json/json-tree';
 import { referenceSuffix } from '../../json/pointer-labels';
 import { formatSecretReferences } from '../../json/secret-references';
 import { textChangeOf } from '../../json/text-values';
-import { useIsPlainData } from '../../secrets/plain-data-context';
+import { useIsPlainData } from '../../ui/plain-data-context';
 import { formatChangePath } from '../../json/pointer-labels';
 import { ChangeList, shortenSides } from '../../ui/change-list';
 import { LineDiff, TextDiff } from '../../ui/line-diff';

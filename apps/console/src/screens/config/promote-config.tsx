@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
-import type { Project } from '../../shell/project-family';
-import { useProjectFamily } from '../../shell/project-family';
+import type { Project } from '../../ui/project-family';
+import { useProjectFamily } from '../../ui/project-family';
 import { PromoteDialog } from '../promotion/promote-dialog';
 import { usePromotionTargets } from '../promotion/use-promotion-targets';
 

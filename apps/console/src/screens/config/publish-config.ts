@@ -3,11 +3,11 @@ import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
 import { configQuery, projectPermissionsQuery, queryClient } from '../../api/queries';
 import type { ChangeRequestInput } from '../../api/change-requests';
-import type { BaseVersion } from '../../document/edit-session';
-import type { DraftKey } from '../../document/drafts';
+import type { BaseVersion } from '../../editing/document/edit-session';
+import type { DraftKey } from '../../editing/document/drafts';
 import { JsonText } from '../../json/json-text';
-import type { WriteIntent } from '../../publishing/publish-actions';
-import { truncateTitle } from '../../publishing/request-notices';
+import type { WriteIntent } from '../../editing/publishing/publish-actions';
+import { truncateTitle } from '../../editing/publishing/request-notices';
 
 type Config = ApiSchemas['ConfigDto'];
 /** A version that the user has seen. */

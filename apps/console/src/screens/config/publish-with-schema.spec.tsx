@@ -3,7 +3,7 @@ import { screen, waitFor } from '@testing-library/react';
 import { useState } from 'react';
 import { mockApi, renderPage } from '../../../test/render-page';
 import type { ApiSchemas } from '../../api/client';
-import { EditSession } from '../../document/edit-session';
+import { EditSession } from '../../editing/document/edit-session';
 import { JsonText } from '../../json/json-text';
 import { PublishWithSchema } from './publish-with-schema';
 

@@ -1,7 +1,7 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { mockApi, renderPage } from '../../../test/render-page';
-import { deleteDraft, draftOf } from '../../document/drafts';
-import { EditSession } from '../../document/edit-session';
+import { deleteDraft, draftOf } from '../../editing/document/drafts';
+import { EditSession } from '../../editing/document/edit-session';
 import { JsonText } from '../../json/json-text';
 import { useDisabledReason } from './use-disabled-reason';
 import { useDraftState } from './use-draft-state';

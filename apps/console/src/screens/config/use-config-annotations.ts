@@ -8,9 +8,9 @@ import type { ApiSchemas } from '../../api/client';
 import { findConfig } from '../../api/find-config';
 import { isActive } from '../../api/rollouts';
 import { maxFieldsPerRow } from '../../api/values';
-import type { Annotations, FieldRequest, OtherEnvironment } from '../../form/annotations';
-import { holdsPlainData } from '../../secrets/plain-data-context';
-import type { Project, ProjectFamily } from '../../shell/project-family';
+import type { Annotations, FieldRequest, OtherEnvironment } from '../../editing/form/annotations';
+import { holdsPlainData } from '../../ui/plain-data-context';
+import type { Project, ProjectFamily } from '../../ui/project-family';
 import { environmentNameOf } from '../../ui/environment';
 
 type Config = ApiSchemas['ConfigDto'];

@@ -1,6 +1,6 @@
 import { useWriteDisabledReason } from '../../api/node-health';
 import { useSubject } from '../../api/subject';
-import type { EditSession } from '../../document/edit-session';
+import type { EditSession } from '../../editing/document/edit-session';
 import { compact } from '../../json/json-tree';
 import type { DraftState } from './use-draft-state';
 

@@ -2,15 +2,15 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect, useMemo, useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { checkAgainstSchema, checkConfig } from '../../api/content-check';
-import { secretsQuery } from '../../api/secrets';
+import { secretsQuery } from '../../editing/secret-inputs/secrets';
 import { Subject, useSubject } from '../../api/subject';
-import type { EditSession } from '../../document/edit-session';
-import { toBaseVersion } from '../../document/edit-session';
-import { useValidation } from '../../document/use-validation';
-import type { ErrorsByPointer } from '../../form/form-context';
-import type { LocatedErrors } from '../../form/errors/locate-errors';
-import { locateErrors } from '../../form/errors/locate-errors';
-import { useIsPlainData } from '../../secrets/plain-data-context';
+import type { EditSession } from '../../editing/document/edit-session';
+import { toBaseVersion } from '../../editing/document/edit-session';
+import { useValidation } from '../../editing/document/use-validation';
+import type { ErrorsByPointer } from '../../editing/form/form-context';
+import type { LocatedErrors } from '../../editing/form/errors/locate-errors';
+import { locateErrors } from '../../editing/form/errors/locate-errors';
+import { useIsPlainData } from '../../ui/plain-data-context';
 
 /** The state of the draft: its changes, its errors, and whether a newer version has been published. */
 export function useDraftState(

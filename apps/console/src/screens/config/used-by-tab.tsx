@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
 import { instancesQuery } from '../../api/queries';
-import { untrackedReadsNote } from '../../shell/connected-instances';
+import { untrackedReadsNote } from '../../editing/publishing/connected-instances';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { RelativeTime } from '../../ui/relative-time';

@@ -3,11 +3,11 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { formatCount } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/client';
-import { effectiveChanges } from '../../publishing/effective-changes';
-import { useProjectInfos } from '../../shell/project-info';
+import { effectiveChanges } from '../../editing/publishing/effective-changes';
+import { useProjectInfos } from '../../editing/publishing/project-info';
 import { byStage, environmentNameOf } from '../../ui/environment';
 import { UserText } from '../../ui/user-text';
-import { RequestProject } from '../change-requests/request-project';
+import { RequestProject } from '../../editing/publishing/request-project';
 import { ConfigPreview, wouldBeRejected } from '../promotion/config-preview';
 
 type Item = ApiSchemas['DryRunItemDto'];

@@ -17,15 +17,15 @@ import {
   DryRunFailure,
   PartialUndoWarning,
   useDryRun,
-} from '../../publishing/dry-run-warnings';
-import { ExpiryWarnings } from '../../publishing/expiry-warnings';
-import { PublishActions } from '../../publishing/publish-actions';
-import type { WriteIntent } from '../../publishing/publish-actions';
-import { truncateTitle } from '../../publishing/request-notices';
-import { describeLeftAlone, summarizeLeftAlone, undoChanges } from '../../publishing/undo-changes';
-import type { LeftAlone, PastChange, UndoPlan } from '../../publishing/undo-changes';
-import { PlaintextWarning, toChangedConfig } from '../../secrets/plaintext-warning';
-import { isInProduction, useProjectInfos } from '../../shell/project-info';
+} from '../../editing/publishing/dry-run-warnings';
+import { ExpiryWarnings } from '../../editing/publishing/expiry-warnings';
+import { PublishActions } from '../../editing/publishing/publish-actions';
+import type { WriteIntent } from '../../editing/publishing/publish-actions';
+import { truncateTitle } from '../../editing/publishing/request-notices';
+import { describeLeftAlone, summarizeLeftAlone, undoChanges } from '../../editing/publishing/undo-changes';
+import type { LeftAlone, PastChange, UndoPlan } from '../../editing/publishing/undo-changes';
+import { PlaintextWarning, toChangedConfig } from '../../editing/secret-inputs/plaintext-warning';
+import { isInProduction, useProjectInfos } from '../../editing/publishing/project-info';
 import { Icon } from '../../ui/icons';
 import { NoteInput } from '../../ui/note-input';
 import { notifySuccess, notifyWarning } from '../../ui/notices';

@@ -1,7 +1,7 @@
 import { Modal } from '@mantine/core';
 import { useEffect } from 'react';
-import { useDrafts } from '../../document/drafts';
-import type { ProjectFamily } from '../../shell/project-family';
+import { useDrafts } from '../../editing/document/drafts';
+import type { ProjectFamily } from '../../ui/project-family';
 import { PublishDrafts } from './publish-drafts';
 
 /** Reviews the drafts of all environments. It stays open until none is left, so they can be published in parts. */

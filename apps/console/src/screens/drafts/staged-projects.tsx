@@ -1,5 +1,5 @@
 import { Alert } from '@mantine/core';
-import { QualifiedName, useProjectInfos } from '../../shell/project-info';
+import { QualifiedName, useProjectInfos } from '../../editing/publishing/project-info';
 import { Icon } from '../../ui/icons';
 
 interface StagedProjectsProps {

@@ -1,7 +1,7 @@
 import { Modal } from '@mantine/core';
-import type { PastChange } from '../../publishing/undo-changes';
-import { fetchUndoPlan } from '../../publishing/undo-changes';
-import { undoTitle } from '../../publishing/undo-title';
+import type { PastChange } from '../../editing/publishing/undo-changes';
+import { fetchUndoPlan } from '../../editing/publishing/undo-changes';
+import { undoTitle } from '../../editing/publishing/undo-title';
 import { PublishItems } from './publish-items';
 
 interface UndoDialogProps {

@@ -19,7 +19,7 @@ import { NewProjectForm } from '../projects/create-project';
 import './setup-checklist.css';
 
 const ImportConfigsDialog = lazy(async () => ({
-  default: (await import('../../import/import-configs-dialog')).ImportConfigsDialog,
+  default: (await import('../import/import-configs-dialog')).ImportConfigsDialog,
 }));
 
 /** Every Spring service reads the key `application`, so the sample works with all snippets. */

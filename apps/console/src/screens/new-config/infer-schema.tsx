@@ -1,7 +1,7 @@
 import { Button, Group, Text } from '@mantine/core';
 import { api, dataOf } from '../../api/client';
-import { useChange } from '../../api/use-change';
-import type { ImportedFile } from '../../import/read-file';
+import { useChange } from '../../ui/use-change';
+import type { ImportedFile } from '../import/read-file';
 import { JsonText } from '../../json/json-text';
 import { ErrorAlert } from '../../ui/error-alert';
 import { UserText } from '../../ui/user-text';
@@ -21,7 +21,7 @@ export function InferSchema({ file, configKey, baseProjectId, onCreated }: Infer
   const name = projectName && configKey && `${projectName}.${configKey}`;
   const create = useChange(
     async (schemaName: string, header) => {
-      const { inferSchemaOf } = await import('../../import/read-file');
+      const { inferSchemaOf } = await import('../import/read-file');
       const content = new JsonText(inferSchemaOf(file));
       const body = { name: schemaName, ...toOwnerField(baseProjectId), content, note: `Inferred from ${configKey}` };
       return await dataOf(api.POST('/v1/schemas', { params: { header }, body }));

@@ -1,6 +1,6 @@
 import { Button, Group, Text } from '@mantine/core';
 import { api, dataOf } from '../../api/client';
-import { useChange } from '../../api/use-change';
+import { useChange } from '../../ui/use-change';
 import { JsonText } from '../../json/json-text';
 import { ErrorAlert } from '../../ui/error-alert';
 import { toOwnerField } from '../schemas/owners';

@@ -1,9 +1,9 @@
 import { Alert, Checkbox } from '@mantine/core';
 import type { ApiSchemas } from '../../api/client';
-import { formatContentError, formatErrorWithPath } from '../../form/errors/format-error';
+import { formatContentError, formatErrorWithPath } from '../../editing/form/errors/format-error';
 import { changesBetween } from '../../json/json-changes';
 import { kindOf, parseJson } from '../../json/json-tree';
-import { isSafeguardError } from '../../rollouts/safeguard-notices';
+import { isSafeguardError } from '../../editing/publishing/stages/safeguard-notices';
 import { resolvesToString } from '../../json/secret-references';
 import { ChangeList, toChanges } from '../../ui/change-list';
 import { ErrorAlert } from '../../ui/error-alert';

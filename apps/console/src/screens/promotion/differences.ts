@@ -4,7 +4,7 @@ import type { Compared } from '../../api/comparison';
 import { hasCode } from '../../api/problem';
 import { previewPromotion } from '../../api/promotions';
 import { fetchAllPages } from '../../api/queries';
-import type { Project } from '../../shell/project-family';
+import type { Project } from '../../ui/project-family';
 
 export interface PromotionScope {
   readonly source: Project;

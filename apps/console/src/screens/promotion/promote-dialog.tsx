@@ -1,6 +1,6 @@
 import { Group, Modal, Select, Stack } from '@mantine/core';
 import { useState } from 'react';
-import type { ProjectFamily, Project } from '../../shell/project-family';
+import type { ProjectFamily, Project } from '../../ui/project-family';
 import { byStage, environmentNameOf } from '../../ui/environment';
 import { PromotionForm } from './promotion-form';
 import { defaultSourceFor } from './promotion-source';

@@ -1,4 +1,4 @@
-import type { Project } from '../../shell/project-family';
+import type { Project } from '../../ui/project-family';
 import { defaultSourceFor } from './promotion-source';
 
 const environmentNamed = (environment: string | null) =>

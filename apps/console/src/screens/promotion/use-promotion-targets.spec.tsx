@@ -1,6 +1,6 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { mockApi, renderPage } from '../../../test/render-page';
-import type { Project } from '../../shell/project-family';
+import type { Project } from '../../ui/project-family';
 import { usePromotionTargets } from './use-promotion-targets';
 
 const environments = [

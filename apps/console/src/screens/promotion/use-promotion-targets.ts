@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { valuesRevisionQuery } from '../../api/values';
-import type { ProjectFamily, Project } from '../../shell/project-family';
+import type { ProjectFamily, Project } from '../../ui/project-family';
 
 /** Returns the environments that the user can edit, provided that there is another one to promote from. */
 export function usePromotionTargets(family: ProjectFamily | undefined): readonly Project[] {

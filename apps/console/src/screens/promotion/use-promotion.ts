@@ -1,8 +1,8 @@
 import { formatCount, toPromotionItem } from '@config-guardian/values';
 import { useQuery } from '@tanstack/react-query';
 import { previewPromotion } from '../../api/promotions';
-import { useDryRun } from '../../publishing/dry-run-warnings';
-import { subjectOf } from '../configs/field-names';
+import { useDryRun } from '../../editing/publishing/dry-run-warnings';
+import { subjectOf } from '../value-table/field-names';
 import { fetchDifferences } from './differences';
 import type { Choices, PromotionScope } from './differences';
 

@@ -3,14 +3,14 @@ import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
-import { useChange } from '../../api/use-change';
+import { useChange } from '../../ui/use-change';
 import { CurrentEnvironment } from '../../shell/current-environment';
-import type { Project } from '../../shell/project-family';
+import type { Project } from '../../ui/project-family';
 import { changeEach } from '../../shell/use-environments';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
 import { Form } from '../../ui/form';
-import { Approvers } from '../change-requests/approvers';
+import { Approvers } from '../../editing/publishing/approvers';
 import { useApproverNames } from './use-approver-names';
 
 type Protection = ApiSchemas['ProtectionDto'];

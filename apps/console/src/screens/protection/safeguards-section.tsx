@@ -6,11 +6,17 @@ import { projectPermissionsQuery } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
 import { safeguardsQuery } from '../../api/rollouts';
 import type { Safeguards } from '../../api/rollouts';
-import { useChange } from '../../api/use-change';
-import { CheckFields, CheckList, StageFields } from '../../rollouts/plan-fields';
-import { formatStages, fromPlan, planErrorsOf, toPlan, validatePlan } from '../../rollouts/rollout-plan';
+import { useChange } from '../../ui/use-change';
+import { CheckFields, CheckList, StageFields } from '../../editing/publishing/stages/plan-fields';
+import {
+  formatStages,
+  fromPlan,
+  planErrorsOf,
+  toPlan,
+  validatePlan,
+} from '../../editing/publishing/stages/rollout-plan';
 import { CurrentEnvironment } from '../../shell/current-environment';
-import type { Project } from '../../shell/project-family';
+import type { Project } from '../../ui/project-family';
 import { changeEach } from '../../shell/use-environments';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';

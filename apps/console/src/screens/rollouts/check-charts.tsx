@@ -2,7 +2,7 @@ import { Title } from '@mantine/core';
 import { isActive } from '../../api/rollouts';
 import type { Rollout } from '../../api/rollouts';
 import { JsonText } from '../../json/json-text';
-import { formatBounds } from '../../rollouts/rollout-plan';
+import { formatBounds } from '../../editing/publishing/stages/rollout-plan';
 import { RelativeTime } from '../../ui/relative-time';
 import { UserText } from '../../ui/user-text';
 

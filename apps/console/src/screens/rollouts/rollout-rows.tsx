@@ -1,12 +1,12 @@
 import type { RolloutSummary } from '../../api/rollouts';
-import { toRollout } from '../../rollouts/rollout-link';
+import { toRollout } from '../../editing/publishing/stages/rollout-link';
 import { ClampedText } from '../../ui/clamped-text';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
 import { RolloutStatus } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
-import { RequestProject } from '../change-requests/request-project';
+import { RequestProject } from '../../editing/publishing/request-project';
 import '../change-requests/requests.css';
 
 export function RolloutByline({ rollout }: { readonly rollout: RolloutSummary }) {

@@ -1,7 +1,7 @@
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { rolloutsQuery } from '../../api/rollouts';
-import { useProjectFamily } from '../../shell/project-family';
+import { useProjectFamily } from '../../ui/project-family';
 import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';

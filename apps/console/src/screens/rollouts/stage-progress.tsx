@@ -1,7 +1,7 @@
 import { useInterval } from '@mantine/hooks';
 import { useState } from 'react';
 import type { Rollout } from '../../api/rollouts';
-import { formatDuration } from '../../rollouts/rollout-plan';
+import { formatDuration } from '../../editing/publishing/stages/rollout-plan';
 import { Icon } from '../../ui/icons';
 
 type Status = 'passed' | 'current' | 'paused' | 'halted' | 'upcoming' | 'skipped';

@@ -3,7 +3,7 @@ import { useDisclosure } from '@mantine/hooks';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { useChange } from '../../api/use-change';
+import { useChange } from '../../ui/use-change';
 import { JsonText } from '../../json/json-text';
 import { ErrorAlert } from '../../ui/error-alert';
 import { OwnerChoice } from './owner-choice';

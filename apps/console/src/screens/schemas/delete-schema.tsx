@@ -4,7 +4,7 @@ import { useNavigate } from '@tanstack/react-router';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { queryClient } from '../../api/queries';
-import { useChange } from '../../api/use-change';
+import { useChange } from '../../ui/use-change';
 import { restoreDeleted } from '../../shell/restore-deleted';
 import { DeletionDialog } from '../../shell/deletion-dialog';
 import { notifySuccess } from '../../ui/notices';

@@ -4,7 +4,7 @@ import { useInfiniteQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { pagedConfigSearchQuery } from '../../api/search';
 import { SearchMatches, Highlighted, searchTermsOf } from '../../shell/search-matches';
-import { QualifiedName, useProjectInfos } from '../../shell/project-info';
+import { QualifiedName, useProjectInfos } from '../../editing/publishing/project-info';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { Filter } from '../../ui/filter';

@@ -1,5 +1,5 @@
 import { Button, Stack, Text, Title } from '@mantine/core';
-import type { Secret } from '../../api/secrets';
+import type { Secret } from '../../editing/secret-inputs/secrets';
 import { ClampedText } from '../../ui/clamped-text';
 import { Table } from '../../ui/table';
 import { SecretUsages } from './secret-usages';

@@ -1,8 +1,8 @@
 import { useMutation } from '@tanstack/react-query';
 import { configQuery, queryClient } from '../../api/queries';
-import { secretsQuery } from '../../api/secrets';
-import { notifyRejection } from '../../publishing/request-notices';
-import { PublishButton } from '../../shell/publish-button';
+import { secretsQuery } from '../../editing/secret-inputs/secrets';
+import { notifyRejection } from '../../editing/publishing/request-notices';
+import { PublishButton } from '../../editing/publishing/publish-button';
 import { notifySuccess } from '../../ui/notices';
 import { UserText } from '../../ui/user-text';
 import { publishText, buildPublishRequest } from '../config/publish-config';

@@ -1,8 +1,8 @@
 import { Button, Group } from '@mantine/core';
-import type { Secret } from '../../api/secrets';
-import { useDeleteSecret } from '../../api/secrets';
-import { UndoRotationButton } from '../../secrets/undo-rotation-button';
-import { PublishTarget } from '../../shell/connected-instances';
+import type { Secret } from '../../editing/secret-inputs/secrets';
+import { useDeleteSecret } from '../../editing/secret-inputs/secrets';
+import { UndoRotationButton } from '../../editing/secret-inputs/undo-rotation-button';
+import { PublishTarget } from '../../editing/publishing/connected-instances';
 import { ClampedText } from '../../ui/clamped-text';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { Person } from '../../ui/people';

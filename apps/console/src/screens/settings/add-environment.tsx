@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
 import { promote } from '../../api/promotions';
 import { retryWrite } from '../../api/retry-write';
-import { useChange } from '../../api/use-change';
+import { useChange } from '../../ui/use-change';
 import { ApiKeyReveal } from '../../ui/api-key-reveal';
 import { ErrorAlert } from '../../ui/error-alert';
 import { FormDialog } from '../../ui/form-dialog';

@@ -2,7 +2,7 @@ import { Stack } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { currentUserQuery } from '../../api/queries';
-import { useCompleteFamily } from '../../shell/project-family';
+import { useCompleteFamily } from '../../ui/project-family';
 import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import { UserText } from '../../ui/user-text';

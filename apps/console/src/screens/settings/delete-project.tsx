@@ -4,11 +4,11 @@ import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api, dataOf } from '../../api/client';
 import { projectPermissionsQuery, queryClient } from '../../api/queries';
-import { useChange } from '../../api/use-change';
+import { useChange } from '../../ui/use-change';
 import { restoreDeleted } from '../../shell/restore-deleted';
 import { DeletionDialog } from '../../shell/deletion-dialog';
-import type { Project } from '../../shell/project-family';
-import { useProjectFamily } from '../../shell/project-family';
+import type { Project } from '../../ui/project-family';
+import { useProjectFamily } from '../../ui/project-family';
 import { notifySuccess } from '../../ui/notices';
 import { toRestorableProject } from '../projects/deleted-project';
 

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { currentUserQuery } from '../../api/queries';
-import { useChange } from '../../api/use-change';
+import { useChange } from '../../ui/use-change';
 import { FormDialog } from '../../ui/form-dialog';
 
 interface EditUserProps {

@@ -7,7 +7,7 @@ import { type ApiSchemas, api, dataOf } from '../../api/client';
 import { deletedUsersQuery } from '../../api/deletion';
 import { currentUserQuery, usersQuery } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
-import { useChange } from '../../api/use-change';
+import { useChange } from '../../ui/use-change';
 import { DeletedList } from '../../shell/deleted-list';
 import { DeletionDialog } from '../../shell/deletion-dialog';
 import { restoreDeleted, type Restorable } from '../../shell/restore-deleted';

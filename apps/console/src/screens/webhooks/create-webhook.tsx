@@ -1,7 +1,7 @@
 import { isChatFormat } from '@config-guardian/values';
 import { Button, Group, Modal, Stack, Text } from '@mantine/core';
 import { api, dataOf } from '../../api/client';
-import { useChange } from '../../api/use-change';
+import { useChange } from '../../ui/use-change';
 import { CopyableText } from '../../ui/copyable-text';
 import type { WebhookInput } from './webhook-form';
 import { WebhookForm } from './webhook-form';

@@ -2,7 +2,7 @@ import { webhookLabel, isChatFormat } from '@config-guardian/values';
 import { Modal } from '@mantine/core';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { useChange } from '../../api/use-change';
+import { useChange } from '../../ui/use-change';
 import type { WebhookInput } from './webhook-form';
 import { WebhookForm } from './webhook-form';
 

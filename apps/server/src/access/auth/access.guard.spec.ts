@@ -1,7 +1,7 @@
 import type { ExecutionContext } from '@nestjs/common';
 import { Reflector } from '@nestjs/core';
-import { aConsensus, aContext } from '../../../../../test/support/consensus';
-import { aMachineWithMembers, asRoot } from '../../../../../test/support/members';
+import { aConsensus, aContext } from '../../../../../test/support/storage/consensus';
+import { aMachineWithMembers, asRoot } from '../../../../../test/support/access/members';
 import { CheckedAgainOnApply, Executes } from '../../storage/consensus/access.decorators';
 import { grantRole } from '../roles/commands/grant-role.command';
 import { revokeRole } from '../roles/commands/revoke-role.command';

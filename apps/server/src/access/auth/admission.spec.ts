@@ -1,6 +1,6 @@
 import { JwtService } from '@nestjs/jwt';
-import { aConsensus, aContext } from '../../../../../test/support/consensus';
-import { aMachineWithUsers, asRoot } from '../../../../../test/support/members';
+import { aConsensus, aContext } from '../../../../../test/support/storage/consensus';
+import { aMachineWithUsers, asRoot } from '../../../../../test/support/access/members';
 import type { ContextRequest } from '../../common/http/request-context';
 import { createUser } from '../users/commands/create-user.command';
 import { AccessTokens } from './access-tokens';

@@ -1,5 +1,5 @@
-import { aConsensus } from '../../../../../test/support/consensus';
-import { aMachineWithUsers } from '../../../../../test/support/members';
+import { aConsensus } from '../../../../../test/support/storage/consensus';
+import { aMachineWithUsers } from '../../../../../test/support/access/members';
 import type { LeaderTasks } from '../../storage/consensus/leader-tasks';
 import { refreshFamilies } from '../users/refresh-families.table';
 import { beginSession } from './commands/begin-session.command';

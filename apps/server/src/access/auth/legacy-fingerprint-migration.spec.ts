@@ -1,6 +1,6 @@
 import type { PinoLogger } from 'nestjs-pino';
-import { aConsensus, aContext } from '../../../../../test/support/consensus';
-import { aMachineWithMembers } from '../../../../../test/support/members';
+import { aConsensus, aContext } from '../../../../../test/support/storage/consensus';
+import { aMachineWithMembers } from '../../../../../test/support/access/members';
 import { RequestFingerprinter } from '../../common/http/request-fingerprint';
 import type { ConsensusNode } from '../../storage/consensus/consensus-node';
 import { keyedFingerprintsSince } from '../../storage/consensus/outcome-window';

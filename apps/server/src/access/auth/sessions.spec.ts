@@ -1,5 +1,5 @@
-import { aMachineWithUsers, asRoot } from '../../../../../test/support/members';
-import type { MachineWithLog } from '../../../../../test/support/state-machine';
+import { aMachineWithUsers, asRoot } from '../../../../../test/support/access/members';
+import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import { deleteUser } from '../users/commands/delete-user.command';
 import { updateUser } from '../users/commands/update-user.command';
 import { refreshFamilies } from '../users/refresh-families.table';

@@ -1,4 +1,4 @@
-import { eventually } from '../../../../../test/support/eventually';
+import { eventually } from '../../../../../test/support/common/eventually';
 import { RequestLimit } from './request-limit';
 import { RequestLimits } from './request-limits';
 import type { SharedWindow, SharedWindows, NewRequests } from './shared-windows';

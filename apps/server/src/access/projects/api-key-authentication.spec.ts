@@ -1,6 +1,6 @@
 import { FailureLimits } from '../limits/failure-limit';
-import { aConsensus, aContext } from '../../../../../test/support/consensus';
-import { aMachineWithMembers, aProject, asRoot } from '../../../../../test/support/members';
+import { aConsensus, aContext } from '../../../../../test/support/storage/consensus';
+import { aMachineWithMembers, aProject, asRoot } from '../../../../../test/support/access/members';
 import type { ContextRequest } from '../../common/http/request-context';
 import { hashApiKey, isApiKey, generateApiKey } from './api-key';
 import { ApiKeyAuthentication, ApiKeyStrategy } from './api-key-authentication';

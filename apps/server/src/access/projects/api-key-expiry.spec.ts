@@ -1,5 +1,5 @@
-import { aConsensus, aContext } from '../../../../../test/support/consensus';
-import { aMachineWithMembers, asRoot } from '../../../../../test/support/members';
+import { aConsensus, aContext } from '../../../../../test/support/storage/consensus';
+import { aMachineWithMembers, asRoot } from '../../../../../test/support/access/members';
 import type { LeaderTasks } from '../../storage/consensus/leader-tasks';
 import { regenerateApiKey } from './commands/regenerate-api-key.command';
 import { ApiKeyExpiry } from './api-key-expiry';

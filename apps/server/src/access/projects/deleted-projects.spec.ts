@@ -1,6 +1,6 @@
-import { addConfig, addSchema, noPrecondition, root } from '../../../../../test/support/config-machine';
-import { createRegistry } from '../../../../../test/support/every-feature';
-import { MachineWithLog } from '../../../../../test/support/state-machine';
+import { addConfig, addSchema, noPrecondition, root } from '../../../../../test/support/content/config-machine';
+import { createRegistry } from '../../../../../test/support/node/every-feature';
+import { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import { deleteSchema } from '../../content/configs/commands/delete-schema.command';
 import { updateSchema } from '../../content/configs/commands/update-schema.command';
 import { configs } from '../../content/configs/tables/configs.table';

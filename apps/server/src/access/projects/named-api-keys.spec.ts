@@ -1,4 +1,4 @@
-import { aMachineWithMembers, aProject, asRoot } from '../../../../../test/support/members';
+import { aMachineWithMembers, aProject, asRoot } from '../../../../../test/support/access/members';
 import { PermittedConfigs } from './api-key-grant';
 import { createApiKey } from './commands/create-api-key.command';
 import { revokeApiKey } from './commands/revoke-api-key.command';

@@ -1,5 +1,5 @@
-import { aConsensus, aContext } from '../../../../../test/support/consensus';
-import { aMachineWithMembers, aProject, asRoot } from '../../../../../test/support/members';
+import { aConsensus, aContext } from '../../../../../test/support/storage/consensus';
+import { aMachineWithMembers, aProject, asRoot } from '../../../../../test/support/access/members';
 import type { Settings } from '../../common/settings/settings';
 import type { PageQuery, SearchQuery } from '../../common/http/pagination/page';
 import { grantRole } from '../roles/commands/grant-role.command';

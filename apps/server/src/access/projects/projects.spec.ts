@@ -1,5 +1,5 @@
-import { aMachineWithMembers, aProject, asRoot } from '../../../../../test/support/members';
-import type { MachineWithLog } from '../../../../../test/support/state-machine';
+import { aMachineWithMembers, aProject, asRoot } from '../../../../../test/support/access/members';
+import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import { roles } from '../roles/roles.table';
 import { createProject } from './commands/create-project.command';
 import { deleteProject } from './commands/delete-project.command';

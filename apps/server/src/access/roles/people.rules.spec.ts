@@ -1,4 +1,4 @@
-import { aMachineWithMembers } from '../../../../../test/support/members';
+import { aMachineWithMembers } from '../../../../../test/support/access/members';
 import { ssoFeature } from '../sso/sso.feature';
 import { linkAccount } from '../sso/commands/link-account.command';
 import { setAccountName } from '../sso/commands/set-account-name.command';

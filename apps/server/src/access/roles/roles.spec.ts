@@ -1,4 +1,4 @@
-import { aMachineWithMembers, aProject, asRoot } from '../../../../../test/support/members';
+import { aMachineWithMembers, aProject, asRoot } from '../../../../../test/support/access/members';
 import { auditReader } from '../../storage/audit/audit.permissions';
 import { Rejected } from '../../common/problems/rejected';
 import type { Permission, PermissionSubject } from '../../storage/consensus/command';

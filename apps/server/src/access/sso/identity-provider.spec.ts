@@ -1,4 +1,4 @@
-import { SigningProvider } from '../../../../../test/support/signing-provider';
+import { SigningProvider } from '../../../../../test/support/access/signing-provider';
 import type { SignInAttempt } from './identity-provider';
 import { IdentityProvider } from './identity-provider';
 

@@ -1,5 +1,5 @@
-import { aMachineWithUsers, asRoot } from '../../../../../test/support/members';
-import type { MachineWithLog } from '../../../../../test/support/state-machine';
+import { aMachineWithUsers, asRoot } from '../../../../../test/support/access/members';
+import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import { createToken } from '../tokens/commands/create-token.command';
 import { tokens } from '../tokens/tokens.table';
 import { tokensFeature } from '../tokens/tokens.feature';

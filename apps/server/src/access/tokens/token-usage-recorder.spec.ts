@@ -1,6 +1,6 @@
 import type { PinoLogger } from 'nestjs-pino';
-import { aConsensus } from '../../../../../test/support/consensus';
-import { aMachineWithUsers } from '../../../../../test/support/members';
+import { aConsensus } from '../../../../../test/support/storage/consensus';
+import { aMachineWithUsers } from '../../../../../test/support/access/members';
 import type { AdminAuthentication } from '../auth/admin-authentication';
 import { Rejected } from '../../common/problems/rejected';
 import { createToken } from './commands/create-token.command';

@@ -1,5 +1,5 @@
-import { aMachineWithMembers, aProject, asRoot } from '../../../../../test/support/members';
-import type { MachineWithLog } from '../../../../../test/support/state-machine';
+import { aMachineWithMembers, aProject, asRoot } from '../../../../../test/support/access/members';
+import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import { writeGateFeature } from '../../content/write-gate/write-gate.feature';
 import { changesetsFeature } from '../../changes/changeset-api/changesets.feature';
 import { applyChangeset } from '../../changes/changesets/commands/apply-changeset.command';

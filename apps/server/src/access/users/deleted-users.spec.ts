@@ -1,5 +1,5 @@
-import { aMachineWithMembers, asRoot } from '../../../../../test/support/members';
-import type { MachineWithLog } from '../../../../../test/support/state-machine';
+import { aMachineWithMembers, asRoot } from '../../../../../test/support/access/members';
+import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import { beginSession } from '../auth/commands/begin-session.command';
 import { selectCommandVersion } from '../../storage/consensus/command';
 import { deletions } from '../../storage/consensus/deletions/deletions.table';

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate as turn } from 'node:timers/promises';
-import { ProposingNode } from '../../../../../test/support/proposing-node';
+import { ProposingNode } from '../../../../../test/support/storage/proposing-node';
 import { AccessTokenSecrets } from '../auth/access-token-secrets';
 import type { Settings } from '../../common/settings/settings';
 import type { ConsensusService } from '../../storage/consensus/consensus.service';

@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { aMachineWithUsers, asRoot } from '../../../../../test/support/members';
-import { aMachine } from '../../../../../test/support/state-machine';
+import { aMachineWithUsers, asRoot } from '../../../../../test/support/access/members';
+import { aMachine } from '../../../../../test/support/storage/state-machine';
 import type { Settings } from '../../common/settings/settings';
 import type { ConsensusService } from '../../storage/consensus/consensus.service';
 import { updateUser } from './commands/update-user.command';

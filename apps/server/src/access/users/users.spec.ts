@@ -1,4 +1,4 @@
-import { aMachineWithMembers, aMachineWithUsers, asRoot } from '../../../../../test/support/members';
+import { aMachineWithMembers, aMachineWithUsers, asRoot } from '../../../../../test/support/access/members';
 import { beginSession } from '../auth/commands/begin-session.command';
 import { roles } from '../roles/roles.table';
 import { createFirstAdmin } from './commands/create-first-admin.command';

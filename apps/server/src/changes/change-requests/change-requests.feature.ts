@@ -1,9 +1,9 @@
 import type { Feature } from '../../storage/consensus/command.registry';
-import { changeRequestItems } from './change-request-items.table';
+import { changeRequestItems } from './rules/change-request-items.table';
 import { acknowledgeEmergency } from './commands/acknowledge-emergency.command';
-import { addComment } from './commands/add-comment.command';
+import { addComment } from './comments/commands/add-comment.command';
 import { approveChangeRequest } from './commands/approve-change-request.command';
-import { deleteComment } from './commands/delete-comment.command';
+import { deleteComment } from './comments/commands/delete-comment.command';
 import { deleteProjectV3 } from './commands/delete-project.command';
 import { editChangeRequest, editChangeRequestV2, editChangeRequestV3 } from './commands/edit-change-request.command';
 import { openChangeRequest, openChangeRequestV2, openChangeRequestV3 } from './commands/open-change-request.command';

@@ -1,5 +1,11 @@
-import { addConfig, addSchema, aConfigMachine, noPrecondition, root } from '../../../../../test/support/config-machine';
-import type { MachineWithLog } from '../../../../../test/support/state-machine';
+import {
+  addConfig,
+  addSchema,
+  aConfigMachine,
+  noPrecondition,
+  root,
+} from '../../../../../test/support/content/config-machine';
+import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import { deleteConfig } from '../../content/configs/commands/delete-config.command';
 import { configRevisions, configs } from '../../content/configs/tables/configs.table';
 import { auditRecords } from '../../storage/consensus/hashes/audit-chain';

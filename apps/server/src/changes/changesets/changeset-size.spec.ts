@@ -1,4 +1,4 @@
-import { addConfig, addSchema, aConfigMachine } from '../../../../../test/support/config-machine';
+import { addConfig, addSchema, aConfigMachine } from '../../../../../test/support/content/config-machine';
 import { itemSizeBytes } from './changeset-size';
 
 describe('itemSizeBytes', () => {

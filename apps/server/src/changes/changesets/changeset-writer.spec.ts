@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import type { ConfigName } from '../../common/config-name';
-import { addConfig, addSchema, aConfigMachine } from '../../../../../test/support/config-machine';
-import { aConsensus, aContext } from '../../../../../test/support/consensus';
+import { addConfig, addSchema, aConfigMachine } from '../../../../../test/support/content/config-machine';
+import { aConsensus, aContext } from '../../../../../test/support/storage/consensus';
 import type { Settings } from '../../common/settings/settings';
 import type { ChangeValidator, SerializedContent } from '../../content/configs/change-validator';
 import type { ChangeInput } from './change-input';

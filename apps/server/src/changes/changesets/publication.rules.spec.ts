@@ -1,12 +1,12 @@
-import { ChangeRequestMachine, formatOutcome } from '../../../../../test/support/change-request-machine';
-import { root } from '../../../../../test/support/config-machine';
+import { ChangeRequestMachine, formatOutcome } from '../../../../../test/support/changes/change-request-machine';
+import { root } from '../../../../../test/support/content/config-machine';
 import { rejectChangeRequest } from '../change-requests/commands/reject-change-request.command';
 import {
   changeRequests,
   closedChangeRequests,
   temporaryChanges,
 } from '../../content/write-gate/tables/change-request.table';
-import type { ChangeRequestInput } from '../change-requests/write-change-request.rules';
+import type { ChangeRequestInput } from '../change-requests/rules/write-change-request.rules';
 import { grantRole } from '../../access/roles/commands/grant-role.command';
 import { revokeRole } from '../../access/roles/commands/revoke-role.command';
 import { createToken } from '../../access/tokens/commands/create-token.command';

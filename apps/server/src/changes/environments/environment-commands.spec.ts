@@ -1,5 +1,5 @@
-import { aMachineWithMembers, aProject, asRoot } from '../../../../../test/support/members';
-import type { MachineWithLog } from '../../../../../test/support/state-machine';
+import { aMachineWithMembers, aProject, asRoot } from '../../../../../test/support/access/members';
+import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import { deleteProject } from '../../access/projects/commands/delete-project.command';
 import { updateProject } from '../../access/projects/commands/update-project.command';
 import { maxEnvironments, parseProjectName } from '../../access/projects/environment.rules';

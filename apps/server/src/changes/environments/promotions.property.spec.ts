@@ -1,7 +1,7 @@
 import fc from 'fast-check';
-import { cases } from '../../../../../test/support/cases';
-import { addSchema, aConfigMachine, root } from '../../../../../test/support/config-machine';
-import type { MachineWithLog } from '../../../../../test/support/state-machine';
+import { cases } from '../../../../../test/support/runner/cases';
+import { addSchema, aConfigMachine, root } from '../../../../../test/support/content/config-machine';
+import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import { commandByOperation } from '../changesets/changeset.rules';
 import type { ChangesetItem } from '../changesets/changeset.rules';
 import { applyChangeset } from '../changesets/commands/apply-changeset.command';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { canonicalText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { cases } from '../../../../../test/support/cases';
+import { cases } from '../../../../../test/support/runner/cases';
 import { replaceInJson } from './replace-in-json';
 
 const replaceIn = (content: unknown, find: string, replace: string, maxLength = 10_000) =>

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { isUnreviewableEmergency } from '../change-requests/approvers';
+import { isUnreviewableEmergency } from '../change-requests/protection/approvers';
 import { temporaryValues } from '../../content/write-gate/tables/change-request.table';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';

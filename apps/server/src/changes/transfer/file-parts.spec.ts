@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import { cases } from '../../../../../test/support/cases';
-import { jsonTexts } from '../../../../../test/support/json-texts';
+import { cases } from '../../../../../test/support/runner/cases';
+import { jsonTexts } from '../../../../../test/support/common/json-texts';
 import { MalformedJson } from '@config-guardian/values';
 import { Rejected } from '../../common/problems/rejected';
 import { stopJobThreads } from '../../common/threads/jobs';

@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Response } from 'express';
 import { JsonText, MalformedJson, pointerOf } from '@config-guardian/values';
-import { ChangeRequestsService, deriveContext } from '../change-requests/change-requests.service';
+import { ChangeRequestsService, deriveContext } from '../change-requests/api/change-requests.service';
 import {
   bypassesApproval,
   confirmationOf,

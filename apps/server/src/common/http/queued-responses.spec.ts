@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { Server, ServerResponse } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 import { connect } from 'node:net';
-import { eventually } from '../../../../../test/support/eventually';
+import { eventually } from '../../../../../test/support/common/eventually';
 import { OpenRequests, maxQueuedResponses } from './server/open-requests';
 
 describe('pipelined requests', () => {

@@ -2,14 +2,17 @@ import { EventEmitter } from 'node:events';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import threads from 'node:worker_threads';
-import { eventually } from '../../../../../test/support/eventually';
+import { eventually } from '../../../../../test/support/common/eventually';
 import { workerEntry } from './worker-entry';
 import { JobLimitError, JobStarvedError, PoolOverloadedError, WorkerPool } from './worker-pool';
 
 /** Milliseconds of CPU time per phase. Negative values sleep instead, and Infinity exhausts memory. */
 type Job = readonly number[];
 
-const entry = workerEntry(join(__dirname, '..', '..', '..', '..', '..', 'test', 'support'), 'cpu-load.worker');
+const entry = workerEntry(
+  join(__dirname, '..', '..', '..', '..', '..', 'test', 'support', 'common'),
+  'cpu-load.worker',
+);
 const createPool = (wallLimitMs: number) =>
   new WorkerPool<Job, number>({ entry, size: 1, wallLimitMs, maxWaiting: 10, maxHeapMb: 48 });
 

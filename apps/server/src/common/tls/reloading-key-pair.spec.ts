@@ -2,7 +2,7 @@ import { mkdtempSync, renameSync, rmSync, unlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { aCertificateAuthority } from '../../../../../libs/raft-node/test/test-certificates';
-import { eventually } from '../../../../../test/support/eventually';
+import { eventually } from '../../../../../test/support/common/eventually';
 import type { KeyPair } from './key-pair';
 import { ReloadingKeyPair } from './reloading-key-pair';
 

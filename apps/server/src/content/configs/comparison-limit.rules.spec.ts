@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
-import { ChangeRequestMachine, formatOutcome } from '../../../../../test/support/change-request-machine';
-import { ProposingNode } from '../../../../../test/support/proposing-node';
+import { ChangeRequestMachine, formatOutcome } from '../../../../../test/support/changes/change-request-machine';
+import { ProposingNode } from '../../../../../test/support/storage/proposing-node';
 import { applyChangeset } from '../../changes/changesets/commands/apply-changeset.command';
 import type { CommandDefinition } from '../../storage/consensus/command';
 import { updateConfig } from './commands/update-config.command';

@@ -1,5 +1,11 @@
-import { addConfig, addSchema, aConfigMachine, noPrecondition, root } from '../../../../../test/support/config-machine';
-import type { MachineWithLog } from '../../../../../test/support/state-machine';
+import {
+  addConfig,
+  addSchema,
+  aConfigMachine,
+  noPrecondition,
+  root,
+} from '../../../../../test/support/content/config-machine';
+import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import { deleteProject } from '../../access/projects/commands/delete-project.command';
 import type { SchemaVersionRef } from '../schemas/schema.rules';
 import { createConfig } from './commands/create-config.command';

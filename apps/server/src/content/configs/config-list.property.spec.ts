@@ -1,7 +1,7 @@
 import fc from 'fast-check';
-import { cases } from '../../../../../test/support/cases';
-import { aContext } from '../../../../../test/support/config-machine';
-import { matchesSearch } from '../../../../../test/support/plain-search';
+import { cases } from '../../../../../test/support/runner/cases';
+import { aContext } from '../../../../../test/support/content/config-machine';
+import { matchesSearch } from '../../../../../test/support/content/plain-search';
 import { parseSettings } from '../../common/settings/settings';
 import type { ConsensusService } from '../../storage/consensus/consensus.service';
 import { State } from '../../storage/consensus/state/state';

@@ -5,7 +5,7 @@ import {
   aConfigMachine,
   consensusOf,
   root,
-} from '../../../../../test/support/config-machine';
+} from '../../../../../test/support/content/config-machine';
 import { Deadline } from '../../common/deadline';
 import { parseSettings } from '../../common/settings/settings';
 import { deleteConfig } from './commands/delete-config.command';

@@ -1,6 +1,6 @@
 import { PostgresQueryRunner } from 'typeorm/driver/postgres/PostgresQueryRunner';
-import { aWorld } from '../../../../../test/support/world';
-import type { TestProject, TestSchema, World } from '../../../../../test/support/world';
+import { aWorld } from '../../../../../test/support/node/world';
+import type { TestProject, TestSchema, World } from '../../../../../test/support/node/world';
 
 let world: World;
 let project: TestProject;

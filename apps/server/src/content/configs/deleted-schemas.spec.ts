@@ -1,4 +1,10 @@
-import { addConfig, addSchema, aConfigMachine, noPrecondition, root } from '../../../../../test/support/config-machine';
+import {
+  addConfig,
+  addSchema,
+  aConfigMachine,
+  noPrecondition,
+  root,
+} from '../../../../../test/support/content/config-machine';
 import { selectCommandVersion } from '../../storage/consensus/command';
 import { withNote } from '../../storage/consensus/command-note';
 import { deletions } from '../../storage/consensus/deletions/deletions.table';

@@ -5,7 +5,7 @@ import {
   addSchema,
   aConfigMachine,
   consensusOf,
-} from '../../../../../test/support/config-machine';
+} from '../../../../../test/support/content/config-machine';
 import { stopJobThreads } from '../../common/threads/jobs';
 import { temporaryValues } from '../write-gate/tables/change-request.table';
 import { parseSettings } from '../../common/settings/settings';

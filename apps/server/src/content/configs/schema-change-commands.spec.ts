@@ -1,5 +1,11 @@
-import { addConfig, addSchema, aConfigMachine, noPrecondition, root } from '../../../../../test/support/config-machine';
-import type { MachineWithLog } from '../../../../../test/support/state-machine';
+import {
+  addConfig,
+  addSchema,
+  aConfigMachine,
+  noPrecondition,
+  root,
+} from '../../../../../test/support/content/config-machine';
+import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import { schemas, schemaVersions } from '../schemas/schemas.table';
 import { deleteConfig } from './commands/delete-config.command';
 import { deleteSchema } from './commands/delete-schema.command';

@@ -1,4 +1,4 @@
-import { aConfigMachine } from '../../../../../test/support/config-machine';
+import { aConfigMachine } from '../../../../../test/support/content/config-machine';
 import type { StateView } from '../../storage/consensus/state/state';
 import { decideTemplates } from './template-activation';
 

@@ -1,4 +1,4 @@
-import { aContext, addConfig, noPrecondition, root } from '../../../../../test/support/config-machine';
+import { aContext, addConfig, noPrecondition, root } from '../../../../../test/support/content/config-machine';
 import {
   aMachineWithSchema,
   codeOf,
@@ -8,7 +8,7 @@ import {
   createServices,
   closeValidator,
   validator,
-} from '../../../../../test/support/schema-services';
+} from '../../../../../test/support/content/schema-services';
 import { Deadline } from '../../common/deadline';
 import { canonicalText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import { cases } from '../../../../../test/support/cases';
-import { addSchema, aConfigMachine, noPrecondition, root } from '../../../../../test/support/config-machine';
+import { cases } from '../../../../../test/support/runner/cases';
+import { addSchema, aConfigMachine, noPrecondition, root } from '../../../../../test/support/content/config-machine';
 import { closureOf, versionOf } from '../schemas/schema.rules';
 import { createConfig } from './commands/create-config.command';
 import { deleteConfig } from './commands/delete-config.command';

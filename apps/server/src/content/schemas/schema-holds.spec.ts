@@ -5,7 +5,7 @@ import {
   consensusOf,
   noPrecondition,
   root,
-} from '../../../../../test/support/config-machine';
+} from '../../../../../test/support/content/config-machine';
 import { newestClusterVersion } from '../../common/release';
 import { updateSchema } from '../configs/commands/update-schema.command';
 import { SchemaHolds } from './schema-holds';

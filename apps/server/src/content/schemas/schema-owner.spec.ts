@@ -1,4 +1,4 @@
-import { aConfigMachine, noPrecondition, root } from '../../../../../test/support/config-machine';
+import { aConfigMachine, noPrecondition, root } from '../../../../../test/support/content/config-machine';
 import { newestClusterVersion } from '../../common/release';
 import { deleteSchema } from '../configs/commands/delete-schema.command';
 import type { UpdateSchema } from '../configs/commands/update-schema.command';

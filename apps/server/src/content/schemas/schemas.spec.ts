@@ -1,4 +1,4 @@
-import { addSchema, aConfigMachine, root } from '../../../../../test/support/config-machine';
+import { addSchema, aConfigMachine, root } from '../../../../../test/support/content/config-machine';
 import { createSchema } from './commands/create-schema.command';
 import { bundleOf, SchemaCatalogue } from './schema-bundle';
 import { closureOf, dependentsOf, referencesOf, summaryOf, requireSchema } from './schema.rules';

@@ -1,6 +1,6 @@
 import type { PinoLogger } from 'nestjs-pino';
-import { aConfigMachine, consensusOf, root } from '../../../../../test/support/config-machine';
-import { secretsOf } from '../../../../../test/support/secret-services';
+import { aConfigMachine, consensusOf, root } from '../../../../../test/support/content/config-machine';
+import { secretsOf } from '../../../../../test/support/content/secret-services';
 import { changeRequestsFeature } from '../../changes/change-requests/change-requests.feature';
 import { openRotation } from '../../changes/change-requests/commands/open-rotation.command';
 import { newestClusterVersion } from '../../common/release';

@@ -1,5 +1,5 @@
-import { addSchema, aConfigMachine, consensusOf, root } from '../../../../../test/support/config-machine';
-import { secretsKeys, secretsOf } from '../../../../../test/support/secret-services';
+import { addSchema, aConfigMachine, consensusOf, root } from '../../../../../test/support/content/config-machine';
+import { secretsKeys, secretsOf } from '../../../../../test/support/content/secret-services';
 import { createConfig } from '../configs/commands/create-config.command';
 import { putSecret } from '../secrets/commands/put-secret.command';
 import { configs } from '../configs/tables/configs.table';

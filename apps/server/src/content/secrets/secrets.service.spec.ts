@@ -1,7 +1,12 @@
 import type { JsonValue } from '@config-guardian/values';
-import { aConfigMachine, aContext, consensusOf, root } from '../../../../../test/support/config-machine';
-import { closeValidator, namedSchema, createServices, validator } from '../../../../../test/support/schema-services';
-import { secretsOf } from '../../../../../test/support/secret-services';
+import { aConfigMachine, aContext, consensusOf, root } from '../../../../../test/support/content/config-machine';
+import {
+  closeValidator,
+  namedSchema,
+  createServices,
+  validator,
+} from '../../../../../test/support/content/schema-services';
+import { secretsOf } from '../../../../../test/support/content/secret-services';
 import type { Rejected } from '../../common/problems/rejected';
 import { newestClusterVersion } from '../../common/release';
 import { parseSettings } from '../../common/settings/settings';

@@ -1,4 +1,4 @@
-import { ChangeRequestMachine } from '../../../../../test/support/change-request-machine';
+import { ChangeRequestMachine } from '../../../../../test/support/changes/change-request-machine';
 import { StrictValidationPipe } from '../../common/http/validation/strict-validation.pipe';
 import { ConfigDeletionBody, ConfigDeletionQuery } from '../configs/config-deletion.dto';
 import type { StateView } from '../../storage/consensus/state/state';

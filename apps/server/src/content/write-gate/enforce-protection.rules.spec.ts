@@ -1,5 +1,9 @@
-import { noPrecondition, root } from '../../../../../test/support/config-machine';
-import { validated, ChangeRequestMachine, formatOutcome } from '../../../../../test/support/change-request-machine';
+import { noPrecondition, root } from '../../../../../test/support/content/config-machine';
+import {
+  validated,
+  ChangeRequestMachine,
+  formatOutcome,
+} from '../../../../../test/support/changes/change-request-machine';
 import { applyChangeset } from '../../changes/changesets/commands/apply-changeset.command';
 import { createConfig } from '../configs/commands/create-config.command';
 import { deleteConfig } from '../configs/commands/delete-config.command';

@@ -1,8 +1,14 @@
 import request from 'supertest';
-import { addConfig, addSchema, aConfigMachine, noPrecondition, root } from '../../../../../test/support/config-machine';
-import type { ReadApp } from '../../../../../test/support/read-app';
-import { aReadApp } from '../../../../../test/support/read-app';
-import type { MachineWithLog } from '../../../../../test/support/state-machine';
+import {
+  addConfig,
+  addSchema,
+  aConfigMachine,
+  noPrecondition,
+  root,
+} from '../../../../../test/support/content/config-machine';
+import type { ReadApp } from '../../../../../test/support/delivery/read-app';
+import { aReadApp } from '../../../../../test/support/delivery/read-app';
+import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import { updateConfig } from '../../content/configs/commands/update-config.command';
 import { configs } from '../../content/configs/tables/configs.table';
 import { generateApiKey } from '../../access/projects/api-key';

@@ -1,9 +1,15 @@
 import request from 'supertest';
-import { addConfig, addSchema, aConfigMachine, noPrecondition, root } from '../../../../../test/support/config-machine';
-import { aConsensus } from '../../../../../test/support/consensus';
-import type { ReadApp } from '../../../../../test/support/read-app';
-import { aReadApp } from '../../../../../test/support/read-app';
-import type { MachineWithLog } from '../../../../../test/support/state-machine';
+import {
+  addConfig,
+  addSchema,
+  aConfigMachine,
+  noPrecondition,
+  root,
+} from '../../../../../test/support/content/config-machine';
+import { aConsensus } from '../../../../../test/support/storage/consensus';
+import type { ReadApp } from '../../../../../test/support/delivery/read-app';
+import { aReadApp } from '../../../../../test/support/delivery/read-app';
+import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import { createConfig } from '../../content/configs/commands/create-config.command';
 import { deleteConfig } from '../../content/configs/commands/delete-config.command';
 import { rollbackConfig } from '../../content/configs/commands/rollback-config.command';

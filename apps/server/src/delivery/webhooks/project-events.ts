@@ -1,6 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import type { RequestEventType } from '../../content/write-gate/tables/request-event.entity';
-import { filterEventNote } from '../../changes/change-requests/event-notes';
+import { filterEventNote } from '../../changes/change-requests/reading/event-notes';
 import { parseProtectionSummary, parseSafeguardsSummary } from '../../common/problems/released-messages';
 import type { RolloutEventType } from '../../content/write-gate/tables/rollout.entity';
 import { appsOf } from '../rollouts/rule/progress.rules';

@@ -1,7 +1,7 @@
 import { isChatFormat } from '@config-guardian/values';
 import { Inject, Injectable } from '@nestjs/common';
 import { listedApproversOf, protectionOf, userIdOf, groupOf } from '../../access/projects/protection.rules';
-import { StoppedSchedules } from '../../changes/change-requests/stopped-schedules';
+import { StoppedSchedules } from '../../changes/change-requests/publishing/stopped-schedules';
 import { Deadline } from '../../common/deadline';
 import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { hasRequiredRoles } from '../../content/write-gate/change-request.rules';

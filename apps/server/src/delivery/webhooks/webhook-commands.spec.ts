@@ -1,5 +1,5 @@
-import { aMachineWithMembers, aProject, asRoot } from '../../../../../test/support/members';
-import type { MachineWithLog } from '../../../../../test/support/state-machine';
+import { aMachineWithMembers, aProject, asRoot } from '../../../../../test/support/access/members';
+import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import { deleteProject } from '../../access/projects/commands/delete-project.command';
 import { selectCommandVersion } from '../../storage/consensus/command';
 import { createWebhook } from './commands/create-webhook.command';

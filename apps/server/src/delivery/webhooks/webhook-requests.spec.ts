@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { WebhookReceiver } from '../../../../../test/support/webhook-receiver';
+import { WebhookReceiver } from '../../../../../test/support/delivery/webhook-receiver';
 import { WebhookRequests } from './webhook-requests';
 import type { HostResolver } from './webhook-targets';
 import { WebhookTargets } from './webhook-targets';

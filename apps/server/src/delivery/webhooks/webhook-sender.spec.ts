@@ -1,9 +1,9 @@
 import type { PinoLogger } from 'nestjs-pino';
 import { setImmediate as turn } from 'node:timers/promises';
-import { aConsensus, aContext } from '../../../../../test/support/consensus';
-import { secretsOf } from '../../../../../test/support/secret-services';
-import { aMachineWithMembers } from '../../../../../test/support/members';
-import type { MachineWithLog } from '../../../../../test/support/state-machine';
+import { aConsensus, aContext } from '../../../../../test/support/storage/consensus';
+import { secretsOf } from '../../../../../test/support/content/secret-services';
+import { aMachineWithMembers } from '../../../../../test/support/access/members';
+import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import { newestClusterVersion } from '../../common/release';
 import type { LeaderTasks } from '../../storage/consensus/leader-tasks';
 import { createWebhook } from './commands/create-webhook.command';
@@ -21,7 +21,7 @@ import { WebhookUrls } from './webhook-urls';
 import { deliveriesOf } from './webhook.rules';
 import { webhooksFeature } from './webhooks.feature';
 import { webhookSenders } from './webhooks.table';
-import type { StoppedSchedules } from '../../changes/change-requests/stopped-schedules';
+import type { StoppedSchedules } from '../../changes/change-requests/publishing/stopped-schedules';
 
 const hour = 3_600_000;
 const accepted: AttemptResult = { result: '200' };

@@ -1,6 +1,6 @@
-import { aConsensus, aContext } from '../../../../../test/support/consensus';
-import { secretsOf } from '../../../../../test/support/secret-services';
-import { aMachineWithMembers } from '../../../../../test/support/members';
+import { aConsensus, aContext } from '../../../../../test/support/storage/consensus';
+import { secretsOf } from '../../../../../test/support/content/secret-services';
+import { aMachineWithMembers } from '../../../../../test/support/access/members';
 import { deletions } from '../../storage/consensus/deletions/deletions.table';
 import type { LeaderTasks } from '../../storage/consensus/leader-tasks';
 import { KeyInventory } from '../../storage/encryption/key-inventory';

@@ -1,5 +1,5 @@
-import { aConsensus, aContext } from '../../../../../test/support/consensus';
-import { aMachineWithMembers } from '../../../../../test/support/members';
+import { aConsensus, aContext } from '../../../../../test/support/storage/consensus';
+import { aMachineWithMembers } from '../../../../../test/support/access/members';
 import { createWebhook } from './commands/create-webhook.command';
 import { disableWebhook } from './commands/disable-webhook.command';
 import { testWebhook } from './commands/test-webhook.command';

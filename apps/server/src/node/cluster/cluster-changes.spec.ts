@@ -1,6 +1,6 @@
 import type { LogMember } from '@config-guardian/raft-node';
 import { memberId } from '@config-guardian/raft-node';
-import { aMachine } from '../../../../../test/support/state-machine';
+import { aMachine } from '../../../../../test/support/storage/state-machine';
 import { Deadline } from '../../common/deadline';
 import type { Settings } from '../../common/settings/settings';
 import type { RequestContext } from '../../common/http/request-context';

@@ -1,4 +1,4 @@
-import { aMachine } from '../../../../../test/support/state-machine';
+import { aMachine } from '../../../../../test/support/storage/state-machine';
 import { newestClusterVersion, release } from '../../common/release';
 import type { CommandDefinition } from '../../storage/consensus/command';
 import { defineCommand, selectCommandVersion, theSystem } from '../../storage/consensus/command';

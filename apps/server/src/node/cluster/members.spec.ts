@@ -1,4 +1,4 @@
-import { aMachine } from '../../../../../test/support/state-machine';
+import { aMachine } from '../../../../../test/support/storage/state-machine';
 import { createFirstAdmin } from '../../access/users/commands/create-first-admin.command';
 import { usersFeature } from '../../access/users/users.feature';
 import { clusterFeature } from './cluster.feature';

@@ -4,7 +4,7 @@ import { Agent, get } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
-import type { RequestDto } from '../../changes/change-requests/change-request.dto';
+import type { RequestDto } from '../../changes/change-requests/input/change-request.dto';
 import { printText } from '../../common/print';
 import { exitWithParent } from '../app/stop-signals';
 import { createCompany, visitorEmail } from './company';

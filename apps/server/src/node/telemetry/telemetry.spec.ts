@@ -3,7 +3,7 @@ import { Test } from '@nestjs/testing';
 import type { NestExpressApplication } from '@nestjs/platform-express';
 import type { NextFunction, Request, Response } from 'express';
 import request from 'supertest';
-import { aMachineWithUsers, asRoot } from '../../../../../test/support/members';
+import { aMachineWithUsers, asRoot } from '../../../../../test/support/access/members';
 import { sendProblem } from '../../common/http/problem-details.filter';
 import { Rejected } from '../../common/problems/rejected';
 import { Circuits } from '../../common/resilience/circuits';

@@ -1,8 +1,8 @@
 import 'reflect-metadata';
 import type { DataSource } from 'typeorm';
-import { aMigratedDatabase, openedDataSource, PersistedNode } from '../../../../../test/support/persisted-node';
-import type { TestDatabase } from '../../../../../test/support/postgres';
-import { aProjectRow } from '../../../../../test/support/rows';
+import { aMigratedDatabase, openedDataSource, PersistedNode } from '../../../../../test/support/storage/persisted-node';
+import type { TestDatabase } from '../../../../../test/support/postgres/postgres';
+import { aProjectRow } from '../../../../../test/support/storage/rows';
 import { Deadline } from '../../common/deadline';
 import type { NodeDatabase } from '../database/node-database';
 import { AuditRecordEntity } from './tables/audit-record.entity';

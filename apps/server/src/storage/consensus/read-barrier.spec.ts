@@ -1,5 +1,5 @@
 import type { LogStatus } from '@config-guardian/raft-node';
-import { eventually } from '../../../../../test/support/eventually';
+import { eventually } from '../../../../../test/support/common/eventually';
 import { Deadline } from '../../common/deadline';
 import type { ReadConsistency } from '../../common/http/request-context';
 import { linearizable } from '../../common/http/request-context';

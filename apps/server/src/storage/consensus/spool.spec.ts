@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { temporaryDirectory } from '../../../../../test/support/postgres-directory';
+import { temporaryDirectory } from '../../../../../test/support/postgres/postgres-directory';
 import type { ConsensusNode } from './consensus-node';
 import { Spool } from './spool';
 

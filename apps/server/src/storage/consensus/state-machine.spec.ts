@@ -1,4 +1,4 @@
-import { aMachine } from '../../../../../test/support/state-machine';
+import { aMachine } from '../../../../../test/support/storage/state-machine';
 import type { UserEntity } from '../../access/users/user.entity';
 import { createFirstAdmin } from '../../access/users/commands/create-first-admin.command';
 import { createUser } from '../../access/users/commands/create-user.command';

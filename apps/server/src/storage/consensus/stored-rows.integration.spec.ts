@@ -1,9 +1,9 @@
 import 'reflect-metadata';
 import type { DataSource } from 'typeorm';
-import { aMigratedDatabase, openedDataSource, PersistedNode } from '../../../../../test/support/persisted-node';
-import type { TestDatabase } from '../../../../../test/support/postgres';
-import { aConfigRow, aProjectRow, aSchemaRow } from '../../../../../test/support/rows';
-import { aRowRegistry } from '../../../../../test/support/state-rows';
+import { aMigratedDatabase, openedDataSource, PersistedNode } from '../../../../../test/support/storage/persisted-node';
+import type { TestDatabase } from '../../../../../test/support/postgres/postgres';
+import { aConfigRow, aProjectRow, aSchemaRow } from '../../../../../test/support/storage/rows';
+import { aRowRegistry } from '../../../../../test/support/storage/state-rows';
 import { DatabaseSession } from '../database/database-session';
 import type { ConfigEntity } from '../../content/configs/tables/config.entity';
 import { forEachChunk } from './stored-rows';

@@ -1,9 +1,9 @@
 import 'reflect-metadata';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { aMigratedDatabase } from '../../../../../test/support/persisted-node';
-import type { TestDatabase } from '../../../../../test/support/postgres';
-import { queryOnce } from '../../../../../test/support/postgres-directory';
+import { aMigratedDatabase } from '../../../../../test/support/storage/persisted-node';
+import type { TestDatabase } from '../../../../../test/support/postgres/postgres';
+import { queryOnce } from '../../../../../test/support/postgres/postgres-directory';
 
 const document = readFileSync(join(__dirname, '../../../../../docs/internals/database.md'), 'utf8');
 const queries = [...document.matchAll(/^```sql\n(.*?)^```$/gms)].map(([, query = '']) => query);

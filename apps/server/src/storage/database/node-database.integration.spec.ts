@@ -1,6 +1,6 @@
 import 'reflect-metadata';
 import type { PinoLogger } from 'nestjs-pino';
-import { createTestDatabase } from '../../../../../test/support/postgres';
+import { createTestDatabase } from '../../../../../test/support/postgres/postgres';
 import { parseSettings } from '../../common/settings/settings';
 import { NodeDatabase } from './node-database';
 

@@ -1,9 +1,9 @@
 import 'reflect-metadata';
 import type { DataSource, QueryRunner } from 'typeorm';
-import { setUnusualDefaults } from '../../../../../test/support/database-defaults';
-import { openedDataSource } from '../../../../../test/support/persisted-node';
-import { createTestDatabase } from '../../../../../test/support/postgres';
-import type { TestDatabase } from '../../../../../test/support/postgres';
+import { setUnusualDefaults } from '../../../../../test/support/postgres/database-defaults';
+import { openedDataSource } from '../../../../../test/support/storage/persisted-node';
+import { createTestDatabase } from '../../../../../test/support/postgres/postgres';
+import type { TestDatabase } from '../../../../../test/support/postgres/postgres';
 import { DatabaseSession } from './database-session';
 import { migrations } from './migrations';
 import { runMigrations } from './run-migrations';

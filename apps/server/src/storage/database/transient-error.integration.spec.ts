@@ -1,6 +1,6 @@
 import { DataSource } from 'typeorm';
-import { eventually } from '../../../../../test/support/eventually';
-import { createTestDatabase } from '../../../../../test/support/postgres';
+import { eventually } from '../../../../../test/support/common/eventually';
+import { createTestDatabase } from '../../../../../test/support/postgres/postgres';
 import { isTransient } from './transient-error';
 
 describe('isTransient', () => {

@@ -1,6 +1,6 @@
 import type { PinoLogger } from 'nestjs-pino';
-import { aConfigMachine, consensusOf, root } from '../../../../../test/support/config-machine';
-import { secretsOf } from '../../../../../test/support/secret-services';
+import { aConfigMachine, consensusOf, root } from '../../../../../test/support/content/config-machine';
+import { secretsOf } from '../../../../../test/support/content/secret-services';
 import { encryptedTokens, tokenPurpose } from '../../access/sso/encrypted-tokens';
 import type { ProviderSessionEntity } from '../../access/sso/provider-session.entity';
 import { kidOf, StringCipher } from '../../common/string-cipher';

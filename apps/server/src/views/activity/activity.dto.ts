@@ -2,7 +2,7 @@ import { ApiProperty, ApiPropertyOptional, IntersectionType, PickType } from '@n
 import { IsOptional, Matches } from 'class-validator';
 import { AuditPlaceDto } from '../../storage/audit/audit.dto';
 import { IsTimestamp } from '../../storage/audit/is-timestamp';
-import { PersonDto } from '../../changes/change-requests/change-request.dto';
+import { PersonDto } from '../../changes/change-requests/input/change-request.dto';
 import { ChangesetItemDto } from '../../changes/changesets/changesets.dto';
 import { PageOf } from '../../common/http/api-docs';
 import { RolloutSummaryDto } from '../../delivery/rollouts/api/rollouts.dto';

@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import type { DataSource } from 'typeorm';
-import { aMigratedDatabase, openedDataSource } from '../../../../../test/support/persisted-node';
-import type { TestDatabase } from '../../../../../test/support/postgres';
+import { aMigratedDatabase, openedDataSource } from '../../../../../test/support/storage/persisted-node';
+import type { TestDatabase } from '../../../../../test/support/postgres/postgres';
 import { findNewestChanges } from './newest-changes';
 
 const changeCount = 20_000;

@@ -1,6 +1,6 @@
 import type { JsonValue, MaybeJson } from '@config-guardian/values';
 import fc from 'fast-check';
-import { cases } from '../../../../../../test/support/cases';
+import { cases } from '../../../../../../test/support/runner/cases';
 import { changesBetween } from '../../shared/describe-changes';
 import { applyChanges, isRepeat } from './repeat.rules';
 

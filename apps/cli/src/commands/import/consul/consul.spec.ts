@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { consulEntries, parseConsulMap } from '@config-guardian/protocols';
 import { findSecretReferences } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { cases } from '../../../../../../test/support/cases';
+import { cases } from '../../../../../../test/support/runner/cases';
 import { renderDocument } from '../../../agent/consul/render-document';
 import { toFolderFiles } from '../folder-files';
 import { toConfigSet } from '../verification';

@@ -8,7 +8,7 @@ import { yamlText } from '@config-guardian/values/yaml';
 import { defineCommand } from '../../shared/command';
 import { FormatError } from '../../../files/file-format';
 import { yamlFile } from '../../../files/yaml-file';
-import { importFolderName } from '../../gitops/proposed-schemas';
+import { importFolderName } from '../../gitops/plan/proposed-schemas';
 import { withStableKeys } from '../config-keys';
 import type { ImportOptions } from '../define-importer';
 import { withImporter } from '../define-importer';

@@ -1,6 +1,6 @@
 import type { JsonValue } from '@config-guardian/values';
 import { inferSchema } from '@config-guardian/values/formats';
-import { ciphersName } from '../../gitops/cipher-secrets';
+import { ciphersName } from '../../gitops/checks/cipher-secrets';
 import type { ImportedConfig, ImportNote, ImportResult } from '../import-result';
 import type { FileOwner } from './applications';
 import { findOwners } from './applications';

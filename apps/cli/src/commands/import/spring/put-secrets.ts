@@ -6,7 +6,7 @@ import type { SpringPropertySource } from '@config-guardian/protocols';
 import type { Context } from '../../shared/command';
 import { abortCommand } from '../../../terminal/command-error';
 import { listSecrets, secretsPath } from '../../shared/secrets';
-import { pendingName } from '../../gitops/cipher-secrets';
+import { pendingName } from '../../gitops/checks/cipher-secrets';
 import { readIfExists } from '../write-folder';
 import { activationOfSource } from './activation';
 import type { ConfigServer } from './config-server';

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
 import { abortCommand } from '../../../terminal/command-error';
-import { importFolderName } from '../../gitops/proposed-schemas';
+import { importFolderName } from '../../gitops/plan/proposed-schemas';
 import type { ImportNote } from '../import-result';
 
 /** A folder in which the server looks for files. */

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { findSecretReferences, jsonText, tokensOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { parseCiphers } from '../../gitops/cipher-secrets';
-import { readFiles } from '../../gitops/local-configs';
+import { parseCiphers } from '../../gitops/checks/cipher-secrets';
+import { readFiles } from '../../gitops/directory/local-configs';
 import { checksumOf } from '../write-folder';
 import type { SourcedProperty } from './documents';
 import type { MergedConfig } from './merge-documents';

@@ -9,8 +9,8 @@ import {
 import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
 import { anyUser } from '../../../access/users/users.permissions';
-import type { ChangeRequestResult } from '../write-change-request.rules';
-import { changeRequestAuditNote, resultOf } from '../write-change-request.rules';
+import type { ChangeRequestResult } from '../rules/write-change-request.rules';
+import { changeRequestAuditNote, resultOf } from '../rules/write-change-request.rules';
 
 interface Acknowledgement {
   readonly requestId: string;

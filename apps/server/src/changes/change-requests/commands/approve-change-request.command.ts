@@ -17,9 +17,9 @@ import {
   setTimer,
 } from '../../../content/write-gate/change-request.rules';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
-import { requirePendingRotation } from '../rotations/rotation.rules';
-import { changeRequestAuditNote, requireUnchangedHash, resultOf } from '../write-change-request.rules';
-import type { ChangeRequestResult } from '../write-change-request.rules';
+import { requirePendingRotation } from '../rules/rotation.rules';
+import { changeRequestAuditNote, requireUnchangedHash, resultOf } from '../rules/write-change-request.rules';
+import type { ChangeRequestResult } from '../rules/write-change-request.rules';
 
 export interface ReviewChangeRequest {
   readonly requestId: string;

@@ -6,7 +6,7 @@ import { deleteProject } from '../../../access/projects/commands/delete-project.
 import { environmentsOf } from '../../../access/projects/environment.rules';
 import { haltRollout } from '../../../content/write-gate/rollout.rules';
 import { changeRequestsOf, requiredRolesOf } from '../../../content/write-gate/change-request.rules';
-import { keepInRemainingProjects } from '../deleted-projects.rules';
+import { keepInRemainingProjects } from '../rules/deleted-projects.rules';
 
 /** The deletion records an event in every other project of each change request, on every node's main thread. */
 const maxEvents = 10_000;

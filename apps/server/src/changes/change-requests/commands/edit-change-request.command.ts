@@ -4,9 +4,14 @@ import { anyUser } from '../../../access/users/users.permissions';
 import { recordEvent, requiredRolesOf, requireChangeRequest } from '../../../content/write-gate/change-request.rules';
 import { ignoringSignals } from '../../../content/write-gate/stages.rules';
 import { valueChanges } from '../../../content/write-gate/temporary-values.rules';
-import { requireNoRotation } from '../rotations/rotation.rules';
-import { changeRequestAuditNote, requireAuthor, resultOf, writeChangeRequest } from '../write-change-request.rules';
-import type { ChangeRequestResult, ChangeRequestInput } from '../write-change-request.rules';
+import { requireNoRotation } from '../rules/rotation.rules';
+import {
+  changeRequestAuditNote,
+  requireAuthor,
+  resultOf,
+  writeChangeRequest,
+} from '../rules/write-change-request.rules';
+import type { ChangeRequestResult, ChangeRequestInput } from '../rules/write-change-request.rules';
 
 /** Replaces the items, schedule or title of a change request, which clears its approvals. */
 export const editChangeRequest = defineCommand<ChangeRequestInput, ChangeRequestResult>({

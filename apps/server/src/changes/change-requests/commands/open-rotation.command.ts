@@ -10,10 +10,10 @@ import { optionsOf } from '../../../content/write-gate/change-intent.rules';
 import { uneditableRequestRow, recordEvent } from '../../../content/write-gate/change-request.rules';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
 import { defineCommand } from '../../../storage/consensus/command';
-import { findSuperseded } from '../author-access.rules';
-import { requireStageableConfigs } from '../rotations/rotation.rules';
-import type { ChangeRequestResult } from '../write-change-request.rules';
-import { enforceChangeRequestLimit, resultOf, changeRequestAuditNote } from '../write-change-request.rules';
+import { findSuperseded } from '../rules/author-access.rules';
+import { requireStageableConfigs } from '../rules/rotation.rules';
+import type { ChangeRequestResult } from '../rules/write-change-request.rules';
+import { enforceChangeRequestLimit, resultOf, changeRequestAuditNote } from '../rules/write-change-request.rules';
 import { withdraw } from './open-change-request.command';
 
 export interface OpenRotation extends SecretName, Omit<RequestOptions, 'reverts' | 'confirm'> {

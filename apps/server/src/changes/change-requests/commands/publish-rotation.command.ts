@@ -5,7 +5,7 @@ import type { PutSecret, WrittenSecret } from '../../../content/secrets/commands
 import { writeSecret, putSecret } from '../../../content/secrets/commands/put-secret.command';
 import { defineCommand } from '../../../storage/consensus/command';
 import { recordPublished } from '../../changesets/publication.rules';
-import { requirePublishableRotation } from '../rotations/rotation.rules';
+import { requirePublishableRotation } from '../rules/rotation.rules';
 
 /** The proposer has encrypted the pending value for the secret's next version. */
 export interface PublishRotation extends PutSecret {

@@ -1,7 +1,7 @@
 import { defineCommand } from '../../../storage/consensus/command';
 import { restoreProject } from '../../../access/projects/commands/restore-project.command';
 import { environmentsOf } from '../../../access/projects/environment.rules';
-import { keepInRestoredProject } from '../deleted-projects.rules';
+import { keepInRestoredProject } from '../rules/deleted-projects.rules';
 
 /** Extends `restoreProject`: also restores change requests that the project shares with one that is still deleted. */
 export const restoreProjectV2: typeof restoreProject = defineCommand({

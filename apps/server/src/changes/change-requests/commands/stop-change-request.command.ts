@@ -8,8 +8,8 @@ import {
   setTimer,
 } from '../../../content/write-gate/change-request.rules';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
-import { changeRequestAuditNote, requireUnchangedHash, resultOf } from '../write-change-request.rules';
-import type { ChangeRequestResult } from '../write-change-request.rules';
+import { changeRequestAuditNote, requireUnchangedHash, resultOf } from '../rules/write-change-request.rules';
+import type { ChangeRequestResult } from '../rules/write-change-request.rules';
 
 export interface StopChangeRequest {
   readonly requestId: string;

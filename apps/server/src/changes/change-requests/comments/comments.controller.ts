@@ -6,8 +6,8 @@ import { PageQuery } from '../../../common/http/pagination/page';
 import type { RequestContext } from '../../../common/http/request-context';
 import { AllowApiTokens, Executes, Requires } from '../../../storage/consensus/access.decorators';
 import { anyUser } from '../../../access/users/users.permissions';
-import { addComment } from '../commands/add-comment.command';
-import { deleteComment } from '../commands/delete-comment.command';
+import { addComment } from './commands/add-comment.command';
+import { deleteComment } from './commands/delete-comment.command';
 import { AddCommentDto, CommentDto, DeleteCommentQuery } from './comments.dto';
 import { CommentsService } from './comments.service';
 

@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
-import { sendRaw } from '../../../../../../test/support/raw-http';
+import { sendRaw } from '../../../../../../test/support/http/raw-http';
 import { Rejected } from '../../problems/rejected';
 import { contextMiddleware } from './context.middleware';
 import { jsonBodyMiddleware } from './json-body.middleware';

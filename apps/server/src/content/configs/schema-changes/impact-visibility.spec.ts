@@ -1,5 +1,9 @@
-import { closeValidator, integerSchemaUpTo, createServices } from '../../../../../../test/support/schema-services';
-import { aConfigMachine, aContext, noPrecondition, root } from '../../../../../../test/support/config-machine';
+import {
+  closeValidator,
+  integerSchemaUpTo,
+  createServices,
+} from '../../../../../../test/support/content/schema-services';
+import { aConfigMachine, aContext, noPrecondition, root } from '../../../../../../test/support/content/config-machine';
 import type { JsonValue } from '@config-guardian/values';
 import { newestClusterVersion } from '../../../common/release';
 import { createConfig } from '../commands/create-config.command';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { setImmediate } from 'node:timers/promises';
-import { cases } from '../../../../../../test/support/cases';
+import { cases } from '../../../../../../test/support/runner/cases';
 import {
   aMachineWithSchema,
   closeValidator,
@@ -8,9 +8,9 @@ import {
   integerSchemaUpTo,
   createServices,
   validator,
-} from '../../../../../../test/support/schema-services';
-import { addConfig, aContext } from '../../../../../../test/support/config-machine';
-import type { MachineWithLog } from '../../../../../../test/support/state-machine';
+} from '../../../../../../test/support/content/schema-services';
+import { addConfig, aContext } from '../../../../../../test/support/content/config-machine';
+import type { MachineWithLog } from '../../../../../../test/support/storage/state-machine';
 import { parseStored } from '@config-guardian/values';
 import { newestClusterVersion } from '../../../common/release';
 import { schemas } from '../../schemas/schemas.table';

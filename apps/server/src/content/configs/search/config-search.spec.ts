@@ -1,7 +1,7 @@
 import fc from 'fast-check';
-import { cases } from '../../../../../../test/support/cases';
+import { cases } from '../../../../../../test/support/runner/cases';
 import type { VisitedRow } from '../../../storage/consensus/state/row-store';
-import { matchesSearch } from '../../../../../../test/support/plain-search';
+import { matchesSearch } from '../../../../../../test/support/content/plain-search';
 import type { ConfigEntity } from '../tables/config.entity';
 import { TextMatcher } from './config-search';
 

@@ -1,6 +1,6 @@
 import { isIdn, isIdnEmail } from '@hyperjump/json-schema-formats';
 import fc from 'fast-check';
-import { cases } from '../../../../../../test/support/cases';
+import { cases } from '../../../../../../test/support/runner/cases';
 import { formatCheck } from './formats';
 
 /** Valid and invalid fragments from which host names and email addresses are generated. */

@@ -1,5 +1,5 @@
 import type { JsonValue } from '@config-guardian/values';
-import { isNightly } from '../../../../../../test/support/cases';
+import { isNightly } from '../../../../../../test/support/runner/cases';
 import { Rejected } from '../../../common/problems/rejected';
 import { SchemaValidator } from './schema-validator';
 import type { SchemaBundle, SchemaSource, ValidationError } from './validation.types';

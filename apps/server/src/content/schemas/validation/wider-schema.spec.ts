@@ -1,8 +1,8 @@
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { canonicalText, isJsonArray, isJsonObject } from '@config-guardian/values';
 import { Pick } from '../../../../../../test/properties/pick';
-import { cases } from '../../../../../../test/support/cases';
-import { ContentValidator } from '../../../../../../test/support/sample-schemas';
+import { cases } from '../../../../../../test/support/runner/cases';
+import { ContentValidator } from '../../../../../../test/support/content/sample-schemas';
 import { Rejected } from '../../../common/problems/rejected';
 import type { Draft } from './validation.types';
 import { isWiderSchema } from './wider-schema';

@@ -5,11 +5,11 @@ import {
   aConfigMachine,
   noPrecondition,
   root,
-} from '../../../../../../test/support/config-machine';
-import { eventually } from '../../../../../../test/support/eventually';
-import type { ReadApp } from '../../../../../../test/support/read-app';
-import { aReadApp } from '../../../../../../test/support/read-app';
-import type { MachineWithLog } from '../../../../../../test/support/state-machine';
+} from '../../../../../../test/support/content/config-machine';
+import { eventually } from '../../../../../../test/support/common/eventually';
+import type { ReadApp } from '../../../../../../test/support/delivery/read-app';
+import { aReadApp } from '../../../../../../test/support/delivery/read-app';
+import type { MachineWithLog } from '../../../../../../test/support/storage/state-machine';
 import { updateConfig } from '../../../content/configs/commands/update-config.command';
 import { generateApiKey } from '../../../access/projects/api-key';
 import { createProject } from '../../../access/projects/commands/create-project.command';

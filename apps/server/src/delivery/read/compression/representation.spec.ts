@@ -1,6 +1,6 @@
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { randomBytes } from 'node:crypto';
-import { eventually } from '../../../../../../test/support/eventually';
+import { eventually } from '../../../../../../test/support/common/eventually';
 import { acceptedCodings } from './accepted-codings';
 import { CompressedBodies } from './compressed-bodies';
 import { Compressor } from './compressor';

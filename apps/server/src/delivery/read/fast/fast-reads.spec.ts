@@ -4,7 +4,7 @@ import type { ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { sendRaw } from '../../../../../../test/support/raw-http';
+import { sendRaw } from '../../../../../../test/support/http/raw-http';
 import { OpenRequests } from '../../../common/http/server/open-requests';
 import { parseSettings } from '../../../common/settings/settings';
 import type { CompressedBodies } from '../compression/compressed-bodies';

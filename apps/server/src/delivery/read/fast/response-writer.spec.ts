@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { sendRaw } from '../../../../../../test/support/raw-http';
+import { sendRaw } from '../../../../../../test/support/http/raw-http';
 import { ResponseWriter } from './response-writer';
 
 const constant = ['X-One', '1', 'X-Two', 'a; b'];

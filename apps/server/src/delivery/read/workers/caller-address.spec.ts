@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { sendRaw } from '../../../../../../test/support/raw-http';
+import { sendRaw } from '../../../../../../test/support/http/raw-http';
 import { callerHeader, readForwardedAddresses } from './caller-address';
 
 it("ignores the caller header on a client's own connection, and closes it after one request", async () => {

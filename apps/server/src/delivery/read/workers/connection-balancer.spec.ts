@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import type { Server, Socket } from 'node:net';
 import net, { connect } from 'node:net';
-import { eventually } from '../../../../../../test/support/eventually';
+import { eventually } from '../../../../../../test/support/common/eventually';
 import { ConnectionBalancer } from './connection-balancer';
 
 class MockBackend {

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buffer, text } from 'node:stream/consumers';
 import { setTimeout as wait } from 'node:timers/promises';
-import { sendRaw } from '../../../../../../test/support/raw-http';
+import { sendRaw } from '../../../../../../test/support/http/raw-http';
 import { parseSettings } from '../../../common/settings/settings';
 import { fastReadSettings } from '../fast/plain-requests';
 import { readForwardedAddresses } from './caller-address';

@@ -6,9 +6,9 @@ import {
   aConfigMachine,
   noPrecondition,
   root,
-} from '../../../../../../test/support/config-machine';
-import { ReadFeedFixture, keys, testApiKeys } from '../../../../../../test/support/read-feed-fixture';
-import type { MachineWithLog } from '../../../../../../test/support/state-machine';
+} from '../../../../../../test/support/content/config-machine';
+import { ReadFeedFixture, keys, testApiKeys } from '../../../../../../test/support/delivery/read-feed-fixture';
+import type { MachineWithLog } from '../../../../../../test/support/storage/state-machine';
 import { createConfig } from '../../../content/configs/commands/create-config.command';
 import { deleteConfig } from '../../../content/configs/commands/delete-config.command';
 import { updateConfig } from '../../../content/configs/commands/update-config.command';

@@ -1,6 +1,6 @@
 import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
 import { ArrayMaxSize, IsArray, IsBoolean, IsIn, IsOptional, IsString, Length, MaxLength } from 'class-validator';
-import { DecideRequestDto } from '../../../changes/change-requests/change-request-input.dto';
+import { DecideRequestDto } from '../../../changes/change-requests/input/change-request-input.dto';
 import { ChangeIntentDto } from '../../../content/write-gate/change-intent.dto';
 import { BooleanStringProperty } from '../../../common/http/validation/boolean-string';
 import type { BooleanString } from '../../../common/http/validation/boolean-string';
@@ -15,7 +15,7 @@ import {
   PrometheusCheckDto,
   StageDto,
   StagesProperty,
-} from '../../../changes/change-requests/stages.dto';
+} from '../../../changes/change-requests/input/stages.dto';
 import type { IgnorableSignal } from '../../../content/write-gate/stages.rules';
 import { untriedCodes } from '../rule/untried.rules';
 import { warningCodes } from '../evidence/warnings.rules';

@@ -1,13 +1,13 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
-import { ChangeRequestPublisher } from '../../../changes/change-requests/change-request-publisher';
-import { RotationWriter } from '../../../changes/change-requests/rotations/rotation-writer';
+import { ChangeRequestPublisher } from '../../../changes/change-requests/publishing/change-request-publisher';
+import { RotationWriter } from '../../../changes/change-requests/publishing/rotation-writer';
 import {
   requirePublishableRotation,
   requireStageableConfigs,
-} from '../../../changes/change-requests/rotations/rotation.rules';
-import { serializeChecks, serializeIgnore, serializeStages } from '../../../changes/change-requests/stages.dto';
+} from '../../../changes/change-requests/rules/rotation.rules';
+import { serializeChecks, serializeIgnore, serializeStages } from '../../../changes/change-requests/input/stages.dto';
 import { allowsStages, safeguardsOf, stagesRequiredError } from '../../../content/write-gate/safeguards.rules';
 import { defaultStages, stagesOf } from '../../../content/write-gate/stages.rules';
 import { enforceIntentLimits } from '../../../content/write-gate/change-intent';

@@ -1,10 +1,10 @@
 import { Body, Controller, Get, Param, Put } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiProperty, ApiPropertyOptional, ApiTags } from '@nestjs/swagger';
 import { IsBoolean, IsOptional } from 'class-validator';
-import { ChangeRequestReader } from '../../../changes/change-requests/change-request-reader';
+import { ChangeRequestReader } from '../../../changes/change-requests/reading/change-request-reader';
 import { changeRequestsOf } from '../../../content/write-gate/change-request.rules';
 import { mayMakeEmergency } from '../../../content/write-gate/write-policy.rules';
-import { precheckAccess } from '../../../changes/change-requests/precheck-access';
+import { precheckAccess } from '../../../changes/change-requests/input/precheck-access';
 import { Reads, Writes } from '../../../common/http/api-docs';
 import { Ctx } from '../../../common/http/decorators';
 import type { RequestContext } from '../../../common/http/request-context';
@@ -22,7 +22,7 @@ import {
   serializeStages,
   StageDto,
   StagesProperty,
-} from '../../../changes/change-requests/stages.dto';
+} from '../../../changes/change-requests/input/stages.dto';
 import { checksOf, defaultStages, stagesOf } from '../../../content/write-gate/stages.rules';
 
 const descriptions = {

@@ -7,7 +7,7 @@ import {
   requirePublishableRotation,
   requireStageableConfigs,
   requirePendingRotation,
-} from '../../../changes/change-requests/rotations/rotation.rules';
+} from '../../../changes/change-requests/rules/rotation.rules';
 import { recordPublished } from '../../../changes/changesets/publication.rules';
 import { requireConfigsUnchangedSince } from '../../../content/configs/secret-usage';
 import { withSecretVersion, pendingVersion } from '../../../content/secret-values/secret.rules';

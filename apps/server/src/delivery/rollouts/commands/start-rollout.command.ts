@@ -1,7 +1,7 @@
 import { setTimer } from '../../../content/write-gate/change-request.rules';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
-import { requireSafeguards } from '../../../changes/change-requests/staged-request.rules';
+import { requireSafeguards } from '../../../changes/change-requests/rules/staged-request.rules';
 import type { ApplyChangeset } from '../../../changes/changesets/changeset-payload';
 import { requireExpectedVersion } from '../../../changes/changesets/changeset.rules';
 import { tryEach } from '../../../changes/changesets/item-errors';

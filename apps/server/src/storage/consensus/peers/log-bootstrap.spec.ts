@@ -1,8 +1,8 @@
 import type { LogIdentity, TransportHandlers } from '@config-guardian/raft-node';
 import type { PinoLogger } from 'nestjs-pino';
 import { join } from 'node:path';
-import { freePort } from '../../../../../../test/support/free-port';
-import { temporaryDirectory } from '../../../../../../test/support/postgres-directory';
+import { freePort } from '../../../../../../test/support/common/free-port';
+import { temporaryDirectory } from '../../../../../../test/support/postgres/postgres-directory';
 import { Readiness } from '../../../common/readiness';
 import { parseSettings } from '../../../common/settings/settings';
 import { Certificates } from '../../../common/tls/certificates';

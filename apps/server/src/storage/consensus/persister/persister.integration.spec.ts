@@ -1,11 +1,21 @@
 import 'reflect-metadata';
 import { Client } from 'pg';
 import type { DataSource } from 'typeorm';
-import { eventually } from '../../../../../../test/support/eventually';
-import { aMigratedDatabase, openedDataSource, PersistedNode } from '../../../../../../test/support/persisted-node';
-import type { TestDatabase } from '../../../../../../test/support/postgres';
-import { aConfigRow, aProjectRow, aRevisionRow, aSchemaRow, aUserRow } from '../../../../../../test/support/rows';
-import { databaseRows, stateRows } from '../../../../../../test/support/state-rows';
+import { eventually } from '../../../../../../test/support/common/eventually';
+import {
+  aMigratedDatabase,
+  openedDataSource,
+  PersistedNode,
+} from '../../../../../../test/support/storage/persisted-node';
+import type { TestDatabase } from '../../../../../../test/support/postgres/postgres';
+import {
+  aConfigRow,
+  aProjectRow,
+  aRevisionRow,
+  aSchemaRow,
+  aUserRow,
+} from '../../../../../../test/support/storage/rows';
+import { databaseRows, stateRows } from '../../../../../../test/support/storage/state-rows';
 import { persisterDefaults } from './options';
 
 describe('Persister', () => {

@@ -1,11 +1,15 @@
 import 'reflect-metadata';
 import * as fc from 'fast-check';
 import type { DataSource } from 'typeorm';
-import { cases } from '../../../../../../test/support/cases';
-import { aMigratedDatabase, openedDataSource, PersistedNode } from '../../../../../../test/support/persisted-node';
-import type { TestDatabase } from '../../../../../../test/support/postgres';
-import { aProjectRow, aRevisionRow, aUserRow } from '../../../../../../test/support/rows';
-import { databaseRows, stateRows } from '../../../../../../test/support/state-rows';
+import { cases } from '../../../../../../test/support/runner/cases';
+import {
+  aMigratedDatabase,
+  openedDataSource,
+  PersistedNode,
+} from '../../../../../../test/support/storage/persisted-node';
+import type { TestDatabase } from '../../../../../../test/support/postgres/postgres';
+import { aProjectRow, aRevisionRow, aUserRow } from '../../../../../../test/support/storage/rows';
+import { databaseRows, stateRows } from '../../../../../../test/support/storage/state-rows';
 import { maxIndexedBytes } from '../state/table-definition';
 
 /** Generates strings that the persister accepts, with many characters that are special in array and string literals. */

@@ -3,9 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import 'reflect-metadata';
 import type { DataSource } from 'typeorm';
-import { eventually } from '../../../../../../test/support/eventually';
-import { aMigratedDatabase, openedDataSource, PersistedNode } from '../../../../../../test/support/persisted-node';
-import type { TestDatabase } from '../../../../../../test/support/postgres';
+import { eventually } from '../../../../../../test/support/common/eventually';
+import {
+  aMigratedDatabase,
+  openedDataSource,
+  PersistedNode,
+} from '../../../../../../test/support/storage/persisted-node';
+import type { TestDatabase } from '../../../../../../test/support/postgres/postgres';
 import {
   aConfigRow,
   aDeliveryRow,
@@ -14,8 +18,8 @@ import {
   aSchemaRow,
   aSenderRow,
   aWebhookRow,
-} from '../../../../../../test/support/rows';
-import { aRowRegistry, databaseRows, stateRows } from '../../../../../../test/support/state-rows';
+} from '../../../../../../test/support/storage/rows';
+import { aRowRegistry, databaseRows, stateRows } from '../../../../../../test/support/storage/state-rows';
 import { installSnapshot, InvalidSnapshotError } from './install-snapshot';
 import { readHistory } from './read-history';
 import { takeSnapshot } from './take-snapshot';

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { addConfig, addSchema, aConfigMachine } from '../../../../../../test/support/config-machine';
+import { addConfig, addSchema, aConfigMachine } from '../../../../../../test/support/content/config-machine';
 import { configs } from '../../../content/configs/tables/configs.table';
 import { RowHash } from './row-hash';
 import { shapeOf } from './row-shape';

@@ -1,5 +1,5 @@
 import { Column, getMetadataArgsStorage } from 'typeorm';
-import { createRegistry } from '../../../../../../test/support/every-feature';
+import { createRegistry } from '../../../../../../test/support/node/every-feature';
 import { ProjectEntity } from '../../../access/projects/project.entity';
 import { projects } from '../../../access/projects/projects.table';
 import { shapeOf } from './row-shape';

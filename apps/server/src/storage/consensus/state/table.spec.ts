@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { cases } from '../../../../../../test/support/cases';
+import { cases } from '../../../../../../test/support/runner/cases';
 import { Table } from './table';
 import type { TableDefinition, VersionedRow } from './table-definition';
 import { defineTable, encodeKey, endOfPrefix } from './table-definition';

@@ -1,0 +1,128 @@
+import { existsSync } from 'node:fs';
+import { formatCount, referencedSecretName, tokensOf, valueAt } from '@config-guardian/values';
+import type { Api } from '../../../api/api';
+import { type InputError, ApiError } from '../../../api/api-error';
+import type { ApiSchemas } from '../../../api/api-schemas';
+import { errorMessage, isDirectWriteError } from '../../../api/policy-errors';
+import type { ChangesetItem } from '../../change-requests/open-request';
+import { abortCommand, nothingChanged } from '../../../terminal/command-error';
+import { findSchema } from '../../configs/find-schema';
+import { decodeConfigFile, fileFormats } from '../../../files/file-formats';
+import { yamlFile } from '../../../files/yaml-file';
+import { inferredTypeHint, isTypeError } from '../../shared/type-hint';
+import { missingSecretHint, missingSecretHints } from '../../shared/missing-secrets';
+import type { LocalConfig } from '../directory/local-configs';
+import type { Step } from '../plan/plan';
+import { proposedSchemaName } from '../plan/proposed-schemas';
+import type { SchemasFile } from '../directory/schemas-file';
+
+/** The response to a changeset. Only the items of a dry run have `errors`. */
+export interface Changeset {
+  readonly items: readonly ChangesetResultItem[];
+}
+
+type ChangesetResultItem = ApiSchemas['ChangesetItemDto'] &
+  Partial<Pick<ApiSchemas['DryRunItemDto'], 'errors' | 'affectedRequests' | 'expiryWarnings'>>;
+
+export async function toChangesetItems(
+  api: Api,
+  projectId: string,
+  steps: readonly Step[],
+  schemas: SchemasFile,
+): Promise<readonly ChangesetItem[]> {
+  requireSchemas(steps, schemas);
+  const items: ChangesetItem[] = [];
+  const schemaIds = new Map<string, string>();
+  for (const step of steps) {
+    if (step.kind === 'delete') {
+      const { key, version: expectedVersion } = step.remote;
+      items.push({ projectId, key, operation: 'delete', expectedVersion });
+      continue;
+    }
+    const { key, value: content } = step.local;
+    if (step.kind === 'update') {
+      items.push({ projectId, key, content, operation: 'update', expectedVersion: step.remote.version });
+      continue;
+    }
+    // `requireSchemas` has checked that the entry exists.
+    const schemaName = schemas.get(key) as string;
+    const schemaId = schemaIds.get(schemaName) ?? (await findSchema(api, schemaName));
+    schemaIds.set(schemaName, schemaId);
+    items.push({ projectId, key, content, operation: 'create', schemaId });
+  }
+  return items;
+}
+
+/** Fails if a new config has no schema, and prints the lines to add to the schemas file. */
+function requireSchemas(steps: readonly Step[], schemas: SchemasFile): void {
+  const created = steps.flatMap((step) => (step.kind === 'create' ? [step.local] : []));
+  const withoutSchema = created.filter(({ key }) => schemas.get(key) === undefined);
+  const [first] = withoutSchema;
+  if (!first) return;
+  const [subject, pronoun] =
+    withoutSchema.length === 1
+      ? [`${first.path} is a new config`, 'it']
+      : [`${first.path} and ${formatCount(withoutSchema.length - 1, 'other file')} are new configs`, 'them'];
+  const exampleYaml = yamlFile.write(Object.fromEntries(withoutSchema.map(({ key }) => [key, 'NAME'])));
+  abortCommand('differs', [
+    `${subject}. Specify the schema for ${pronoun} in ${schemas.path}:`,
+    ...exampleYaml.trimEnd().split('\n'),
+    'Run `cg schema list` to see the schemas, or add --infer-schema. To skip files, list only the keys to apply: cg apply DIR KEY...',
+  ]);
+}
+
+export const sendChangeset = (api: Api, request: ApiSchemas['CreateChangesetDto']): Promise<Changeset> =>
+  api.change('POST', '/v1/changesets', request);
+
+/**
+ * Runs `send`, which sends the steps as a changeset or change request. If the server rejects the steps, nothing was
+ * changed, and the command fails with the file and line of every error.
+ */
+export async function withFileLocations<Result extends Changeset | undefined>(
+  steps: readonly Step[],
+  targetFlags: string,
+  send: () => Promise<Result>,
+): Promise<Result> {
+  const result = await send().catch((error: unknown) => rethrowWithFileLocations(error, steps, targetFlags));
+  // Only a dry run returns errors in its items. The caller handles those that only call for approval or a rollout.
+  const errors = result?.items.flatMap((item) => item.errors ?? []).filter((error) => !isDirectWriteError(error)) ?? [];
+  return errors.length === 0 ? result : abortCommand('differs', describeErrors(errors, steps, targetFlags));
+}
+
+export function rethrowWithFileLocations(error: unknown, steps: readonly Step[], targetFlags: string): never {
+  if (!(error instanceof ApiError) || error.errors.length === 0) throw error;
+  return abortCommand(error.isContentError ? 'differs' : 'failed', describeErrors(error.errors, steps, targetFlags));
+}
+
+/** Whether `cg import` inferred a schema for this file. If so, a type error may be the schema's fault. */
+function hasProposedSchema({ path, name, key }: LocalConfig): boolean {
+  const directoryPrefix = path.slice(0, -name.length);
+  return existsSync(directoryPrefix + proposedSchemaName(key));
+}
+
+function describeErrors(errors: readonly InputError[], steps: readonly Step[], targetFlags: string): readonly string[] {
+  const typeHints = new Set<string>();
+  const lines = errors.map((error) => {
+    const pointer = error.pointer ?? '';
+    const message = errorMessage(error);
+    // The pointer refers to the request body, as in /items/3/content/port.
+    const [, index = '', field, ...tokens] = tokensOf(pointer) ?? [];
+    const step = steps[Number(index)];
+    if (step === undefined) return `${pointer} ${message}`;
+    if (step.kind === 'delete') return `${step.remote.key} ${message}`;
+    const { path, format, bytes, value } = step.local;
+    if (field !== 'content') return `${path}: ${message}`;
+    // In a project without secrets, the server leaves {"$secret": ...} unresolved, which shows up as a type error.
+    const secret = isTypeError(error) ? referencedSecretName(valueAt(value, tokens)) : undefined;
+    const hint =
+      secret === undefined ? '' : `, because its secret is missing. ${missingSecretHint(secret, targetFlags)}`;
+    if (secret === undefined && isTypeError(error) && hasProposedSchema(step.local))
+      typeHints.add(inferredTypeHint('PROJECT.KEY'));
+    // A text file is validated as one string, so its errors have no line.
+    if (format === 'text') return `${path}: The text ${message}`;
+    const location = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;
+    const line = fileFormats[format].lineOf(decodeConfigFile(format, bytes).text, tokens);
+    return `${path}:${line}: ${location} ${message}${hint}`;
+  });
+  return [...lines, ...typeHints, ...missingSecretHints(errors, targetFlags), nothingChanged];
+}

@@ -1,0 +1,48 @@
+// `cg import spring` replaces each {cipher} value with a secret reference. An import into a new folder reuses the secret
+// names, so a rotated value changes no config file, and only the import's records can reveal it.
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Api } from '../../../api/api';
+import { listSecrets } from '../../shared/secrets';
+import type { Comparison } from '../comparison/compare-directory';
+import { importFolderName } from '../plan/proposed-schemas';
+
+export const ciphersName = 'ciphers';
+
+/** The names of new `{cipher}` values, one on each line, until `--put-secrets` finds that the project does not use them. */
+export const pendingName = '.cg/pending-secrets';
+
+export const parseCiphers = (text: string): readonly Record<'cipher' | 'secretName' | 'path' | 'item', string>[] =>
+  text.split(/\r?\n/).flatMap((line) => {
+    const [cipher = '', secretName, path = '', item = ''] = line.split('  ');
+    return secretName === undefined ? [] : { cipher, secretName, path, item };
+  });
+
+/** Warns about secrets that existed before the import gave their names to {cipher} values. */
+export async function describeOlderSecrets(api: Api, comparison: Comparison): Promise<readonly string[]> {
+  const path = join(comparison.directory, pendingName);
+  if (!existsSync(path)) return [];
+  const names = readFileSync(path, 'utf8').split(/\r?\n/);
+  return (await listSecrets(api, comparison.project))
+    .filter(({ name, updatedAt }) => names.includes(name) && Date.parse(updatedAt) < statSync(path).mtimeMs)
+    .map(
+      ({ name }) =>
+        `Warning: The secret ${name} is older than the import, and did not get its {cipher} value. If that has changed, ` +
+        `run: cg secret set ${name}${comparison.targetFlags}. To accept the existing secrets, delete ${path}.`,
+    );
+}
+
+/** Warns about secret names that stood for another {cipher} value in the base commit. */
+export async function describeReusedNames({ directory, commitRange }: Comparison): Promise<readonly string[]> {
+  const name = `${importFolderName}/${ciphersName}`;
+  const path = join(directory, name);
+  if (!commitRange || !existsSync(path)) return [];
+  const earlier = parseCiphers((await commitRange.git.readAt(commitRange.base, name))?.toString() ?? '');
+  return parseCiphers(readFileSync(path, 'utf8'))
+    .filter(({ secretName, cipher }) => earlier.some((old) => old.secretName === secretName && old.cipher !== cipher))
+    .map(
+      ({ secretName }) =>
+        `Warning: The {cipher} value of ${secretName} has changed, but it reuses the secret's name. ` +
+        `Restore ${directory} from the base commit, and import into it again with --put-secrets.`,
+    );
+}

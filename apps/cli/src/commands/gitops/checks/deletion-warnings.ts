@@ -1,0 +1,44 @@
+import { ApiError } from '../../../api/api-error';
+import type { ApiSchemas } from '../../../api/api-schemas';
+import type { Project } from '../../../api/find-project';
+import { warnAboutFailedCheck } from '../../change-requests/failed-checks';
+import { countBaseInstances, describeInstances, previewDeletion } from '../../deletions/deletion-preview';
+import type { Context } from '../../shared/command';
+import { listAllEnvironments } from '../../shared/sibling-environments';
+import { configUrlPath } from '../../shared/stored-config';
+import type { Comparison } from '../comparison/compare-directory';
+import { type Step, deletedKeys } from '../plan/plan';
+
+export async function warnAboutDeletionsInUse(
+  { api, out }: Context,
+  project: Project,
+  steps: readonly Step[],
+): Promise<void> {
+  for (const key of deletedKeys(steps)) {
+    const preview = await previewDeletion(api, configUrlPath(project, key));
+    const instanceCount = preview ? countBaseInstances(preview) : 0;
+    if (instanceCount > 0)
+      out.message(`${key} will be deleted from ${project.name}, but is in use by ${describeInstances(instanceCount)}.`);
+  }
+}
+
+/** Any removed file may have been renamed, also with edits or over two commits. Overrides do not follow it. */
+export async function warnAboutOverrides(context: Context, { project, plan }: Comparison): Promise<void> {
+  const keys = deletedKeys(plan.steps);
+  if (keys.length === 0 || project.parentId !== null) return;
+  for (const environment of await listAllEnvironments(context, project))
+    for (const key of keys) {
+      const overrides = await context.api
+        .get<readonly ApiSchemas['OverrideDto'][]>(`${configUrlPath(environment, key)}/overrides`)
+        .catch((error: unknown) => {
+          if (error instanceof ApiError && error.code === 'config-not-found') return undefined;
+          return warnAboutFailedCheck(context, `overrides of ${key} in ${environment.name}`)(error);
+        });
+      const paths = overrides?.map(({ pointer }) => (pointer === '' ? key : `${key}#${pointer}`)) ?? [];
+      if (paths.length > 0)
+        context.out.message(
+          `Warning: ${environment.name} overrides ${paths.join(', ')}. If you renamed ${key}, a promotion gives the ` +
+            'new key the base values. Set the overrides on it before services read it.',
+        );
+    }
+}

@@ -1,0 +1,38 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { type JsonValue, isJsonObject, jsonText } from '@config-guardian/values';
+import type { Api } from '../../../api/api';
+import { yamlFile } from '../../../files/yaml-file';
+import { fetchSchemaNames } from '../../configs/find-schema';
+import type { Comparison } from '../comparison/compare-directory';
+import { proposedSchemaName } from '../plan/proposed-schemas';
+import type { SchemasFile } from '../directory/schemas-file';
+
+/** Warns if --infer-schema would give a renamed config a schema that checks only types, in place of its own. */
+export async function describeLostSchemas(
+  api: Api,
+  { directory, plan }: Comparison,
+  schemas: SchemasFile,
+): Promise<readonly string[]> {
+  const deletions = plan.steps.filter((step) => step.kind === 'delete');
+  const removedByShape = new Map(deletions.map(({ remote }) => [shapeOf(remote.content), remote]));
+  const removedByContent = new Map(deletions.map(({ remote }) => [jsonText(remote.content), remote]));
+  const warnings: string[] = [];
+  for (const { local } of plan.steps.filter((step) => step.kind === 'create')) {
+    const { key, value } = local;
+    const hasSchema = schemas.get(key) !== undefined || existsSync(join(directory, proposedSchemaName(key)));
+    const removed = removedByContent.get(jsonText(value)) ?? removedByShape.get(shapeOf(value));
+    if (hasSchema || !removed) continue;
+    const [schemaName = removed.schemaId] = (await fetchSchemaNames(api, [removed.schemaId])).values();
+    warnings.push(
+      `Warning: ${removed.key} seems to be renamed to ${key}, which would get an inferred schema. ` +
+        `To keep its schema, add this line to ${schemas.path}:`,
+      yamlFile.write({ [key]: schemaName }).trimEnd(),
+    );
+  }
+  return warnings;
+}
+
+/** Objects are alike if they have the same field names. Texts and other values must be equal. */
+const shapeOf = (content: JsonValue): string =>
+  jsonText(isJsonObject(content) ? { fields: Object.keys(content).sort() } : content);

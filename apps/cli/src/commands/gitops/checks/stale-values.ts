@@ -1,0 +1,108 @@
+// git ignores the record of the last pull, so after a checkout, stash or reset, an older value in a file looks like an edit.
+// A value is stale if this branch has never committed the state that it replaces, and either the value returns to an
+// earlier state, or the replaced state was pulled and is now on another branch or in a stash.
+import { type MaybeJson, isAtOrBelow } from '@config-guardian/values';
+import type { Api } from '../../../api/api';
+import { abortCommand } from '../../../terminal/command-error';
+import { type Revision, fetchRecentRevisions, listRevisions } from '../../shared/revisions';
+import { listChangedValues } from './changed-values';
+import { committedValue } from '../merge-base/commit-merge-base';
+import { parseCommitNote } from '../git/commit-notes';
+import type { Comparison } from '../comparison/compare-directory';
+import type { GitFolder } from '../git/git-folder';
+import type { Step } from '../plan/plan';
+
+export interface StaleValue {
+  readonly step: Step;
+  readonly path: string;
+  /** Set if the value in HEAD would replace a pulled one. Other stale values may well be deliberate. */
+  readonly revertsPull: boolean;
+}
+
+export async function findStaleValues(
+  api: Api,
+  comparison: Comparison,
+  steps: readonly Step[],
+): Promise<readonly StaleValue[]> {
+  const { git, commitRange } = comparison;
+  const values = commitRange ? await findRevivedConfigs(api, comparison, steps) : [];
+  if (commitRange && !comparison.workingCopy) return values;
+  // git does not change a directory that it does not track.
+  if (!git || steps.length === 0 || (await git.configsAt(git.head)).size === 0) return values;
+  for (const step of steps) for await (const value of findInStep(api, comparison, git, step)) values.push(value);
+  return values;
+}
+
+/** With --base, a new file may be the pulled copy of a config that was then deleted outside git. */
+async function findRevivedConfigs(api: Api, { project }: Comparison, steps: readonly Step[]): Promise<StaleValue[]> {
+  const values: StaleValue[] = [];
+  for (const step of steps.filter((each) => each.kind === 'create')) {
+    const { key } = step.local;
+    const deletion = await listRevisions(api, project, key, { pageSize: 1, content: false }).next();
+    if (!deletion.done && !parseCommitNote(deletion.value.note)) values.push({ step, path: key, revertsPull: false });
+  }
+  return values;
+}
+
+async function* findInStep(api: Api, comparison: Comparison, git: GitFolder, step: Step): AsyncGenerator<StaleValue> {
+  const { key } = step.kind === 'delete' ? step.remote : step.local;
+  const local = step.kind === 'delete' ? undefined : step.local;
+  const remote = comparison.serverConfigs.get(key);
+  const base = step.kind === 'update' ? step.base : remote?.content;
+  const contentAt = async (commit: string): Promise<MaybeJson> =>
+    committedValue((await git.configsAt(commit)).get(key), local, remote);
+  const head = await contentAt(git.head);
+  const syncs = comparison.pulledVersions?.syncsOf(key) ?? [];
+  let revisions: readonly Revision[] | undefined;
+  let lastReported: string | undefined;
+  for (const { pointer, stateIn, isReplaced, isRemoved } of listChangedValues(remote?.content, local?.value)) {
+    if (isRemoved && lastReported !== undefined && isAtOrBelow(pointer, lastReported)) continue;
+    const matchesBase = (content: MaybeJson): boolean => stateIn(content) === stateIn(base);
+    const matchesFile = (content: MaybeJson): boolean =>
+      (content !== undefined || !local) && stateIn(content) === stateIn(local?.value);
+    const isBaseIn = async (commits: readonly string[]): Promise<boolean> => {
+      for (const commit of commits) if (matchesBase(await contentAt(commit))) return true;
+      return false;
+    };
+    if (matchesBase(head) || matchesFile(base)) continue;
+
+    // Find the version that introduced the base's state, and the commit at which this directory received it.
+    revisions ??= await fetchRecentRevisions(api, comparison.project, key);
+    const history = [...revisions.map((each) => (each.operation === 'delete' ? undefined : each.content)), undefined];
+    const origin = revisions.find((_, index) => matchesBase(history[index]) && !matchesBase(history[index + 1]));
+    const sync = syncs.find(({ version }) => version >= (origin?.version ?? 0)) ?? syncs.at(-1);
+    const isPulled = sync !== undefined && !(sync.isOwn && sync.version === origin?.version);
+    if (isReplaced && !isPulled) continue;
+    const receivedAt = parseCommitNote(origin?.note ?? null) ?? sync?.commit;
+
+    const fork = receivedAt && (await git.findMergeBase(receivedAt));
+    const isRevert = !isRemoved && (history.some(matchesFile) || (!!fork && matchesFile(await contentAt(fork))));
+    if (!isRevert && !(isPulled && (await isBaseIn(await git.listOtherCommits(local?.name))))) continue;
+    // If that commit lacks the state, the commits before it, and their rebased copies, can have it only by coincidence.
+    const wasCommitted = fork && matchesBase(await contentAt(receivedAt));
+    const commits = wasCommitted
+      ? [fork, ...(await git.listCommitsAfter(fork, local?.name))]
+      : await git.listCommitsAfter(fork && receivedAt, local?.name);
+    if (await isBaseIn(commits)) continue;
+    lastReported = pointer;
+    const path = pointer === '' ? key : `${key}#${pointer}`;
+    yield { step, path, revertsPull: isRevert && isPulled && !isReplaced && matchesFile(head) };
+  }
+}
+
+export const describeStaleValues = (values: readonly StaleValue[]): readonly string[] =>
+  Array.from(
+    new Set(values.map(({ path }) => path)),
+    (path) => `Warning: Applying the files discards a change to ${path} that is not committed on this branch.`,
+  );
+
+export function requireNoRevertedPull({ directory, targetFlags }: Comparison, values: readonly StaleValue[]): void {
+  if (values.some(({ revertsPull }) => revertsPull))
+    abortCommand('differs', [
+      ...describeStaleValues(values),
+      'Nothing was changed. The files are older than the last pull, as after git checkout, stash or reset.',
+      'Merge the branch that has the pull, or add --base HEAD to send only your uncommitted edits.',
+      'To revert these changes on purpose, add --yes.',
+      `To take the server's version and keep a copy of yours, run: cg pull ${directory} --force${targetFlags}`,
+    ]);
+}

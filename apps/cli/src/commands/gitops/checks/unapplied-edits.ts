@@ -1,0 +1,48 @@
+// Finds what the user has asked `cg apply` for, but what it will not do.
+import { type MaybeJson, valueAt } from '@config-guardian/values';
+import type { Api } from '../../../api/api';
+import { quoteForShell } from '../../../terminal/shell-quoting';
+import { fetchSchemaNames } from '../../configs/find-schema';
+import type { Comparison } from '../comparison/compare-directory';
+import { formatSetCommand } from '../directory/local-configs';
+import { readCommittedNames } from '../comparison/merge-schema-names';
+import { type Step, deletedKeys } from '../plan/plan';
+import type { SchemasFile } from '../directory/schemas-file';
+
+/** Warns about keys from the command line that have no file, unless `steps` delete their configs. */
+export function describeSkippedKeys(
+  { directory, files, serverConfigs }: Comparison,
+  keys: readonly string[],
+  steps: readonly Step[],
+): readonly string[] {
+  const deleted = new Set(deletedKeys(steps));
+  return keys
+    .filter((key) => serverConfigs.has(key) && !files.has(key) && !deleted.has(key))
+    .map((key) => `Warning: ${key} is not applied, because no file in ${directory} is read as that config.`);
+}
+
+/** Warns about edited entries of existing configs in `.schemas.yaml`, which applies only to new configs. */
+export async function describeSchemaEdits(
+  api: Api,
+  { files, serverConfigs, commitRange, pulledVersions, targetFlags }: Comparison,
+  schemas: SchemasFile,
+): Promise<readonly string[]> {
+  const committedNames = commitRange && (await readCommittedNames(commitRange.git, commitRange.base));
+  const baseNameOf = (key: string): MaybeJson =>
+    committedNames ? valueAt(committedNames, [key]) : pulledVersions?.schemaNames.get(key);
+  const edits = [...serverConfigs.values()].flatMap(({ key, schemaId }) => {
+    const file = files.get(key);
+    const name = schemas.get(key) ?? schemaId;
+    return file && name !== schemaId && name !== baseNameOf(key) ? { file, name, schemaId } : [];
+  });
+  const serverNames = await fetchSchemaNames(
+    api,
+    edits.map(({ schemaId }) => schemaId),
+  );
+  return edits
+    .filter(({ name, schemaId }) => name !== serverNames.get(schemaId))
+    .flatMap(({ file, name, schemaId }) => [
+      `Warning: ${file.key} keeps the schema ${serverNames.get(schemaId)}, although ${schemas.path} names ${name}.`,
+      `Correct that entry, or run: ${formatSetCommand(file)} --schema ${quoteForShell(name)}${targetFlags}`,
+    ]);
+}

@@ -1,0 +1,162 @@
+// The first step of `cg pull`, `diff` and `apply`: finds the common ancestor of the files and the server, loads the
+// configs, and builds the `plan`, which lists the conflicts and the local changes to send (`steps`).
+import { describeDuplicateProperties } from '@config-guardian/protocols';
+import type { Api } from '../../../api/api';
+import type { Context } from '../../shared/command';
+import { abortCommand } from '../../../terminal/command-error';
+import type { Output } from '../../shared/output';
+import { findSchema } from '../../configs/find-schema';
+import type { StoredConfig } from '../../shared/stored-config';
+import { describeNewCiphers } from '../../configs/spring-warnings';
+import { inferTypes, wholeContent } from '../../configs/infer-types';
+import type { Project } from '../../../api/find-project';
+import { describePlainPlaceholder } from '../../shared/templates';
+import { AppliedCommits } from '../git/applied-commits';
+import { CommitMergeBase, resolveBaseCommit } from '../merge-base/commit-merge-base';
+import { type CommitRange, findUnpublishedRequest } from '../merge-base/commit-requests';
+import { mappingsFileName } from '../directory/file-mappings';
+import { GitFolder } from '../git/git-folder';
+import { requireExactLineEndings } from '../git/line-endings';
+import { type LocalConfig, normalizeLike } from '../directory/local-configs';
+import { type MergeBase, type Plan, type Step, createPlan } from '../plan/plan';
+import { readPulledVersions } from '../merge-base/published-requests';
+import { PulledMergeBase } from '../merge-base/pulled-merge-base';
+import type { PulledVersions } from '../merge-base/pulled-versions';
+import type { SchemasFile } from '../directory/schemas-file';
+
+/** The common ancestor of the files and the server: the last pull, or the commit that --base names. */
+interface Baseline {
+  readonly mergeBase: MergeBase;
+  /** The local record of the last pull. Set only without --base. */
+  readonly pulledVersions?: PulledVersions;
+  /** The same record, which is also set with --base HEAD, because no commit says which edits that has sent. */
+  readonly workingCopy?: PulledVersions;
+  /** The commits that are being applied. Set only with --base. */
+  readonly commitRange?: CommitRange;
+}
+
+/** The result of comparing a directory of config files with a project on the server. */
+export interface Comparison extends Baseline {
+  /** Identifies the checked-out git branch. Empty outside a git checkout. */
+  readonly branch: string;
+  readonly directory: string;
+  readonly project: Project;
+  /** The flags to append to suggested commands. */
+  readonly targetFlags: string;
+  readonly plan: Plan;
+  readonly files: ReadonlyMap<string, LocalConfig>;
+  readonly serverConfigs: ReadonlyMap<string, StoredConfig>;
+  /** The git checkout that contains the files, if any. */
+  readonly git: GitFolder | undefined;
+  /** The failures of git, which are already printed. Later queries of `git` add to it. */
+  readonly gitFailures: ReadonlySet<string>;
+}
+
+interface ComparisonOptions {
+  /** Empty means all keys. */
+  readonly keys: readonly string[];
+  /** The commit that the files are based on. */
+  readonly base?: string | undefined;
+  /** In a dry run, a stale checkout (one that is older than a commit already applied) is only a warning. */
+  readonly isDryRun?: boolean;
+  /** Set if the changes go into a change request. */
+  readonly isRequest?: boolean;
+  /** Compare with the server at this point in time. */
+  readonly asOf?: string | undefined;
+}
+
+export async function compareDirectory(
+  { api, currentProject, out, targetFlags }: Context,
+  directory: string,
+  allFiles: ReadonlyMap<string, LocalConfig>,
+  { keys, base, isDryRun, isRequest, asOf }: ComparisonOptions,
+): Promise<Comparison> {
+  const project = await currentProject();
+  const gitFailures = new Set<string>();
+  const gitOrError = await GitFolder.open(directory, (reason) => {
+    if (!gitFailures.has(reason)) out.message(`Warning: Could not check the files against their history. ${reason}`);
+    gitFailures.add(reason);
+  });
+  const git = gitOrError instanceof GitFolder ? gitOrError : undefined;
+  const branch = (await git?.sourceId()) ?? '';
+
+  const readRecord = () => readPulledVersions(api, { directory, project, git, branch });
+  let baseline: Baseline;
+  if (base === undefined) {
+    const record = await readRecord();
+    const mergeBase = new PulledMergeBase(api, project, git, record);
+    baseline = { mergeBase, pulledVersions: record, workingCopy: record };
+  } else {
+    if (!git) abortCommand('failed', `--base requires a git checkout, but ${gitOrError as string}`);
+    const onStaleCheckout = (reason: string): void =>
+      isDryRun ? out.message(reason) : abortCommand('differs', `Nothing was changed. ${reason}`);
+    // A change request for all keys replaces an earlier unpublished request, so it must cover those commits too.
+    const earlierRequest =
+      isRequest && keys.length === 0 ? await findUnpublishedRequest(api, project, git, onStaleCheckout) : undefined;
+    const appliedCommits = new AppliedCommits(api, project, git, onStaleCheckout);
+    const commit = await resolveBaseCommit(git, earlierRequest?.base ?? base);
+    const workingCopy = commit === git.head ? await readRecord() : undefined;
+    const mergeBase = await CommitMergeBase.read(git, commit, appliedCommits, new Map(workingCopy?.listAppliedEdits()));
+    baseline = { mergeBase, workingCopy, commitRange: { git, base: commit, earlierRequest } };
+  }
+
+  const query = { include: 'content', at: asOf };
+  const allConfigs = await api.list<StoredConfig>(`/v1/projects/${project.id}/configs`, query);
+  const isSelected = (key: string): boolean => keys.length === 0 || keys.includes(key);
+  const serverConfigs = new Map(allConfigs.filter(({ key }) => isSelected(key)).map((config) => [config.key, config]));
+  const files = new Map<string, LocalConfig>();
+  for (const [key, local] of allFiles)
+    if (isSelected(key)) files.set(key, normalizeLike(local, serverConfigs.get(key)?.content));
+  const baseKeys = [...baseline.mergeBase.keys].filter(isSelected);
+  const unknownKey = keys.find((key) => !files.has(key) && !serverConfigs.has(key) && !baseKeys.includes(key));
+  if (unknownKey !== undefined)
+    abortCommand('failed', `Config "${unknownKey}" was not found in ${project.name} or in ${directory}.`);
+
+  const plan = await createPlan(files, serverConfigs, baseKeys, baseline.mergeBase);
+  if (git) {
+    const unchangedKeys = new Set(plan.unchangedConfigs.map(({ key }) => key));
+    const changedFiles = [...files.values()].filter(({ key }) => !unchangedKeys.has(key));
+    await requireExactLineEndings(git, directory, changedFiles);
+  }
+  return { ...baseline, directory, branch, project, targetFlags, plan, files, serverConfigs, git, gitFailures };
+}
+
+/** Converts values from .env and .properties files to the types that the schema expects. */
+export async function convertUntypedValues(
+  api: Api,
+  steps: readonly Step[],
+  schemas: SchemasFile,
+): Promise<readonly Step[]> {
+  const convertedSteps: Step[] = [];
+  for (const step of steps) {
+    if (step.kind === 'delete' || !step.local.isUntyped) {
+      convertedSteps.push(step);
+      continue;
+    }
+    const { local } = step;
+    const remote = step.kind === 'update' ? step.remote : undefined;
+    const schemaName = schemas.get(local.key);
+    let schemaId = remote?.schemaId;
+    if (schemaName !== undefined) schemaId ??= await findSchema(api, schemaName);
+    // If a new config has no known schema, its values remain strings.
+    let { value } = local;
+    if (schemaId !== undefined) value = await inferTypes(api, schemaId, value, wholeContent(remote?.content));
+    convertedSteps.push({ ...step, local: { ...local, value } });
+  }
+  return convertedSteps;
+}
+
+/** Warns about likely mistakes in the files that are about to be sent, such as a `${NAME}` that is not expanded. */
+export function warnAboutFiles(out: Output, steps: readonly Step[]): void {
+  for (const step of steps) {
+    if (step.kind === 'delete') continue;
+    const { key, path, format, value, warnings } = step.local;
+    for (const warning of describeDuplicateProperties(key, value)) out.message(`Warning: ${warning}`);
+    for (const { line, message } of warnings) out.message(`${path}:${line}: ${message}`);
+    const remedy =
+      format === 'text' ? `add template: true to its entry in ${mappingsFileName}.` : 'write {"$template": "..."}.';
+    const previous = step.kind === 'update' ? step.remote.content : undefined;
+    out.message(describeNewCiphers(key, value, previous));
+    for (const hint of describePlainPlaceholder(value, remedy, previous)) out.message(`${path}: ${hint}`);
+  }
+}

@@ -1,0 +1,127 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type JsonValue, formatCount, isSameJsonValue } from '@config-guardian/values';
+import { guessTypes, inferSchema } from '@config-guardian/values/formats';
+import { ApiError } from '../../../api/api-error';
+import type { ApiSchemas } from '../../../api/api-schemas';
+import type { Context } from '../../shared/command';
+import { abortCommand } from '../../../terminal/command-error';
+import { FormatError } from '../../../files/file-format';
+import { readConfigFile } from '../../../files/file-formats';
+import type { Project } from '../../../api/find-project';
+import { type CreatedSchema, deleteUnusedSchema, findSchemaOwner } from '../../configs/inferred-schema';
+import { describeBadTarget } from '../directory/local-configs';
+import type { Step } from './plan';
+import type { SchemasFile } from '../directory/schemas-file';
+
+type Schema = ApiSchemas['SchemaDto'];
+
+/** Holds what `cg import` writes besides configs. No config key starts with a dot, so the name cannot collide. */
+export const importFolderName = '.import';
+
+/** The file with the schema that `cg apply` creates for a new config that has no entry in `.schemas.yaml`. */
+export const proposedSchemaName = (key: string): string => `${importFolderName}/schemas/${key}.json`;
+
+interface Target {
+  readonly project: Project;
+  readonly directory: string;
+  readonly schemas: SchemasFile;
+  readonly isDryRun: boolean;
+  readonly infersSchemas: boolean;
+  readonly onCreated: (schema: CreatedSchema) => void;
+}
+
+/**
+ * Creates the schemas of new configs, from the proposals of `cg import` or with --infer-schema from their content. Each is
+ * named `PROJECT.KEY`, and an existing schema with that name is reused. Their IDs go into `target.schemas`, in memory only.
+ * A dry run creates none, and returns the steps that therefore cannot be validated.
+ */
+export async function createProposedSchemas(
+  context: Context,
+  target: Target,
+  steps: readonly Step[],
+): Promise<readonly Step[]> {
+  const { api, out, targetFlags } = context;
+  const { project, directory, schemas, isDryRun, infersSchemas, onCreated } = target;
+  const creations = steps
+    .filter((step) => step.kind === 'create')
+    .filter(({ local }) => infersSchemas || existsSync(join(directory, proposedSchemaName(local.key))));
+  if (creations.length === 0) return [];
+  // The schemas of an environment belong to its base project.
+  const ownerProject = await findSchemaOwner(api, project);
+  const nameOf = (key: string): string => `${ownerProject.name}.${key}`;
+  const proposals = creations.flatMap((step) => {
+    const { key, value, isUntyped } = step.local;
+    // Any other name in `.schemas.yaml` must exist, or a typo would replace the intended schema.
+    if (schemas.get(key) !== undefined && !(infersSchemas && schemas.get(key) === nameOf(key))) return [];
+    const path = join(directory, proposedSchemaName(key));
+    if (existsSync(path)) return { step, key, path, content: readProposal(directory, path), isInferred: false };
+    const content: JsonValue = inferSchema(isUntyped ? guessTypes(value) : value);
+    return { step, key, path: step.local.path, content, isInferred: true };
+  });
+  if (proposals.length === 0) return [];
+  const existingSchemas = await api.list<Schema>('/v1/schemas', { projectId: ownerProject.id });
+  const idsByName = new Map(existingSchemas.map(({ name, id }) => [name, id]));
+  const missing = proposals.filter(({ key }) => !idsByName.has(nameOf(key)));
+  if (isDryRun && missing.length > 0 && !infersSchemas)
+    abortCommand('failed', [
+      `A dry run cannot validate these configs yet, because cg apply has to create ${formatCount(missing.length, 'schema')} first.`,
+      `To validate the others, add --infer-schema. To see the changes, run: cg diff ${directory}${targetFlags}`,
+    ]);
+  for (const { key, path, content, isInferred } of proposals) {
+    const name = nameOf(key);
+    const existingId = idsByName.get(name);
+    if (existingId !== undefined) {
+      schemas.set(key, existingId);
+      if (isInferred) out.message(`Using the existing schema ${name}.`);
+      else if (!isSameJsonValue((await api.get<Schema>(`/v1/schemas/${existingId}`)).content, content))
+        out.message(`Using the existing schema ${name}. To replace it, run: cg schema change ${name} -f ${path}`);
+      continue;
+    }
+    if (isDryRun) continue;
+    const note = isInferred ? `Inferred from ${key}` : 'Proposed by cg import';
+    const body = { name, projectId: ownerProject.id, content, note };
+    const created = await api.change<Schema>('POST', '/v1/schemas', body).catch((error: unknown) => {
+      if (error instanceof ApiError)
+        out.message(
+          `No config was changed, because the schema ${name} cannot be created from ${path}. That needs the role ` +
+            `admin in ${ownerProject.name}. To use another schema, add "${key}: NAME" to ${schemas.path}.`,
+        );
+      throw error;
+    });
+    schemas.set(key, created.id);
+    onCreated({ id: created.id, version: created.version, projectId: project.id, key });
+  }
+  if (isDryRun) return missing.map(({ step }) => step);
+  if (missing.length > 0) out.message(`Created ${formatCount(missing.length, 'schema')}, named ${nameOf('KEY')}.`);
+  return [];
+}
+
+/** Cleans up after a failed apply. The next attempt would otherwise reuse these schemas, even if their files changed. */
+export async function deleteUnusedSchemas(context: Context, created: readonly CreatedSchema[]): Promise<void> {
+  const { out } = context;
+  let deletedCount = 0;
+  for (const [index, schema] of created.entries()) {
+    try {
+      if (await deleteUnusedSchema(context, schema)) deletedCount++;
+    } catch {
+      out.message(
+        `Could not delete ${formatCount(created.length - index, 'new schema')}, which the next attempt will reuse.`,
+      );
+      break;
+    }
+  }
+  if (deletedCount > 0)
+    out.message(`Deleted ${formatCount(deletedCount, 'new schema')} again, because the apply failed.`);
+}
+
+function readProposal(directory: string, path: string): JsonValue {
+  const problem = describeBadTarget(directory, path);
+  if (problem !== undefined) abortCommand('differs', `${path} ${problem}`);
+  try {
+    return readConfigFile(path, readFileSync(path), 'json').value;
+  } catch (error) {
+    if (!(error instanceof FormatError)) throw error;
+    return abortCommand('differs', error.describeAt(path));
+  }
+}

@@ -1,0 +1,178 @@
+import { formatOfFileName, hasTemplateConstructs, pointerOf } from '@config-guardian/values';
+import { memo, useState } from 'react';
+import { setValue } from '../../../json/json-edits';
+import { type Kind, type JsonNode, kindOf, textOf, valueOf } from '../../../json/json-tree';
+import { referencedSecret, templateIn } from '../../../json/secret-references';
+import type { TextValue } from '../../../json/text-values';
+import { textValueJson } from '../../../json/text-values';
+import { useIsPlainData } from '../../../ui/plain-data-context';
+import { useProjectSecrets } from '../../secret-inputs/secrets-context';
+import { ChoiceField } from './choice-field';
+import { CodeField } from './code-field';
+import type { FieldProps } from './field-props';
+import { useForm } from '../form-context';
+import { inferableKinds } from '../../schema/inferred-type';
+import { ListFields } from './list-fields';
+import { NullField } from './null-field';
+import { ObjectFields } from './object-fields';
+import { RawJsonField } from './raw-json-field';
+import { longTextLength, NumberField, SwitchField, TextField } from './scalar-fields';
+import { SecretField } from '../secrets/secret-field';
+import {
+  type Subschema,
+  choicesIn,
+  declaredKinds,
+  followReference,
+  isNullable,
+  requiresNumber,
+  subschemaForValue,
+  keywordsOf,
+} from '../../schema/subschema';
+
+/** Whether the schema marks the value as sensitive. */
+const isConfidential = (subschema: Subschema): boolean =>
+  [subschema, followReference(subschema), subschemaForValue(subschema, '')].some((each) => {
+    const { writeOnly, format } = keywordsOf(each);
+    return writeOnly === true || format === 'password';
+  });
+
+/** The control for a value: an input for its type, a dropdown, or a raw JSON editor. */
+export type Control = Kind | 'choice' | 'json';
+
+export function controlFor(json: JsonNode, subschema: Subschema): Control {
+  if (choicesIn(subschema)) return 'choice';
+  const kind = kindOf(json);
+  // An incomplete number is stored as a string while the user types.
+  if (kind === 'string' && requiresNumber(subschema)) return 'number';
+  const kinds = declaredKinds(subschemaForValue(subschema, valueOf(json)));
+  return kinds.length > 0 && !kinds.includes(kind) ? 'json' : kind;
+}
+
+/** Whether the control can display a value of this type. */
+function canDisplay(control: Control, kind: Kind): boolean {
+  return control === 'json' || control === kind || (control === 'number' && kind === 'string');
+}
+
+/** Renders the control for one value, based on its type and schema. */
+export const Field = memo(function Field(props: FieldProps) {
+  const { path, json, subschema } = props;
+  /** Keep the same control while it has focus, because swapping it would lose keystrokes. */
+  const [focusedControl, setFocusedControl] = useState<Control>();
+  const bestControl = controlFor(json, subschema);
+  const { edit, justAdded, isNew = false, configKey = '' } = useForm();
+  /**
+   * A new, empty value is a text input that infers its type from what the user types. An existing value keeps its type.
+   */
+  const [infersType, setInfersType] = useState(
+    () =>
+      textOf(json) === '""' &&
+      (justAdded.pointer === pointerOf(path) ? justAdded.untypedPointer === justAdded.pointer : isNew) &&
+      !isConfidential(subschema) &&
+      inferableKinds(subschema).length > 0,
+  );
+  const isInferred = infersType && (bestControl === 'number' || bestControl === 'boolean');
+  const control = isInferred
+    ? 'string'
+    : focusedControl && canDisplay(focusedControl, kindOf(json))
+      ? focusedControl
+      : bestControl;
+  const onTypeChosen = (): void => {
+    setInfersType(false);
+    setFocusedControl(undefined);
+  };
+  const projectSecrets = useProjectSecrets();
+  const secret = projectSecrets?.resolvesReferences ? referencedSecret(json) : undefined;
+  const onFocusChange = (isFocused: boolean): void => setFocusedControl(isFocused ? control : undefined);
+  const template = useIsPlainData() ? undefined : templateIn(json);
+  const text = template ?? (control === 'string' && kindOf(json) === 'string' ? String(json.node.value) : undefined);
+  /**
+   * The server would store a new template without placeholders as an object. The value therefore stays a string, with
+   * the switch on, until the user adds one.
+   */
+  const [awaitsPlaceholder, setAwaitsPlaceholder] = useState(false);
+  const isTemplate = template !== undefined || (awaitsPlaceholder && !hasTemplateConstructs(text ?? ''));
+  const onTextChange = (next: TextValue): void => {
+    const isStorable = hasTemplateConstructs(next.text);
+    setAwaitsPlaceholder(next.isTemplate && !isStorable);
+    edit((source) => setValue(source, path, textValueJson({ ...next, isTemplate: next.isTemplate && isStorable })));
+  };
+  const isTextConfig =
+    path.length === 0 &&
+    text !== undefined &&
+    (isTemplate ||
+      /[\r\n]/.test(text) ||
+      formatOfFileName(configKey) === 'text' ||
+      (text.length > longTextLength && !focusedControl));
+  // Never switch back to an input, because swapping the element would lose the cursor.
+  const [wasTextConfig, setWasTextConfig] = useState(false);
+  if (isTextConfig && !wasTextConfig) setWasTextConfig(true);
+  if (text !== undefined && (isTemplate || wasTextConfig))
+    return (
+      <CodeField
+        {...props}
+        subschema={subschemaForValue(subschema, '')}
+        value={{ text, isTemplate }}
+        onTextChange={onTextChange}
+        takesFocus={focusedControl !== undefined}
+      />
+    );
+  if (projectSecrets && secret !== undefined)
+    return (
+      <SecretField
+        {...props}
+        projectSecrets={projectSecrets}
+        name={secret}
+        subschema={subschemaForValue(subschema, '')}
+      />
+    );
+  if (control === 'choice')
+    return <ChoiceField {...props} subschema={followReference(subschema)} choices={choicesIn(subschema) ?? []} />;
+  const fieldProps = {
+    ...props,
+    subschema: subschemaForValue(subschema, valueOf(json)),
+    fullSubschema: subschema,
+    onFocusChange,
+  };
+  const kinds: readonly Kind[] = isNullable(subschema)
+    ? [...declaredKinds(fieldProps.subschema), 'null']
+    : declaredKinds(fieldProps.subschema);
+  switch (control) {
+    case 'json':
+      return <RawJsonField {...fieldProps} />;
+    case 'object':
+      return <ObjectFields {...fieldProps} kinds={kinds} />;
+    case 'array':
+      return <ListFields {...fieldProps} kinds={kinds} />;
+    case 'string':
+      return (
+        <TextField
+          {...fieldProps}
+          kinds={kinds}
+          isConfidential={isConfidential(subschema)}
+          infersType={infersType}
+          onTypeChosen={onTypeChosen}
+          onTextChange={onTextChange}
+        />
+      );
+    case 'number':
+      return <NumberField {...fieldProps} kinds={kinds} isNumberRequired={requiresNumber(subschema)} />;
+    case 'boolean':
+      return <SwitchField {...fieldProps} kinds={kinds} />;
+    case 'null':
+      return <NullField {...fieldProps} kinds={kinds} />;
+    default:
+      return control satisfies never;
+  }
+}, arePropsEqual);
+
+/** Skips re-rendering unchanged fields, which is most of them after a keystroke. */
+function arePropsEqual(before: FieldProps, after: FieldProps): boolean {
+  return (
+    before.subschema === after.subschema &&
+    before.label === after.label &&
+    before.isRemovable === after.isRemovable &&
+    before.missingHint === after.missingHint &&
+    pointerOf(before.path) === pointerOf(after.path) &&
+    textOf(before.json) === textOf(after.json)
+  );
+}

@@ -1,0 +1,173 @@
+import { useState } from 'react';
+import { pointerOf } from '@config-guardian/values';
+import { removeValue, setValue } from '../../../json/json-edits';
+import type { JsonNode } from '../../../json/json-tree';
+import { fieldOf, fieldsOf, valueOf } from '../../../json/json-tree';
+import { Icon } from '../../../ui/icons';
+import { UserText } from '../../../ui/user-text';
+import type { TypedFieldProps } from './field-props';
+import { annotatedNames, useAnnotations } from '../annotations';
+import { FieldGroup } from './field-group';
+import { FieldMarks } from './field-marks';
+import { AbsentField, requiredHint, titleOf } from './field-frame';
+import { childSubschema, keywordsOf } from '../../schema/subschema';
+import { isBlankNumber } from '../../schema/initial-value';
+import { useErrorAt, useForm } from '../form-context';
+import { KindChoice } from './kind-choice';
+import { NewField } from './new-field';
+import { ClearButton } from './null-field';
+import { RemoveButton } from './remove-button';
+import { kindsToChoose } from '../../schema/value-kinds';
+
+/** How many fields are rendered per page. */
+const pageSize = 600;
+
+/** Placeholder value for a field that is not in the text yet. */
+const placeholder: JsonNode = { node: { type: 'string', value: '', offset: 0, length: 2 }, source: '""' };
+
+/** Renders the fields of an object, starting with those the schema defines, in schema order. */
+export function ObjectFields({ path, label, json, subschema, isRemovable, kinds }: TypedFieldProps) {
+  const [visibleCount, setVisibleCount] = useState(pageSize);
+  const { Field, edit, isReadOnly } = useForm();
+  /** Number fields that the user has added but not filled in yet. */
+  const [pendingNumbers, setPendingNumbers] = useState<ReadonlySet<string>>(new Set());
+  const { properties, required, description } = keywordsOf(subschema);
+  const schemaFields = Object.keys(typeof properties === 'object' && properties !== null ? properties : {});
+  const schemaNames = new Set(schemaFields);
+  const isRequired = (name: string): boolean => Array.isArray(required) && required.includes(name);
+  const value = valueOf(json);
+  const lastStep = path.at(-1);
+  const title = titleOf(subschema);
+  if ([...pendingNumbers].some((name) => fieldOf(json, name)))
+    setPendingNumbers(new Set([...pendingNumbers].filter((name) => !fieldOf(json, name))));
+  const isPending = (name: string): boolean =>
+    pendingNumbers.has(name) ||
+    (!isReadOnly && isRequired(name) && isBlankNumber(childSubschema(subschema, name, value)));
+  const renderedNames = [
+    ...schemaFields.filter((name) => fieldOf(json, name) ?? isPending(name)),
+    ...fieldsOf(json)
+      .map(({ name }) => name)
+      .filter((name) => !schemaNames.has(name)),
+  ];
+  const rendered = new Set(renderedNames);
+  const annotations = useAnnotations(path);
+  const absentNames = annotations ? annotatedNames(annotations, path).filter((name) => !rendered.has(name)) : [];
+  const rowNames = [...renderedNames, ...absentNames];
+  const error = useErrorAt(
+    path,
+    renderedNames.filter((name) => !fieldOf(json, name)),
+  );
+  const fields = rowNames.slice(0, visibleCount).map((name) => {
+    if (!rendered.has(name)) return <AbsentField key={name} path={[...path, name]} label={name} />;
+    const field = fieldOf(json, name);
+    return (
+      <Field
+        key={name}
+        path={[...path, name]}
+        label={name}
+        json={field ?? placeholder}
+        subschema={childSubschema(subschema, name, value)}
+        missingHint={field ? undefined : isRequired(name) ? requiredHint : 'not set yet'}
+        isRemovable={field !== undefined && !isRequired(name)}
+      />
+    );
+  });
+  const footer = (
+    <div className="group-foot">
+      {rowNames.length > visibleCount && (
+        <button type="button" onClick={() => setVisibleCount(visibleCount + pageSize)}>
+          Show {Math.min(pageSize, rowNames.length - visibleCount)} more
+        </button>
+      )}
+      {error && (
+        <p className="error">
+          <UserText>{error}</UserText>
+        </p>
+      )}
+      <UnsetFields
+        path={path}
+        subschema={subschema}
+        names={schemaFields.filter((name) => !rendered.has(name))}
+        onAddNumber={(name) => setPendingNumbers(new Set([...pendingNumbers, name]))}
+      />
+      <NewField path={path} subschema={subschema} existingNames={renderedNames} />
+    </div>
+  );
+  if (path.length === 0)
+    return (
+      <>
+        <FieldMarks {...{ path, json }} label="the whole config" isGroup />
+        {fields}
+        {footer}
+      </>
+    );
+  return (
+    <FieldGroup
+      {...{ path, json, description }}
+      label={title ?? label}
+      isGroup
+      legend={
+        <>
+          <UserText isCode={!title}>{title ?? label}</UserText>
+          {/* Objects may share a title, so also show the field name or list position. */}
+          {title && typeof lastStep === 'number' && <span className="count">{lastStep + 1}</span>}
+          {title && title !== label && typeof lastStep === 'string' && <UserText isCode>{label}</UserText>}
+        </>
+      }
+      actions={
+        <>
+          {kinds.includes('null') && <ClearButton path={path} label={title ?? label} />}
+          {isRemovable && (
+            <RemoveButton label={title ?? label} onRemove={() => edit((text) => removeValue(text, path))} />
+          )}
+        </>
+      }
+    >
+      {fields}
+      {footer}
+    </FieldGroup>
+  );
+}
+
+interface UnsetFieldsProps extends Pick<TypedFieldProps, 'path' | 'subschema'> {
+  readonly names: readonly string[];
+  /** Shows an empty input for a number with no suggested value. */
+  readonly onAddNumber: (name: string) => void;
+}
+
+/** Fields that the schema defines but the text lacks. They are never added automatically. */
+function UnsetFields({ path, subschema, names, onAddNumber }: UnsetFieldsProps) {
+  const { edit, isReadOnly, justAdded } = useForm();
+  const { required } = keywordsOf(subschema);
+  if (names.length === 0 || isReadOnly) return null;
+  const add = (name: string, initial: string, isTypeChosen: boolean): void => {
+    const fieldPath = [...path, name];
+    justAdded.pointer = pointerOf(fieldPath);
+    justAdded.untypedPointer = isTypeChosen ? undefined : justAdded.pointer;
+    if (isBlankNumber(childSubschema(subschema, name, {}))) onAddNumber(name);
+    else edit((text) => setValue(text, fieldPath, initial));
+  };
+  return (
+    <div className="absent">
+      <span>Not set:</span>
+      {names.map((name) => {
+        const fieldSchema = childSubschema(subschema, name, {});
+        const { description } = keywordsOf(fieldSchema);
+        const isRequired = Array.isArray(required) && required.includes(name);
+        return (
+          <KindChoice
+            key={name}
+            label={`Add ${titleOf(fieldSchema) ?? name}`}
+            title={typeof description === 'string' ? description : undefined}
+            kinds={() => kindsToChoose(fieldSchema)}
+            onChoose={(initial, isTypeChosen) => add(name, initial, isTypeChosen)}
+          >
+            <Icon name="add" size={14} />
+            <UserText>{titleOf(fieldSchema) ?? name}</UserText>
+            {isRequired && <span className="error">{requiredHint}</span>}
+          </KindChoice>
+        );
+      })}
+    </div>
+  );
+}

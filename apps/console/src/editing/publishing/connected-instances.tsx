@@ -1,0 +1,81 @@
+import { useQueries } from '@tanstack/react-query';
+import { instancesQuery } from '../../api/queries';
+import { TargetSummary } from '../../ui/target-summary';
+import { useProjectFamily } from '../../ui/project-family';
+import { toNamedProject, useProjectInfos } from './project-info';
+
+/** Counts the connected service instances of each project. */
+function useInstanceCounts(projectIds: readonly string[], key?: string) {
+  const results = useQueries({ queries: projectIds.map((id) => instancesQuery(id, key)) });
+  return {
+    counts: results.map(({ data }) => data?.items.filter(({ lost }) => !lost).length),
+    failed: results.filter(({ data, error }) => error && !data),
+    unreachableNodes: [...new Set(results.flatMap(({ data }) => data?.unreachableNodes ?? []))],
+  };
+}
+
+/** Whether the projects' instances have loaded: undefined while loading, false on error. Publishing waits for this. */
+export function useAreInstancesLoaded(...projectIds: readonly string[]): boolean | undefined {
+  const { counts, failed } = useInstanceCounts(projectIds);
+  return failed.length > 0 ? false : counts.includes(undefined) ? undefined : true;
+}
+
+export const untrackedReadsNote = 'Services that read over plain HTTP, such as Spring and curl, are not seen.';
+
+export interface PublishTargetProps {
+  readonly projectId: string;
+  /** The projects that change, if that is not only `projectId`. */
+  readonly targetIds?: readonly string[] | undefined;
+}
+
+/** Shows the environments that a decision changes, and their connected instances. */
+export function PublishTarget({ projectId, targetIds = [projectId] }: PublishTargetProps) {
+  const { counts, ...gaps } = useInstanceCounts(targetIds);
+  const infos = useProjectInfos(targetIds);
+  const family = useProjectFamily(projectId);
+  const targets = [...infos].map(([id, info]) => ({
+    ...toNamedProject(info),
+    showsBase: family?.hasEnvironments && id === family.parent?.id,
+    instances: counts[targetIds.indexOf(id)],
+  }));
+  return (
+    <span className="audience" role="group" aria-label="Affected environments">
+      <TargetSummary targets={targets} count={targetIds.length} />
+      <MissingInstances {...gaps} />
+    </span>
+  );
+}
+
+interface InstanceCountProps {
+  readonly projectId: string;
+  /** Counts only the instances that may watch this config. */
+  readonly configKey?: string;
+  /** Formats the instance count. */
+  readonly children: (count: number) => string;
+}
+
+/** Shows the instance count, or why it is unknown or incomplete. */
+export function InstanceCount({ projectId, configKey, children: describe }: InstanceCountProps) {
+  const { counts, ...gaps } = useInstanceCounts([projectId], configKey);
+  return (
+    <span className="hint">
+      {counts[0] !== undefined && describe(counts[0])} <MissingInstances {...gaps} />
+    </span>
+  );
+}
+
+export function MissingInstances({
+  failed = [],
+  unreachableNodes = [],
+}: Partial<ReturnType<typeof useInstanceCounts>>) {
+  if (failed.length > 0)
+    return (
+      <span role="alert" className="error">
+        Could not load the connected instances.{' '}
+        <button type="button" className="link" onClick={() => failed.forEach(({ refetch }) => void refetch())}>
+          Try again
+        </button>
+      </span>
+    );
+  return unreachableNodes.length > 0 && `(possibly more: ${unreachableNodes.join(', ')} did not respond)`;
+}

@@ -1,0 +1,161 @@
+/** @jest-environment ./apps/console/test/browser.cjs */
+import { screen, waitFor } from '@testing-library/react';
+import { mockApi, postedBodies, problem, renderPage } from '../../../test/render-page';
+import { Problem } from '../../api/problem';
+import { JsonText } from '../../json/json-text';
+import { PublishActions } from './publish-actions';
+
+const path = '/v1/projects/p1';
+const request = { id: 'r1', state: 'open', projectIds: ['p1'], approvals: [], approvalsNeeded: 1 };
+const target = { projectId: 'p1', key: 'cart', expectedVersion: 1 };
+const edit = {
+  ...target,
+  operation: 'update' as const,
+  content: new JsonText('{"port":2}'),
+  patch: [{ op: 'replace' as const, path: '/port', value: new JsonText('2') }],
+};
+const draft = {
+  title: 'cart: port',
+  items: [{ ...target, operation: 'patch', patch: [{ op: 'replace', path: '/port', value: 2 }] }],
+};
+const noTimes = { publishAt: null, until: null, timeZone: null };
+
+const stages = [10, 100].map((percent) => ({ percent, seconds: 600 }));
+
+interface Options {
+  readonly canMakeEmergency?: boolean;
+  readonly error?: Error;
+  readonly respond?: () => unknown;
+  readonly requiredStages?: typeof stages;
+}
+
+describe('PublishActions', () => {
+  afterEach(() => jest.restoreAllMocks());
+
+  const renderActions = (
+    approvals: number,
+    { canMakeEmergency = false, error, respond, requiredStages }: Options = {},
+  ) => {
+    mockApi({
+      [`GET ${path}/protection`]: { approvals, undoHours: 24, emergency: 'admin' },
+      [`GET ${path}/permissions`]: { role: 'editor', isAdmin: false, permissions: [] },
+      [`GET ${path}/instances`]: { items: [], unreachableNodes: [] },
+      [`GET ${path}/safeguards`]: {
+        stages: requiredStages ?? null,
+        checks: [],
+        defaultStages: stages,
+        canMakeEmergency,
+      },
+      'POST /v1/requests': respond ?? request,
+    });
+    const [onPublish, onRequested] = [jest.fn(), jest.fn()];
+    const actions = (
+      <PublishActions
+        projectId="p1"
+        label="Publish"
+        canRollOut
+        onPublish={onPublish}
+        isPublishing={false}
+        error={error}
+        buildRequest={() => ({ title: draft.title, items: [edit] })}
+        onRequested={onRequested}
+      />
+    );
+    return { ...renderPage(actions), onPublish, onRequested };
+  };
+  const findButton = (name: string) => screen.findByRole('button', { name });
+
+  it('publishes immediately or on a schedule in an unprotected project', async () => {
+    const { user, onPublish, onRequested } = renderActions(0);
+    await user.click(await findButton('Publish'));
+    expect(onPublish).toHaveBeenCalledWith({});
+    await user.click(await findButton('Schedule…'));
+    const schedule = await findButton('Schedule');
+    expect(schedule).toHaveProperty('disabled', true);
+    await user.type(screen.getByLabelText('Expires at'), '2999-01-31T09:00');
+    await user.click(schedule);
+    expect(onRequested).toHaveBeenCalledTimes(1);
+    const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
+    const until = new Date('2999-01-31T09:00').toISOString();
+    expect(postedBodies('/v1/requests')).toMatchObject([{ ...draft, publishAt: null, until, timeZone }]);
+  });
+
+  it('requests approval in a protected project', async () => {
+    const { user, onPublish, onRequested } = renderActions(1);
+    await user.click(await findButton('Request approval'));
+    expect(postedBodies('/v1/requests')).toEqual([{ ...draft, ...noTimes, publishOnApproval: true }]);
+    expect([onPublish.mock.calls, onRequested.mock.calls.length]).toEqual([[], 1]);
+    expect(screen.queryByRole('button', { name: /^(Publish|Emergency)/ })).toBeNull();
+  });
+
+  it('can leave publishing to a later, manual step', async () => {
+    const { user } = renderActions(1);
+    await user.click(await screen.findByRole('checkbox', { name: 'Publish as soon as it is approved' }));
+    await user.click(await findButton('Request approval'));
+    await waitFor(() => expect(postedBodies('/v1/requests')).toEqual([{ ...draft, ...noTimes }]));
+  });
+
+  it.each([
+    [503, 'cluster-upgrading'],
+    [400, 'validation-failed'],
+  ])('sends the whole document if the patch is rejected with %i', async (status, code) => {
+    const respond = jest.fn().mockReturnValueOnce(problem(status, code)).mockReturnValue(request);
+    const { user, onRequested } = renderActions(1, { respond });
+    await user.click(await findButton('Request approval'));
+    await waitFor(() => expect(onRequested).toHaveBeenCalledTimes(1));
+    const items = [{ ...target, operation: 'update', content: { port: 2 } }];
+    expect(postedBodies('/v1/requests')[1]).toEqual({ title: draft.title, items, ...noTimes });
+  });
+
+  it('allows an emergency change only if the server permits it, and only with a reason', async () => {
+    const { user, onPublish } = renderActions(1, { canMakeEmergency: true });
+    await user.click(await findButton('Emergency…'));
+    const bypass = await findButton('Publish without approval');
+    await user.click(bypass);
+    expect(onPublish).not.toHaveBeenCalled();
+    await user.type(screen.getByLabelText('Reason for bypassing approval'), 'Checkout is down.');
+    await user.click(bypass);
+    expect(onPublish).toHaveBeenCalledWith({ emergency: 'Checkout is down.' });
+  });
+
+  it('publishes an emergency change on Enter, once it has a reason', async () => {
+    const { user, onPublish } = renderActions(1, { canMakeEmergency: true });
+    await user.click(await findButton('Emergency…'));
+    await user.type(screen.getByLabelText('Reason for bypassing approval'), '{Enter}Outage{Enter}');
+    expect(onPublish.mock.calls).toEqual([[{ emergency: 'Outage' }]]);
+  });
+
+  it('schedules a rollout without starting it, and offers no expiry', async () => {
+    const { user, onRequested } = renderActions(0);
+    await user.click(await findButton('Roll out in stages'));
+    await user.click(await findButton('Add stage'));
+    await user.click(await findButton('Schedule…'));
+    expect(screen.queryByLabelText('Expires at')).toBeNull();
+    await user.type(screen.getByLabelText('Start at'), '2999-01-31T09:00');
+    await user.click(await findButton('Schedule'));
+    await waitFor(() => expect(onRequested).toHaveBeenCalledTimes(1));
+    const publishAt = new Date('2999-01-31T09:00').toISOString();
+    const edited = stages.toSpliced(1, 0, { percent: 55, seconds: 600 });
+    expect(postedBodies('/v1/requests')).toMatchObject([{ publishAt, until: null, stages: edited }]);
+    expect(postedBodies('/v1/rollouts')).toEqual([]);
+  });
+
+  it('skips required stages only in an emergency', async () => {
+    const { user, onPublish } = renderActions(0, { canMakeEmergency: true, requiredStages: stages });
+    await findButton('Start rollout');
+    expect(screen.queryByRole('button', { name: /^Publish/ })).toBeNull();
+    await user.click(await findButton('Emergency…'));
+    await user.type(screen.getByLabelText('Reason for the emergency'), 'Checkout is down.');
+    await user.click(await findButton('Publish immediately'));
+    expect(onPublish).toHaveBeenCalledWith({ emergency: 'Checkout is down.' });
+  });
+
+  it('offers to request approval if the project was protected in the meantime', async () => {
+    const { user, onRequested } = renderActions(0, {
+      error: new Problem('approval-required', 'Ask with POST /v1/requests', 403),
+    });
+    expect((await screen.findByRole('alert')).textContent).toContain('Your edits are not lost');
+    await user.click(await findButton('Request approval'));
+    expect(onRequested).toHaveBeenCalledTimes(1);
+  });
+});

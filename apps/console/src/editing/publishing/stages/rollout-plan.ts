@@ -1,0 +1,84 @@
+import { Problem } from '../../../api/problem';
+import type { Check, IgnorableSignal, Stage } from '../../../api/rollouts';
+
+export const secondsPerUnit = { days: 86_400, hours: 3_600, minutes: 60, seconds: 1 } as const;
+export type DurationUnit = keyof typeof secondsPerUnit;
+
+/** The raw input values of a stage. */
+export interface StageInput {
+  readonly percent: string;
+  readonly duration: string;
+  readonly unit: DurationUnit;
+}
+
+export type CheckInput = Readonly<Record<keyof Check, string>>;
+
+/** The stages, checks and ignored signals of a rollout, as the user edits them. The server validates them. */
+export interface RolloutPlan {
+  readonly stages: readonly StageInput[];
+  readonly checks: readonly CheckInput[];
+  readonly ignore: readonly IgnorableSignal[];
+}
+
+function toStageInput({ percent, seconds }: Stage): StageInput {
+  const units = Object.keys(secondsPerUnit) as DurationUnit[];
+  const unit = units.find((name) => seconds % secondsPerUnit[name] === 0) ?? 'seconds';
+  return { percent: String(percent), duration: String(seconds / secondsPerUnit[unit]), unit };
+}
+
+export const toPlan = (
+  stages: readonly Stage[],
+  checks: readonly Check[] = [],
+  ignore: readonly IgnorableSignal[] = [],
+): RolloutPlan => ({
+  stages: stages.map(toStageInput),
+  checks: checks.map(({ name, query, min, max }) => ({ name, query, min: String(min ?? ''), max: String(max ?? '') })),
+  ignore,
+});
+
+interface PlanBody {
+  readonly stages: Stage[];
+  readonly checks: Check[];
+  readonly ignore?: IgnorableSignal[];
+}
+
+export const fromPlan = ({ stages, checks, ignore }: RolloutPlan): PlanBody => ({
+  stages: stages.map(({ percent, duration, unit }) => ({
+    percent: Number(percent),
+    seconds: Math.round(Number(duration) * secondsPerUnit[unit]),
+  })),
+  checks: checks.map(({ name, query, min, max }) => ({
+    name,
+    query,
+    ...(max !== '' && { max: Number(max) }),
+    ...(min !== '' && { min: Number(min) }),
+  })),
+  // Nodes before 0.6.0 reject the field, even if it is empty.
+  ...(ignore.length > 0 && { ignore: [...ignore] }),
+});
+
+/** Finds only the inputs that JSON cannot carry: a bound that is not a number would be sent as no bound at all. */
+export function validatePlan({ stages, checks }: RolloutPlan): string | undefined {
+  const areNumbers = (...texts: readonly string[]): boolean => texts.every((text) => Number.isFinite(Number(text)));
+  if (!stages.every(({ percent, duration }) => areNumbers(percent, duration))) return 'Enter the stages as numbers';
+  return checks.every(({ min, max }) => areNumbers(min, max)) ? undefined : 'Enter the bounds as numbers, such as 0.05';
+}
+
+/** The server's messages about stages and checks, by JSON pointer. Empty if the error is also about something else. */
+export function planErrorsOf(error: unknown): ReadonlyMap<string, string> {
+  const errors = error instanceof Problem ? (error.document?.errors ?? []) : [];
+  const isAboutPlan = errors.every(({ pointer = '' }) => /^\/(stages|checks)\/\d/.test(pointer));
+  return new Map(isAboutPlan ? errors.map(({ pointer = '', message }) => [pointer, message]) : []);
+}
+
+export function formatDuration(seconds: number): string {
+  const { duration, unit } = toStageInput({ percent: 100, seconds });
+  return `${duration} ${duration === '1' ? unit.slice(0, -1) : unit}`;
+}
+
+/** For example, `10% for 10 minutes, then 100% for 1 hour`. */
+export const formatStages = (stages: readonly Stage[]): string =>
+  stages.map(({ percent, seconds }) => `${percent}% for ${formatDuration(seconds)}`).join(', then ');
+
+export const formatBounds = ({ min, max }: Pick<Check, 'min' | 'max'>): string =>
+  [min !== undefined && `at least ${min}`, max !== undefined && `at most ${max}`].filter(Boolean).join(' and ');

@@ -1,0 +1,52 @@
+/** @jest-environment ./apps/console/test/browser.cjs */
+import { screen } from '@testing-library/react';
+import { mockApi, postedBodies, problem, renderPage } from '../../../test/render-page';
+import { Notices } from '../../ui/notices';
+import { undoChanges } from './undo-changes';
+
+const items = [{ projectId: 'shop', key: 'menu', operation: 'update', expectedVersion: 2, content: { a: 1 } }];
+const plan = { items, preview: [], hasMore: false, reverts: 7, leftAlone: [] };
+
+describe('undoChanges', () => {
+  afterEach(() => jest.restoreAllMocks());
+
+  const undo = async (responses: Record<string, unknown>, successMessage: string) => {
+    mockApi({ 'POST /v1/activity/7/undo': plan, 'POST /v1/changesets': { id: 'c1' }, ...responses });
+    const page = renderPage(<Notices />);
+    await undoChanges(() => [{ index: 7, title: 'Undo: Sale' }], {
+      queryKeys: [],
+      successMessage,
+      isTargetShown: true,
+    });
+    return page;
+  };
+
+  it("sends the server's plan with reverts", async () => {
+    await undo({}, 'All undone.');
+    await screen.findByText('All undone.');
+    expect(postedBodies('/v1/changesets')).toMatchObject([{ title: 'Redo: Sale', items, reverts: 7 }]);
+  });
+
+  it('asks before a partial undo, and does not report it as a success', async () => {
+    const leftAlone = [{ projectId: 'shop', key: 'menu', pointer: '/b', reason: 'changed' }];
+    const { user } = await undo({ 'POST /v1/activity/7/undo': { ...plan, leftAlone } }, 'Not shown.');
+    await screen.findByText('This change can only be undone in part: menu › b was changed later.');
+    expect(postedBodies('/v1/changesets')).toEqual([]);
+    await user.click(screen.getByRole('button', { name: 'Undo the rest' }));
+    await screen.findByText('Partly undone: menu › b was changed later.');
+    expect(screen.queryByText('Not shown.')).toBeNull();
+  });
+
+  it('offers to request approval for the same plan', async () => {
+    const { user } = await undo(
+      {
+        'POST /v1/changesets': problem(403, 'approval-required'),
+        'POST /v1/requests': problem(409, 'too-many-requests'),
+      },
+      'Not shown.',
+    );
+    await user.click(await screen.findByRole('button', { name: 'Request approval' }));
+    await screen.findByText('too-many-requests');
+    expect(postedBodies('/v1/requests')).toMatchObject([{ items, reverts: 7, publishOnApproval: true }]);
+  });
+});

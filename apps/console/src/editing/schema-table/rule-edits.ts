@@ -1,0 +1,174 @@
+import { pointerOf } from '@config-guardian/values';
+import type { TextEdit } from '../../json/json-edits';
+import { combineEdits, insertItem, removeValue, renameField, setValue, swapItems } from '../../json/json-edits';
+import type { Path, JsonNode } from '../../json/json-tree';
+import { itemsOf, kindOf, fieldOf, fieldsOf, findNearest, parseJson } from '../../json/json-tree';
+import type { Rule, RuleKind } from './rule';
+import { validationKeywords, requiredFieldNames, editableKeywords } from './rule';
+
+/** A minimal edit of a schema's text. */
+export type SchemaChange = (text: string) => readonly TextEdit[];
+
+const nodeAt = (text: string, path: Path): JsonNode | undefined => {
+  const { root } = parseJson(text);
+  const nearest = root && findNearest(root, pointerOf(path));
+  return nearest?.path.length === path.length ? nearest.json : undefined;
+};
+
+const sequence =
+  (...steps: readonly SchemaChange[]): SchemaChange =>
+  (text) =>
+    combineEdits(text, steps);
+
+/** The schema `true` has no keywords, so convert it to `{}` first. */
+const ensureObject =
+  (path: Path): SchemaChange =>
+  (text) => {
+    const json = nodeAt(text, path);
+    return json && kindOf(json) === 'object' ? [] : setValue(text, path, '{}');
+  };
+
+/** Sets a keyword to the given JSON, or removes it if the value is undefined. */
+export const setKeyword = (path: Path, keyword: string, value: string | undefined): SchemaChange =>
+  value === undefined
+    ? (text) => removeValue(text, [...path, keyword])
+    : sequence(ensureObject(path), (text) => setValue(text, [...path, keyword], value));
+
+/** Marks a field as required or optional. `objectPath` is the path of the containing object's schema. */
+export const setRequired =
+  (objectPath: Path, name: string, isRequired: boolean): SchemaChange =>
+  (text) => {
+    const constraints = nodeAt(text, objectPath);
+    const names = constraints ? requiredFieldNames(constraints) : [];
+    const index = names.indexOf(name);
+    const requiredPath = [...objectPath, 'required'];
+    if (isRequired === index >= 0) return [];
+    if (!isRequired) return removeValue(text, names.length > 1 ? [...requiredPath, index] : requiredPath);
+    // Draft-04 forbids an empty `required` list, so it may not exist yet.
+    if (names.length > 0) return insertItem(text, [...requiredPath, names.length], JSON.stringify(name));
+    return setValue(text, requiredPath, JSON.stringify([name]));
+  };
+
+export const renameRule = (objectPath: Path, name: string, newName: string): SchemaChange =>
+  sequence(
+    (text) => renameField(text, [...objectPath, 'properties', name], newName),
+    (text) => {
+      const constraints = nodeAt(text, objectPath);
+      const index = constraints ? requiredFieldNames(constraints).indexOf(name) : -1;
+      return index < 0 ? [] : setValue(text, [...objectPath, 'required', index], JSON.stringify(newName));
+    },
+  );
+
+export const removeRule = (objectPath: Path, name: string): SchemaChange =>
+  sequence(setRequired(objectPath, name, false), (text) => removeValue(text, [...objectPath, 'properties', name]));
+
+/** An unused field name. */
+export function unusedName(names: readonly string[]): string {
+  let [name, number] = ['value', 1];
+  while (names.includes(name)) name = `value${++number}`;
+  return name;
+}
+
+export const addRule = (objectPath: Path, name: string): SchemaChange =>
+  sequence(ensureObject(objectPath), (text) =>
+    setValue(text, [...objectPath, 'properties', name], '{"type":"string"}'),
+  );
+
+export const moveRule =
+  (objectPath: Path, indexes: readonly [number, number]): SchemaChange =>
+  (text) =>
+    swapItems(text, [...objectPath, 'properties'], indexes);
+
+const initialKeywords: Readonly<Record<RuleKind, readonly (readonly [keyword: string, value: string])[]>> = {
+  text: [['type', '"string"']],
+  whole: [['type', '"integer"']],
+  number: [['type', '"number"']],
+  switch: [['type', '"boolean"']],
+  choice: [['enum', '[""]']],
+  group: [
+    ['type', '"object"'],
+    ['properties', '{}'],
+  ],
+  list: [
+    ['type', '"array"'],
+    ['items', '{"type":"string"}'],
+  ],
+  any: [],
+  shared: [],
+};
+
+/**
+ * Changes a rule's type, removing the constraints, default and examples that do not apply to the new type. `reference`
+ * is for shared definitions.
+ */
+export const changeKind = (
+  { constraintsPath, kind: previousKind }: Rule,
+  kind: RuleKind,
+  reference?: string,
+): SchemaChange => {
+  const isNumber = (each: RuleKind | undefined): boolean => each === 'whole' || each === 'number';
+  const shouldRemove = (name: string): boolean =>
+    (validationKeywords.has(name) || name === 'default' || name === 'examples') &&
+    !(isNumber(kind) && isNumber(previousKind) && editableKeywords[kind].includes(name));
+  const clearKeywords: SchemaChange = (text) => {
+    const constraints = nodeAt(text, constraintsPath);
+    const obsolete = constraints ? fieldsOf(constraints).filter(({ name }) => shouldRemove(name)) : [];
+    return combineEdits(
+      text,
+      obsolete.map(
+        ({ name }) =>
+          (current) =>
+            removeValue(current, [...constraintsPath, name]),
+      ),
+    );
+  };
+  const keywords = reference === undefined ? initialKeywords[kind] : ([['$ref', JSON.stringify(reference)]] as const);
+  const hasType = keywords.some(([keyword]) => keyword === 'type');
+  return sequence(
+    ensureObject(constraintsPath),
+    clearKeywords,
+    (text) => (hasType ? [] : removeValue(text, [...constraintsPath, 'type'])),
+    ...keywords.map(
+      ([keyword, value]): SchemaChange =>
+        (text) =>
+          setValue(text, [...constraintsPath, keyword], value),
+    ),
+  );
+};
+
+/** Sets the allowed values, leaving the text of unchanged ones as it is. */
+export const setChoices =
+  (corePath: Path, next: readonly string[]): SchemaChange =>
+  (text) => {
+    const enumPath = [...corePath, 'enum'];
+    const json = nodeAt(text, enumPath);
+    const names = json ? itemsOf(json).map(({ node }) => String(node.value)) : [];
+    const maxCommon = Math.min(names.length, next.length);
+    let prefix = 0;
+    while (prefix < maxCommon && names[prefix] === next[prefix]) prefix++;
+    let suffix = 0;
+    while (suffix < maxCommon - prefix && names.at(-1 - suffix) === next.at(-1 - suffix)) suffix++;
+    const steps: SchemaChange[] = [];
+    for (let index = names.length - suffix - 1; index >= next.length - suffix; index--)
+      steps.push((current) => removeValue(current, [...enumPath, index]));
+    for (let index = prefix; index < next.length - suffix; index++) {
+      const value = JSON.stringify(next[index]);
+      const exists = index < names.length - suffix;
+      steps.push((current) => (exists ? setValue : insertItem)(current, [...enumPath, index], value));
+    }
+    return combineEdits(text, steps);
+  };
+
+/** Allows or forbids `null`. Only for rules that express this through `type`. */
+export const setNullable =
+  ({ constraintsPath, constraints }: Rule, isAllowed: boolean): SchemaChange =>
+  (text) => {
+    const type = fieldOf(constraints, 'type');
+    const names = type
+      ? kindOf(type) === 'array'
+        ? itemsOf(type).map(({ node }) => node.value)
+        : [type.node.value]
+      : [];
+    const others = names.filter((name) => name !== 'null');
+    return setValue(text, [...constraintsPath, 'type'], JSON.stringify(isAllowed ? [...others, 'null'] : others[0]));
+  };

@@ -1,0 +1,121 @@
+import { Checkbox, Text, TextInput } from '@mantine/core';
+import { useState } from 'react';
+import { dataOf, api } from '../../api/client';
+import { hasCode } from '../../api/problem';
+import type { Secret } from './secrets';
+import { usePutSecret } from './secrets';
+import type { WriteIntent } from '../publishing/publish-actions';
+import { PublishActions } from '../publishing/publish-actions';
+import type { SendRequest } from '../publishing/request-notices';
+import { useProtection } from '../publishing/use-protection';
+import { notifySuccess } from '../../ui/notices';
+import { SecretDialog } from './secret-dialog';
+import { validateSecretName, SecretNameInput } from './secret-name-input';
+import { SecretValueInput } from './secret-value-input';
+
+interface PutSecretProps {
+  readonly projectId: string;
+  /** Undefined if the user enters the name. */
+  readonly name?: string | undefined;
+  /** The existing secret, if any. */
+  readonly existing?: Secret | undefined;
+  readonly onClose: () => void;
+}
+
+/** Returns the start of a sentence, e.g. "3 configs get". */
+const describeAffectedConfigs = (keys: readonly string[]): string =>
+  keys.length === 1 ? `The config ${keys[0]} gets` : `${keys.length} configs get`;
+
+const noErrors = [] as const;
+
+/** Creates or rotates a secret. */
+export function PutSecret({ projectId, name: fixedName, existing, onClose }: PutSecretProps) {
+  const [name, setName] = useState(fixedName ?? '');
+  const [value, setValue] = useState('');
+  const [keepsPrevious, setKeepsPrevious] = useState(existing !== undefined);
+  const [note, setNote] = useState('');
+  /** The name of a deleted secret, which is protected like an existing one. */
+  const [protectedName, setProtectedName] = useState<string>();
+  const { protectsSecrets } = useProtection(projectId);
+  const saveSecret = usePutSecret(projectId, ({ usedBy }) => {
+    const consequence = usedBy.length === 0 ? '' : ` ${describeAffectedConfigs(usedBy)} a new version with this value.`;
+    notifySuccess(`Saved secret ${name}.${consequence}`);
+    onClose();
+  });
+  // Nodes of earlier releases reject the field even if it is false.
+  const keepPrevious = keepsPrevious || undefined;
+  const isNew = fixedName === undefined;
+  const isRotation = existing !== undefined || name === protectedName;
+  const isUsed = existing !== undefined && existing.usedBy.length > 0;
+  const label = existing ? 'Rotate secret' : 'Add secret';
+  const disabledReason = validateSecretName(name) ?? (value === '' ? 'Enter a value' : undefined);
+  const save = ({ emergency }: WriteIntent = {}): void =>
+    saveSecret.mutate(
+      { name, value, keepPrevious, emergency, expectedVersion: existing?.version ?? 0 },
+      { onError: (error) => void (hasCode(error, 'approval-required') && setProtectedName(name)) },
+    );
+  const openRotation: SendRequest = ({ stages, checks, ignore, publishOnApproval }, header) => {
+    const params = { path: { projectId, name }, header };
+    const body = { value, note, keepPrevious: keepsPrevious, stages, checks, ignore, publishOnApproval };
+    return dataOf(api.POST('/v1/projects/{projectId}/secrets/{name}/rotations', { params, body }));
+  };
+  const rotationActions = (
+    <PublishActions
+      projectId={projectId}
+      label={label}
+      disabledReason={disabledReason}
+      onPublish={save}
+      isPublishing={saveSecret.isPending}
+      error={saveSecret.error}
+      buildRequest={() => ({ title: name })}
+      sendRequest={openRotation}
+      onRequested={onClose}
+      scheduling="none"
+      needsApproval={protectsSecrets}
+      canRollOut={isUsed}
+      // Required stages apply only if the protection covers secrets.
+      previewErrors={protectsSecrets ? undefined : noErrors}
+    />
+  );
+  return (
+    <SecretDialog
+      projectId={projectId}
+      title={existing ? `Rotate ${name}` : isNew ? 'Add secret' : `Create secret ${name}`}
+      label={label}
+      disabledReason={disabledReason}
+      isPending={saveSecret.isPending}
+      error={saveSecret.error}
+      onSubmit={save}
+      actions={isRotation ? rotationActions : undefined}
+      onClose={onClose}
+    >
+      {isNew && <SecretNameInput name={name} onChange={setName} autoFocus />}
+      <SecretValueInput value={value} onChange={setValue} />
+      {existing && (
+        <Checkbox
+          label="Keep the previous value for seven days"
+          description="Lets any editor undo this rotation. Turn it off if that value has leaked."
+          checked={keepsPrevious}
+          onChange={(event) => setKeepsPrevious(event.currentTarget.checked)}
+        />
+      )}
+      {existing?.undoableUntil && (
+        <Text size="sm">This discards the value that the last rotation kept. To get it back, undo first.</Text>
+      )}
+      {isUsed && (
+        <Text size="sm">
+          {describeAffectedConfigs(existing.usedBy)} a new version. In a rollout, both values must work until it ends.
+        </Text>
+      )}
+      {isRotation && protectsSecrets && (
+        <TextInput
+          label="Note for reviewers"
+          description="Optional. They never see the value."
+          maxLength={500}
+          value={note}
+          onChange={(event) => setNote(event.currentTarget.value)}
+        />
+      )}
+    </SecretDialog>
+  );
+}

@@ -1,0 +1,59 @@
+import { Group, Modal, Stack } from '@mantine/core';
+import type { FormEvent, KeyboardEvent, ReactNode } from 'react';
+import { PublishTarget } from '../publishing/connected-instances';
+import { ChangeButton } from '../../ui/change-button';
+import { ErrorAlert } from '../../ui/error-alert';
+
+interface SecretDialogProps {
+  readonly projectId: string;
+  readonly title: string;
+  readonly label: string;
+  readonly disabledReason?: string | undefined;
+  readonly isPending: boolean;
+  readonly error: unknown;
+  readonly onSubmit: () => void;
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+  /** Replaces the error and the submit button, and then handles the submission itself. */
+  readonly actions?: ReactNode;
+}
+
+/** Keeps shortcuts such as Ctrl+Z and Ctrl+S from reaching the form behind the dialog. */
+const stopShortcutPropagation = (event: KeyboardEvent): void => {
+  if (event.ctrlKey || event.metaKey) event.stopPropagation();
+};
+
+/** The dialog for saving a secret. It shows the current environment, because each environment has its own secrets. */
+export function SecretDialog({ projectId, title, label, onSubmit, onClose, children, ...props }: SecretDialogProps) {
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    event.stopPropagation();
+    if (!props.actions && props.disabledReason === undefined && !props.isPending) onSubmit();
+  };
+  return (
+    <Modal
+      opened
+      onClose={onClose}
+      title={title}
+      size={props.actions ? 'lg' : undefined}
+      onKeyDown={stopShortcutPropagation}
+    >
+      <form onSubmit={submit} autoComplete="off">
+        <Stack>
+          {children}
+          {props.actions ?? (
+            <>
+              {Boolean(props.error) && <ErrorAlert error={props.error} />}
+              <PublishTarget projectId={projectId} />
+              <Group justify="flex-end" gap="sm">
+                <ChangeButton type="submit" loading={props.isPending} disabledReason={props.disabledReason}>
+                  {label}
+                </ChangeButton>
+              </Group>
+            </>
+          )}
+        </Stack>
+      </form>
+    </Modal>
+  );
+}

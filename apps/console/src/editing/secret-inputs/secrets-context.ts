@@ -1,0 +1,19 @@
+import { createContext, use } from 'react';
+import type { Secret } from './secrets';
+
+export interface ProjectSecrets {
+  readonly projectId: string;
+  readonly secrets: readonly Secret[];
+  /**
+   * Whether `{"$secret": "name"}` is a secret reference, which is the case once the project or a related environment
+   * has had a secret. Until then it is ordinary content.
+   */
+  readonly resolvesReferences: boolean;
+}
+
+/**
+ * Provides the project's secrets to form fields. Undefined if the content belongs to no project, or the node does not
+ * support secrets.
+ */
+export const SecretsContext = createContext<ProjectSecrets | undefined>(undefined);
+export const useProjectSecrets = (): ProjectSecrets | undefined => use(SecretsContext);

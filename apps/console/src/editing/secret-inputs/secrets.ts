@@ -1,0 +1,86 @@
+import { queryOptions } from '@tanstack/react-query';
+import type { ApiSchemas } from '../../api/client';
+import { api, dataOf } from '../../api/client';
+import { hasCode } from '../../api/problem';
+import { fetchAllPages, queryClient } from '../../api/queries';
+import { useChange } from '../../ui/use-change';
+
+/** A secret's metadata. The console never receives its value. */
+export type Secret = ApiSchemas['SecretDto'];
+
+export const secretsQuery = (projectId: string) =>
+  queryOptions({
+    queryKey: ['project', projectId, 'secrets'],
+    queryFn: ({ signal }) =>
+      fetchAllPages((cursor) => {
+        const params = { path: { projectId }, query: { limit: 200, cursor } };
+        return dataOf(api.GET('/v1/projects/{projectId}/secrets', { params, signal }));
+      }),
+  });
+
+interface SecretInput {
+  readonly name: string;
+  readonly value: string;
+  /** The version being replaced, or 0 for a new secret. */
+  readonly expectedVersion: number;
+  readonly keepPrevious?: boolean;
+  readonly emergency?: string;
+}
+
+/** Updates the cache immediately. Otherwise a form that references the secret would report it as missing. */
+function cacheSecret(secret: Secret): void {
+  queryClient.setQueryData(secretsQuery(secret.projectId).queryKey, (cached = []) =>
+    [...cached.filter(({ name }) => name !== secret.name), secret].toSorted((a, b) => (a.name < b.name ? -1 : 1)),
+  );
+}
+
+export const usePutSecret = (projectId: string, onSaved: (secret: Secret) => void) =>
+  useChange(
+    ({ name, ...body }: SecretInput, header) => {
+      const params = { path: { projectId, name }, header };
+      return dataOf(api.PUT('/v1/projects/{projectId}/secrets/{name}', { params, body })).catch((error: unknown) => {
+        // An urgent rotation must not wait for an upgrade to finish.
+        if (body.keepPrevious && hasCode(error, 'cluster-upgrading'))
+          throw new Error('The previous value cannot be kept during an upgrade. Turn that off to rotate now.');
+        if (!hasCode(error, 'version-conflict')) throw error;
+        void queryClient.invalidateQueries(secretsQuery(projectId));
+        throw new Error(
+          body.expectedVersion === 0
+            ? `The secret ${name} already exists. Rotate it instead, or choose another name.`
+            : `Someone else has just changed the secret ${name}. Close this dialog and check it first.`,
+        );
+      });
+    },
+    {
+      invalidates: [['project', projectId, 'secrets'], ['requests']],
+      showsErrorsInline: true,
+      onDone: (secret) => {
+        cacheSecret(secret);
+        onSaved(secret);
+      },
+    },
+  );
+
+export const useUndoSecret = ({ projectId, name, version: expectedVersion }: ApiSchemas['RotatedSecretDto']) =>
+  useChange(
+    ({ emergency }: Pick<SecretInput, 'emergency'>, header) => {
+      const params = { path: { projectId, name }, header };
+      return dataOf(
+        api.POST('/v1/projects/{projectId}/secrets/{name}/undo', { params, body: { expectedVersion, emergency } }),
+      );
+    },
+    {
+      invalidates: [['project', projectId, 'secrets'], ['activity'], ['requests']],
+      showsErrorsInline: true,
+      successMessage: () => `Restored the previous value of ${name}.`,
+    },
+  );
+
+export const useDeleteSecret = ({ projectId, name, version: expectedVersion }: Secret) =>
+  useChange(
+    (_input: undefined, header) => {
+      const params = { path: { projectId, name }, query: { expectedVersion }, header };
+      return dataOf(api.DELETE('/v1/projects/{projectId}/secrets/{name}', { params }));
+    },
+    { invalidates: [['project', projectId, 'secrets']], successMessage: () => `Deleted secret ${name}.` },
+  );

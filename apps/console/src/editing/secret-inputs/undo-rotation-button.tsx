@@ -1,0 +1,57 @@
+import { type ButtonProps, Stack, TextInput } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
+import { useState } from 'react';
+import type { ApiSchemas } from '../../api/client';
+import { hasCode } from '../../api/problem';
+import { useUndoSecret } from './secrets';
+import { PublishTarget } from '../publishing/connected-instances';
+import { ConfirmButton } from '../../ui/confirm-button';
+import { FormDialog } from '../../ui/form-dialog';
+import { notifyError } from '../../ui/notices';
+
+export function UndoRotationButton({ secret, ...props }: ButtonProps & { secret: ApiSchemas['RotatedSecretDto'] }) {
+  const undo = useUndoSecret(secret);
+  const [isEmergency, emergencyDialog] = useDisclosure();
+  const [reason, setReason] = useState('');
+  const onError = (error: Error): void => {
+    undo.reset();
+    if (hasCode(error, 'approval-required')) emergencyDialog.open();
+    else notifyError(error);
+  };
+  return (
+    <>
+      <ConfirmButton
+        {...props}
+        label="Undo"
+        target={`the rotation of ${secret.name}`}
+        message={
+          <Stack>
+            <p>Services get the previous value immediately, without approval. The current value is not kept.</p>
+            <PublishTarget projectId={secret.projectId} />
+          </Stack>
+        }
+        loading={undo.isPending}
+        onConfirm={() => undo.mutate({}, { onError })}
+      />
+      {isEmergency && (
+        <FormDialog
+          title={`Undo the rotation of ${secret.name}`}
+          submitLabel="Undo without approval"
+          canSubmit={reason.trim() !== ''}
+          mutation={undo}
+          onSubmit={() => undo.mutate({ emergency: reason.trim() }, { onSuccess: emergencyDialog.close })}
+          onClose={emergencyDialog.close}
+        >
+          <TextInput
+            label="Reason for bypassing approval"
+            description="The undo window has closed, so this is an emergency change. It stays flagged until it is acknowledged."
+            maxLength={500}
+            data-autofocus
+            value={reason}
+            onChange={(event) => setReason(event.currentTarget.value)}
+          />
+        </FormDialog>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,123 @@
+import { Checkbox, CloseButton, Modal, NativeSelect, TextInput } from '@mantine/core';
+import { useMutation } from '@tanstack/react-query';
+import { useState } from 'react';
+import { useProjectFamily } from '../../ui/project-family';
+import { DialogForm } from '../../ui/form-dialog';
+import { UserText } from '../../ui/user-text';
+import { EnvironmentSelect } from './environment-select';
+import { formatOptions } from './file-formats';
+import { planImport } from './import-plan';
+import { ImportPreview } from './import-preview';
+import { inspectFile, toProjectFile } from './project-file';
+import type { ChosenFile } from './project-file';
+import type { ImportFormat } from './read-file';
+import './import.css';
+
+/** Imports an export file, or several config files as one config each. */
+export function ImportConfigsDialog({ projectId, onClose }: { projectId: string; onClose: () => void }) {
+  const [targetId, setTargetId] = useState(projectId);
+  const [files, setFiles] = useState<readonly ChosenFile[]>([]);
+  const [replaces, setReplaces] = useState(true);
+  const family = useProjectFamily(projectId);
+  const preview = useMutation({
+    mutationFn: async (projectName: string) =>
+      planImport({
+        ...(await toProjectFile(files, targetId, projectName)),
+        projectId: targetId,
+        onConflict: replaces ? 'replace' : 'skip',
+      }),
+  });
+  const add = useMutation({
+    mutationFn: (added: readonly File[]) => Promise.all(added.map(inspectFile)),
+    onSuccess: (added) => {
+      // Choosing a file again replaces it, because the user may have corrected it.
+      setFiles((current) => [
+        ...current.filter(({ file }) => !added.some((each) => each.file.name === file.name)),
+        ...added,
+      ]);
+      preview.reset();
+    },
+  });
+  return (
+    <Modal opened onClose={onClose} title="Import configs" size="lg">
+      {preview.data ? (
+        <ImportPreview plan={preview.data} onBack={preview.reset} onClose={onClose} />
+      ) : (
+        <DialogForm
+          submitLabel="Preview"
+          canSubmit={files.length > 0 && !add.isPending && family !== undefined}
+          mutation={preview}
+          onSubmit={() => family && preview.mutate(family.name)}
+        >
+          <EnvironmentSelect projectId={projectId} value={targetId} onChange={setTargetId} />
+          <label className="import-drop">
+            <b>Choose files, or drop them here</b>
+            <span>An export file, or one file per config: JSON, YAML, TOML, .env, .properties or text</span>
+            <input
+              type="file"
+              multiple
+              data-autofocus
+              onChange={({ currentTarget }) => {
+                add.mutate(Array.from(currentTarget.files ?? []));
+                currentTarget.value = '';
+              }}
+            />
+          </label>
+          {files.map((chosen, index) => (
+            <FileRow
+              key={chosen.file.name}
+              chosen={chosen}
+              onChange={(next) => setFiles(files.with(index, next))}
+              onRemove={() => setFiles(files.toSpliced(index, 1))}
+            />
+          ))}
+          <Checkbox
+            label="Replace configs that already exist"
+            checked={replaces}
+            onChange={({ currentTarget }) => setReplaces(currentTarget.checked)}
+          />
+        </DialogForm>
+      )}
+    </Modal>
+  );
+}
+
+interface FileRowProps {
+  readonly chosen: ChosenFile;
+  readonly onChange: (chosen: ChosenFile) => void;
+  readonly onRemove: () => void;
+}
+
+function FileRow({ chosen, onChange, onRemove }: FileRowProps) {
+  const { name } = chosen.file;
+  return (
+    <div className="import-file">
+      <span>
+        <UserText isCode>{name}</UserText>
+      </span>
+      {chosen.isExport ? (
+        <span className="hint">Export file</span>
+      ) : (
+        <>
+          <TextInput
+            size="xs"
+            aria-label={`Key for ${name}`}
+            leftSection={<span className="hint">Key</span>}
+            leftSectionWidth={40}
+            required
+            value={chosen.key}
+            onChange={({ currentTarget }) => onChange({ ...chosen, key: currentTarget.value.trim() })}
+          />
+          <NativeSelect
+            size="xs"
+            aria-label={`Format of ${name}`}
+            data={formatOptions}
+            value={chosen.format ?? ''}
+            onChange={({ currentTarget }) => onChange({ ...chosen, format: currentTarget.value as ImportFormat })}
+          />
+        </>
+      )}
+      <CloseButton aria-label={`Remove ${name}`} onClick={onRemove} />
+    </div>
+  );
+}

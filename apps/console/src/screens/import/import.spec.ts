@@ -1,0 +1,47 @@
+import type { ContentError } from '../../api/content-check';
+import type { ImportFormat } from './read-file';
+import { inferSchemaOf, readFile, typeValues } from './read-file';
+
+const read = (format: ImportFormat, text: string | Uint8Array): string =>
+  readFile('app', typeof text === 'string' ? new TextEncoder().encode(text) : text, format).json;
+
+describe('reading an imported file', () => {
+  it.each<[ImportFormat, string, string]>([
+    ['text', '\ufeffa\r\n\tb', JSON.stringify('\ufeffa\r\n\tb')],
+    ['json', '\ufeff{ // c\r\n"id": 9223372036854775807, "s": ",]//",\r\n}', '{"id":9223372036854775807,"s":",]//"}'],
+    ['yaml', 'port: 80\r\nmotd: |\r\n  hi\r\n', '{"port":80,"motd":"hi\\n"}'],
+    ['toml', '[db]\nport = 80\n', '{"db":{"port":80}}'],
+    ['env', 'export PORT=80\r\nMOTD="a b" # c\r\n', '{"PORT":"80","MOTD":"a b"}'],
+    ['properties', 'db.port : 80\n', '{"db.port":"80"}'],
+  ])('reads %s', (format, text, json) => expect(read(format, text)).toBe(json));
+
+  it.each<[ImportFormat, string | Uint8Array, RegExp]>([
+    ['json', '{\n/* c\n*/ "a": }', /^app, line 3: /],
+    ['json', '[,]', /^app, line 1: /],
+    ['yaml', 'a: 1\na: 2\n', /^app, line 2: /],
+    ['env', 'A=1\nB\n', /^app, line 2: /],
+    ['toml', 'a = 1\nb =\n', /^app, line 2: /],
+    ['toml', 'a = 1\na = 2\n', /^app, line 2: /],
+    ['yaml', '-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n', /folded.*Text/],
+    ['text', Uint8Array.of(0x89, 0x50, 0, 1), /^app: .*Base64/],
+  ])('rejects invalid %s, naming the file and the cause', (format, text, message) =>
+    expect(() => read(format, text)).toThrow(message),
+  );
+});
+
+describe('typing the values of a .env or .properties file', () => {
+  it('converts the values that the schema or the current content has as another type', async () => {
+    const check = (text: string) =>
+      Promise.resolve(text.includes('"port":"') ? [{ pointer: '/port', keyword: 'type' } as ContentError] : []);
+    const typed = await typeValues('{"port":"80","zip":"123","on":"true"}', check, '{"on":true}');
+    expect(typed).toBe('{"port":80,"zip":"123","on":true}');
+  });
+
+  it('without a schema, converts only values that print back the same', () => {
+    const file = readFile('.env', new TextEncoder().encode('a=80\nb=007\nc=1.10\nd=false\ne=${HOME}\n'), 'env');
+    expect(file.warnings).toEqual([expect.stringMatching(/^\.env, line 5: /)]);
+    expect(JSON.parse(inferSchemaOf(file))).toMatchObject({
+      properties: { a: { type: 'number' }, b: { type: 'string' }, c: { type: 'string' }, d: { type: 'boolean' } },
+    });
+  });
+});

@@ -1,0 +1,248 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import { memo, use, useState } from 'react';
+import type { CSSProperties } from 'react';
+import { formatCount } from '@config-guardian/values';
+import { allFieldsQuery } from '../../api/values';
+import type { ValueField, ValueRow } from '../../api/values';
+import type { Draft } from '../../editing/document/drafts';
+import { ErrorAlert } from '../../ui/error-alert';
+import { Icon } from '../../ui/icons';
+import { UserText } from '../../ui/user-text';
+import { fieldNameOf } from './field-names';
+import { DraftConflict, DraftError, FieldValue } from './field-value';
+import { FilterContext, useTable } from './table-context';
+import type { CellAddress } from './table-context';
+import { CellMenu } from './table-menu';
+import { useRowDrafts } from './use-row-drafts';
+import type { DraftLookup, RowDrafts } from './use-row-drafts';
+import { ValueMarks } from './value-marks';
+
+const previewFields = 2;
+
+const isSingleValue = ({ fields }: ValueRow): boolean => fields[0]?.pointer === '';
+
+/** A config's row and, if it is open, a row for each field. Memoized, because there can be thousands. */
+export const ConfigRows = memo(({ row, drafts }: { row: ValueRow; drafts: readonly Draft[] }) => {
+  const { projectId, isDiffering, columns } = useTable();
+  const { key, folder, cells, fieldCount, differingCount } = row;
+  const [choice, setChoice] = useState<boolean>();
+  const canOpen = fieldCount > 0 && !isSingleValue(row);
+  const isOpen = canOpen && (choice ?? (isDiffering && differingCount > 0));
+  const rowDrafts = useRowDrafts(drafts);
+  const isMissingHere = cells[columns.findIndex(({ id }) => id === projectId)]?.version === null;
+  const linkedId = (isMissingHere && columns[cells.findIndex(({ version }) => version !== null)]?.id) || projectId;
+  const shown = (isOpen ? [] : row.fields)
+    .filter(({ pointer }, index) => index < previewFields || columns.some(({ id }) => rowDrafts.get(id)?.(pointer)))
+    .toSorted((a, b) => a.position - b.position);
+  const hasNames = canOpen && shown.length > 0;
+  return (
+    <tbody data-open={isOpen || undefined} data-nested={folder && true}>
+      <tr
+        className="values-config"
+        data-names={hasNames || undefined}
+        style={{ '--lines': shown.length + 1 } as CSSProperties}
+      >
+        <th scope="row">
+          {canOpen ? (
+            <button
+              type="button"
+              className="values-toggle"
+              aria-label={`Fields of ${key}`}
+              aria-expanded={isOpen}
+              onClick={() => setChoice(!isOpen)}
+            >
+              <Icon name="down" size={14} />
+            </button>
+          ) : (
+            <span className="values-toggle" />
+          )}
+          <span className="values-key">
+            <Link to="/projects/$projectId/configs/$key" params={{ projectId: linkedId, key }} title={key}>
+              {key}
+            </Link>
+            <small>{summarize(row, canOpen && !isDiffering)}</small>
+          </span>
+          {hasNames && shown.map((field) => <FieldName key={field.pointer} field={field} />)}
+        </th>
+        {columns.map((column, position) => (
+          <ConfigCell key={column.id} {...{ row, column, position, shown }} draft={rowDrafts.get(column.id)} />
+        ))}
+      </tr>
+      {isOpen && (
+        <FieldRows row={row} drafts={rowDrafts} loadsAll={choice === true} onLoadAll={() => setChoice(true)} />
+      )}
+    </tbody>
+  );
+});
+
+const FieldName = ({ field }: { readonly field: ValueField }) => (
+  <span className="cell-name">
+    <UserText>{fieldNameOf(field.pointer)}</UserText>
+  </span>
+);
+
+const summarize = (row: ValueRow, countsFields: boolean): string =>
+  [
+    countsFields && formatCount(row.fieldCount, 'field'),
+    row.differingCount > 0 &&
+      (isSingleValue(row) ? 'differs' : `${row.differingCount} ${row.differingCount === 1 ? 'differs' : 'differ'}`),
+    row.schemaDiffers && 'schemas differ',
+    row.isTooLarge && 'too large: select fewer environments',
+  ]
+    .filter(Boolean)
+    .join(' · ');
+
+interface CellProps extends CellAddress {
+  readonly draft: DraftLookup | undefined;
+}
+
+interface ConfigCellProps extends CellProps {
+  /** The fields that a closed row previews. */
+  readonly shown: readonly ValueField[];
+}
+
+/** Marks that none of the previewed fields has get a line of their own. */
+function PreviewCell({ draft, shown, ...address }: ConfigCellProps) {
+  const { row, column, position } = address;
+  const shownMarks = shown.flatMap(({ values }) => values[position]?.marks ?? []);
+  const otherMarks = row.cells[position]?.marks.filter((_mark, index) => !shownMarks.includes(index)) ?? [];
+  const hasOtherEdits = draft !== undefined && !shown.some(({ pointer }) => draft(pointer));
+  return (
+    <td>
+      <div className="cell-content">
+        {shown.map((field) => (
+          <ValueLine key={field.pointer} {...address} field={field} draft={draft} showsName />
+        ))}
+        {(otherMarks.length > 0 || hasOtherEdits) && (
+          <div className="cell-others">
+            {shown.length < row.fieldCount ? 'other fields' : 'config'}
+            <ValueMarks projectId={column.id} marks={otherMarks} isDraft={hasOtherEdits} />
+          </div>
+        )}
+      </div>
+      <CellMenu {...address} />
+    </td>
+  );
+}
+
+function ConfigCell({ draft, shown, ...address }: ConfigCellProps) {
+  const { row, column, position } = address;
+  const { version = null, schemaName, marks = [] } = row.cells[position] ?? {};
+  if (version !== null && shown.length > 0) return <PreviewCell {...address} shown={shown} draft={draft} />;
+  return (
+    <td>
+      <div className="cell-content">
+        {version === null ? (
+          <span className="cell-note">missing</span>
+        ) : (
+          <Link
+            className="cell-note"
+            to="/projects/$projectId/configs/$key"
+            params={{ projectId: column.id, key: row.key }}
+          >
+            version {version}
+            {row.schemaDiffers && <UserText> · {schemaName}</UserText>}
+          </Link>
+        )}
+      </div>
+      <ValueMarks projectId={column.id} marks={marks} isDraft={draft !== undefined} />
+      <CellMenu {...address} />
+    </td>
+  );
+}
+
+function ValueLine({
+  draft,
+  showsName,
+  ...address
+}: CellProps & { readonly field: ValueField; readonly showsName?: boolean }) {
+  const { row, column, field, position } = address;
+  const marks =
+    row.cells[position]?.marks.filter((_mark, index) => field.values[position]?.marks.includes(index)) ?? [];
+  const edited = draft?.(field.pointer);
+  const reference = field.values[row.cells.findIndex(({ version }) => version !== null)];
+  return (
+    <div>
+      {showsName && field.pointer !== '' && <FieldName field={field} />}
+      <div
+        className="cell-line"
+        data-edited={edited && true}
+        data-differs={field.values[position]?.variant !== reference?.variant || undefined}
+      >
+        <FieldValue {...address} edited={edited} />
+        {(marks.length > 0 || edited) && (
+          <span className="cell-marks">
+            <ValueMarks projectId={column.id} marks={marks} isDraft={edited !== undefined} />
+          </span>
+        )}
+      </div>
+      <DraftConflict {...address} edited={edited} />
+      {edited && <DraftError {...address} text={edited.text} />}
+    </div>
+  );
+}
+
+interface FieldRowsProps {
+  readonly row: ValueRow;
+  readonly drafts: RowDrafts;
+  /** False for rows that opened by themselves, which would otherwise send one request each. */
+  readonly loadsAll: boolean;
+  readonly onLoadAll: () => void;
+}
+
+function FieldRows({ row: listed, drafts, loadsAll, onLoadAll }: FieldRowsProps) {
+  const { projectId, columns } = useTable();
+  const filter = use(FilterContext);
+  const enabled = loadsAll && listed.fields.length < listed.fieldCount;
+  const all = useQuery({ ...allFieldsQuery(projectId, filter, listed), enabled, placeholderData: keepPreviousData });
+  const row = (enabled && all.data?.items[0]) || listed;
+  const omitted = row.fieldCount - row.fields.length;
+  return (
+    <>
+      {row.fields
+        .toSorted((a, b) => a.position - b.position)
+        .map((field) => (
+          <tr key={field.pointer} className="values-field">
+            <th scope="row">
+              <UserText>{fieldNameOf(field.pointer)}</UserText>
+              {field.differs && !filter.differing && <small>differs</small>}
+            </th>
+            {columns.map((column, position) => (
+              <FieldCell key={column.id} {...{ row, column, position, field }} draft={drafts.get(column.id)} />
+            ))}
+          </tr>
+        ))}
+      {omitted > 0 && (
+        <tr className="values-omitted">
+          <td colSpan={columns.length + 1}>
+            {all.error ? (
+              <ErrorAlert error={all.error} onRetry={() => void all.refetch()} />
+            ) : !loadsAll ? (
+              <button type="button" onClick={onLoadAll}>
+                Show {omitted} more
+              </button>
+            ) : all.isPending ? (
+              `Loading ${omitted} more…`
+            ) : (
+              `${omitted} more not shown. Open the config to see all fields.`
+            )}
+          </td>
+        </tr>
+      )}
+    </>
+  );
+}
+
+function FieldCell({ draft, ...address }: CellProps & { readonly field: ValueField }) {
+  if (!address.row.cells[address.position]?.version) return <td />;
+  return (
+    <td>
+      <div className="cell-content">
+        <ValueLine {...address} draft={draft} />
+      </div>
+
+      <CellMenu {...address} />
+    </td>
+  );
+}

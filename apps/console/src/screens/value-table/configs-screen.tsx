@@ -1,0 +1,246 @@
+import { Button } from '@mantine/core';
+import { useMediaQuery, useWindowEvent } from '@mantine/hooks';
+import { useQuery } from '@tanstack/react-query';
+import { useParams, useSearch } from '@tanstack/react-router';
+import { lazy, Suspense, useDeferredValue, useEffect, useState } from 'react';
+import { formatCount, pluralize } from '@config-guardian/values';
+import {
+  allMembersQuery,
+  currentUserQuery,
+  environmentsQuery,
+  projectPermissionsQuery,
+  queryClient,
+} from '../../api/queries';
+import { valuesRevisionQuery } from '../../api/values';
+import type { ValueColumn, ValuesFilter } from '../../api/values';
+import { useDrafts } from '../../editing/document/drafts';
+import { useProjectFamily } from '../../ui/project-family';
+import { Empty } from '../../ui/empty';
+import { byStage, EnvironmentBadge } from '../../ui/environment';
+import { ErrorAlert } from '../../ui/error-alert';
+import { Icon } from '../../ui/icons';
+import { ButtonLink } from '../../ui/links';
+import { LoadMore } from '../../ui/load-more';
+import { QueryView } from '../../ui/query-view';
+import { Screen } from '../../ui/screen';
+import { UserText } from '../../ui/user-text';
+import { usePromotionTargets } from '../promotion/use-promotion-targets';
+import { defaultColumns } from './column-choices';
+import { isReviewShortcut, waitForEdits } from './field-value';
+import { FilterContext } from './table-context';
+import type { TableDialog, TableScope } from './table-context';
+import { ProjectMenu } from './table-menu';
+import { idsOf, TableToolbar } from './table-toolbar';
+import { useFolders, useValuePages } from './use-value-pages';
+import { MarkLegend } from './value-marks';
+import { ValueTable } from './value-table';
+import './value-table.css';
+import './value-cells.css';
+
+const TableDialogs = lazy(async () => ({ default: (await import('./table-dialogs')).TableDialogs }));
+
+/** A project's configs by environment, with their values. */
+export function ConfigsScreen() {
+  const { projectId } = useParams({ from: '/projects/$projectId/configs' });
+  return <ProjectConfigs key={projectId} projectId={projectId} />;
+}
+
+const inPromotionOrder = ({ environments }: { readonly environments: readonly ValueColumn[] }) =>
+  environments.toSorted(byStage);
+
+function ProjectConfigs({ projectId }: { projectId: string }) {
+  const family = useProjectFamily(projectId);
+  const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  const columns = useQuery({ ...valuesRevisionQuery(projectId), select: inPromotionOrder });
+  const [dialog, setDialog] = useState<TableDialog>();
+  const hasDrafts = useDrafts(...(columns.data ?? []).map(({ id }) => id)).length > 0;
+  const baseId = family && (family.current.parentId ?? family.current.id);
+  const { data: baseAccess } = useQuery({ ...projectPermissionsQuery(baseId ?? ''), enabled: !!family?.parent });
+  const canPromote = usePromotionTargets(family).length > 0;
+  const hasNewColumn = columns.data?.some(({ id }) => !family?.accessible.some((project) => project.id === id));
+  // The dialogs work with the family, which must learn of environments and roles that others have added.
+  useEffect(() => {
+    if (!hasNewColumn || baseId === undefined) return;
+    for (const { queryKey } of [currentUserQuery(), environmentsQuery(baseId)])
+      void queryClient.invalidateQueries({ queryKey }, { cancelRefetch: false });
+  }, [hasNewColumn, baseId]);
+  const description = (family?.parent ?? family?.current)?.description;
+  const inaccessibleNames = family?.inaccessible.map(({ environment }) => environment).join(', ');
+  return (
+    <Screen
+      title="Configs"
+      subtitle={
+        description && (
+          <span className="aside">
+            <UserText>{description}</UserText>
+          </span>
+        )
+      }
+      actions={
+        <>
+          {access?.permissions.includes('config.create') && (
+            <ButtonLink
+              variant={hasDrafts ? 'default' : 'filled'}
+              to="/projects/$projectId/new-config"
+              params={{ projectId }}
+              leftSection={<Icon name="add" />}
+            >
+              Create config
+            </ButtonLink>
+          )}
+          {canPromote && (
+            <Button variant="default" onClick={() => setDialog({ type: 'promote' })}>
+              Promote
+            </Button>
+          )}
+          {baseAccess?.permissions.includes('project.update') && (
+            <Button variant="default" onClick={() => setDialog({ type: 'environment' })}>
+              Add environment
+            </Button>
+          )}
+          {family && <ProjectMenu family={family} readable={columns.data ?? []} openDialog={setDialog} />}
+        </>
+      }
+    >
+      {access?.role === 'editor' && !access.permissions.includes('config.create') && (
+        <CreateHint projectId={projectId} />
+      )}
+      <QueryView query={columns} height={240}>
+        {(readable) => <FilteredTable {...{ projectId, readable }} openDialog={setDialog} />}
+      </QueryView>
+      {inaccessibleNames && (
+        <p className="hint">
+          You have no role in <UserText>{inaccessibleNames}</UserText>. Ask an admin there to add you.
+        </p>
+      )}
+      <Suspense>
+        {family && dialog && <TableDialogs family={family} dialog={dialog} onClose={() => setDialog(undefined)} />}
+      </Suspense>
+    </Screen>
+  );
+}
+
+function CreateHint({ projectId }: { projectId: string }) {
+  const { data: members = [] } = useQuery(allMembersQuery(projectId));
+  const admins = members.flatMap(({ role, email }) => (role === 'admin' ? email : [])).slice(0, 2);
+  return (
+    <p className="hint">
+      Creating a config requires the admin role. Ask{' '}
+      <UserText>{admins.join(' or ') || 'a system administrator'}</UserText>.
+    </p>
+  );
+}
+
+/** The columns in the URL or, by default, the current one and as many of the last stages as fit. */
+function useShownColumns(projectId: string, readable: readonly ValueColumn[], ids = ''): readonly ValueColumn[] {
+  const isPhone = useMediaQuery('(max-width: 48em)', undefined, { getInitialValueInEffect: false });
+  const requested = readable.filter(({ id }) => ids.split(',').includes(id));
+  return requested.length > 0 ? requested : defaultColumns(readable, projectId, isPhone ? 1 : 4);
+}
+
+function FilteredTable({ projectId, readable, openDialog }: Pick<TableScope, 'projectId' | 'readable' | 'openDialog'>) {
+  const { q, prefix, environments, differing } = useSearch({ from: '/projects/$projectId/configs' });
+  const shown = useShownColumns(projectId, readable, environments);
+  const filter = { q, prefix, environments: idsOf(shown), differing: differing === 'true' && shown.length > 1 };
+  const folders = useFolders(filter);
+  const list = useValuePages(projectId, filter, folders.folding);
+  const drafts = useDrafts(...readable.map(({ id }) => id));
+  useWindowEvent('keydown', (event) => {
+    if (!isReviewShortcut(event)) return;
+    const hasDialog = document.querySelector('[role="dialog"]') !== null;
+    // Ctrl+Enter submits a dialog, and opens a link in a new tab.
+    if (event.key === 'Enter' && (hasDialog || event.target instanceof HTMLAnchorElement)) return;
+    event.preventDefault();
+    if (!hasDialog) void waitForEdits().then(() => openDialog({ type: 'drafts' }));
+  });
+  const targets = usePromotionTargets(useProjectFamily(projectId));
+  // Later results render in the background, so that they do not delay typing in the filter.
+  const data = useDeferredValue(list.data) ?? list.data;
+  const pages = (list.data && data?.pages) ?? [];
+  const [firstPage] = pages;
+  const rows = pages.flatMap(({ items }) => items);
+  const hasEnvironments = readable.some(({ environment }) => environment !== null);
+  const markTypes = new Set(rows.flatMap(({ cells }) => cells.flatMap(({ marks }) => marks.map(({ type }) => type))));
+  return (
+    <>
+      {(firstPage?.total !== 0 || q || prefix || firstPage.filter.q || firstPage.filter.prefix) && (
+        <TableToolbar readable={readable} shown={shown} isDiffering={filter.differing} />
+      )}
+      {drafts.length > 0 && (
+        // The bar is shown below the table, but precedes it so that Tab reaches it without passing every row.
+        <div className="drafts-bar" role="region" aria-label="Drafts">
+          <span role="status">{formatCount(drafts.length, 'unpublished draft')}</span>
+          {hasEnvironments &&
+            readable
+              .filter(({ id }) => drafts.some((draft) => draft.projectId === id))
+              .map((column) => <EnvironmentBadge key={column.id} project={column} />)}
+          <Button title="Ctrl+S" onClick={() => openDialog({ type: 'drafts' })}>
+            Review drafts
+          </Button>
+        </div>
+      )}
+      {firstPage && list.error && (
+        <ErrorAlert
+          title="This table may be outdated or incomplete"
+          error={list.error}
+          onRetry={() => void list.refetch()}
+        />
+      )}
+      <QueryView query={{ data: firstPage, error: list.error, refetch: list.refetch }} height={240}>
+        {(page) =>
+          rows.length === 0 ? (
+            !list.hasNextPage && <NoRows filter={page.filter} total={page.total} />
+          ) : (
+            <div aria-busy={list.isPlaceholderData}>
+              <div className="values-legend">
+                <span>
+                  {page.total.toLocaleString('en')} {pluralize(page.total, 'config')}
+                  {page.filter.differing && ' compared'}
+                </span>
+                {pages.some(({ hasAllMarks }) => !hasAllMarks) && (
+                  <span className="error">Some marks are missing, because the database is unavailable.</span>
+                )}
+                <MarkLegend types={markTypes} />
+              </div>
+              <FilterContext value={page.filter}>
+                <ValueTable
+                  key={`${page.filter.environments} ${page.filter.differing}`}
+                  {...{ projectId, rows, drafts, folders, hasEnvironments, readable, openDialog }}
+                  isDiffering={page.filter.differing === true}
+                  columns={page.environments}
+                  targetIds={targets.map(({ id }) => id)}
+                />
+              </FilterContext>
+            </div>
+          )
+        }
+      </QueryView>
+      {/* The key resets its visibility, which would otherwise load a second page before the first is laid out. */}
+      <LoadMore
+        key={pages.length}
+        {...list}
+        {...((q || firstPage?.filter.q) && pages.length === 1 && { marginPx: 0 })}
+        isFetchingNextPage={list.isFetching || data !== list.data}
+      />
+    </>
+  );
+}
+
+function NoRows({ filter: { q, prefix }, total }: { filter: ValuesFilter; total: number }) {
+  if (total > 0)
+    return (
+      <Empty icon="check" title="No differences">
+        {q || prefix ? 'The matching configs have' : 'All configs have'} the same values in the selected environments.
+      </Empty>
+    );
+  return q || prefix ? (
+    <Empty icon="search" title="No matching configs">
+      Try different search terms, or a key prefix such as app.*
+    </Empty>
+  ) : (
+    <Empty icon="configs" title="No configs yet">
+      A config is a JSON value or a text, stored under a key. Create one or import your files, then promote them to your
+      environments.
+    </Empty>
+  );
+}

@@ -1,0 +1,32 @@
+import type { QueryKey } from '@tanstack/react-query';
+import { useMutation } from '@tanstack/react-query';
+import { notifySuccess, notifyError } from './notices';
+import { retryWrite } from '../api/retry-write';
+import { queryClient } from '../api/queries';
+
+export interface ChangeOptions<Input, Result> {
+  /** The query keys to invalidate afterwards. */
+  readonly invalidates: readonly QueryKey[];
+  /** Builds the success message. */
+  readonly successMessage?: (result: Result, input: Input) => string;
+  readonly onDone?: (result: Result, input: Input) => void;
+  /** Suppresses the error notification, for forms that show errors inline. */
+  readonly showsErrorsInline?: boolean;
+}
+
+type IdempotencyHeader = Parameters<Parameters<typeof retryWrite>[0]>[0];
+
+/** A mutation that is retried until its outcome is known. */
+export const useChange = <Input, Result>(
+  send: (input: Input, header: IdempotencyHeader) => Promise<Result>,
+  { invalidates, successMessage, onDone, showsErrorsInline = false }: ChangeOptions<Input, Result>,
+) =>
+  useMutation({
+    mutationFn: (input: Input) => retryWrite((header) => send(input, header)),
+    onSuccess: (result, input) => {
+      for (const queryKey of invalidates) void queryClient.invalidateQueries({ queryKey });
+      if (successMessage) notifySuccess(successMessage(result, input));
+      onDone?.(result, input);
+    },
+    onError: (error) => void (!showsErrorsInline && notifyError(error)),
+  });

@@ -1,0 +1,397 @@
+import { Injectable } from '@nestjs/common';
+import { hash, randomUUID } from 'node:crypto';
+import type { SecretName } from '../../../content/secrets/commands/put-secret.command';
+import { parseChangeInputs, type ChangeInput } from '../../changesets/change-input';
+import { type Batch, ChangesetSeries } from '../../changeset-api/changeset-series';
+import { ChangesetWriter } from '../../changesets/changeset-writer';
+import { lastVersionOf, qualifiedKeyOf } from '../../changesets/changeset.rules';
+import { UndoPlans } from '../../undo/undo-plans';
+import type { RequestContext } from '../../../common/http/request-context';
+import { reject, Rejected, withoutAdvice } from '../../../common/problems/rejected';
+import type { ConfigName } from '../../../common/config-name';
+import type { CommandDefinition } from '../../../storage/consensus/command';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { PromotionsService } from '../../environments/promotions.service';
+import { withUnmergedNotice } from '../../environments/unmerged-texts';
+import { validateAndPropose } from '../../../storage/consensus/validate-and-propose';
+import {
+  requireMayEdit,
+  requireReopenable,
+  findSuperseded,
+  requireTokenMayWithdraw,
+} from '../rules/author-access.rules';
+import {
+  carryOverBaseVersions,
+  ChangeRequestContents,
+  type ChangeRequestContent,
+} from '../reading/change-request-contents';
+import type { CreateRequestDto, DecideRequestDto } from '../input/change-request-input.dto';
+import { ChangeRequestPublisher } from '../publishing/change-request-publisher';
+import { ChangeRequestReader, type ChangeRequestResponse } from '../reading/change-request-reader';
+import { ChangeRequestRebaser } from '../publishing/change-request-rebaser';
+import { approveChangeRequest } from '../commands/approve-change-request.command';
+import { editChangeRequest, editChangeRequestV2, editChangeRequestV3 } from '../commands/edit-change-request.command';
+import {
+  openChangeRequest,
+  openChangeRequestV2,
+  openChangeRequestV3,
+  type Reopening,
+} from '../commands/open-change-request.command';
+import { openRotation } from '../commands/open-rotation.command';
+import { withdrawChangeRequest } from '../commands/withdraw-change-request.command';
+import { intentOf } from '../../../content/write-gate/change-intent';
+import { optionsOf } from '../../../content/write-gate/change-intent.rules';
+import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import {
+  approvalsNeeded,
+  authorsOf,
+  requiredRolesOf,
+  requireChangeRequest,
+  isDueOnApproval,
+} from '../../../content/write-gate/change-request.rules';
+import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import { parseMetadata, parsePromotion, type ChangeRequestMetadata } from '../input/parse-change-request';
+import { rejectField } from '../input/body-fields';
+import { precheckAccess } from '../input/precheck-access';
+import { RotationWriter } from '../publishing/rotation-writer';
+import type { CreateRotationDto } from '../input/rotations.dto';
+import { requireUnchangedHash, type ChangeRequestResult } from '../rules/write-change-request.rules';
+import { problems } from '../../../common/problems/problems';
+
+const maxEdits = 100;
+
+const isServerFailure = ({ code }: Rejected): boolean => code === 'schema-changed' || problems[code].status >= 500;
+
+function ignoreRejection(error: unknown): void {
+  if (!(error instanceof Rejected)) throw error;
+}
+
+/** Returns the oldest command versions that can carry the change request, because older nodes know only those. */
+function commandsFor(metadata: ChangeRequestMetadata & Reopening, items: readonly ChangeInput[]) {
+  if (metadata.ignore) return { open: openChangeRequestV3, edit: editChangeRequestV3 };
+  const hasOptions = Object.keys(optionsOf(metadata)).length > 0;
+  const hasPatches = items.some(({ operation }) => operation === 'patch');
+  if (hasOptions || hasPatches || metadata.reopens) return { open: openChangeRequestV2, edit: editChangeRequestV2 };
+  return { open: openChangeRequest, edit: editChangeRequest };
+}
+
+/**
+ * Opens, edits and reviews change requests. Opening, editing, rebasing and reopening each build metadata and items (one
+ * per config), and pass them to `#propose`. `findRepeated` detects a retried HTTP request that was already applied.
+ */
+@Injectable()
+export class ChangeRequestsService {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly writer: ChangesetWriter,
+    private readonly series: ChangesetSeries,
+    private readonly promotions: PromotionsService,
+    private readonly contents: ChangeRequestContents,
+    private readonly undoPlans: UndoPlans,
+    private readonly rebaser: ChangeRequestRebaser,
+    private readonly publisher: ChangeRequestPublisher,
+    private readonly reader: ChangeRequestReader,
+    private readonly rotations: RotationWriter,
+  ) {}
+
+  async open(dto: CreateRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
+    this.consensus.requireSupported(openChangeRequest);
+    if (this.consensus.findRepeated(context)) return this.#toResponse((await this.#resume(context)).ids, context);
+    const metadata = parseMetadata(this.consensus.state, dto);
+    if (dto.items) {
+      const items = await parseChangeInputs(dto.items);
+      const undo = await this.#verifyUndo(dto.reverts, items, context);
+      return this.#toResponse(
+        await this.openAll({ ...metadata, ...undo }, [{ items, isLast: true }], context),
+        context,
+      );
+    }
+    // A body without items asks for a promotion to an environment, whose items the server computes.
+    const { projectId, ...scope } = parsePromotion(dto);
+    const { skipped, unmerged, ...changes } = await this.promotions.plannedChanges(projectId, scope, context);
+    const batches = this.series.toBatches({ title: dto.title, ...intentOf(dto), ...changes }, context);
+    const ids = await this.openAll(
+      { ...metadata, note: withUnmergedNotice(metadata.note, unmerged) },
+      batches,
+      context,
+    );
+    if (ids.length === 0 && unmerged[0])
+      reject('request-not-ready', `There is nothing to promote. ${unmerged[0].message}`);
+    if (ids.length === 0 && skipped[0])
+      reject(
+        'request-not-ready',
+        `There is nothing to promote. ${skipped[0].key} is skipped while it holds a temporary value.`,
+      );
+    const response = await this.#toResponse(ids, context);
+    return { ...response, ...(skipped.length > 0 && { skipped }), ...(unmerged.length > 0 && { unmerged }) };
+  }
+
+  async openRotation(
+    secret: SecretName,
+    dto: CreateRotationDto,
+    context: RequestContext,
+  ): Promise<ChangeRequestResponse> {
+    this.consensus.requireSupported(openRotation);
+    if (this.consensus.findRepeated(context)) return this.#toResponse((await this.#resume(context)).ids, context);
+    const id = await this.rotations.open(secret, dto, context);
+    await this.#publishOrWithdraw(id, deriveContext(context, 'publish 1'));
+    return this.reader.get(id, context);
+  }
+
+  /** If `reference` names a change, checks that the items undo it, and returns its log index as `reverts`. */
+  async #verifyUndo(
+    reference: number | string | undefined,
+    items: readonly ChangeInput[],
+    context: RequestContext,
+  ): Promise<Pick<ChangeRequestMetadata, 'reverts'>> {
+    if (reference === undefined) return {};
+    const { undo } = await this.undoPlans.verify(reference, items, context);
+    return { reverts: undo.index };
+  }
+
+  /** Opens one change request per changeset-sized batch, and publishes each that need not wait. Returns their IDs. */
+  async openAll(
+    metadata: ChangeRequestMetadata,
+    batches: Iterable<Batch> | AsyncIterable<Batch>,
+    context: RequestContext,
+  ): Promise<readonly string[]> {
+    const { ids, requestedKeys, isFinished } = await this.#resume(context);
+    if (isFinished) return ids;
+    for await (const { items: planned, isLast } of batches) {
+      // Several rollouts would try the parts of one change on different instances.
+      if (metadata.stages && !isLast)
+        reject('payload-too-large', 'These changes do not fit in one rollout. Select fewer configs with "keys".');
+      const items = planned.filter((item) => !requestedKeys.has(qualifiedKeyOf(item)));
+      if (items.length === 0 && ids.length > 0) continue;
+      // With the same source, each part would supersede the one before it.
+      const fields = { requestId: randomUUID(), ...metadata, ...(ids.length > 0 && { source: null }) };
+      const commandContext = isLast ? context : deriveContext(context, `part ${ids.length}`);
+      const { result, repeated } = await this.#propose('open', fields, items, commandContext);
+      // A concurrent attempt may have split the items differently.
+      if (repeated && (!isLast || ids.length > 0)) reject('outcome-unknown', { retryAfterSeconds: 1 });
+      ids.push(result.id);
+      await this.#publishOrWithdraw(result.id, deriveContext(context, `publish ${ids.length}`));
+    }
+    return ids;
+  }
+
+  /** Finds the change requests that earlier attempts opened. The last of a series has the command ID of `context`. */
+  async #resume(context: RequestContext): Promise<{ ids: string[]; requestedKeys: Set<string>; isFinished: boolean }> {
+    const ids: string[] = [];
+    const requestedKeys = new Set<string>();
+    for (;;) {
+      const part = this.consensus.findRepeated<ChangeRequestResult>(deriveContext(context, `part ${ids.length}`));
+      const opened = part ?? this.consensus.findRepeated<ChangeRequestResult>(context);
+      if (!opened) return { ids, requestedKeys, isFinished: false };
+      const { id } = opened.result;
+      ids.push(id);
+      const publishContext = deriveContext(context, `publish ${ids.length}`);
+      if (this.consensus.findStoredOutcome(deriveContext(publishContext, 'back'))?.outcome.status === 'applied')
+        reject(
+          'request-not-ready',
+          `Change request ${id} could not be published and was withdrawn. Its note says why.`,
+        );
+      // The earlier attempt may have failed between opening and publishing.
+      if (this.consensus.state.of(changeRequests).get(id)?.modIndex === opened.index)
+        await this.#publishOrWithdraw(id, publishContext);
+      if (!part) return { ids, requestedKeys, isFinished: true };
+      const { items } = await this.contents.read({ id, contentIndex: part.index }, context.deadline);
+      for (const item of items) requestedKeys.add(qualifiedKeyOf(item));
+    }
+  }
+
+  async #toResponse([first, ...others]: readonly string[], context: RequestContext): Promise<ChangeRequestResponse> {
+    if (first === undefined) return reject('request-not-ready', 'There are no changes to request.');
+    return { ...(await this.reader.get(first, context)), ...(others.length > 0 && { others }) };
+  }
+
+  async edit(id: string, dto: CreateRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
+    this.consensus.requireSupported(openChangeRequest);
+    if (this.consensus.findRepeated(context)) return this.reader.get(id, context);
+    const changeRequest = requireChangeRequest(this.consensus.state, context, id);
+    requireMayEdit(this.consensus.state, context, changeRequest);
+    await this.#enforceEditLimit(id, context);
+    const metadata = parseMetadata(this.consensus.state, { source: changeRequest.source ?? undefined, ...dto });
+    if (!dto.items) return rejectField('/items', 'is required to edit a change request');
+    const { items: previousItems } = await this.contents.read(changeRequest, context.deadline);
+    const items = carryOverBaseVersions(this.consensus.state, previousItems, await parseChangeInputs(dto.items));
+    const undo = await this.#verifyUndo(dto.reverts, items, context);
+    await this.#propose('edit', { requestId: id, ...metadata, ...undo }, items, context);
+    return this.reader.get(id, context);
+  }
+
+  async rebase(id: string, dto: DecideRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
+    this.consensus.requireSupported(openChangeRequest);
+    if (this.consensus.findRepeated(context)) return this.reader.get(id, context);
+    const changeRequest = requireChangeRequest(this.consensus.state, context, id);
+    requireMayEdit(this.consensus.state, context, changeRequest);
+    requireUnchangedHash(changeRequest, dto.hash);
+    const content = await this.contents.read(changeRequest, context.deadline);
+    const reasons = await this.contents.findOutdated(changeRequest, content.items, context.deadline);
+    // Nothing to rebase, so keep the approvals.
+    if (!reasons.some(Boolean)) return this.reader.get(id, context);
+    await this.#enforceEditLimit(id, context);
+    const { metadata, items } = await this.#toRebased(changeRequest, content, context);
+    await this.#propose('edit', { requestId: id, ...metadata }, items, context);
+    return this.reader.get(id, context);
+  }
+
+  /** Replaces a change request that its author can no longer publish with an unapproved copy that the caller owns. */
+  async reopen(id: string, dto: DecideRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
+    this.consensus.requireSupported(openChangeRequestV2);
+    const repeated = this.consensus.findRepeated<ChangeRequestResult>(context);
+    if (repeated) return this.reader.get(repeated.result.id, context);
+    const original = requireReopenable(this.consensus.state, context, id, dto.hash);
+    const content = await this.contents.read(original, context.deadline);
+    const { metadata, items } = await this.#toRebased(original, content, context);
+    // The earlier authors stay co-authors, so that they cannot approve their own change if they return.
+    const copy = { requestId: randomUUID(), ...metadata, source: null, authors: [...authorsOf(original)] };
+    const reopens = { requestId: id, hash: dto.hash };
+    const { result } = await this.#propose('open', { ...copy, reopens }, items, context);
+    // If publishing is rejected, the copy stays open, because the original is already withdrawn.
+    if (original.publishAt === null)
+      await this.#publishIfReady(result.id, deriveContext(context, 'publish')).catch(ignoreRejection);
+    return this.reader.get(result.id, context);
+  }
+
+  async #toRebased(
+    changeRequest: ChangeRequestEntity,
+    { note, items }: ChangeRequestContent,
+    context: RequestContext,
+  ): Promise<{ readonly metadata: ChangeRequestMetadata; readonly items: readonly ChangeInput[] }> {
+    const { title, until, timeZone, source, authors, reverts } = changeRequest;
+    // If the scheduled time has passed, drop it: the change must then be published manually.
+    const hasTimePassed =
+      changeRequest.publishAt !== null && changeRequest.publishAt <= new Date(this.consensus.now).toISOString();
+    const publishAt = hasTimePassed ? null : changeRequest.publishAt;
+    const coAuthors = authors === '' ? [] : authors.split(',');
+    const options = optionsOf(hasTimePassed ? { ...changeRequest, publishOnApproval: false } : changeRequest);
+    return {
+      metadata: { title, note, publishAt, until, timeZone, source, authors: coAuthors, ...options },
+      items: reverts
+        ? await this.#replanUndo(reverts, items, context)
+        : await this.rebaser.rebase(changeRequest, items, context),
+    };
+  }
+
+  /** An undo is rebased by planning it again from the current state, limited to the configs of its items. */
+  async #replanUndo(
+    reverts: number,
+    items: readonly ConfigName[],
+    context: RequestContext,
+  ): Promise<readonly ChangeInput[]> {
+    const plan = await this.undoPlans.plan(await this.undoPlans.load(reverts, context), context, items);
+    const changes = plan.items.filter((item) =>
+      items.some(({ projectId, key }) => projectId === item.projectId && key === item.key),
+    );
+    if (changes.length === 0) reject('request-not-ready', 'Nothing is left to undo. Withdraw the change request.');
+    // The planner's internal fields are not stored. Publishing computes them again.
+    return changes.map(({ planned: _planned, ...item }) => item);
+  }
+
+  /** Approves a change request, and publishes it if it has `publishOnApproval` and this was the last approval. */
+  async approve(id: string, dto: DecideRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
+    const response = await this.review(approveChangeRequest, id, dto, context);
+    const changeRequest = this.consensus.state.of(changeRequests).get(id);
+    if (!response.publishOnApproval) return response;
+    // The scheduler publishes due change requests too. If this attempt fails, the scheduler retries or records why.
+    if (changeRequest?.state === 'open' && isDueOnApproval(this.consensus.state, changeRequest))
+      await this.publisher.publishDue(changeRequest).catch(ignoreRejection);
+    return this.reader.get(id, context);
+  }
+
+  async withdraw(id: string, dto: Partial<DecideRequestDto>, context: RequestContext): Promise<ChangeRequestResponse> {
+    const { state } = this.consensus;
+    this.consensus.requireSupported(openChangeRequest);
+    if (!this.consensus.findRepeated(context))
+      requireTokenMayWithdraw(state, context, requireChangeRequest(state, context, id));
+    return this.review(withdrawChangeRequest, id, dto, context);
+  }
+
+  /** Executes an approval, rejection, withdrawal or acknowledgement. */
+  async review<Payload extends object>(
+    command: CommandDefinition<Payload, ChangeRequestResult>,
+    requestId: string,
+    { note, ...dto }: Partial<DecideRequestDto>,
+    context: RequestContext,
+  ): Promise<ChangeRequestResponse> {
+    // The route has validated `dto` for its command, which the generic `Payload` cannot express.
+    const payload = { requestId, ...dto, note: note || null } as never;
+    precheckAccess(this.consensus, command, payload, context);
+    await this.consensus.execute(command, payload, context);
+    return this.reader.get(requestId, context);
+  }
+
+  /** Edits are limited because each one stores all items again, and the event history is not paginated. */
+  async #enforceEditLimit(id: string, { deadline }: RequestContext): Promise<void> {
+    if ((await this.contents.countEdits(id, deadline)) >= maxEdits)
+      reject(
+        'too-many-edits',
+        `A change request can be edited at most ${maxEdits} times. Withdraw it and open a new one.`,
+      );
+  }
+
+  /** Validates the items, and proposes the command that opens or edits the change request. */
+  async #propose(
+    action: 'open' | 'edit',
+    metadata: ChangeRequestMetadata & Reopening & { readonly requestId: string },
+    items: readonly ChangeInput[],
+    context: RequestContext,
+  ) {
+    // Passing `guards` makes validation record what is at each patch's paths, so that publishing can detect conflicts.
+    const guards = { isScheduled: metadata.publishAt !== null };
+    const validateItems = await this.writer.prepare(
+      items.map((item) => (item.operation === 'patch' ? { ...item, guards } : this.#pinVersion(item))),
+      context,
+    );
+    const prepare = async () => {
+      const validated = await validateItems();
+      // Check access after validation, because the affected change requests may have been edited in the meantime.
+      const { state } = this.consensus;
+      if (action === 'open')
+        for (const superseded of findSuperseded(state, context, metadata.source, items))
+          requireTokenMayWithdraw(state, context, superseded);
+      else requireMayEdit(state, context, requireChangeRequest(state, context, metadata.requestId));
+      // Drop `closure`, the schema versions used for validation, because they may change before publishing.
+      return { ...metadata, items: validated.map((item) => Object.assign({}, item, { closure: undefined })) };
+    };
+    return validateAndPropose(this.consensus, commandsFor(metadata, items)[action], prepare, context);
+  }
+
+  /** Fills in `expectedVersion` where it is optional (deleting or recreating), because an approval is for one version. */
+  #pinVersion(item: ChangeInput): ChangeInput {
+    const expectedVersion = lastVersionOf(this.consensus.state, item);
+    const isVersionOptional = item.operation === 'delete' || (item.operation === 'create' && expectedVersion > 0);
+    return isVersionOptional && item.expectedVersion === undefined ? { ...item, expectedVersion } : item;
+  }
+
+  async #publishIfReady(id: string, context: RequestContext): Promise<void> {
+    const { state } = this.consensus;
+    const changeRequest = state.of(changeRequests).get(id);
+    if (!changeRequest || changeRequest.publishAt !== null) return;
+    const needsManualStart = changeRequest.stages && !changeRequest.publishOnApproval;
+    const needsApproval = approvalsNeeded(state, requiredRolesOf(state, changeRequest)) > 0;
+    if (!needsManualStart && !needsApproval) await this.publisher.publishOrStart(changeRequest, context);
+  }
+
+  /** The caller expects it to be published immediately, so it stays open only if a retry can still publish it. */
+  async #publishOrWithdraw(requestId: string, context: RequestContext): Promise<void> {
+    try {
+      await this.#publishIfReady(requestId, context);
+    } catch (error) {
+      if (error instanceof Rejected && (context.idempotencyKey === null || !isServerFailure(error))) {
+        const note = withoutAdvice(error.message, error.detail);
+        // If it was published after all, the failed withdrawal must not hide that the outcome was unknown.
+        await this.consensus
+          .execute(withdrawChangeRequest, { requestId, note }, deriveContext(context, 'back'))
+          .catch(ignoreRejection);
+      }
+      throw error;
+    }
+  }
+}
+
+/** Gives a further command of an HTTP request its own ID, which is stable across retries. `step` is any unique label. */
+export function deriveContext(context: RequestContext, step: string): RequestContext {
+  return { ...context, commandId: hash('sha256', JSON.stringify([context.commandId, step]), 'base64url') };
+}

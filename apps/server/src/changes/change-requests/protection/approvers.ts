@@ -1,0 +1,93 @@
+import { protectionOf } from '../../../access/projects/protection.rules';
+import { projectsVisibleTo } from '../../changesets/visible-projects';
+import type { Caller } from '../../../common/caller';
+import { TimeSlicer } from '../../../common/time-slicer';
+import type { StateView } from '../../../storage/consensus/state/state';
+import { actorName } from '../../../access/roles/actor-name.rules';
+import { groupRoles, roles } from '../../../access/roles/roles.table';
+import { userGroups } from '../../../access/users/user-groups.table';
+import { users } from '../../../access/users/users.table';
+import { maxListedApprovers, type ApproversDto, type ProjectApproversDto } from './approvers.dto';
+import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import {
+  approvalsNeeded,
+  hasRequiredRoles,
+  missingApprovalsOf,
+  requiredRolesOf,
+  reviewableProjectsOf,
+  mayReviewAll,
+} from '../../../content/write-gate/change-request.rules';
+import type { ProjectApprovals, RequiredRole } from '../../../content/write-gate/change-request.rules';
+
+interface Review {
+  readonly requiredRoles: readonly RequiredRole[];
+  readonly authors: ReadonlySet<string | null>;
+  /** The approvals given so far. */
+  readonly approvals: readonly ProjectApprovals[];
+}
+
+function* memberIdsOf(state: StateView, projectId: string): Generator<string> {
+  for (const { userId } of state.of(roles).list('byProject', [projectId])) yield userId;
+  for (const { group } of state.of(groupRoles).list('byProject', [projectId]))
+    for (const { userId } of state.of(userGroups).list('byGroup', [group])) yield userId;
+}
+
+/** A user is a system administrator either directly or through an SSO group. */
+function* administratorIdsOf(state: StateView): Generator<string> {
+  for (const { id } of state.of(users).list('byAdmin', ['true'])) yield id;
+  for (const { userId, isAdmin } of state.of(userGroups).all()) if (isAdmin) yield userId;
+}
+
+/** Returns whether this is an emergency change that nobody can acknowledge, because no other user may review it. */
+export function isUnreviewableEmergency(state: StateView, changeRequest: ChangeRequestEntity): boolean {
+  const { emergency, projectId, createdBy } = changeRequest;
+  if (emergency === null) return false;
+  const requiredRoles = requiredRolesOf(state, changeRequest);
+  // A deleted project grants no roles, even to the author. Its reviewers return if it is restored, so keep waiting.
+  if (!hasRequiredRoles(state, { actorId: createdBy }, requiredRoles)) return false;
+  const userIds = [...memberIdsOf(state, projectId), ...administratorIdsOf(state)];
+  return !userIds.some((userId) => userId !== createdBy && mayReviewAll(state, { actorId: userId }, requiredRoles));
+}
+
+/** Finds the users who could approve, for each project that still needs approvals and that the caller can see. */
+export async function findApprovers(
+  state: StateView,
+  caller: Caller,
+  { requiredRoles, authors, approvals }: Review,
+): Promise<ApproversDto> {
+  const visible = projectsVisibleTo(state, caller);
+  const isVisible = (projectId: string): boolean => visible === null || visible.has(projectId);
+  const administratorIds = [...administratorIdsOf(state)];
+  const reviewableByUser = new Map<string, readonly string[]>();
+  const slicer = new TimeSlicer();
+  const projects: ProjectApproversDto[] = [];
+  for (const { projectId, role } of requiredRoles) {
+    const received = approvals.find((entry) => entry.projectId === projectId);
+    const missing = received ? missingApprovalsOf(received) : approvalsNeeded(state, [{ projectId }]);
+    if (missing === 0 || !isVisible(projectId)) continue;
+    const memberIds = new Set(memberIdsOf(state, projectId));
+    const eligibleIds: string[] = [];
+    for (const actorId of new Set([...memberIds, ...administratorIds])) {
+      if (authors.has(actorId) || received?.approvers.includes(actorId)) continue;
+      const reviewable = reviewableByUser.get(actorId) ?? reviewableProjectsOf(state, { actorId }, requiredRoles);
+      reviewableByUser.set(actorId, reviewable);
+      if (reviewable.includes(projectId)) eligibleIds.push(actorId);
+      await slicer.next();
+    }
+    const members = eligibleIds
+      .filter((id) => memberIds.has(id))
+      .map((id) => ({ id, name: actorName(state, caller, id, [projectId]) }))
+      .sort((a, b) => ((a.name ?? '') < (b.name ?? '') ? -1 : 1));
+    projects.push({
+      projectId,
+      role,
+      missing,
+      members: members.slice(0, maxListedApprovers),
+      memberCount: members.length,
+      administratorCount: eligibleIds.length - members.length,
+      isSufficient: eligibleIds.length >= missing,
+      ...(protectionOf(state, projectId)?.approvers && { hasApproverList: true }),
+    });
+  }
+  return { projects };
+}

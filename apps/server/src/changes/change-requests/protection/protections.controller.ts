@@ -1,0 +1,83 @@
+import { Body, Controller, Delete, Get, Param, Put } from '@nestjs/common';
+import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
+import type { ProtectionEntity } from '../../../access/projects/protection.entity';
+import { Reads, Writes } from '../../../common/http/api-docs';
+import { Ctx } from '../../../common/http/decorators';
+import type { RequestContext } from '../../../common/http/request-context';
+import { Executes, AllowApiTokens, Requires } from '../../../storage/consensus/access.decorators';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import type { Protection } from '../../../access/projects/protection.rules';
+import { defaultProtection, protectionOf, listedApproversOf } from '../../../access/projects/protection.rules';
+import { projectRole } from '../../../access/roles/roles.permissions';
+import { removeProtection } from '../commands/remove-protection.command';
+import { setProtectionV2 } from '../commands/set-protection.command';
+import { parseApprovers } from './parse-approvers';
+import { precheckAccess } from '../input/precheck-access';
+import { ProtectionDto, SetProtectionDto } from './protections.dto';
+
+/** Unset fields are omitted, because released clients send back what they read, and released nodes would reject them. */
+function toDto(protection: Protection & Pick<ProtectionEntity, 'secrets' | 'approvers'>): ProtectionDto {
+  const { approvals, undoHours, emergency, secrets, approvers } = protection;
+  return {
+    approvals,
+    undoHours,
+    emergency,
+    ...(secrets && { secrets }),
+    ...(approvers && { approvers: listedApproversOf(protection) }),
+  };
+}
+
+@ApiTags('Requests')
+@ApiBearerAuth()
+@Controller('v1/projects/:projectId/protection')
+export class ProtectionsController {
+  constructor(private readonly consensus: ConsensusService) {}
+
+  @Get()
+  @AllowApiTokens()
+  @Requires(projectRole('viewer'))
+  @ApiOperation({
+    operationId: 'getProtection',
+    summary: 'Get the protection settings of a project',
+    description: '`approvals` is 0 if the project is not protected. Requires the `viewer` role.',
+  })
+  @Reads(ProtectionDto, { problems: ['project-not-found'] })
+  get(@Param('projectId') projectId: string): ProtectionDto {
+    return toDto(protectionOf(this.consensus.state, projectId) ?? { approvals: 0, ...defaultProtection });
+  }
+
+  @Put()
+  @Executes(setProtectionV2)
+  @ApiOperation({
+    operationId: 'setProtection',
+    summary: 'Protect a project',
+    description:
+      'Requires an approved change request for config changes in the project. Project admins can add or tighten ' +
+      'protection. Only system administrators can weaken it.',
+  })
+  @Writes(ProtectionDto, { problems: ['project-not-found', 'cluster-upgrading'] })
+  async set(
+    @Param('projectId') projectId: string,
+    @Body() dto: SetProtectionDto,
+    @Ctx() context: RequestContext,
+  ): Promise<ProtectionDto> {
+    const { approvals, undoHours = defaultProtection.undoHours, emergency = defaultProtection.emergency } = dto;
+    const approvers = dto.approvers && parseApprovers(this.consensus.state, projectId, dto.approvers);
+    const payload = { projectId, approvals, undoHours, emergency, secrets: dto.secrets, approvers };
+    precheckAccess(this.consensus, setProtectionV2, payload, context);
+    return toDto((await this.consensus.execute(setProtectionV2, payload, context)).result);
+  }
+
+  @Delete()
+  @Executes(removeProtection)
+  @ApiOperation({
+    operationId: 'liftProtection',
+    summary: 'Remove the protection of a project',
+    description: 'Allows config changes without approval again. Available only to system administrators.',
+  })
+  @Writes(null, { status: 204, problems: ['project-not-found', 'cluster-upgrading'] })
+  async remove(@Param('projectId') projectId: string, @Ctx() context: RequestContext): Promise<void> {
+    precheckAccess(this.consensus, removeProtection, { projectId }, context);
+    await this.consensus.execute(removeProtection, { projectId }, context);
+  }
+}

@@ -1,0 +1,292 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { JsonText } from '@config-guardian/values';
+import { setImmediate } from 'node:timers/promises';
+import { diffContents } from '../../../content/configs/diff/text-diff';
+import { findReferencingConfigs } from '../../../content/configs/secret-usage';
+import { rotationOf } from '../../../content/secrets/secret-protection.rules';
+import { contentJobs } from '../../changesets/content-jobs';
+import { ChangesetWriter } from '../../changesets/changeset-writer';
+import { isUnchangedSince, lastVersionOf } from '../../changesets/changeset.rules';
+import { isTextGuard, replacementPatch } from '../../changesets/patches/patch-content';
+import { projectsVisibleTo } from '../../changesets/visible-projects';
+import type { RequestContext } from '../../../common/http/request-context';
+import { ResponseBudget } from '../../../common/http/pagination/response-budget';
+import { reject, Rejected, type InputError } from '../../../common/problems/rejected';
+import { SETTINGS, type Settings } from '../../../common/settings/settings';
+import { ConfigHistory } from '../../../content/configs/history/config-history';
+import type { ConfigEntity } from '../../../content/configs/tables/config.entity';
+import type { ConfigRevisionEntity } from '../../../content/configs/tables/config-revision.entity';
+import { configs } from '../../../content/configs/tables/configs.table';
+import { plainDataMarkOf } from '../../../content/configs/plain-data-mark';
+import { decideTemplates } from '../../../content/configs/template-activation';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { History } from '../../../storage/consensus/history';
+import type { StateView } from '../../../storage/consensus/state/state';
+import { projects } from '../../../access/projects/projects.table';
+import { actorName } from '../../../access/roles/actor-name.rules';
+import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
+import { allowsStages, safeguardsOf } from '../../../content/write-gate/safeguards.rules';
+import { namedSchema } from '../../../content/schemas/named-schema';
+import { schemas } from '../../../content/schemas/schemas.table';
+import { toChangeInput, ChangeRequestContents } from './change-request-contents';
+import { toClosedView, toActiveView } from './change-request-view';
+import type { RequestWithChangesDto, OwnedValuesDto, RequestItemDto, RotationDto } from '../input/change-request.dto';
+import { openChangeRequest } from '../commands/open-change-request.command';
+import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import { requireChangeRequest } from '../../../content/write-gate/change-request.rules';
+import {
+  changeRequests,
+  temporaryChanges,
+  temporaryValues,
+} from '../../../content/write-gate/tables/change-request.table';
+import { RequestEventEntity } from '../../../content/write-gate/tables/request-event.entity';
+import { RequestItemEntity } from '../../../content/write-gate/tables/request-item.entity';
+import { temporaryValuesOf } from '../../../content/write-gate/temporary-values.rules';
+import { rewordEventNote } from './event-notes';
+import { guardsOf, type OutdatedReason } from './outdated-items';
+import { loadReviewSummaries, withReviewSummary } from './review-summaries';
+import { removalMarkOf, type Removable } from '../../../content/configs/removed-versions.rules';
+import { loadHistory, withVisibleHistory, type StoredHistory } from './change-request-history';
+
+const rootPointer = '';
+
+/** The large fields stay JSON text, so that they are not parsed. */
+interface ItemView extends Omit<RequestItemDto, 'content' | 'patch' | 'changes' | 'contentRemoved'>, Removable {
+  readonly content: JsonText;
+  readonly patch?: JsonText;
+  readonly changes: JsonText;
+}
+
+/** The two sides of an item's diff. `contentRemoved` is set if retention or an erasure has removed either content. */
+interface Comparison extends Removable {
+  readonly before: ConfigEntity | ConfigRevisionEntity | undefined;
+  readonly after: Pick<RequestItemEntity, 'content' | 'patch' | 'expectedVersion' | 'hasTemplates'>;
+  readonly wasDeleted: boolean;
+}
+
+export interface ChangeRequestResponse extends Omit<RequestWithChangesDto, 'items' | 'events'> {
+  readonly items: readonly ItemView[];
+  readonly events: readonly object[];
+}
+
+/**
+ * Builds the detail view of one change request, limited to the projects that the caller can see. A change request is
+ * active (in memory) until it is closed (only in PostgreSQL). An active, unpublished one is pending: its items are
+ * checked against the current configs. Each item changes one config, and holds either whole content or a patch.
+ */
+@Injectable()
+export class ChangeRequestReader {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+    private readonly configHistory: ConfigHistory,
+    private readonly contents: ChangeRequestContents,
+    private readonly writer: ChangesetWriter,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes' | 'maxDepth'>,
+  ) {}
+
+  async get(id: string, context: RequestContext): Promise<ChangeRequestResponse> {
+    this.consensus.requireSupported(openChangeRequest);
+    const { appliedIndex } = this.consensus;
+    const active = this.consensus.state.of(changeRequests).get(id);
+    if (active) requireChangeRequest(this.consensus.state, context, id); // Checks that the caller can see it.
+    const visibleProjects = projectsVisibleTo(this.consensus.state, context);
+    const { stored, summaries } = await this.history.at(appliedIndex, context.deadline, async (transaction) => ({
+      stored: await withVisibleHistory(transaction, await loadHistory(transaction, id, active), visibleProjects),
+      summaries: await loadReviewSummaries(transaction, [id], visibleProjects),
+    }));
+    const { state } = this.consensus;
+    // `contentIndex` is the log index at which the change request was opened or last edited.
+    const { contentIndex } = stored.closed ?? active ?? reject('request-not-found');
+    const projectIds = requireVisibleProjectIds(stored.events, contentIndex);
+    const pending = active?.state === 'published' ? undefined : active;
+    const visibleItems = stored.items
+      .filter(({ projectId }) => visibleProjects === null || visibleProjects.has(projectId))
+      // Items in deleted projects are shown only once the change request is closed.
+      .filter(({ projectId }) => stored.closed !== null || state.of(projects).get(projectId) !== undefined);
+    const reasons = pending ? await this.contents.findOutdated(pending, visibleItems, context.deadline) : [];
+    const items = await this.#toItemViews(id, stored, visibleItems, pending, reasons, context);
+    const now = new Date(this.consensus.now).toISOString();
+    const viewContext = { now, outdatedReason: reasons.find(Boolean), visible: visibleProjects };
+    const view = stored.closed
+      ? toClosedView(state, context, stored.closed, projectIds)
+      : toActiveView(state, context, active ?? reject('request-not-found'), viewContext);
+    const note = stored.events.find(({ index }) => index === contentIndex)?.note ?? null;
+    // A safeguard error blocks publishing, unless the change request is an undo (`reverts`).
+    const isBlocked = view.reverts === null && items.some(({ errors }) => errors.some(isSafeguardError));
+    const actions = isBlocked ? view.actions.filter((action) => action !== 'publish') : view.actions;
+    const events = this.#toEventViews(stored.events, projectIds, context);
+    const rotation = toRotationView(state, stored.closed ?? active ?? {}, projectIds);
+    return { ...withReviewSummary(state, context, view, summaries), actions, note, items, rotation, events };
+  }
+
+  async #toItemViews(
+    requestId: string,
+    { replacedRevisions, items: allItems }: StoredHistory,
+    visibleItems: readonly RequestItemEntity[],
+    pending: ChangeRequestEntity | undefined,
+    outdatedReasons: readonly (OutdatedReason | undefined)[],
+    context: RequestContext,
+  ): Promise<readonly ItemView[]> {
+    const views: ItemView[] = [];
+    const budget = new ResponseBudget(this.settings.maxResponseBytes);
+    for (const [position, item] of visibleItems.entries()) {
+      const { projectId, key, operation, schemaId } = item;
+      const { state } = this.consensus;
+      const errors = pending ? await this.#findErrors(pending, item, position, { allItems, budget }, context) : [];
+      const canPreview = pending && outdatedReasons[position] === undefined;
+      const preview = canPreview ? await this.#previewPatch(state, item, pending) : undefined;
+      const comparison = preview ?? compareAsStored(item, replacedRevisions);
+      const contentFields = await toContentFields(comparison, budget);
+      const { before, after, wasDeleted } = comparison;
+      const { expectedVersion } = after;
+      const schema = schemaId === null ? undefined : state.of(schemas).get(schemaId);
+      // Ignore versions that only rotated a secret, because they do not make the item outdated.
+      const currentVersion = isUnchangedSince(state, item, expectedVersion)
+        ? expectedVersion
+        : lastVersionOf(state, item);
+      const owned = await this.#findOwnedValues(requestId, item);
+      if (owned) budget.spend(owned);
+      views.push({
+        projectId,
+        key,
+        operation,
+        expectedVersion,
+        currentVersion,
+        previousSchema: before && !wasDeleted ? namedSchema(state, before) : null,
+        schema: schema ? { id: schema.id, name: schema.name, version: schema.version } : null,
+        ...contentFields,
+        errors,
+        ...(owned && { owned }),
+        ...removalMarkOf(comparison),
+      });
+      await setImmediate();
+    }
+    return views;
+  }
+
+  /** Dry-runs the item as a direct write, and drops the errors that do not apply to this change request. */
+  async #findErrors(
+    changeRequest: ChangeRequestEntity,
+    item: RequestItemEntity,
+    position: number,
+    { allItems, budget }: { readonly allItems: readonly RequestItemEntity[]; readonly budget: ResponseBudget },
+    context: RequestContext,
+  ): Promise<readonly InputError[]> {
+    const input = toChangeInput(item, changeRequest);
+    const simulation = this.writer.simulate(input, context, { confirm: changeRequest.confirm === true }, allItems);
+    const dryRun = await this.writer.dryRunOne(input, `/items/${position}`, budget, context, simulation);
+    return dryRun.item.errors.filter((error) => !isExempt(this.consensus.state, changeRequest, item.projectId, error));
+  }
+
+  /** Returns what a temporary change owns in the item's config: the paths and schema that its expiry will restore. */
+  async #findOwnedValues(
+    requestId: string,
+    { projectId, key }: RequestItemEntity,
+  ): Promise<OwnedValuesDto | undefined> {
+    const { state } = this.consensus;
+    const ownsWholeConfig = state.of(temporaryChanges).get(projectId, key)?.requestId === requestId;
+    if (ownsWholeConfig) return { paths: [rootPointer], schema: false };
+    const row = state.of(temporaryValues).get(projectId, key, requestId);
+    if (!row) return undefined;
+    const content = state.of(configs).get(projectId, key)?.content ?? null;
+    const hasOtherOwners = temporaryValuesOf(state, row).length > 1;
+    // `inverse` holds the edits that restore the original values, so its paths are the owned ones.
+    const paths = await contentJobs.findOwnedPaths({ inverse: row.inverse, content, isShared: hasOtherOwners });
+    return { paths, schema: row.schemaId !== null };
+  }
+
+  /** Compares the current config with the result of the item's patch. Returns undefined if no patch applies. */
+  async #previewPatch(
+    state: StateView,
+    item: RequestItemEntity,
+    changeRequest: ChangeRequestEntity,
+  ): Promise<Comparison | undefined> {
+    const current = state.of(configs).get(item.projectId, item.key);
+    if (!item.patch || !current) return undefined;
+    const options = { maxDepth: this.settings.maxDepth, guards: guardsOf(item, changeRequest) };
+    const result = await contentJobs.patchContent({ content: current.content, patch: item.patch, ...options });
+    if ('error' in result) return undefined;
+    const name = { projectId: item.projectId, key: item.key };
+    const hasTemplates = await decideTemplates(this.consensus.state, this.configHistory, name, result.content).catch(
+      (error: unknown) => {
+        // A rejection means that the content has forbidden templates, which `#findErrors` reports.
+        if (error instanceof Rejected) return true;
+        throw error;
+      },
+    );
+    // A text config's patch holds the whole text. Show the merged text, or editing the item would revert newer lines.
+    const patch = isTextGuard(item.guards) ? replacementPatch(result.content) : item.patch;
+    const after = { expectedVersion: current.version, content: result.content, patch, hasTemplates };
+    return { before: current, after, wasDeleted: false, ...removalMarkOf(item) };
+  }
+
+  #toEventViews(events: readonly RequestEventEntity[], projectIds: readonly string[], context: RequestContext) {
+    const { state } = this.consensus;
+    // An event is stored once for each project, so keep one copy per log index.
+    const byIndex = new Map(events.map((event) => [event.index, event]));
+    return Array.from(byIndex.values(), (event) => {
+      const { index, type, at, actorId } = event;
+      const note = rewordEventNote(event);
+      return { index, type, at, actorId, actorName: actorName(state, context, actorId, projectIds), note };
+    });
+  }
+}
+
+/**
+ * Checks access, and returns the change request's visible projects. Each event is stored once per project. Events
+ * before the last edit grant no access, because the edit may have removed their project from the change request.
+ */
+function requireVisibleProjectIds(visibleEvents: readonly RequestEventEntity[], lastEditIndex: number): string[] {
+  const projectIds = visibleEvents.filter(({ index }) => index >= lastEditIndex).map(({ projectId }) => projectId);
+  return projectIds.length > 0 ? [...new Set(projectIds)] : reject('request-not-found');
+}
+
+function toRotationView(
+  state: StateView,
+  changeRequest: Pick<ChangeRequestEntity, 'rotation'>,
+  projectIds: readonly string[],
+): RotationDto | undefined {
+  const rotation = rotationOf(changeRequest);
+  if (!rotation) return undefined;
+  const { name, keepPrevious } = rotation;
+  const referencing = projectIds.flatMap((projectId) => findReferencingConfigs(state, projectId, name));
+  return { name, usedBy: referencing.map(({ key }) => key), keepPrevious };
+}
+
+/** Compares the stored item with the revision that it was written for. */
+function compareAsStored(item: RequestItemEntity, replacedRevisions: readonly ConfigRevisionEntity[]): Comparison {
+  const before = replacedRevisions.find(({ projectId, key }) => projectId === item.projectId && key === item.key);
+  return { before, after: item, wasDeleted: before?.operation === 'delete', ...removalMarkOf(item, before) };
+}
+
+/** Returns an item's new content, patch and diff, and counts them toward the response's size limit. */
+async function toContentFields({ before, after, contentRemoved }: Comparison, budget: ResponseBudget) {
+  const content = new JsonText(contentRemoved ? 'null' : (after.content ?? 'null'));
+  const patch = new JsonText(after.patch ?? 'null');
+  const changes = contentRemoved
+    ? new JsonText('[]')
+    : await diffContents(before?.content ?? null, after.content, budget.remaining);
+  budget.spend([changes, content, patch]);
+  if (contentRemoved) return { content, changes };
+  // The mark flags `$template` fields that are plain data rather than templates.
+  return { content, ...(after.patch && { patch }), ...plainDataMarkOf(after, before), changes };
+}
+
+const isSafeguardError = ({ keyword }: InputError): boolean =>
+  keyword === 'stages-required' || keyword === 'suspicious-change';
+
+/** Returns whether the error stops a direct write, but not this change request. */
+function isExempt(
+  state: StateView,
+  changeRequest: ChangeRequestEntity,
+  projectId: string,
+  { keyword }: InputError,
+): boolean {
+  if (keyword === 'approval-required') return true;
+  const { id, stages, publishAt, reverts } = changeRequest;
+  // A rollout does not block its own change request, a scheduled change or an undo.
+  if (keyword === 'rollout-running') return Boolean(activeRolloutOf(state, id) ?? publishAt ?? reverts);
+  const safeguards = safeguardsOf(state, projectId);
+  return keyword === 'stages-required' && safeguards !== undefined && allowsStages(safeguards, stages);
+}

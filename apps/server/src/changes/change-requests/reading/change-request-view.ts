@@ -1,0 +1,251 @@
+import { withoutAdvice } from '../../../common/problems/rejected';
+import { findAuthorProblem } from '../../changesets/publication.rules';
+import type { VisibleProjects } from '../../changesets/visible-projects';
+import type { Caller } from '../../../common/caller';
+import { inCurrentWording, parseReopenedNote } from '../../../common/problems/released-messages';
+import type { StateView } from '../../../storage/consensus/state/state';
+import { projects } from '../../../access/projects/projects.table';
+import { actorName } from '../../../access/roles/actor-name.rules';
+import { roleIn } from '../../../access/roles/role.rules';
+import { activeRolloutOf, publicStateOf } from '../../../content/write-gate/rollout.rules';
+import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
+import { checksOf, ignoreOf, stagesOf } from '../../../content/write-gate/stages.rules';
+import { requireActor } from '../../../access/users/users.permissions';
+import { mayEdit, mayReopen, mayWithdraw } from '../rules/author-access.rules';
+import type { ChangeRequestAction, PersonDto, RequestDto } from '../input/change-request.dto';
+import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import {
+  approversOf,
+  approvalsNeeded,
+  authorsOf,
+  hasRequiredRoles,
+  requiredRolesOf,
+  joinIds,
+  hasApproved,
+  hasLostProject,
+  missingApprovalsOf,
+  projectApprovalsOf,
+  reviewableProjectsOf,
+  rolloutStartDelayMs,
+  mayReviewAll,
+} from '../../../content/write-gate/change-request.rules';
+import type { ClosedRequestEntity } from '../../../content/write-gate/tables/closed-request.entity';
+import { configsOwnedBy } from '../../../content/write-gate/temporary-values.rules';
+import { rewordProblem } from './event-notes';
+import type { OutdatedReason } from './outdated-items';
+import { findRotationConflict } from '../rules/rotation.rules';
+
+// Converts a change request to its API view. A closed one is shown as stored. For an active one, the approvals, the
+// state, the `problem` (why it cannot be published) and the caller's actions are computed from the current state.
+
+type StoredChangeRequest = ChangeRequestEntity | ClosedRequestEntity;
+/** `isLive` marks a published temporary change that still has values to restore when it expires. */
+type Status = Pick<RequestDto, 'state' | 'isLive' | 'problem'>;
+
+function commonFields(
+  state: StateView,
+  caller: Caller,
+  changeRequest: StoredChangeRequest,
+  projectIds: readonly string[],
+) {
+  const { id, title, hash, publishAt, until, timeZone, emergency, createdAt, createdBy } = changeRequest;
+  const toPerson = (userId: string): PersonDto => ({ id: userId, name: actorName(state, caller, userId, projectIds) });
+  // Hide co-authors who have no role in the projects. The API accepts any email address as a co-author, so listing
+  // them would reveal which addresses have accounts.
+  const isListed = (userId: string): boolean =>
+    userId === createdBy ||
+    userId === caller.actorId ||
+    projectIds.some((projectId) => roleIn(state, projectId, userId) !== null) ||
+    requireActor(state, caller).isAdmin;
+  const people = {
+    authors: [...authorsOf(changeRequest)].filter(isListed).map(toPerson),
+    approvals: approversOf(changeRequest).map(toPerson),
+  };
+  const creation = { createdAt, createdBy, createdByName: actorName(state, caller, createdBy, projectIds) };
+  const stages = stagesOf(changeRequest);
+  const rollout = state.of(rollouts).get(id);
+  const options = {
+    publishOnApproval: changeRequest.publishOnApproval ?? false,
+    reverts: changeRequest.reverts ?? null,
+    ...(changeRequest.confirm && { confirm: true }),
+    ...(stages && { stages, checks: checksOf(changeRequest), ignore: ignoreOf(changeRequest) }),
+    ...(rollout && { rollout: { state: publicStateOf(rollout), reason: rollout.reason } }),
+  };
+  return { id, title, hash, projectIds, ...people, publishAt, until, timeZone, ...options, emergency, ...creation };
+}
+
+export function toClosedView(
+  state: StateView,
+  caller: Caller,
+  changeRequest: ClosedRequestEntity,
+  projectIds: readonly string[],
+): RequestDto {
+  const problem = rewordProblem(changeRequest);
+  // Reopening withdraws the original, with a note that names the ID of its copy.
+  const reopenedAs = changeRequest.state === 'withdrawn' && problem !== null ? parseReopenedNote(problem) : undefined;
+  // Deleted projects are listed only if no other is left.
+  const existingIds = projectIds.filter((projectId) => state.of(projects).get(projectId));
+  return {
+    ...commonFields(state, caller, changeRequest, existingIds.length > 0 ? existingIds : projectIds),
+    state: changeRequest.state,
+    isLive: false,
+    approvalsNeeded: 0,
+    projectApprovals: [],
+    problem,
+    isBehind: false,
+    isSeen: true,
+    actions: [],
+    ...(reopenedAs && { reopenedAs }),
+  };
+}
+
+export interface ViewContext {
+  readonly now: string;
+  readonly outdatedReason: OutdatedReason | undefined;
+  /** Whether an item fails validation. Only lists set it, because the detail view has the `errors` of each item. */
+  readonly isInvalid?: boolean;
+  /** The projects that the caller can see, or null for all. */
+  readonly visible: VisibleProjects;
+}
+
+export function toActiveView(
+  state: StateView,
+  caller: Caller,
+  changeRequest: ChangeRequestEntity,
+  { now, outdatedReason: outdatedItem, isInvalid, visible: visibleProjects }: ViewContext,
+): RequestDto {
+  const outdatedReason = outdatedItem ?? findOutdatedRotation(state, changeRequest);
+  const requiredRoles = requiredRolesOf(state, changeRequest);
+  const projectIds = requiredRoles.map(({ projectId }) => projectId).filter((id) => visibleProjects?.has(id) ?? true);
+  const seesAllProjects = projectIds.length === requiredRoles.length;
+  const byProject = projectApprovalsOf(state, changeRequest);
+  // Approvers who have lost their role do not count.
+  const approvers = approversOf(changeRequest).filter((id) => byProject.some((entry) => entry.approvers.includes(id)));
+  const missingApprovals = Math.max(...byProject.map(missingApprovalsOf));
+  const isApproved = changeRequest.state === 'open' && missingApprovals === 0;
+  const isOutdated = outdatedReason !== undefined;
+  const blocker = findBlocker(state, changeRequest, { now, outdatedReason, isInvalid }, missingApprovals);
+  const isReady = blocker === null;
+  const isPublishedTemporary = changeRequest.state === 'published' && changeRequest.until !== null;
+  const status: Status = isPublishedTemporary
+    ? temporaryChangeStatus(state, changeRequest, seesAllProjects)
+    : {
+        state: isApproved ? 'approved' : changeRequest.state,
+        isLive: false,
+        problem: isReady ? describeOverdueRollout(state, changeRequest, now) : inCurrentWording(blocker),
+      };
+  const needsAuthor = changeRequest.state !== 'published' && findAuthorProblem(state, changeRequest) !== undefined;
+  return {
+    ...commonFields(state, caller, { ...changeRequest, approvals: joinIds(approvers) }, projectIds),
+    ...status,
+    // Released clients compute the missing approvals as `approvalsNeeded - approvals.length`.
+    approvalsNeeded: missingApprovals > 0 ? approvers.length + missingApprovals : approvalsNeeded(state, requiredRoles),
+    projectApprovals: byProject
+      .filter(({ projectId }) => projectIds.includes(projectId))
+      .map((entry) => ({
+        projectId: entry.projectId,
+        needed: entry.needed,
+        missing: missingApprovalsOf(entry),
+        approvals: entry.approvers.map((id) => ({ id, name: actorName(state, caller, id, projectIds) })),
+      })),
+    // `isBehind` is the API's name for outdated.
+    isBehind: isOutdated,
+    ...(outdatedReason?.isConflict && { hasConflict: true }),
+    ...(isInvalid && { isInvalid }),
+    ...(needsAuthor && { needsAuthor }),
+    // `seen` is the API's name for acknowledged. An emergency change is active only until it is acknowledged.
+    isSeen: changeRequest.emergency === null,
+    actions: availableActions(state, caller, changeRequest, { isOutdated, isReady, isLive: status.isLive }),
+  };
+}
+
+function findOutdatedRotation(state: StateView, changeRequest: ChangeRequestEntity): OutdatedReason | undefined {
+  const conflict = findRotationConflict(state, changeRequest);
+  return conflict && { message: withoutAdvice(conflict.message, conflict.detail), isConflict: true };
+}
+
+/** The leader starts a due rollout well within this time, unless it has to retry. */
+const overdueAfterMs = 10_000;
+
+const describeOverdueRollout = (state: StateView, { id }: ChangeRequestEntity, now: string): string | null =>
+  rolloutStartDelayMs(state, id, Date.parse(now)) > overdueAfterMs
+    ? 'The rollout is overdue. It cannot start while a node is unreachable, so check the cluster.'
+    : null;
+
+/**
+ * A published temporary change is shown as `ended` once all of its values are taken over, and as `failed` if its expiry
+ * could not restore some. An ended one stays in memory until it expires, because a takeover can be undone.
+ */
+function temporaryChangeStatus(
+  state: StateView,
+  { id, problem }: ChangeRequestEntity,
+  seesAllProjects: boolean,
+): Status {
+  if (configsOwnedBy(state, id).length === 0)
+    return { state: 'ended', isLive: false, problem: 'None of its values is left to expire.' };
+  if (problem === null) return { state: 'published', isLive: true, problem: null };
+  const visibleProblem = seesAllProjects ? problem : 'Some of its values could not be restored.';
+  return { state: 'failed', isLive: true, problem: visibleProblem };
+}
+
+/** Returns the reason why the change request cannot be published now, or null. */
+function findBlocker(
+  state: StateView,
+  changeRequest: ChangeRequestEntity,
+  { now, outdatedReason, isInvalid }: Omit<ViewContext, 'visible'>,
+  missingApprovals: number,
+): string | null {
+  const { state: storedState, problem, publishAt, until } = changeRequest;
+  if (storedState === 'published') return null;
+  if (storedState === 'rejected')
+    return problem === null ? 'This change request was rejected.' : `Rejected: ${problem}`;
+  if (hasLostProject(changeRequest)) return problem;
+  if (activeRolloutOf(state, changeRequest.id)) return 'Its rollout is in progress.';
+  const authorProblem = findAuthorProblem(state, changeRequest);
+  if (authorProblem !== undefined) return authorProblem;
+  if (outdatedReason !== undefined) return outdatedReason.message;
+  if (isInvalid) return 'It no longer passes validation, because a schema or secret has changed.';
+  if (missingApprovals > 0)
+    return missingApprovals === 1 ? 'One more approval is needed.' : `${missingApprovals} more approvals are needed.`;
+  if (until !== null && until <= now) return 'The expiry time has passed. Choose a new one.';
+  return publishAt !== null && publishAt > now ? `Scheduled for ${publishAt}.` : null;
+}
+
+function availableActions(
+  state: StateView,
+  caller: Caller,
+  changeRequest: ChangeRequestEntity,
+  { isOutdated, isReady, isLive }: Readonly<Record<'isOutdated' | 'isReady' | 'isLive', boolean>>,
+): readonly ChangeRequestAction[] {
+  const { actorId, token } = caller;
+  if (actorId === null) return [];
+  const requiredRoles = requiredRolesOf(state, changeRequest);
+  const hasRoles = hasRequiredRoles(state, caller, requiredRoles);
+  const isAuthor = authorsOf(changeRequest).has(actorId);
+  if (isLive) return hasRoles ? ['expire'] : [];
+  // API tokens cannot acknowledge, approve or reject.
+  const mayAcknowledge =
+    changeRequest.emergency !== null && mayReviewAll(state, caller, requiredRoles) && !isAuthor && !token;
+  if (changeRequest.state === 'published') return mayAcknowledge ? ['seen'] : [];
+  const isEditable = !changeRequest.rotation && mayEdit(state, caller, changeRequest);
+  const reviewable = reviewableProjectsOf(state, caller, requiredRoles);
+  const mayReview = reviewable.length > 0 && !token && changeRequest.state !== 'rejected';
+  const mayApprove = mayReview && !isAuthor && !isOutdated && !hasLostProject(changeRequest);
+  const actions: readonly (readonly [ChangeRequestAction, boolean])[] = [
+    ['approve', mayApprove && !hasApproved(projectApprovalsOf(state, changeRequest), actorId, reviewable)],
+    ['reject', mayReview],
+    ['edit', isEditable],
+    ['update', isEditable && isOutdated],
+    ['withdraw', mayWithdraw(state, caller, changeRequest)],
+    [changeRequest.stages ? 'start' : 'publish', hasRoles && isReady],
+    ['reopen', mayReopen(state, caller, changeRequest)],
+  ];
+  return actions.flatMap(([action, isPossible]) => (isPossible ? action : []));
+}
+
+/** Returns whether the change request is waiting for an action by the caller. */
+export function needsActionFrom(caller: Caller, { actions, state, createdBy }: RequestDto): boolean {
+  if (actions.includes('approve') || actions.includes('seen')) return true;
+  const canProceed = actions.some((action) => ['publish', 'start', 'update'].includes(action));
+  return createdBy === caller.actorId && (canProceed || state === 'rejected' || state === 'failed');
+}

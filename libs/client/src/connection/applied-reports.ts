@@ -1,0 +1,128 @@
+import { randomBytes } from 'node:crypto';
+import type { ApiKey } from '../options/api-key';
+import type { AppliedIndex } from '../values/applied-index';
+import type { Clock } from '../common/clock';
+import type { NodeRequest, NodeRequests, RequestContent } from '../http/node-requests';
+import { NodeResponseError } from '../http/node-requests';
+import type { Nodes } from '../http/nodes';
+import type { Settings } from '../options/options';
+import type { PlainRequest } from '../http/outgoing-request';
+import { toReportText } from '../common/report-text';
+
+/** A random delay batches changes that are close together, and keeps a project's clients from all reporting at once. */
+const [maxReportDelayMs, retryDelayMs] = [1_000, 10_000];
+const requestTimeoutMs = 5_000;
+const [leaveTimeoutMs, maxLeaveAttempts] = [1_500, 3];
+const maxProblemLength = 200;
+
+/** Reports this client's identity and applied index to the cluster. */
+export class AppliedReports {
+  readonly clientId: string = randomBytes(8).toString('hex');
+  readonly #abort = new AbortController();
+  #hasUnreportedChange = false;
+  #isScheduled = false;
+  #cancelTimer: () => void = () => undefined;
+
+  constructor(
+    private readonly settings: Pick<Settings, 'app' | 'instance' | 'group'>,
+    private readonly requests: NodeRequests,
+    private readonly nodes: Nodes,
+    private readonly apiKey: ApiKey,
+    private readonly runtime: { readonly clock: Clock; readonly random: () => number },
+    private readonly applied: AppliedIndex,
+  ) {}
+
+  /** The headers to send with the watch request. */
+  get headers(): Readonly<Record<string, string>> {
+    const { app, instance, group } = this.settings;
+    return {
+      'X-Config-App': encodeURIComponent(app),
+      'X-Config-Instance': encodeURIComponent(instance),
+      'X-Config-Client': this.clientId,
+      ...(group !== null && { 'X-Config-Group': encodeURIComponent(group) }),
+      // Without this header, a node assumes that everything the client has received is applied.
+      ...(this.applied.isManual && { 'X-Config-Applied': String(this.applied.value) }),
+    };
+  }
+
+  /** Schedules a report after a change was applied. */
+  scheduleReport(): void {
+    this.#hasUnreportedChange = true;
+    if (!this.#isScheduled) this.#schedule(maxReportDelayMs * this.runtime.random());
+  }
+
+  /**
+   * Reports that this instance is shutting down. Gives up within two seconds, in which case the nodes list it as lost
+   * for a while.
+   */
+  async reportLeaving(): Promise<void> {
+    this.stop();
+    const { signal } = new AbortController();
+    // A rollout counts a lost instance against the candidate, so try other nodes too.
+    const nodes = this.nodes.fromCurrent().slice(0, maxLeaveAttempts);
+    const options = { timeoutMs: leaveTimeoutMs / nodes.length, signal, keepsProcessAlive: true };
+    for (const node of nodes)
+      try {
+        return await this.#post(node, { leaving: true }, options);
+      } catch {
+        // Try the next node.
+      }
+  }
+
+  /** Returns the same report for a process that is exiting. One node must accept it. */
+  prepareLeaving(): readonly PlainRequest[] {
+    const request = this.#toRequest({ leaving: true });
+    const nodes = this.nodes.fromCurrent().slice(0, maxLeaveAttempts);
+    return nodes.map((node) => this.requests.prepare(node, this.apiKey.loaded, request));
+  }
+
+  stop(): void {
+    this.#abort.abort();
+    this.#cancelTimer();
+  }
+
+  #schedule(ms: number): void {
+    this.#isScheduled = true;
+    this.#cancelTimer();
+    this.#cancelTimer = this.runtime.clock.after(ms, () => void this.#send());
+  }
+
+  async #send(): Promise<void> {
+    const { signal } = this.#abort;
+    if (signal.aborted) return;
+    this.#hasUnreportedChange = false;
+    const wasSent = await this.#postApplied(signal).then(
+      () => true,
+      // Older nodes do not have this route, so treat a 404 as sent instead of retrying.
+      (error: unknown) => error instanceof NodeResponseError && error.status === 404,
+    );
+    this.#isScheduled = false;
+    if (!wasSent) this.#schedule(retryDelayMs);
+    else if (this.#hasUnreportedChange) this.#schedule(maxReportDelayMs * this.runtime.random());
+    // Only the node with the stream knows the problem, and the stream may move.
+    else if (this.applied.problem !== undefined)
+      this.#cancelTimer = this.runtime.clock.after(retryDelayMs, () => this.scheduleReport());
+  }
+
+  async #postApplied(signal: AbortSignal): Promise<void> {
+    const [node, options, { problem }] = [this.nodes.current, { timeoutMs: requestTimeoutMs, signal }, this.applied];
+    if (problem === undefined) return this.#post(node, {}, options);
+    try {
+      await this.#post(node, { problem: toReportText(problem, maxProblemLength) }, options);
+    } catch (error) {
+      // Nodes before 0.4.0 reject the field.
+      if (!(error instanceof NodeResponseError && error.status === 400)) throw error;
+      await this.#post(node, {}, options);
+    }
+  }
+
+  async #post(node: URL, extraFields: object, options: Omit<NodeRequest, 'path'>): Promise<void> {
+    await this.requests.request(node, await this.apiKey.current(), { ...this.#toRequest(extraFields), ...options });
+  }
+
+  #toRequest(extraFields: object): RequestContent {
+    const { app, instance } = this.settings;
+    const report = { app, instance, client: this.clientId, index: this.applied.value, ...extraFields };
+    return { method: 'POST', path: '/v1/watch/applied', body: JSON.stringify(report) };
+  }
+}

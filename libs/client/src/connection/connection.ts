@@ -1,0 +1,204 @@
+import type { ApiKey } from '../options/api-key';
+import type { Backoff } from '../common/backoff';
+import type { ChangeStream } from './change-stream';
+import type { Clock } from '../common/clock';
+import type { LiveValues, ProjectValues } from '../values/live-values';
+import { isNotPermitted, isSecretsKeyMissing, NodeResponseError, idleTimeoutMs } from '../http/node-requests';
+import type { Nodes } from '../http/nodes';
+import { sleep } from '../common/sleep';
+import type { ProjectReads } from './project-reads';
+
+const second = 1_000;
+/** The client falls back to polling after this long without a stream. */
+const fallBackAfterMs = 120 * second;
+const pollIntervalMs = 10 * second;
+const streamRetryIntervalMs = 300 * second;
+/** The retry delay after the API key is rejected, which needs manual intervention. */
+const rejectedKeyDelayMs = 30 * second;
+/** The polling interval while no node can decrypt one of the configs. */
+const partialPollIntervalMs = 5 * second;
+/** A stream that ends sooner than this counts as a failure of its node. */
+const minStableStreamMs = 10 * second;
+
+export interface ConnectionDependencies {
+  readonly stream: ChangeStream;
+  readonly reads: ProjectReads;
+  readonly values: LiveValues;
+  readonly nodes: Nodes;
+  readonly apiKey: ApiKey;
+  readonly backoff: Backoff;
+  readonly clock: Clock;
+  readonly random: () => number;
+  readonly warn: (message: string) => void;
+  /** Called after a successful poll. */
+  readonly onPoll: () => void;
+  /** Called when a node has accepted an API key for the first time. */
+  readonly onNewKey: () => void;
+}
+
+/**
+ * Keeps the values up to date until stopped, by streaming changes or by polling where streams do not work. It runs a
+ * single loop, so there is never more than one connection or attempt at a time.
+ */
+export class Connection {
+  #lastStreamActivityAt: number;
+  #nextStreamAttemptAt = 0;
+  /**
+   * True if no node has responded since the last stream was lost. The client then cannot tell a node outage from a
+   * proxy that blocks streams.
+   */
+  #wasDisconnected = true;
+  /**
+   * The nodes that rejected the API key on their last attempt. One rejection is not conclusive, because a freshly
+   * installed node does not know any keys yet.
+   */
+  readonly #rejectingNodes = new Set<URL>();
+  /** The last node that could not decrypt a secret in the current round of attempts (one attempt per node). */
+  #decryptionFailure: { readonly node: URL; readonly reason: string } | undefined;
+  /** The last warning, cleared once the connection recovers. */
+  #lastWarning: string | undefined;
+
+  constructor(private readonly deps: ConnectionDependencies) {
+    this.#lastStreamActivityAt = deps.clock.now();
+  }
+
+  async run(signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      const delayMs = await this.#attempt(signal).catch((error: unknown) => this.#handleFailure(error, signal));
+      if (delayMs > 0) await sleep(this.deps.clock, delayMs, signal);
+    }
+  }
+
+  /** Makes one attempt. Resolves with the delay before the next one. */
+  #attempt(signal: AbortSignal): Promise<number> {
+    const now = this.deps.clock.now();
+    const isWithoutStream = now - this.#lastStreamActivityAt >= fallBackAfterMs;
+    if (isWithoutStream && now < this.#nextStreamAttemptAt) return this.#poll(signal);
+    this.#nextStreamAttemptAt = now + streamRetryIntervalMs;
+    return this.#stream(signal);
+  }
+
+  async #stream(signal: AbortSignal): Promise<number> {
+    const { stream, nodes, apiKey, backoff, clock, onNewKey } = this.deps;
+    const startedAt = clock.now();
+    const end = await stream.watch(nodes.current, signal, () => {
+      this.#lastStreamActivityAt = clock.now();
+      this.#wasDisconnected = true;
+      this.#lastWarning = undefined;
+      this.#decryptionFailure = undefined;
+      this.#rejectingNodes.clear();
+      if (apiKey.markAccepted()) onNewKey();
+    });
+    const wasStable = clock.now() - startedAt >= minStableStreamMs;
+    if (wasStable) {
+      backoff.reset();
+      nodes.beginRound();
+    }
+    if (end !== 'ended' || !wasStable) nodes.advance();
+    return backoff.nextDelayMs();
+  }
+
+  async #poll(signal: AbortSignal): Promise<number> {
+    const { reads, nodes, values, apiKey, backoff, random, onPoll, onNewKey } = this.deps;
+    const indexBeforeRead = values.index;
+    const update = await reads.readIfChanged(nodes.current, {
+      consistency: 'linearizable',
+      timeoutMs: idleTimeoutMs,
+      signal,
+    });
+    if (signal.aborted) return 0;
+    backoff.reset();
+    nodes.beginRound();
+    this.#decryptionFailure = undefined;
+    applyRead(values, update, indexBeforeRead);
+    onPoll();
+    if (apiKey.markAccepted()) onNewKey();
+    if (this.#wasDisconnected) this.#nextStreamAttemptAt = 0;
+    else
+      this.#warn(
+        'Watch streams are not getting through, probably because of a proxy. Polling every ten seconds instead.',
+      );
+    this.#wasDisconnected = false;
+    return pollIntervalMs * (0.8 + 0.2 * random());
+  }
+
+  async #handleFailure(error: unknown, signal: AbortSignal): Promise<number> {
+    if (signal.aborted) return 0;
+    const { nodes, apiKey, backoff, values } = this.deps;
+    const message = error instanceof Error ? error.message : String(error);
+    if (isNotPermitted(error) || (error instanceof NodeResponseError && error.status === 401)) {
+      if (await apiKey.reload()) return backoff.nextDelayMs();
+      this.#rejectingNodes.add(nodes.current);
+    } else this.#rejectingNodes.delete(nodes.current);
+    if (isNotPermitted(error) || this.#rejectingNodes.size === nodes.count) {
+      nodes.advance();
+      this.#warn(`The API key was rejected, so the values are no longer updated: ${message}`);
+      return rejectedKeyDelayMs * (1 + this.deps.random());
+    }
+    if (isSecretsKeyMissing(error)) this.#decryptionFailure = { node: nodes.current, reason: message };
+    this.#wasDisconnected ||= !(error instanceof NodeResponseError) || isSecretsKeyMissing(error);
+    nodes.advance();
+    if (values.ageMs > fallBackAfterMs && !this.#decryptionFailure)
+      this.#warn(`Cannot watch any node, so the values are becoming stale: ${message}`);
+    if (error instanceof NodeResponseError && error.status === 429)
+      return Math.max(error.retryAfterMs, backoff.nextDelayMs());
+    if (!nodes.allTried) return 0;
+    nodes.beginRound();
+    const decryptionFailure = this.#decryptionFailure;
+    this.#decryptionFailure = undefined;
+    return decryptionFailure
+      ? this.#pollPartially(decryptionFailure.node, decryptionFailure.reason, signal)
+      : backoff.nextDelayMs();
+  }
+
+  /**
+   * Keeps the decryptable configs up to date while no node can serve all of them. Resolves with the delay before the
+   * next attempt.
+   */
+  async #pollPartially(node: URL, reason: string, signal: AbortSignal): Promise<number> {
+    const { reads, values, random, warn } = this.deps;
+    const { index, unavailable: previouslyUnavailable } = values;
+    try {
+      const read = await reads.readPartial(node, { consistency: 'linearizable', timeoutMs: idleTimeoutMs, signal });
+      if (signal.aborted) return 0;
+      if (read.unavailable.length > 0) values.replacePartial(read);
+      else applyRead(values, read, index);
+    } catch (error) {
+      // Nodes before 0.4.0 serve all configs or none.
+      if (isSecretsKeyMissing(error) && previouslyUnavailable.length === 0) values.unavailable = values.keys;
+    }
+    const { unavailable } = values;
+    if (unavailable.length > 0 && unavailable.join() !== previouslyUnavailable.join())
+      warn(describeUnavailable(unavailable, reason));
+    return partialPollIntervalMs * (0.8 + 0.2 * random());
+  }
+
+  /** Warns only once per outage. */
+  #warn(message: string): void {
+    if (this.#lastWarning !== undefined) return;
+    this.#lastWarning = message;
+    this.deps.warn(message);
+  }
+}
+
+export function describeUnavailable(keys: readonly string[], reason: string): string {
+  const names = keys.slice(0, 10).join(', ') + (keys.length > 10 ? ` and ${keys.length - 10} more` : '');
+  return `The nodes cannot serve ${names}. These configs are not updated until SECRETS_KEYS is corrected: ${reason}`;
+}
+
+/**
+ * Applies the result of a linearizable read. Within one cluster, the result is never older than `indexBeforeRead`, so
+ * a lower index means a different history, such as a restored backup. Changes that arrived while the read was in
+ * flight may be newer than the result, and are kept.
+ */
+export function applyRead(
+  values: LiveValues,
+  { configs, index, ageMs, project }: Omit<ProjectValues, 'configs'> & Partial<ProjectValues>,
+  indexBeforeRead: number,
+): void {
+  const isDifferentHistory = index < indexBeforeRead;
+  if (configs && (isDifferentHistory || index >= values.index))
+    return values.replace({ configs, index, ageMs, project });
+  values.advanceTo(index);
+  values.markCurrent(ageMs);
+}

@@ -1,0 +1,36 @@
+import { sendBlocking } from '../http/blocking-requests';
+import type { PlainRequest } from '../http/outgoing-request';
+
+interface ExitHandlers {
+  /** Runs when the process is out of work. It may still continue, as AWS Lambda does after a callback handler. */
+  readonly onIdle: () => void;
+  /** Returns the client's goodbye to each of several nodes, or an empty list. */
+  readonly prepareGoodbye: () => readonly PlainRequest[];
+}
+
+/** By convention, a program that has handled SIGINT or SIGTERM exits with 128 plus the signal's number. */
+const normalExitCodes: readonly number[] = [0, 130, 143];
+
+const clients = new Set<ExitHandlers>();
+
+function onBeforeExit(): void {
+  for (const client of clients) client.onIdle();
+}
+
+function onExit(code: number | string): void {
+  if (!normalExitCodes.includes(Number(code))) return;
+  try {
+    const goodbyes = [...clients].map((client) => client.prepareGoodbye());
+    if (goodbyes.flat().length > 0) sendBlocking(goodbyes);
+  } catch {
+    // Node's permission model can forbid threads. An exception here would change the exit code.
+  }
+}
+
+/** Returns a function that unregisters the handlers. Clients share the listeners, because Node warns about eleven. */
+export function onNormalExit(handlers: ExitHandlers): () => void {
+  if (clients.add(handlers).size === 1) process.on('beforeExit', onBeforeExit).on('exit', onExit);
+  return () => {
+    if (clients.delete(handlers) && clients.size === 0) process.off('beforeExit', onBeforeExit).off('exit', onExit);
+  };
+}

@@ -1,0 +1,101 @@
+import type { ApiKey } from '../options/api-key';
+import type { Clock } from '../common/clock';
+import type { PartialValues, ProjectValues } from '../values/live-values';
+import type { NodeResponse, NodeRequests } from '../http/node-requests';
+import { NodeConnectionError } from '../http/node-requests';
+import { parseConfig, parseProject, parseUnavailable } from '../values/received-config';
+import type { ReceivedConfig } from '../values/received-config';
+
+export interface ReadRequest {
+  /** `local` returns the node's own state, even if it is partitioned from the cluster. */
+  readonly consistency: 'linearizable' | 'local';
+  readonly timeoutMs: number;
+  readonly signal: AbortSignal;
+  readonly keepsProcessAlive?: boolean;
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+/** Reads configs through the public API. */
+export class ProjectReads {
+  readonly #keysParameter: string | undefined;
+  /** The ETag of the last full response, and the API key that it was requested with. */
+  #lastFullRead: CachedEtag | undefined;
+
+  constructor(
+    private readonly requests: NodeRequests,
+    private readonly apiKey: ApiKey,
+    private readonly clock: Clock,
+    keys: readonly string[] | null,
+  ) {
+    this.#keysParameter = keys === null ? undefined : `keys=${keys.join()}`;
+  }
+
+  /** Reads all values. */
+  async readAll(node: URL, request: ReadRequest): Promise<ProjectValues> {
+    const { response, apiKey, ...metadata } = await this.#read(node, '/v1/read', request);
+    this.#lastFullRead = { apiKey, etag: response.headers.etag };
+    return { ...metadata, configs: parseResponse(node, () => parseProject(response.body)) };
+  }
+
+  /** Reads all values if they have changed since the last full read. Otherwise returns only their index. */
+  async readIfChanged(
+    node: URL,
+    request: ReadRequest,
+  ): Promise<Omit<ProjectValues, 'configs'> & Partial<ProjectValues>> {
+    const { response, apiKey, ...metadata } = await this.#read(node, '/v1/read', request, this.#lastFullRead);
+    if (response.status === 304) return metadata;
+    this.#lastFullRead = { apiKey, etag: response.headers.etag };
+    return { ...metadata, configs: parseResponse(node, () => parseProject(response.body)) };
+  }
+
+  /** Like `readAll`, but accepts a response that omits the configs that the node cannot decrypt. */
+  async readPartial(node: URL, request: ReadRequest): Promise<PartialValues> {
+    // The values will no longer match the last ETag.
+    this.#lastFullRead = undefined;
+    const headers = { 'X-Config-Partial': 'true' };
+    const { response, index, project, ageMs } = await this.#read(node, '/v1/read', { ...request, headers });
+    const parse = () => ({ configs: parseProject(response.body), unavailable: parseUnavailable(response.body) });
+    return { index, project, ageMs, ...parseResponse(node, parse) };
+  }
+
+  /** Reads one config. */
+  async readOne(node: URL, key: string, request: ReadRequest): Promise<ReceivedConfig> {
+    const { response } = await this.#read(node, `/v1/read/${key}`, request);
+    return parseResponse(node, () => parseConfig(response.body));
+  }
+
+  async #read(node: URL, path: string, request: ReadRequest, cached?: CachedEtag): Promise<ReadResult> {
+    const { consistency, ...rest } = request;
+    const parameters = [
+      ...(consistency === 'local' ? ['consistency=local'] : []),
+      ...(path === '/v1/read' && this.#keysParameter !== undefined ? [this.#keysParameter] : []),
+    ];
+    const target = parameters.length === 0 ? path : `${path}?${parameters.join('&')}`;
+    const apiKey = await this.apiKey.current();
+    const project = await this.apiKey.project();
+    const headers = cached?.apiKey === apiKey && cached.etag !== undefined ? { 'If-None-Match': cached.etag } : {};
+    const sentAt = this.clock.now();
+    const response = await this.requests.request(node, apiKey, { path: target, headers, ...rest });
+    const index = Number(response.headers['x-config-index']);
+    if (!Number.isSafeInteger(index))
+      throw new NodeConnectionError(`${node.origin} responded, but is not a Config Guardian node`);
+    const ageAtNodeMs = Number(response.headers['x-config-age'] ?? 0);
+    return { response, apiKey, index, project, ageMs: this.clock.now() - sentAt + ageAtNodeMs };
+  }
+}
+
+interface CachedEtag {
+  readonly etag: string | undefined;
+  readonly apiKey: string;
+}
+
+type ReadResult = Omit<ProjectValues, 'configs'> & { readonly response: NodeResponse; readonly apiKey: string };
+
+function parseResponse<Value>(node: URL, parse: () => Value): Value {
+  try {
+    return parse();
+  } catch {
+    // Drop the parser's message: it would quote config values, and this error may be logged.
+    throw new NodeConnectionError(`${node.origin} sent a response that cannot be parsed as configs`);
+  }
+}

@@ -1,0 +1,198 @@
+import type { ApiKey } from '../options/api-key';
+import type { AppliedIndex } from '../values/applied-index';
+import type { Clock } from '../common/clock';
+import type { Listeners } from '../values/listeners';
+import type { NodeRequests } from '../http/node-requests';
+import type { Nodes } from '../http/nodes';
+import { toReportText } from '../common/report-text';
+import { SignalHistory } from '../signals/signal-history';
+import type { SignalSource } from '../signals/signal-source';
+import { TrialCounters } from './trial-counters';
+import type { LastHeld } from './trial-counters';
+import { sleep } from '../common/sleep';
+import type { Trial, Trials } from './trials';
+
+export interface HealthReportDependencies {
+  readonly identity: { readonly app: string; readonly instance: string; readonly client: string };
+  readonly trials: Trials;
+  readonly listeners: Listeners;
+  readonly applied: AppliedIndex;
+  readonly requests: NodeRequests;
+  readonly nodes: Nodes;
+  readonly apiKey: ApiKey;
+  readonly clock: Clock;
+}
+
+interface ReportState {
+  readonly counters: TrialCounters | undefined;
+  healthySince?: number;
+  /** The status and use in the last report that a node accepted. */
+  delivered?: string;
+  isDue: boolean;
+  sending?: Promise<void> | undefined;
+  cancelTimer?: () => void;
+  /** Cancels the timer that keeps the process alive for a rejection. */
+  allowExit?: () => void;
+}
+
+const requestTimeoutMs = 2_000;
+const retryDelayMs = 1_000;
+const closeTimeoutMs = 3_000;
+const maxReasonLength = 2_000;
+
+/** Reports how this instance fares with its candidates. Reports come from the event loop, so a hung process is silent. */
+export class HealthReports {
+  readonly #states = new Map<Trial, ReportState>();
+  readonly #abort = new AbortController();
+  readonly #startedAt: number;
+  /** The node that accepted the last report. Trying it first avoids waiting for an unresponsive node every time. */
+  #lastNode: URL | undefined;
+  #history: SignalHistory | undefined;
+  #lastHeld: LastHeld | undefined;
+  #isClosing = false;
+
+  constructor(private readonly deps: HealthReportDependencies) {
+    this.#startedAt = deps.clock.now();
+  }
+
+  countSignals(source: SignalSource): void {
+    this.#history = new SignalHistory(source, this.deps.clock);
+  }
+
+  /** Sends a report for each trial whose status or use has changed. */
+  update(): void {
+    if (this.#isClosing) return;
+    const trials = this.deps.trials.all;
+    for (const [trial, { cancelTimer, counters }] of this.#states) {
+      if (counters && trial.offer.texts.size > 0)
+        this.#lastHeld = { at: this.deps.clock.now(), before: counters.before };
+      if (!trials.includes(trial)) {
+        cancelTimer?.();
+        this.#states.delete(trial);
+      }
+    }
+    for (const trial of trials) {
+      const state = this.#states.get(trial) ?? this.#newState(trial);
+      this.#states.set(trial, state);
+      if (this.deps.applied.problem !== undefined) delete state.healthySince;
+      else if (this.#isHealthy(trial)) state.healthySince ??= this.deps.clock.now();
+      this.#send(trial, state);
+    }
+  }
+
+  /** If this is true, the client must not say goodbye, so that the rollout sees a lost instance. */
+  get hasUndeliveredRejection(): boolean {
+    // A new trial has no state while its listeners run, and a closed client has only the states.
+    const trials = [...this.deps.trials.all, ...this.#states.keys()];
+    return trials.some(
+      (trial) => trial.end?.status === 'rejected' && this.#states.get(trial)?.delivered !== 'rejected',
+    );
+  }
+
+  /** Stops reporting. Waits up to three seconds for the delivery of rejections. */
+  async close(): Promise<void> {
+    this.#isClosing = true;
+    this.#history?.stop();
+    for (const { cancelTimer } of this.#states.values()) cancelTimer?.();
+    const rejections = [...this.#states].filter(([trial]) => trial.end?.status === 'rejected');
+    if (rejections.length > 0) {
+      const cancel = this.deps.clock.after(closeTimeoutMs, () => this.#abort.abort(), 'keep-process-alive');
+      for (const [, { sending }] of rejections) await sending;
+      cancel();
+    }
+    this.#abort.abort();
+  }
+
+  #newState({ offer }: Trial): ReportState {
+    const counters = this.#history && new TrialCounters(this.#history, this.#startedAt, offer, this.#lastHeld);
+    return { counters, isDue: true };
+  }
+
+  /** With `reportsApplied`, a service that was told about the candidates is healthy once it has confirmed them. */
+  #isHealthy({ candidates, index }: Trial): boolean {
+    const { applied, listeners } = this.deps;
+    if (candidates.size === 0 || !applied.hasConfirmed(0)) return false;
+    return applied.hasConfirmed(index) || ![...candidates.keys()].some((key) => listeners.isNotifiedOf(key));
+  }
+
+  #describe(trial: Trial, { healthySince }: ReportState): { readonly status: string; readonly used: boolean } {
+    return {
+      status: trial.end?.status ?? (healthySince === undefined ? 'starting' : 'healthy'),
+      used: trial.isRead || [...trial.candidates.keys()].some((key) => this.deps.listeners.uses(key)),
+    };
+  }
+
+  #summarize(trial: Trial, state: ReportState): string {
+    const { status, used } = this.#describe(trial, state);
+    return trial.end ? status : `${status} ${used}`;
+  }
+
+  #needsReport(trial: Trial, state: ReportState): boolean {
+    if (this.#abort.signal.aborted || this.#states.get(trial) !== state) return false;
+    // The server judges a sample of a large app. Thousands of other holders would all report at the start of a stage.
+    if (trial.offer.reportMs === null && trial.end?.status !== 'rejected') return false;
+    return state.isDue || state.delivered !== this.#summarize(trial, state);
+  }
+
+  #send(trial: Trial, state: ReportState): void {
+    if (!state.sending && this.#needsReport(trial, state)) state.sending = this.#sendUntilDelivered(trial, state);
+    // A job may end right after its rejection, which can be waiting for an earlier report or a retry.
+    if (state.sending && trial.end?.status === 'rejected')
+      state.allowExit ??= this.deps.clock.after(closeTimeoutMs, () => undefined, 'keep-process-alive');
+    if (state.cancelTimer || trial.offer.reportMs === null || trial.end) return;
+    state.cancelTimer = this.deps.clock.after(trial.offer.reportMs, () => {
+      delete state.cancelTimer;
+      state.isDue = !trial.end;
+      this.update();
+    });
+  }
+
+  async #sendUntilDelivered(trial: Trial, state: ReportState): Promise<void> {
+    do {
+      if (!(await this.#tryEachNode(trial, state))) await sleep(this.deps.clock, retryDelayMs, this.#abort.signal);
+    } while (this.#needsReport(trial, state));
+    state.sending = undefined;
+    state.allowExit?.();
+  }
+
+  async #tryEachNode(trial: Trial, state: ReportState): Promise<boolean> {
+    const { nodes, requests, apiKey } = this.deps;
+    const { signal } = this.#abort;
+    for (const node of new Set([this.#lastNode ?? nodes.current, ...nodes.fromCurrent()]))
+      try {
+        const key = await apiKey.current();
+        if (signal.aborted) return false;
+        const summary = this.#summarize(trial, state);
+        await requests.request(node, key, {
+          method: 'POST',
+          path: '/v1/watch/health',
+          body: JSON.stringify(this.#toReport(trial, state)),
+          timeoutMs: requestTimeoutMs,
+          signal,
+          keepsProcessAlive: trial.end?.status === 'rejected',
+        });
+        this.#lastNode = node;
+        state.delivered = summary;
+        state.isDue = false;
+        return true;
+      } catch {
+        // Any node accepts the report, so try the next one.
+      }
+    return false;
+  }
+
+  #toReport(trial: Trial, state: ReportState): object {
+    const now = this.deps.clock.now();
+    const { offer, end } = trial;
+    return {
+      ...this.deps.identity,
+      rollout: offer.id,
+      attempt: offer.attempt,
+      ...this.#describe(trial, state),
+      uptimeMs: Math.floor(now - this.#startedAt),
+      healthyMs: end ? 0 : Math.floor(now - (state.healthySince ?? now)),
+      ...(end && { reason: toReportText(end.reason, maxReasonLength) }),
+      ...state.counters?.describe(offer),
+    };
+  }
+}

@@ -1,0 +1,62 @@
+import type { Clock } from '../common/clock';
+import { subscribeSafely } from './channels';
+import { IncomingRequests } from './incoming-requests';
+import { OutgoingCalls } from './outgoing-calls';
+import type { SignalSource, SignalTotals } from './signal-source';
+import { Tally } from './tally';
+
+const tickMs = 200;
+const stallMs = 1_000;
+
+/** Measures this process: the requests that it serves and sends, and the time for which its event loop is blocked. */
+export class ProcessSignals implements SignalSource {
+  static readonly #shared = new WeakMap<Clock, ProcessSignals>();
+
+  readonly #requests: IncomingRequests;
+  readonly #calls = new OutgoingCalls();
+  readonly #stalls = new Tally();
+  readonly #subscriptions: readonly (() => void)[];
+  #measuredAt: number;
+  #users = 0;
+  #cancelTick: () => void = () => undefined;
+
+  private constructor(private readonly clock: Clock) {
+    this.#requests = new IncomingRequests(clock);
+    this.#measuredAt = clock.now();
+    const subscribers = Object.entries({ ...this.#requests.subscribers, ...this.#calls.subscribers });
+    this.#subscriptions = subscribers.map(([channel, subscriber]) => subscribeSafely(channel, subscriber));
+    this.#tick();
+  }
+
+  /** All clients of a process share one counter. Each must call `release`. */
+  static acquire(clock: Clock): ProcessSignals {
+    const signals = this.#shared.get(clock) ?? new ProcessSignals(clock);
+    this.#shared.set(clock, signals);
+    signals.#users++;
+    return signals;
+  }
+
+  release(): void {
+    if (--this.#users > 0) return;
+    ProcessSignals.#shared.delete(this.clock);
+    this.#cancelTick();
+    for (const unsubscribe of this.#subscriptions) unsubscribe();
+  }
+
+  read(): SignalTotals {
+    this.#measureStall();
+    return { ...this.#requests.read(), stalls: this.#stalls.read(), calls: this.#calls.read() };
+  }
+
+  #measureStall(): void {
+    const elapsedMs = this.clock.now() - this.#measuredAt;
+    this.#measuredAt += elapsedMs;
+    this.#stalls.add(elapsedMs >= stallMs, elapsedMs / 1_000);
+  }
+
+  #tick(): void {
+    this.#measureStall();
+    this.#requests.endOverdue();
+    this.#cancelTick = this.clock.after(tickMs, () => this.#tick());
+  }
+}

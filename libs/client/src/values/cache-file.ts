@@ -1,0 +1,156 @@
+import { createHash, randomBytes } from 'node:crypto';
+import { mkdir, open, readdir, readFile, rename, rm, stat } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import type { ApiKey } from '../options/api-key';
+import type { Clock } from '../common/clock';
+import type { LiveValues, ProjectValues } from './live-values';
+import { parseProject } from './received-config';
+
+/** The first line of the file. The second line has the format of a `GET /v1/read` response. */
+interface CacheHeader {
+  readonly format: 1;
+  /** SHA-256 of the API key. */
+  readonly apiKey: string;
+  /** See `ApiKey.project`. Absent in files written by older releases. */
+  readonly project?: string;
+  /** The config keys that the client loaded, or null for the whole project. */
+  readonly keys: readonly string[] | null;
+  /** When the values were last confirmed as current, in milliseconds since the epoch. */
+  readonly currentAt: number;
+  /** SHA-256 of the second line. */
+  readonly hash: string;
+}
+
+const writeDelayMs = 1_000;
+/** A temporary file older than this is abandoned: no write takes that long. */
+const abandonedAfterMs = 60_000;
+const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex');
+
+/**
+ * Stores the values on disk, so that a service can start while no node is reachable. The values and their index are
+ * replaced atomically.
+ */
+export class CacheFile {
+  #cancelScheduledWrite: (() => void) | undefined;
+  #writing: Promise<void> = Promise.resolve();
+  #hasRemovedLeftovers = false;
+
+  constructor(
+    private readonly path: string,
+    private readonly keys: readonly string[] | null,
+    private readonly apiKey: ApiKey,
+    private readonly clock: Clock,
+    private readonly warn: (message: string) => void,
+  ) {}
+
+  /** Returns undefined if there is no usable file. */
+  async read(): Promise<ProjectValues | undefined> {
+    try {
+      return await this.#parse(await readFile(this.path, 'utf8'));
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
+      this.warn(`Ignoring the cache file ${this.path}: ${messageOf(error)}`);
+      return undefined;
+    }
+  }
+
+  /** Schedules a write, so that changes in quick succession are written together. */
+  save(values: LiveValues): void {
+    this.#cancelScheduledWrite ??= this.clock.after(writeDelayMs, () => void this.flush(values));
+  }
+
+  /** Starts a scheduled write now, because its timer does not keep the process alive. */
+  flushIfScheduled(values: LiveValues): void {
+    if (this.#cancelScheduledWrite) void this.flush(values);
+  }
+
+  /** Resolves once the values are on disk. A failure is logged as a warning. */
+  flush(values: LiveValues): Promise<void> {
+    this.#cancelScheduledWrite?.();
+    this.#cancelScheduledWrite = undefined;
+    this.#writing = this.#writing
+      .then(() => this.#write(values))
+      .catch((error: unknown) => this.warn(`Cannot write the cache file ${this.path}: ${messageOf(error)}`));
+    return this.#writing;
+  }
+
+  async #parse(text: string): Promise<ProjectValues> {
+    const end = text.indexOf('\n');
+    const body = text.slice(end + 1);
+    const header = parseHeader(text.slice(0, Math.max(end, 0)));
+    if (!header || header.hash !== hashOf(body)) throw new Error('it is corrupt or was not written by this library');
+    // The API key may have been rotated since, so another key of the same project is accepted too.
+    if (header.apiKey === (await this.apiKey.hash())) {
+      if (header.project !== undefined) this.apiKey.recordProject(header.project);
+    } else if (header.project !== (await this.apiKey.project()))
+      throw new Error(
+        'it was written with another API key, which may belong to a different project or permit other configs',
+      );
+    const missingKeys =
+      header.keys === null ? [] : (this.keys ?? ['the whole project']).filter((key) => !header.keys?.includes(key));
+    if (missingKeys.length > 0) throw new Error(`it does not include ${missingKeys.join(', ')}`);
+    const configs = parseProject(body).filter(({ key }) => this.keys === null || this.keys.includes(key));
+    const { index } = JSON.parse(body) as { readonly index: number };
+    const ageMs = Math.max(0, this.clock.date() - header.currentAt);
+    return { index, configs, ageMs, project: await this.apiKey.project() };
+  }
+
+  async #write(values: LiveValues): Promise<void> {
+    const [apiKey, project] = [await this.apiKey.hash(), await this.apiKey.project()];
+    // Do not cache defaults, or values that were read with another project's key.
+    if (values.project !== project) return;
+    // The next start would mistake a partial state for a complete one.
+    if (values.unavailable.length > 0) return;
+    const items = [...values.configs].map(
+      ([key, { version, text }]) => `{"key":${JSON.stringify(key)},"version":${version},"content":${text}}`,
+    );
+    const body = `{"index":${values.index},"items":[${items.join()}]}`;
+    const currentAt = Math.round(this.clock.date() - values.ageMs);
+    const header: CacheHeader = { format: 1, apiKey, project, keys: this.keys, currentAt, hash: hashOf(body) };
+    await mkdir(dirname(this.path), { recursive: true });
+    await replaceFile(this.path, `${JSON.stringify(header)}\n${body}`);
+    if (!this.#hasRemovedLeftovers) await removeLeftovers(this.path, this.clock.date() - abandonedAfterMs);
+    this.#hasRemovedLeftovers = true;
+  }
+}
+
+function parseHeader(line: string): CacheHeader | undefined {
+  try {
+    const header = JSON.parse(line) as Partial<CacheHeader> | null;
+    const isComplete = typeof header?.currentAt === 'number' && (header.keys === null || Array.isArray(header.keys));
+    return header?.format === 1 && isComplete ? (header as CacheHeader) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Replaces the file atomically: readers see either the old or the new content, even after a power loss. */
+async function replaceFile(path: string, text: string): Promise<void> {
+  const tempPath = `${path}.${randomBytes(6).toString('hex')}.new`;
+  try {
+    const file = await open(tempPath, 'wx', 0o600);
+    try {
+      await file.writeFile(text);
+      await file.sync();
+    } finally {
+      await file.close();
+    }
+    await rename(tempPath, path);
+  } catch (error) {
+    await rm(tempPath, { force: true });
+    throw error;
+  }
+}
+
+/** Removes temporary files left by killed processes. Skips recent ones, which another process may still be writing. */
+async function removeLeftovers(path: string, cutoffTime: number): Promise<void> {
+  const names = await readdir(dirname(path));
+  const isTempFile = (name: string): boolean =>
+    name.startsWith(`${basename(path)}.`) && /^[0-9a-f]{12}\.new$/.test(name.slice(basename(path).length + 1));
+  for (const file of names.filter(isTempFile).map((name) => join(dirname(path), name))) {
+    const stats = await stat(file).catch(() => undefined);
+    if (stats && stats.mtimeMs < cutoffTime) await rm(file, { force: true });
+  }
+}
+
+const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

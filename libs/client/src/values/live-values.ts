@@ -1,0 +1,255 @@
+import type { Clock } from '../common/clock';
+import { ConfigStore } from './config-store';
+import type { StoredChanges } from './config-store';
+import { ConfigValue } from '../common/config-value';
+import { Listeners } from './listeners';
+import type { Overrides } from '../options/overrides';
+import type { ReceivedConfig } from './received-config';
+
+/** Where the values come from: a node, the cache file, or the defaults. */
+export type Source = 'live' | 'cache' | 'defaults';
+
+/** A snapshot of all values. */
+export interface ProjectValues {
+  readonly index: number;
+  readonly configs: readonly ReceivedConfig[];
+  /** The maximum age of the values, in milliseconds. */
+  readonly ageMs: number;
+  /** See `ApiKey.project`. */
+  readonly project: string;
+}
+
+/** The values that a node can serve although it cannot decrypt some configs. */
+export interface PartialValues extends ProjectValues {
+  readonly unavailable: readonly string[];
+}
+
+/** A value that a rollout lays over a config. */
+export interface Candidate {
+  readonly value: ConfigValue;
+  readonly onRead: () => void;
+  readonly onListenerFailed: (error: unknown) => void;
+}
+
+/** For this long after startup, new listeners are told about the changes made while the process was not running. */
+const replayWindowMs = 60_000;
+
+/**
+ * The values with their source and age. Every update from a node or the cache file is applied here atomically, and then
+ * reported to the listeners.
+ */
+export class LiveValues {
+  readonly #store: ConfigStore;
+  readonly listeners: Listeners;
+  /** The monotonic time at which the values were last known to be current. */
+  #currentAt = -Infinity;
+  #source: Source = 'defaults';
+  /** The log index of the latest change to these values. Later indexes only affected other configs. */
+  lastChangeIndex = 0;
+  /** Incremented whenever the values are replaced by those of a different history, such as a restored backup. */
+  generation = 0;
+  /** The project that the values belong to; undefined for defaults. */
+  project: string | undefined;
+  /** The keys of configs that exist but that no node can serve. They keep their last values. */
+  unavailable: readonly string[] = [];
+  /** Undefined while there are none, so that a read then costs no extra lookup. */
+  #candidates: ReadonlyMap<string, Candidate> | undefined;
+  /** For each config, the last candidate that was published while this instance held it. */
+  readonly finishedCandidates: Map<string, ConfigValue> = new Map();
+  /** A listener can reject a candidate. The other listeners must see the return to the value after the candidate. */
+  readonly #queuedCandidateChanges: StoredChanges[] = [];
+  readonly #overridden = new WeakMap<ConfigValue, ConfigValue>();
+  #onChange: () => void = () => undefined;
+
+  constructor(
+    private readonly clock: Clock,
+    defaults: ReadonlyMap<string, ConfigValue>,
+    warn: (message: string) => void,
+    private readonly overrides?: Overrides,
+  ) {
+    this.#store = new ConfigStore(defaults);
+    this.listeners = new Listeners(
+      {
+        current: (key) => this.#current(key),
+        failureHandlerOf: (key, value) => {
+          const candidate = this.#candidates?.get(key);
+          return candidate?.value === value ? candidate?.onListenerFailed : undefined;
+        },
+      },
+      warn,
+    );
+  }
+
+  get source(): Source {
+    return this.#source;
+  }
+
+  get index(): number {
+    return this.#store.index;
+  }
+
+  get ageMs(): number {
+    return this.clock.now() - this.#currentAt;
+  }
+
+  get configs(): ReadonlyMap<string, ConfigValue> {
+    return this.#store.configs;
+  }
+
+  get keys(): readonly string[] {
+    return this.#store.keys;
+  }
+
+  /** Registers a callback that runs after each change, once the listeners have been called. */
+  onChange(callback: () => void): void {
+    this.#onChange = callback;
+  }
+
+  /** Returns the published value or the default, never a candidate. */
+  find(key: string): ConfigValue | undefined {
+    return this.#store.get(key);
+  }
+
+  /** Returns the value for the service to use. Reading a candidate counts as using it. */
+  read(key: string): ConfigValue | undefined {
+    const candidate = this.#candidates?.get(key);
+    if (candidate === undefined) return this.#override(key, this.#store.get(key));
+    candidate.onRead();
+    return candidate.value;
+  }
+
+  /** False once the candidate is published, even if the node has not withdrawn it yet. */
+  isCandidate(key: string): boolean {
+    const candidate = this.#candidates?.get(key);
+    return candidate !== undefined && candidate.value.text !== this.find(key)?.text;
+  }
+
+  /** Replaces all candidates. Listeners are called only for contents that differ, so a finished rollout calls none. */
+  setCandidates(candidates: ReadonlyMap<string, Candidate>): void {
+    const keys = [...new Set([...(this.#candidates?.keys() ?? []), ...candidates.keys()])];
+    const previous = keys.map((key) => this.#current(key));
+    this.#candidates = candidates.size > 0 ? candidates : undefined;
+    const changes = keys
+      .map((key, n) => ({ key, before: previous[n], after: this.#current(key) }))
+      .filter(({ before, after }) => before !== after && before?.text !== after?.text);
+    if (changes.length === 0) return;
+    if (changes.some(({ key }) => this.listeners.isNotifiedOf(key))) this.lastChangeIndex = this.index;
+    const queue = this.#queuedCandidateChanges;
+    if (queue.push({ index: this.index, changes }) > 1) return;
+    for (const queued of queue) this.listeners.notify(queued);
+    queue.length = 0;
+  }
+
+  /** Loads the cached values, before any listener is registered. */
+  loadCached({ index, configs, ageMs, project }: ProjectValues): void {
+    this.#store.replace(index, configs);
+    this.lastChangeIndex = index;
+    this.project = project;
+    this.#source = 'cache';
+    this.#currentAt = this.clock.now() - ageMs;
+  }
+
+  /**
+   * Applies the first snapshot from a node. Its differences from the cached values are kept and replayed to listeners
+   * that are added later.
+   */
+  initialize(snapshot: ProjectValues): void {
+    const wasCached = this.#source === 'cache';
+    const changes = this.#replace(snapshot);
+    if (!wasCached || changes.changes.length === 0) return;
+    this.listeners.setMissedChanges(this.#overrideChanges(changes));
+    this.clock.after(replayWindowMs, () => this.listeners.setMissedChanges(undefined));
+  }
+
+  /** Replaces the whole state. The new index may be lower, because the state may come from another cluster. */
+  replace(snapshot: ProjectValues): void {
+    this.#announceChanges(this.#replace(snapshot));
+  }
+
+  /**
+   * Updates the configs that could be served and keeps the others. The index does not advance, because the values are
+   * not complete up to the new one. The age keeps growing while any value may be stale.
+   */
+  replacePartial({ configs, unavailable, ageMs, project }: PartialValues): void {
+    const isSameProject = this.project === project;
+    const retainedConfigs = (isSameProject ? unavailable : []).flatMap((key) => {
+      const existing = this.configs.get(key);
+      return existing ? [{ key, version: existing.version ?? 0, text: existing.text }] : [];
+    });
+    const changes = this.#replace({
+      index: isSameProject ? this.index : 0,
+      configs: [...configs, ...retainedConfigs],
+      ageMs: retainedConfigs.length > 0 ? this.ageMs : ageMs,
+      project,
+    });
+    this.unavailable = unavailable;
+    if (changes.changes.length > 0) this.#announceChanges(changes);
+  }
+
+  /** Applies one log entry. */
+  applyChange(index: number, configs: readonly ReceivedConfig[]): void {
+    const applied = this.#store.apply(index, configs);
+    if (!applied) return;
+    const changes = this.#withoutHidden(applied);
+    if (changes.changes.length > 0) this.lastChangeIndex = index;
+    this.#source = 'live';
+    this.#announceChanges(changes);
+  }
+
+  /** Advances the index without changing any value. */
+  advanceTo(index: number): void {
+    this.#store.advanceTo(index);
+  }
+
+  /** Records that the node's last message was current `ageMs` ago. */
+  markCurrent(ageMs: number): void {
+    this.#source = 'live';
+    this.#currentAt = Math.max(this.#currentAt, this.clock.now() - ageMs);
+  }
+
+  #replace({ index, configs, ageMs, project }: ProjectValues): StoredChanges {
+    if (index < this.index || (this.project !== undefined && this.project !== project)) {
+      this.generation += 1;
+      this.finishedCandidates.clear();
+    }
+    const changes = this.#withoutHidden(this.#store.replace(index, configs));
+    if (changes.changes.length > 0) this.lastChangeIndex = index;
+    this.project = project;
+    this.unavailable = [];
+    this.#source = 'live';
+    this.#currentAt = this.clock.now() - ageMs;
+    return changes;
+  }
+
+  #current(key: string): ConfigValue | undefined {
+    return this.#candidates?.get(key)?.value ?? this.#override(key, this.#store.get(key));
+  }
+
+  #override(key: string, stored: ConfigValue | undefined): ConfigValue | undefined {
+    if (!stored || !this.overrides?.affects(key)) return stored;
+    if (!this.#overridden.has(stored))
+      this.#overridden.set(stored, new ConfigValue(this.overrides.apply(key, stored.text), stored.version));
+    return this.#overridden.get(stored);
+  }
+
+  #overrideChanges({ index, changes }: StoredChanges): StoredChanges {
+    const overridden = changes.map(({ key, before, after }) => ({
+      key,
+      before: this.#override(key, before),
+      after: this.#override(key, after),
+    }));
+    return { index, changes: overridden };
+  }
+
+  /** A change beneath a candidate reaches the listeners when the candidate is removed, if the contents differ. */
+  #withoutHidden({ index, changes }: StoredChanges): StoredChanges {
+    for (const { key, after } of changes)
+      if (after && after.text === this.#candidates?.get(key)?.value.text) this.finishedCandidates.set(key, after);
+    return { index, changes: changes.filter(({ key }) => !this.#candidates?.has(key)) };
+  }
+
+  #announceChanges(changes: StoredChanges): void {
+    this.listeners.notify(this.#overrideChanges(changes));
+    this.#onChange();
+  }
+}

@@ -1,0 +1,83 @@
+import { PinoLogger } from 'nestjs-pino';
+import { MockProvider } from '../../support/access/mock-provider';
+import { PlainBrowser } from '../../support/access/plain-browser';
+import type { ProviderProfile } from '../../support/access/provider-profiles';
+import { providerProfiles } from '../../support/access/provider-profiles';
+import { fullAccess, noAccess, SsoWorld } from '../../support/access/sso-world';
+
+let sso: SsoWorld<MockProvider>;
+
+function useProvider(profile: ProviderProfile, variables: Readonly<Record<string, string>> = {}): void {
+  beforeAll(async () => (sso = await SsoWorld.start(() => MockProvider.start(profile), variables)));
+  afterEach(() => jest.restoreAllMocks());
+  afterAll(() => sso?.close());
+}
+
+describe('with a provider that never issues refresh tokens', () => {
+  useProvider({ ...providerProfiles.okta, issuesRefreshToken: () => false });
+
+  it('retries once with a consent prompt, then warns administrators', async () => {
+    const warn = jest.spyOn(PinoLogger.prototype, 'warn');
+    const browser = new PlainBrowser();
+    const { login } = sso.sso.anAccount({ groups: ['operators'] });
+    await sso.sso.signIn(browser, login);
+    await sso.sso.signIn(browser, login);
+    expect(sso.provider.authorizations.map((request) => request.get('prompt'))).toEqual([null, 'consent', null]);
+    expect(warn).toHaveBeenCalledWith(expect.anything(), expect.stringContaining('no refresh token'));
+    expect(await sso.sso.sessionOf(browser)).toMatchObject({ shortSessions: 1, renewIn: expect.any(Number) });
+    expect(await sso.sso.newSession(sso.sso.anAccount().login)).not.toHaveProperty('shortSessions');
+  });
+
+  it('ends a session within 20 minutes unless the user signs in again', async () => {
+    const [leaver, stayer] = [await sso.aUser(), await sso.aUser()];
+    await sso.advanceClock(12);
+    await sso.sso.newSession(stayer.login);
+    await sso.advanceClock(8);
+    expect([await sso.accessOf(leaver), await sso.accessOf(stayer)]).toEqual([noAccess, fullAccess]);
+  });
+});
+
+describe('with Entra', () => {
+  useProvider(providerProfiles.entra, { OIDC_REQUIRE: 'roles=user' });
+
+  it('keeps the groups of a user who has too many for the token', async () => {
+    const { login, email, ...user } = await sso.aUser({ roles: ['user'], groups: ['operators'] });
+    const groups = ['operators', ...Array.from({ length: 200 }, (_, index) => `group-${index}`)];
+    sso.provider.accounts.set(login, { email, roles: ['user'], groups });
+    await sso.advanceClock(20);
+    await sso.sso.newSession(login);
+    expect(await sso.isAdmin({ login, email, ...user })).toBe(true);
+  });
+
+  it('suspends a user whose required claim is no longer sent', async () => {
+    const user = await sso.aUser({ roles: ['user'] });
+    sso.provider.accounts.set(user.login, { email: user.email });
+    await sso.advanceClock(20);
+    expect((await sso.accessOf(user)).console).toBe(401);
+  });
+});
+
+describe('with a provider that accepts the client secret only by HTTP Basic', () => {
+  const profile = { ...providerProfiles.dex, clientAuthentication: ['client_secret_basic'] };
+  useProvider(profile, { OIDC_SCOPES: 'email, offline_access' });
+
+  it('follows the discovery document, and requests the scopes of OIDC_SCOPES', async () => {
+    const user = await sso.aUser();
+    expect(sso.provider.authorizations[0]?.get('scope')).toBe('openid email offline_access');
+    await sso.advanceClock(20, 5);
+    expect(await sso.accessOf(user)).toEqual(fullAccess);
+  });
+});
+
+describe('with a scope that the provider rejects', () => {
+  useProvider(providerProfiles.gitlab, { OIDC_SCOPES: 'openid email offline_access' });
+
+  it('shows the error code, and logs the description', async () => {
+    const warn = jest.spyOn(PinoLogger.prototype, 'warn');
+    const redirect = await sso.sso.signIn(new PlainBrowser(), sso.sso.anAccount().login);
+    expect(redirect.searchParams.get('why')).toMatch(/invalid_scope.*OIDC_SCOPES/);
+    expect(redirect.href).not.toContain('Unknown');
+    const logged = expect.objectContaining({ error: 'invalid_scope', description: 'Unknown: offline_access' });
+    expect(warn).toHaveBeenCalledWith(logged, expect.any(String));
+  });
+});

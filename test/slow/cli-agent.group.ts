@@ -1,4 +1,0 @@
-import { runOnSharedNode } from '../support/shared-node';
-
-/** Tests of `cg agent` and `cg run` with real processes and signals. */
-runOnSharedNode(__filename);

@@ -1,4 +1,0 @@
-import { runOnSharedNode } from '../support/shared-node';
-
-/** Tests of `cg` with config files, directories and git. */
-runOnSharedNode(__filename);

@@ -1,0 +1,208 @@
+import { once } from 'node:events';
+import { chmodSync, mkdirSync, readdirSync, readlinkSync, statSync, symlinkSync, watch } from 'node:fs';
+import { join } from 'node:path';
+import { CommandLine, like } from '../../../support/cli/command-line';
+import { describeUnless, withoutProc, withoutTools } from '../../../support/runner/skip-reasons';
+import { sharedWorld } from '../../../support/runner/shared-node';
+import { killProcessesIn, Supervisor } from '../../../support/cli/supervision';
+import { WatchFixture } from '../../../support/delivery/watch-fixture';
+import { eventually } from '../../../support/common/eventually';
+import type { InstancesDto } from '../../../../apps/server/src/delivery/instances/instances.dto';
+
+let fixture: WatchFixture;
+let shell: CommandLine;
+
+const start = (...args: readonly string[]): Supervisor => Supervisor.start(shell, args);
+const pathOf = (name: string): string => join(shell.folder, name);
+const service = ['--', '/bin/sh', '-c', 'echo "started $VALUE"; exec sleep 600'];
+
+async function appliedIndex(): Promise<number> {
+  const { body } = await fixture.world.asAdmin('get', fixture.path('instances')).expect(200);
+  return (body as InstancesDto).items[0]?.appliedIndex ?? 0;
+}
+const waitUntilApplied = ({ modIndex }: { readonly modIndex: number }): Promise<true> =>
+  eventually('the change is applied', async () => (await appliedIndex()) >= modIndex);
+
+describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of config changes on a service', () => {
+  beforeEach(async () => {
+    const world = await sharedWorld();
+    fixture = await WatchFixture.forWorld(world);
+    shell = new CommandLine({
+      CG_URL: world.url,
+      CG_TOKEN: world.admin.accessToken,
+      CG_PROJECT: fixture.project.name,
+      CG_AGENT_API_KEY_FILE: 'key',
+      CG_AGENT_APP: 'shop',
+      CG_AGENT_SPREAD: '0s',
+    });
+    shell.write('key', fixture.project.apiKey);
+    await fixture.create('app', { VALUE: 1 });
+  });
+  afterEach(() => {
+    killProcessesIn(shell);
+    shell.remove();
+  });
+
+  describe('a field that controls how programs start', () => {
+    beforeEach(async () => {
+      shell.write('hook.sh', 'echo hook');
+      await fixture.update('app', { VALUE: 1, BASH_ENV: './hook.sh' });
+    });
+    const warning = like(/app#\/BASH_ENV.*--safe-env/);
+    const notice = like(/--safe-env.*app#\/BASH_ENV/);
+
+    it.each([['run'], ['agent', '--restart']])(
+      'is passed by %s with a warning, and omitted with --safe-env',
+      async (...cg) => {
+        const command = ['--', 'bash', '--norc', '-c', 'echo $VALUE'];
+        expect(await shell.cg(...cg, ...command)).toEqual({ code: 0, out: 'hook\n1\n', err: warning });
+        expect(await shell.cg(...cg, '--safe-env', ...command)).toEqual({ code: 0, out: '1\n', err: notice });
+      },
+    );
+
+    it.each([
+      [['agent', '--once', '--write', 'app=app.env'], 'app.env'],
+      [['agent', '--once', '--write-dir', 'etc', '--write', 'app=app.env'], 'etc/app.env'],
+    ])('is written to a .env file by %j with a warning, and omitted with --safe-env', async (cg, file) => {
+      expect(await shell.cg(...cg)).toMatchObject({ code: 0, err: warning });
+      expect(shell.read(file)).toBe('VALUE=1\nBASH_ENV=./hook.sh\n');
+      expect(await shell.cg(...cg, '--safe-env')).toMatchObject({ code: 0, err: notice });
+      expect(shell.read(file)).toBe('VALUE=1\n');
+    });
+
+    it('is omitted from the .env file of cg run --mount with --safe-env', async () => {
+      const run = await shell.cg('run', 'app', '--safe-env', '--mount', 'app.env', '--', 'cat', 'app.env');
+      expect(run).toEqual({ code: 0, out: 'VALUE=1\n', err: notice });
+    });
+  });
+
+  it.each([
+    ['run', 'app', '--mount', 'vars:sh'],
+    ['agent', '--write', 'app=vars:sh'],
+  ])('starts the command of %s with a file for the named reader, without the nested fields', async (...cg) => {
+    await fixture.update('app', { password: "it's$5", limits: { burst: 5 } });
+    const run = await shell.cg(...cg, '--', 'sh', '-c', 'unset password; . ./vars; echo "$password"');
+    expect(run).toEqual({
+      code: 0,
+      out: "it's$5\n",
+      err: like(/vars: Skipped fields because they are nested: \/limits/),
+    });
+  });
+
+  describe('values that cannot be passed to a program', () => {
+    const oversizedFields = Object.fromEntries(
+      Array.from({ length: 8 }, (_, n) => [`TEXT_${n}`, 'hunter2'.repeat(15_000)]),
+    );
+
+    it.each([
+      ['a NUL character', { PASSWORD: 'hunter2\0' }, 'app#/PASSWORD'],
+      ['too many bytes in total', oversizedFields, 'The environment variables are too large'],
+    ])('keep the service running, and the next valid change is applied (%s)', async (_, fields, reason) => {
+      // Linux allows a quarter of the stack size for arguments and variables.
+      const cg = Supervisor.start(shell, ['agent', '--restart', ...service], ['prlimit', '--stack=2097152']);
+      await cg.waitForOutput('started 1');
+      const { modIndex } = await fixture.update('app', { VALUE: 2, ...fields });
+      await cg.waitForOutput('Retrying in');
+      expect(cg.err).toContain(reason);
+      expect(cg.err).toContain('/bin/sh keeps running with its current values');
+      expect(await appliedIndex()).toBeLessThan(modIndex);
+      await waitUntilApplied(await fixture.update('app', { VALUE: 1 }));
+      await fixture.update('app', { VALUE: 3 });
+      await cg.waitForOutput('started 3');
+      expect(await cg.stop()).toBe(0);
+      expect(cg.out).toBe('started 1\nstarted 3\n');
+      expect(cg.err).not.toContain('hunter2');
+    });
+
+    it('name the field but not its value if it contains a NUL character at startup', async () => {
+      await fixture.update('app', { VALUE: 1, PASSWORD: 'hunter2\0' });
+      const command = ['--', 'sh', '-c', 'echo $VALUE'];
+      const [agent, run] = [await shell.cg('agent', '--restart', ...command), await shell.cg('run', ...command)];
+      expect(agent).toEqual({ code: 0, out: '1\n', err: like(/NUL character: app#\/PASSWORD/) });
+      expect(run).toEqual({ code: 2, out: '', err: like(/NUL character: app#\/PASSWORD/) });
+      expect(agent.err + run.err).not.toContain('hunter2');
+    });
+  });
+
+  it('a change that affects no variable and no file is applied without a restart', async () => {
+    await fixture.create('page', { title: { en: 'a' } });
+    const cg = start('agent', '--restart', '--write', 'page=page.json', ...service);
+    await cg.waitForOutput('started 1');
+    await waitUntilApplied(await fixture.update('app', { VALUE: 1, limits: { burst: 5 } }));
+    expect(cg.err.match(/Started \S+ \(/g)).toHaveLength(1);
+    await waitUntilApplied(await fixture.update('page', { title: { en: 'b' } }));
+    await eventually('a changed file restarts the service', () => cg.out === 'started 1\nstarted 1\n');
+  });
+
+  it('with --listen, a change of a nested field restarts the service, which may have read it from the port', async () => {
+    const cg = start('agent', '--restart', '--listen', 'unix:agent.sock', ...service);
+    await cg.waitForOutput('started 1');
+    await waitUntilApplied(await fixture.update('app', { VALUE: 1, limits: { burst: 5 } }));
+    await eventually('the service has restarted', () => cg.out === 'started 1\nstarted 1\n');
+  });
+
+  it('an inotify watch on a file of --write-dir sees every change', async () => {
+    await start('agent', '--write-dir', 'etc').waitForOutput('Wrote');
+    await waitUntilApplied(await fixture.update('app', 1));
+    for (const value of [2, 3]) {
+      // As file watchers do for a Kubernetes volume: on an event, read the file and watch it again.
+      const watcher = watch(pathOf('etc/app.json'));
+      await Promise.all([once(watcher, 'change'), fixture.update('app', value)]).finally(() => watcher.close());
+      expect(shell.read('etc/app.json')).toBe(`${value}\n`);
+    }
+  });
+
+  it('--once removes the previous generation of --write-dir before it exits', async () => {
+    await shell.cg('agent', '--once', '--write-dir', 'etc');
+    await fixture.update('app', 2);
+    await shell.cg('agent', '--once', '--write-dir', 'etc');
+    expect(readdirSync(pathOf('etc')).sort()).toEqual(['..data', readlinkSync(pathOf('etc/..data')), 'app.json']);
+  });
+
+  it('--once runs --reload after a change, and retries it in the next run if it failed', async () => {
+    const args = ['agent', '--once', '--write', 'app=app.env', '--reload', 'test -e ok && cat app.env >> reloaded'];
+    expect(await shell.cg(...args)).toMatchObject({ code: 2, err: like(/failed with exit code 1/) });
+    shell.write('ok', '');
+    expect([(await shell.cg(...args)).code, (await shell.cg(...args)).code]).toEqual([0, 0]);
+    expect(shell.read('reloaded')).toBe('VALUE=1\n');
+  });
+
+  it('--once sends --signal, and succeeds before the service has started', async () => {
+    const name = `cg-once-${process.pid.toString(36)}`;
+    const args = ['agent', '--once', '--write', 'app=app.json', '--signal', `HUP:${name}`];
+    expect(await shell.cg(...args)).toMatchObject({ code: 0, err: like(/no process is named/) });
+    shell.write(name, 'trap "echo reloaded" HUP; echo ready; while :; do sleep 0.05; done');
+    const running = start('run', '--', 'sh', name);
+    await running.waitForOutput('ready');
+    await fixture.update('app', 2);
+    expect(await shell.cg(...args)).toMatchObject({ code: 0, err: like(/Sent SIGHUP/) });
+    await running.waitForOutput('reloaded');
+  });
+
+  it.each([
+    ['--write', 'app=app.json', 'app.json'],
+    ['--write-dir', 'etc', 'etc/app.json'],
+  ])('%s logs a change of the file mode, and names --mode', async (flag, target, file) => {
+    const args = ['agent', '--once', flag, target];
+    const logged = like(/from 0640 to 0600.*--mode 0640/);
+    expect((await shell.cg(...args, '--mode', '0640')).err).not.toContain('--mode');
+    expect(await shell.cg(...args)).toMatchObject({ code: 0, err: logged });
+    expect(statSync(pathOf(file)).mode & 0o777).toBe(0o600);
+    chmodSync(pathOf(file), 0o640);
+    await fixture.update('app', 2);
+    expect(await shell.cg(...args)).toMatchObject({ code: 0, err: logged });
+    expect(statSync(pathOf(file)).mode & 0o777).toBe(0o600);
+  });
+
+  it.each([
+    ['agent', '--once', '--write', 'app=link.json'],
+    ['types', '--out', 'link.json'],
+  ])('cg %s writes through a dangling symbolic link', async (...args) => {
+    mkdirSync(pathOf('real'));
+    symlinkSync('real/next.json', pathOf('link.json'));
+    symlinkSync('target.json', pathOf('real/next.json'));
+    expect(await shell.cg(...args)).toMatchObject({ code: 0 });
+    expect(readlinkSync(pathOf('link.json'))).toBe('real/next.json');
+    expect(shell.read('real/target.json')).not.toBe('');
+  });
+});

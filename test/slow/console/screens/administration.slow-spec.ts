@@ -1,0 +1,160 @@
+import type { Browser, Locator, Page } from 'playwright-core';
+import { ConsoleUser } from '../../../support/console/console-page';
+import { describeConsole, setUpConsole } from '../../../support/console/console-suite';
+import type { Session, TestProject, World } from '../../../support/node/world';
+import { unique } from '../../../support/node/world';
+
+describeConsole('administration in the console', () => {
+  let world: World;
+  let browser: Browser;
+  let user: ConsoleUser;
+  let page: Page;
+  let project: TestProject;
+
+  setUpConsole((setup) => ({ world, browser, user, page } = setup));
+  beforeEach(async () => {
+    project = await world.aProject();
+  });
+  afterEach(() => expect(user.browserErrors).toEqual([]));
+
+  const button = (name: string, on = page): Locator => on.getByRole('button', { name, exact: true });
+  const inDialog = (name: string, on = page): Locator =>
+    on.getByRole('dialog').getByRole('button', { name, exact: true });
+  /** Clicks a button and confirms its dialog. */
+  const confirm = async (name: string, confirmLabel = name): Promise<void> => {
+    await button(name).click();
+    await inDialog(confirmLabel).click();
+  };
+  const copyRevealed = async (label: string): Promise<string> => {
+    const text = await page.getByRole('dialog').getByLabel(label, { exact: true }).innerText();
+    await button(`I have copied the ${label.replace('API ', '')}`).click();
+    return text.trim();
+  };
+
+  it('creates and revokes a limited API key', async () => {
+    await user.open(`/projects/${project.id}/api-key`);
+    await button('Create key').click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByLabel('Name').fill('orders');
+    await dialog.getByLabel('Configs').fill('orders, orders-*');
+    await page.keyboard.press('Enter');
+    const path = `/v1/read/${await copyRevealed('API key')}/billing`;
+    await world.http('get', path).expect(403);
+    await button('Revoke orders').click();
+    await dialog.getByRole('button', { name: 'Revoke' }).click();
+    await page.getByText('API key revoked.').waitFor();
+    await world.http('get', path).expect(401);
+  });
+
+  it('rotates the API key with the selected grace period', async () => {
+    const statusOf = async (key: string) => (await world.http('get', '/v1/read').set('X-API-Key', key)).status;
+    const rotate = async (gracePeriod: RegExp): Promise<readonly number[]> => {
+      await button('Rotate key').click();
+      await page.getByRole('radio', { name: gracePeriod }).check();
+      await button('Rotate').click();
+      return [await statusOf(await copyRevealed('API key')), await statusOf(project.apiKey)];
+    };
+    const previousKeyNote = page.getByText('The previous key works until');
+    await user.open(`/projects/${project.id}/api-key`);
+    expect(await rotate(/^In an hour/)).toEqual([200, 200]);
+    await previousKeyNote.waitFor();
+    expect(await rotate(/^Immediately/)).toEqual([200, 401]);
+    await previousKeyNote.waitFor({ state: 'detached' });
+  });
+
+  it('creates an API token that works until it is revoked', async () => {
+    const name = unique('deploy');
+    await user.open('/account');
+    await button('Create token').click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByRole('textbox', { name: 'Name', exact: true }).fill(name);
+    await dialog.getByRole('button', { name: 'Create token' }).click();
+    const accessToken = await copyRevealed('token');
+    const status = async () => (await world.as({ accessToken }, 'get', '/v1/projects')).status;
+    expect(await status()).toBe(200);
+    await confirm(`Revoke ${name}`, 'Revoke');
+    await page.getByText('Token revoked').waitFor();
+    expect(await status()).toBe(401);
+  });
+
+  it('creates, edits and deletes a user', async () => {
+    const [email, password] = [`${unique('new')}@example.com`, 'a long password'];
+    const logIn = (attempt = password) => world.http('post', '/v1/auth/login').send({ email, password: attempt });
+    await user.open(`/users?q=${email}`);
+    await button('Create user').click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByRole('textbox', { name: 'Email' }).fill(email);
+    await dialog.getByLabel('Initial password', { exact: true }).fill(password);
+    await dialog.getByRole('button', { name: 'Create user' }).click();
+    await page.getByText(`${email} can sign in now`).waitFor();
+    expect((await logIn()).status).toBe(200);
+    await button(`Edit ${email}`).click();
+    await dialog.getByLabel('New password', { exact: true }).fill('another long password');
+    await dialog.getByLabel('System administrator').check();
+    await dialog.getByRole('button', { name: 'Save', exact: true }).click();
+    await page.getByText(`Updated ${email}`).waitFor();
+    await page.getByRole('row', { name: email }).getByText('system administrator').waitFor();
+    expect([(await logIn()).status, (await logIn('another long password')).status]).toEqual([401, 200]);
+    await confirm(`Delete ${email}`, 'Delete');
+    await page.getByText('User deleted').waitFor();
+    expect((await logIn('another long password')).status).toBe(401);
+  });
+
+  it('revokes one session, and all sessions on a password change or on signing out everywhere', async () => {
+    const member = await world.aUser();
+    const visitor = await ConsoleUser.with(browser, world.url);
+    const { page: visitorPage } = visitor;
+    await visitor.signIn(member, '/account');
+    /** Access tokens work until they expire, so check the refresh token. */
+    const isRenewed = async ({ refreshToken }: Session): Promise<boolean> =>
+      (await world.http('post', '/v1/auth/refresh').send({ refreshToken })).status === 200;
+    // The first row is this browser, which has no Revoke button.
+    await visitorPage.getByRole('table').first().getByRole('button', { name: 'Revoke', exact: true }).click();
+    await visitorPage.getByLabel('Your password', { exact: true }).fill(member.password);
+    await inDialog('Revoke', visitorPage).click();
+    await visitorPage.getByText('Session revoked').waitFor();
+    expect(await isRenewed(member)).toBe(false);
+
+    const { email } = member;
+    const password = 'another long password';
+    await visitorPage.getByLabel('Current password', { exact: true }).fill(member.password);
+    await visitorPage.getByLabel('New password', { exact: true }).fill(password);
+    await button('Change password', visitorPage).click();
+    await visitorPage.getByText('Password changed').waitFor();
+    await visitorPage.reload();
+    await visitorPage.getByLabel('Email').waitFor();
+    const old = await world.http('post', '/v1/auth/login').send({ email, password: member.password });
+    expect(old.status).toBe(401);
+
+    await visitor.signIn({ email, password }, '/account');
+    const elsewhere = await world.logIn(email, password);
+    await button('Sign out everywhere', visitorPage).click();
+    await visitorPage.getByLabel('Your password', { exact: true }).fill(password);
+    await inDialog('Sign out everywhere', visitorPage).click();
+    await visitorPage.getByLabel('Email').waitFor();
+    expect(await isRenewed(elsewhere)).toBe(false);
+    await visitor.close();
+  });
+
+  it('transfers leadership to another node', async () => {
+    // One node is enough to check the page's request. Real clusters have their own suites.
+    const other = { id: 'node-2', role: 'voter', isLeader: false, matchIndex: null, lastContactMs: 1 };
+    let sentBody: unknown;
+    await page.route('**/v1/cluster', async (route) => {
+      const response = await route.fetch();
+      const cluster = (await response.json()) as { readonly members: readonly object[] };
+      const members = [...cluster.members, { ...cluster.members[0], ...other }];
+      await route.fulfill({ response, json: { ...cluster, members } });
+    });
+    await page.route('**/v1/cluster/leader/transfer', async (route) => {
+      sentBody = route.request().postDataJSON();
+      await route.fulfill({ json: { leaderId: 'node-2', term: 2 } });
+    });
+    await user.open('/cluster');
+    await button('Make leader node-2').click();
+    await inDialog('Make leader').click();
+    await page.getByText('node-2 is now the leader').waitFor();
+    expect(sentBody).toEqual({ to: 'node-2' });
+    await page.unrouteAll({ behavior: 'wait' });
+  });
+});

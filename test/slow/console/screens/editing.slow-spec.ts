@@ -1,0 +1,163 @@
+import type { Browser } from 'playwright-core';
+import { ConsoleUser, field, publish } from '../../../support/console/console-page';
+import { describeConsole, setUpConsole } from '../../../support/console/console-suite';
+import type { Session, TestProject, World } from '../../../support/node/world';
+import { accessTokenMs, unique } from '../../../support/node/world';
+
+const jsonSchema = {
+  type: 'object',
+  properties: {
+    port: { type: 'integer', maximum: 65535, title: 'Port' },
+    host: { type: 'string' },
+    mode: { enum: ['fast', 'safe'] },
+    debug: { type: 'boolean' },
+  },
+  required: ['port'],
+};
+/** JavaScript would print both numbers differently. */
+const exactNumbers = '"id":9223372036854775807,"rate":1.0';
+
+describeConsole('the web console', () => {
+  let world: World;
+  let browser: Browser;
+  let user: ConsoleUser;
+  let otherUser: ConsoleUser | undefined;
+  let project: TestProject;
+  let path: string;
+  let key: string;
+  let schemaId: string;
+
+  const readStoredContent = async (): Promise<string> => {
+    const { text } = await world.asAdmin('get', `/v1/projects/${project.id}/configs/${key}`).expect(200);
+    return /"content":(\{.*?\}),"modIndex"/.exec(text)?.[1] ?? text;
+  };
+
+  setUpConsole((context) => ({ world, browser, user } = context));
+  beforeEach(async () => {
+    user.browserErrors.length = 0;
+    project = await world.aProject();
+    key = unique('config');
+    schemaId = (await world.aSchema(jsonSchema)).id;
+    await world
+      .asAdmin('post', `/v1/projects/${project.id}/configs`)
+      .type('application/json')
+      .send(`{"key":"${key}","schemaId":"${schemaId}","content":{${exactNumbers},"port":8080,"host":"a"}}`)
+      .expect(201);
+    path = `/projects/${project.id}/configs/${key}`;
+  });
+  afterEach(async () => {
+    await otherUser?.close();
+    otherUser = undefined;
+  });
+  /** A user with a separate browser context. */
+  const newUser = async (): Promise<ConsoleUser> => (otherUser = await ConsoleUser.with(browser, world.url));
+
+  it('edits a port through the form and preserves the neighbouring numbers', async () => {
+    const visitor = await newUser();
+    const { page } = visitor;
+    await page.clock.install();
+    await visitor.signIn(world.admin);
+    await page.getByRole('link', { name: project.name }).click();
+    await page.getByRole('link', { name: key }).click();
+    await field(page, 'Port').fill('99999');
+    await page.getByText('must be at most 65535, is 99999').waitFor();
+    await field(page, 'Port').fill('9090');
+    await publish(page, 'The old one is taken.');
+    expect(await readStoredContent()).toBe(`{${exactNumbers},"port":9090,"host":"a"}`);
+    // The undo button stays for as long as it applies.
+    await page.clock.fastForward('30:00');
+    await page.getByRole('button', { name: 'Undo version 2' }).click();
+    await page.getByText('undid version 2').waitFor();
+    expect(await readStoredContent()).toBe(`{${exactNumbers},"port":8080,"host":"a"}`);
+    expect(visitor.browserErrors).toEqual([]);
+  });
+
+  it('merges when two tabs edit the same config', async () => {
+    const { page } = user;
+    await user.open(path);
+    const other = await user.anotherTab(path);
+    await field(other, 'host').fill('other');
+    await field(other, 'Port').fill('2222');
+    await field(page, 'Port').fill('1111');
+    await publish(page);
+    await other.getByText('Version 2 was published').waitFor();
+    expect(await field(other, 'Port').inputValue()).toBe('2222');
+    await other.getByRole('button', { name: 'Merge the newer version first' }).click();
+    expect(await other.evaluate('document.activeElement?.textContent')).toBe('Merge');
+    await other.getByRole('button', { name: 'Merge', exact: true }).click();
+    await other.getByRole('radio', { name: 'Yours: 2222' }).waitFor();
+    expect(await user.a11yViolations(other)).toEqual([]);
+    await other.getByRole('radio', { name: 'Yours: 2222' }).check();
+    await other.getByRole('dialog').getByRole('button', { name: 'Merge', exact: true }).click();
+    await publish(other);
+    expect(await readStoredContent()).toBe(`{${exactNumbers},"port":2222,"host":"other"}`);
+    await other.close();
+    expect(user.browserErrors).toEqual([]);
+  });
+
+  it('keeps the draft while others publish and delete the config', async () => {
+    const { page } = user;
+    // The page is not notified of changes made before its watch starts.
+    const watchStarted = () => page.waitForResponse(/\/watch/);
+    await Promise.all([watchStarted(), user.open(path)]);
+    await field(page, 'host').fill('typed');
+    await Promise.all([watchStarted(), page.reload()]);
+    await field(page, 'host').focus();
+    const focusedValue = () => page.evaluate(`document.activeElement?.value`);
+    const configPath = `/v1/projects/${project.id}/configs/${key}`;
+    await world
+      .asAdmin('put', configPath)
+      .send({ content: { port: 1 }, expectedVersion: 1 })
+      .expect(200);
+    await page.getByText('Version 2 was published').waitFor();
+    expect(await focusedValue()).toBe('typed');
+    await world.asAdmin('delete', `${configPath}?expectedVersion=2`).expect(204);
+    await page.getByText('This config was deleted').waitFor();
+    expect(await focusedValue()).toBe('typed');
+    await page.reload();
+    await page.getByText('"host": "typed"').waitFor();
+  });
+
+  it('keeps the draft through session expiry, a lost connection and a reload', async () => {
+    const visitor = await newUser();
+    const { page, context } = visitor;
+    await page.clock.install();
+    await visitor.signIn(world.admin, path);
+    await field(page, 'host').fill('typed');
+    await context.clearCookies();
+    await page.clock.fastForward(accessTokenMs);
+    await field(page, 'Port').fill('1234');
+    await page.getByText('Your session has expired').waitFor();
+    await page.getByLabel('Password', { exact: true }).fill(world.admin.password);
+    await page.getByRole('button', { name: 'Sign in' }).click();
+    await page.getByText('Your session has expired').waitFor({ state: 'detached' });
+
+    await context.setOffline(true);
+    await page.clock.fastForward('00:10');
+    await page.getByText('This node is not responding').waitFor();
+    await field(page, 'host').fill('typed offline');
+    await context.setOffline(false);
+    await page.clock.fastForward('00:10');
+    await page.getByText('This node is not responding').waitFor({ state: 'detached' });
+
+    await page.reload();
+    expect(await field(page, 'host').inputValue()).toBe('typed offline');
+    await publish(page);
+    expect(await readStoredContent()).toBe(`{${exactNumbers},"port":1234,"host":"typed offline"}`);
+  });
+
+  it('shows viewers the config and its author, read-only', async () => {
+    await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name: 'staging' }).expect(201);
+    // Added after the environment was created, so not a member of it.
+    const viewer: Session = await world.aMember(project, 'viewer');
+    const visitor = await newUser();
+    await visitor.signIn(viewer, `/projects/${project.id}/environments`);
+    await visitor.page.getByRole('columnheader', { name: 'Values' }).waitFor();
+    await visitor.open(path);
+    await visitor.page.getByText('Version 1 by admin').waitFor();
+    await visitor.page.getByText('Editing requires the editor role').waitFor();
+    expect(await field(visitor.page, 'host').isEditable()).toBe(false);
+    expect(await visitor.page.getByRole('button', { name: 'Review' }).count()).toBe(0);
+    expect(visitor.browserErrors).toEqual([]);
+  });
+});

@@ -1,0 +1,3 @@
+import { runOnSharedNode } from '../../support/runner/shared-node';
+
+runOnSharedNode(__filename);

@@ -1,3 +1,0 @@
-import { runOnSharedNode } from '../support/shared-node';
-
-runOnSharedNode(__filename);

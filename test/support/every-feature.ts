@@ -1,1 +1,0 @@
-export { createRegistry } from '../../apps/server/src/node/app/features';

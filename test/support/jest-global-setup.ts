@@ -1,4 +1,0 @@
-import { useTestServer } from './postgres-server';
-
-/** Starts one PostgreSQL for all workers. Each suite creates its own database in it. */
-export default useTestServer;

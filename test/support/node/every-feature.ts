@@ -1,0 +1,1 @@
+export { createRegistry } from '../../../apps/server/src/node/app/features';
