@@ -20,16 +20,28 @@ const serverGroups = {
 };
 /** The groups of cg, lowest first. */
 const cliGroups = ['terminal', 'files', 'api', 'processes', 'agent', 'commands'];
+const changeRequestFolders = ['rules', 'commands', 'input', 'reading', 'publishing', 'protection', 'comments', 'api'];
+/** The other ordered folders, lowest first. Their tests follow the order too. */
+const orderedFolders = {
+  'apps/server/src/delivery/rollouts': ['rule', 'evidence', 'commands', 'conductor', 'api'],
+  'apps/console/src': ['json', 'api', 'ui', 'editing', 'shell', 'screens'],
+  'apps/console/src/editing': ['schema', 'document', 'publishing', 'secret-inputs', 'form', 'schema-table'],
+  'libs/client/src': ['common', 'options', 'values', 'http', 'signals', 'rollouts', 'connection'],
+  'apps/cli/src/commands/gitops': ['directory', 'git', 'plan', 'merge-base', 'comparison', 'checks', 'pull', 'apply'],
+};
+
+/** A test may assemble whole features, such as a state machine with the commands of several folders. */
+const exceptTests = { pathNot: '\\.spec\\.ts$' };
 
 /** Each subfolder of `parent` must be listed, and may import only from those that are listed before it. */
-function layerRules(parent, folders) {
+function layerRules(parent, folders, importers = {}) {
   if (folders.length === 0) return [];
   const anyOf = (names) => `^${parent}/(${names.join('|')})/`;
   return [
     ...folders.map((folder, index) => ({
       name: `${folder}-does-not-import-upwards`,
       severity: 'error',
-      from: { path: anyOf([folder]), pathNot: '\\.spec\\.ts$' },
+      from: { path: anyOf([folder]), ...importers },
       to: { path: `^${parent}/`, pathNot: anyOf(folders.slice(0, index + 1)) },
     })),
     {
@@ -44,10 +56,13 @@ function layerRules(parent, folders) {
 /** @type {import('dependency-cruiser').IConfiguration} */
 module.exports = {
   forbidden: [
-    ...layerRules('apps/server/src', Object.keys(serverGroups)),
-    ...Object.entries(serverGroups).flatMap(([group, folders]) => layerRules(`apps/server/src/${group}`, folders)),
-    ...layerRules('apps/server/src/delivery/rollouts', ['rule', 'evidence', 'commands', 'conductor', 'api']),
-    ...layerRules('apps/cli/src', cliGroups),
+    ...layerRules('apps/server/src', Object.keys(serverGroups), exceptTests),
+    ...Object.entries(serverGroups).flatMap(([group, folders]) =>
+      layerRules(`apps/server/src/${group}`, folders, exceptTests),
+    ),
+    ...layerRules('apps/server/src/changes/change-requests', changeRequestFolders, exceptTests),
+    ...layerRules('apps/cli/src', cliGroups, exceptTests),
+    ...Object.entries(orderedFolders).flatMap(([parent, folders]) => layerRules(parent, folders)),
     { name: 'no-cycles', severity: 'error', from: {}, to: { circular: true } },
     {
       name: 'raft-imports-nothing',
