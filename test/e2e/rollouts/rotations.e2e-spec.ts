@@ -173,6 +173,25 @@ describe('a protected secret', () => {
     expect(world.app.get(ReportTexts).mask('AUTH pending-password', shop.id)).not.toContain('pending-pass');
   });
 
+  it('hides a deleted pending value in a problem that its former holder repeats', async () => {
+    const { world, rollouts, shop } = suite;
+    const consensus = world.app.get(ConsensusService);
+    const holder = await rollouts.connect({ instance: 'only' });
+    const shownFor = async (index: number, problem: string): Promise<string> => {
+      const report = { ...holder.identity, index, problem };
+      await world.http('post', '/v1/watch/applied').set('X-API-Key', shop.apiKey).send(report).expect(204);
+      return (await get(`/v1/projects/${shop.id}/instances`)).items[0].problem;
+    };
+    const indexBefore = consensus.appliedIndex;
+    const { id } = await open({ stages: longStages, publishOnApproval: true });
+    await approve(id);
+    await rollouts.holdersOf(id);
+    await world.as(editor, 'post', `/v1/requests/${id}/withdraw`).send({}).expect(200);
+
+    expect(await shownFor(indexBefore, 'WRONGPASS pending-password')).toMatch(/^See the instance's log/);
+    expect(await shownFor(consensus.appliedIndex, 'The disk is full')).toBe('The disk is full');
+  });
+
   it('is announced in Slack and Teams, with its approvers and one message for the finished rollout', async () => {
     const { world, rollouts, requests, shop } = suite;
     await requests.protect(shop, { approvers: [world.admin.email, editor.email, 'group:sre'] }).expect(200);
