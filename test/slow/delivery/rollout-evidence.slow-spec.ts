@@ -86,7 +86,7 @@ it('logs a halt without its reason, and watches only the former holder until the
   const watched = () => rollouts.instances.filter(({ isWatched }) => isWatched);
   expect(watched().map(({ identity }) => `shop/${identity.instance}`)).toEqual(recovery.failing);
   await withdraw(id);
-  await eventually(() => watched().length === 0);
+  await eventually('the watch ends long before its two minutes are over', () => watched().length === 0, 60_000);
   await waitUntilStored(id);
   expect((await rollouts.get(id)).recovery).toEqual(recovery);
 });

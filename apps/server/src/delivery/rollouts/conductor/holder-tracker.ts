@@ -28,6 +28,9 @@ export interface Followers {
   readonly unaffected: readonly InstanceName[];
 }
 
+/** Editing or withdrawing a halted rollout ends its recovery, but emits no event. */
+const recoveryCheckMs = 1_000;
+
 type Attempt = Pick<Rollout, 'projectId' | 'attempt'>;
 
 /** Connects the streams on this node to the rollouts of their projects. Times are from `performance.now`. */
@@ -154,7 +157,10 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
   /** A recovery begins and ends with time, not with a log entry. */
   #refreshAfter(projectId: string, delayMs: number): void {
     if (delayMs === Infinity || this.#recoveryTimers.has(projectId)) return;
-    this.#recoveryTimers.set(projectId, setTimeout(() => this.#refresh(projectId), delayMs).unref());
+    this.#recoveryTimers.set(
+      projectId,
+      setTimeout(() => this.#refresh(projectId), Math.min(delayMs, recoveryCheckMs)).unref(),
+    );
   }
 
   #track(projectId: string): readonly ProcessRecords[] {
