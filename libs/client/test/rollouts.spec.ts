@@ -99,6 +99,16 @@ describe('the counters', () => {
     await expectFailuresBefore(3, 12_000, 3);
   });
 
+  it('include a published candidate in the time before the next rollout', async () => {
+    node.offer([rollout({ a: 2 }, { counters })]);
+    const config = await connect();
+    config.record('jobs', false);
+    node.change({ a: 2 });
+    fixture.clock.advance(2_000);
+    node.offer([rollout({ b: 2 }, { attempt: 2, counters })]);
+    expect(await reported({ attempt: 2 })).toHaveProperty('counters.before.outcomes.jobs.bad', 1);
+  });
+
   it("come only from an agent's source if there is one", async () => {
     node.offer([rollout({ a: 2 }, { counters })]);
     const calls = { all: 0, bad: 0 };

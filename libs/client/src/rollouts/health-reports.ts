@@ -63,13 +63,11 @@ export class HealthReports {
   update(): void {
     if (this.#isClosing) return;
     const trials = this.deps.trials.all;
-    for (const [trial, { cancelTimer, counters }] of this.#states) {
-      if (counters && trial.offer.texts.size > 0)
-        this.#lastHeld = { at: this.deps.clock.now(), before: counters.before };
-      if (!trials.includes(trial)) {
-        cancelTimer?.();
-        this.#states.delete(trial);
-      }
+    for (const [trial, { cancelTimer }] of this.#states) {
+      if (trials.includes(trial)) continue;
+      this.#lastHeld = this.#toHeld(trial) ?? this.#lastHeld;
+      cancelTimer?.();
+      this.#states.delete(trial);
     }
     for (const trial of trials) {
       const state = this.#states.get(trial) ?? this.#newState(trial);
@@ -103,8 +101,17 @@ export class HealthReports {
     this.#abort.abort();
   }
 
+  /** Returns undefined for a published candidate, because the work with it is the baseline of the next rollout. */
+  #toHeld(trial: Trial): LastHeld | undefined {
+    const counters = this.#states.get(trial)?.counters;
+    if (!counters || !this.deps.trials.hasUnpublishedCandidate(trial)) return undefined;
+    return { at: this.deps.clock.now(), before: counters.before };
+  }
+
   #newState({ offer }: Trial): ReportState {
-    const counters = this.#history && new TrialCounters(this.#history, this.#startedAt, offer, this.#lastHeld);
+    const stillHeld = [...this.#states.keys()].flatMap((other) => this.#toHeld(other) ?? []);
+    const lastHeld = stillHeld.at(-1) ?? this.#lastHeld;
+    const counters = this.#history && new TrialCounters(this.#history, this.#startedAt, offer, lastHeld);
     return { counters, isDue: true };
   }
 

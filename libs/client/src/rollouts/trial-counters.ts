@@ -2,7 +2,7 @@ import type { RolloutOffer } from './rollout-offer';
 import { countBetween } from '../signals/signal-history';
 import type { Counters, Sample, SignalHistory } from '../signals/signal-history';
 
-/** When this client last held a candidate, and its counters from before that. */
+/** When this client last held an unpublished candidate, and its counters from before that. */
 export interface LastHeld {
   readonly at: number;
   readonly before: Counters;

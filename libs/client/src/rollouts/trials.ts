@@ -39,6 +39,10 @@ export class Trials {
     return [...this.#offered.values()];
   }
 
+  hasUnpublishedCandidate({ offer }: Trial): boolean {
+    return [...offer.texts].some(([key, text]) => text !== this.values.find(key)?.text);
+  }
+
   /** Registers a callback that runs when a trial may have something new to report. */
   onChange(callback: () => void): void {
     this.#onChange = callback;
