@@ -40,7 +40,7 @@ function headlineOf({ assessments = [], checks, waitingCause }: Rollout): Headli
       color: 'orange',
       title: `Failures in ${failing}, with and without the change`,
       advice:
-        'Halt unless this change is the fix. It may be overloading a shared dependency, or an outage may hide its harm.',
+        'Halt unless this change is the fix. An outage can hide its harm. If the failures began with the rollout, it may be their cause.',
     };
   if (waitingCause === 'finding' || waitingCause === 'no-holder')
     return { color: 'orange', title: 'The change is under suspicion', advice };
@@ -54,7 +54,7 @@ function headlineOf({ assessments = [], checks, waitingCause }: Rollout): Headli
     };
   const good = nameApps('good');
   if (!good) return { color: 'gray', title: 'No evidence yet that the change is safe' };
-  const isComplete = waitingCause !== 'check' && !nameApps('few-responses');
+  const isComplete = waitingCause !== 'check' && waitingCause !== 'health' && !nameApps('few-responses');
   return { color: isComplete ? 'green' : 'gray', title: `No sign of harm in ${good} so far` };
 }
 
@@ -63,7 +63,7 @@ function Active({ rollout }: VerdictProps) {
   const { color, title, advice } = headlineOf(rollout);
   const status =
     waitingCause === 'time'
-      ? 'So far, the stage only waits for its time to pass.'
+      ? 'The rollout will continue automatically when this stage ends.'
       : (waitingFor ?? 'Evaluating the stage.');
   return (
     <Alert color={color} icon={<Icon name={icons[color]} />} role="status" title={<UserText>{title}</UserText>}>

@@ -8,5 +8,6 @@ describe('the progress of a rollout', () => {
     const previous = waiting('web-1: 9 of 990 responses failed.');
     expect(describeProgress(previous, waiting('web-1: 12 of 1,020 responses failed.'))).toEqual([]);
     expect(describeProgress(previous, waiting('web-2: 9 of 990 responses failed.'))).toHaveLength(1);
+    expect(describeProgress(waiting('web: 614 ms per response.'), waiting('web: 1,020 ms per response.'))).toEqual([]);
   });
 });

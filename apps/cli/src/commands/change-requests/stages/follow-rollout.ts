@@ -148,7 +148,8 @@ const describeMissedStages = (previous: Rollout, rollout: Rollout, lastStage: nu
   );
 
 /** The counts in a reason for waiting change with every health report. */
-const withoutCounts = (text: string | null): string | undefined => text?.replace(/(?<=^| )\d[\d,]* of [\d,]+/g, '');
+const withoutCounts = (text: string | null): string | undefined =>
+  text?.replace(/(?<=^| )\d[\d,]* (of [\d,]+|ms\b)/g, '');
 
 /** Returns the lines for whatever has changed since the previous poll. */
 export function describeProgress(previous: Rollout | undefined, rollout: Rollout): readonly string[] {

@@ -7,7 +7,7 @@ import { groupBy } from '../rule/evidence.rules';
 import { isSuspicious } from '../rule/failures.rules';
 import type { AppProgress, Progress } from '../rule/progress.rules';
 import { kindOf, signalRules } from '../rule/signals.rules';
-import type { SignalKind, Work } from '../rule/signals.rules';
+import type { SignalKind, Usual, Work } from '../rule/signals.rules';
 import type { Tally } from './tally.rules';
 
 export const findings = ['worse', 'failing-anyway', 'ignored'] as const;
@@ -80,12 +80,24 @@ function findingOf(
   const period = suspicious?.episode ?? row;
   const isSimilar = (other: Count): boolean => other.all > 0 && shareOf(other) >= similarLevel * shareOf(period.with);
   if (suspicious || fallsShort(row, app)) return isSimilar(period.without) ? 'failing-anyway' : 'worse';
-  return failsOften(signal, row.with) && [row.without, row.before].some(isSimilar) ? 'failing-anyway' : undefined;
+  if (!failsOften(signal, row.with) || ![row.without, row.before].some(isSimilar)) return undefined;
+  const haveControlsRecovered = row.without.all >= minEarlierCount && !isSimilar(row.without);
+  return haveControlsRecovered ? 'worse' : 'failing-anyway';
 }
 
+/** Refusals and latency have no fixed limit, and an app that has just started has no past to compare with. */
+const lacksBaseline = ({ signal, before }: Row<Work>, app: AppProgress): boolean =>
+  (signal === 'latency' || signal === 'refusals') && usualOf(signal, before, app).goodRate === undefined;
+
+/** The controls stand in for a missing baseline. */
+export const usualOfRow = (row: Row<Work>, app: AppProgress): Usual =>
+  usualOf(row.signal, lacksBaseline(row, app) ? row.without : row.before, app);
+
 /** A debt takes time to grow, so the totals can show a failure before the rule suspects one. */
-function fallsShort({ signal, with: work, before }: Row<Work>, app: AppProgress): boolean {
+function fallsShort(row: Row<Work>, app: AppProgress): boolean {
+  const { signal, with: work } = row;
   const { isFast, score } = signalRules[kindOf(signal)];
-  const { required, achieved } = score(work, usualOf(signal, before, app));
-  return isFast && work.all >= minEarlierCount && required - achieved >= minExcessFailures;
+  if (!isFast && !lacksBaseline(row, app)) return false;
+  const { required, achieved } = score(work, usualOfRow(row, app));
+  return work.all >= minEarlierCount && required - achieved >= minExcessFailures;
 }

@@ -135,6 +135,7 @@ describe('the assessment of an app', () => {
     ['good', 'a rare failure', [1, 0, 0], {}],
     ['worse', 'failures that the rule does not suspect yet', [60, 0, 0], {}],
     ['worse', 'a holder that fails every request', [300, 0, 0], {}],
+    ['worse', 'failures after an outage from which the controls have recovered', [300, 0, 210], {}],
     ['failing-anyway', 'an outage that began during the rollout', [300, 300, 0], {}],
     ['failing-anyway', 'an outage that began before it', [300, 300, 300], {}],
     ['unread', 'good work without a read', [0, 0, 0], { isRead: false }],
@@ -197,6 +198,36 @@ describe('the recovery', () => {
     const [row] = recover([former(20, 0)]).rows;
     expect(row?.with).toEqual({ all: 100, bad: 100 });
     expect(row?.series?.map(([, level]) => level)).toEqual([null, 1, 0]);
+  });
+});
+
+describe.each([
+  ['refusals', 300, 0],
+  ['latency', 300 * 400, 300 * 20],
+])('%s in an app that started just before the rollout', (signal, harmed, usual) => {
+  function aNewProcess(instance: string, role: Role, bad: number, reports = 1): ObservedProcess {
+    const all = 300 * reports;
+    const counts = { responses: { all, bad: 0 }, [signal]: { all, bad: bad * reports } };
+    return aProcess(instance, role, { seconds: 5 * reports, counts }, responses(0, 0));
+  }
+  const recordHolder = (bad: number): Recording =>
+    record([[aNewProcess('a', 'holder', bad), aNewProcess('b', 'control', usual)]]);
+
+  it('is assessed against the controls', () => {
+    expect(assessApps([web], recordHolder(usual).rows)).toMatchObject([{ code: 'good' }]);
+    expect(assessApps([web], recordHolder(harmed).rows)).toMatchObject([{ code: 'worse', signal }]);
+  });
+
+  it.each([
+    ['recovered', usual],
+    ['failing', harmed],
+  ])('can be %s after a halt', (state, bad) => {
+    let recording = recordHolder(harmed);
+    for (const reports of [1, 2]) {
+      const survey = [aNewProcess('a', 'control', bad, reports)];
+      recording = recordRecovery(recording, rollout, nextReports(recording, survey));
+    }
+    expect(recording.watch?.recovery.state).toBe(state);
   });
 });
 

@@ -9,7 +9,7 @@ import type { Evidence, ObservedProcess } from '../rule/evidence.rules';
 import type { AppProgress, PickedInstance, Progress } from '../rule/progress.rules';
 import { kindOf, signalRules } from '../rule/signals.rules';
 import type { Work } from '../rule/signals.rules';
-import { isAlarming, shareOf } from './findings.rules';
+import { isAlarming, shareOf, usualOfRow } from './findings.rules';
 import type { Row } from './findings.rules';
 import { countedFor } from './tally.rules';
 import type { Tally } from './tally.rules';
@@ -130,7 +130,8 @@ function extendStreak(streak: Streak, total: Counters, { app, rows, now }: Strea
   const fallsShort = (signal: string): boolean => {
     const { isFast, score } = signalRules[kindOf(signal)];
     if (!isFast && !harmed.some((row) => row.signal === signal)) return false;
-    const usual = usualOf(signal, rows.find((row) => row.signal === signal)?.before ?? sumWork(signal, []), app);
+    const atHalt = rows.find((row) => row.signal === signal);
+    const usual = atHalt ? usualOfRow(atHalt, app) : usualOf(signal, sumWork(signal, []), app);
     const share = isFast ? Math.min(usual.share, maxUsualFailureShare) : usual.share;
     const { achieved, required } = score(sumWork(signal, [work]), { ...usual, share });
     return achieved < required;
