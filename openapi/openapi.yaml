@@ -35711,6 +35711,7 @@ components:
             - not-measured
             - stopped-working
             - failing-before
+            - no-baseline
           example: unread
         apps:
           example:

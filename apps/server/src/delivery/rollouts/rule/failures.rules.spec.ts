@@ -10,6 +10,7 @@ interface Pod extends Partial<Pick<ObservedProcess, 'role' | 'group' | 'roleSinc
   /** The bad share, or the mean latency, in the five seconds up to a time. Null means that there was no work. */
   readonly shareAt: (seconds: number) => number | null;
   readonly earlierShare?: number;
+  readonly earlierCount?: number;
   readonly unmeasuredAt?: number;
   readonly isUnread?: true;
   readonly client?: 'released' | 'unmeasured';
@@ -35,9 +36,9 @@ function countBetween({ shareAt }: Pod, from: number, to: number): Count {
 }
 
 function observe(pod: Pod, instance: string, signal: string, seconds: number): ObservedProcess {
-  const { role = 'holder', group = '', roleSince = 0, earlierShare = 0 } = pod;
+  const { role = 'holder', group = '', roleSince = 0, earlierShare = 0, earlierCount = 6_000 } = pod;
   const at = seconds * 1_000;
-  const past = { all: 6_000, bad: 6_000 * earlierShare };
+  const past = { all: earlierCount, bad: earlierCount * earlierShare };
   const toCounters = (count: Count, length: number): Counters => ({ seconds: length, counts: { [signal]: count } });
   const toWindow = ({ all, bad }: Count) => ({
     responses: all,
@@ -227,9 +228,15 @@ describe('one bad pod', () => {
 });
 
 describe('the result names an app', () => {
+  it('whose refusals have no past to compare with', () => {
+    expect(play([{ ...failing(), earlierCount: 19 }], { signal: 'refusals' }).untried).toContain('no-baseline');
+    expect(play([well], { signal: 'refusals' }).untried).not.toContain('no-baseline');
+  });
+
   it.each<[string, Pod, string[]]>([
     ['whose work stopped', { shareAt: (at) => (at < 100 ? 0 : null) }, ['no-stall-data', 'stopped-working']],
     ['that was failing before', { ...failing(), earlierShare: 0.9 }, ['no-stall-data', 'failing-before']],
+    ['that has stopped sending counts', { ...well, unmeasuredAt: 600 }, ['not-measured']],
     ['that sends no counts', { ...well, client: 'unmeasured' }, ['not-measured']],
   ])('%s', (_name, pod, untried) => {
     expect(play([pod])).toMatchObject({ kind: 'pass', untried });

@@ -46,7 +46,7 @@ export interface AppProgress {
   readonly outlier?: string | undefined;
   /** The signals for which the holders have reported enough data. */
   readonly measured?: readonly SignalName[];
-  /** Whether a holder has sent counts. Undefined until one has reported. */
+  /** Whether the latest report of any holder has counts. Undefined until one has reported. */
   readonly sendsCounts?: boolean | undefined;
   /** The bad share of each signal before the change. Holders that started with it have no past of their own. */
   readonly earlierShares?: BySignal<number>;
@@ -56,6 +56,7 @@ export interface AppProgress {
   /** The group to which each time in `failingSince` belongs. Empty for the whole app. */
   readonly failingGroups?: BySignal<string>;
   readonly hasStoppedWorking?: true | undefined;
+  readonly lacksBaseline?: true | undefined;
   readonly wasFailingBefore?: true | undefined;
 }
 

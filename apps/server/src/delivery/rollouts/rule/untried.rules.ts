@@ -14,6 +14,7 @@ export const untriedCodes = [
   'not-measured',
   'stopped-working',
   'failing-before',
+  'no-baseline',
 ] as const;
 
 export interface Untried {
@@ -55,6 +56,10 @@ const kinds: Record<Untried['code'], readonly [label: string, namesIn: (app: App
   'stopped-working': [
     'Stopped handling requests or jobs during the rollout',
     (app) => (app.hasStoppedWorking ? [app.app] : []),
+  ],
+  'no-baseline': [
+    'Too few earlier requests to judge refusals and latency',
+    (app) => (app.lacksBaseline ? [app.app] : []),
   ],
   'failing-before': ['Already failing before the change', (app) => (app.wasFailingBefore ? [app.app] : [])],
 };
