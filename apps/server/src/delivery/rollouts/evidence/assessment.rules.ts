@@ -59,9 +59,10 @@ function assess(app: AppProgress, main: Row | undefined, isHalted: boolean): Pic
     return { code: 'unread', message: 'No instance has read the change, so its work says nothing about it.' };
   if (!app.sendsCounts) return { code: 'not-measured', message: notMeasured };
   if (!main) return { code: 'pending', message: 'There are no counts for this app.' };
+  if (main.hasStoppedWorking || app.hasStoppedWorking)
+    return { code: 'few-responses', message: 'The instances with the change have stopped reporting requests or jobs.' };
   const isWork = main.signal === 'responses' || kindOf(main.signal) === 'outcomes';
-  if (isWork && main.with.all >= minCounts.responses && !main.finding && !app.hasStoppedWorking)
-    return { code: 'good', message: counts };
+  if (isWork && main.with.all >= minCounts.responses && !main.finding) return { code: 'good', message: counts };
   return { code: 'few-responses', message: 'Too few responses or outcomes with the change to call it safe.' };
 }
 

@@ -3,6 +3,7 @@
 import type { Account } from '../rule/account.rules';
 import { minEarlierCount, signalsIn, sumWork, usualOf } from '../rule/baseline.rules';
 import type { Count } from '../rule/counters.rules';
+import { findBlindSpots } from '../rule/coverage.rules';
 import { groupBy } from '../rule/evidence.rules';
 import { isSuspicious } from '../rule/failures.rules';
 import type { AppProgress, Progress } from '../rule/progress.rules';
@@ -20,6 +21,8 @@ export interface Row<Counts extends Count = Count> {
   readonly without: Counts;
   readonly before: Counts;
   readonly finding?: Finding | undefined;
+  /** Whether the app's holders have stopped getting work, which the totals do not show. */
+  readonly hasStoppedWorking?: boolean | undefined;
 }
 
 const maxRows = 100;
@@ -45,6 +48,8 @@ export function toRows(tally: Tally, rollout: Progress, accounts: readonly Accou
   const ranked = tally.apps.flatMap((totals) => {
     const app = rollout.apps.find((other) => other.app === totals.app);
     if (!app) return [];
+    const appAccounts = accountsByApp.get(app.app) ?? [];
+    const { hasStoppedWorking } = findBlindSpots({ rollout, app, processes: [], now: tally.at }, appAccounts);
     return signalsIn([totals.with, totals.without])
       .toSorted((a, b) => kindOrder.indexOf(kindOf(a)) - kindOrder.indexOf(kindOf(b)))
       .map((signal) => ({
@@ -55,7 +60,7 @@ export function toRows(tally: Tally, rollout: Progress, accounts: readonly Accou
         before: sumWork(signal, [totals.before]),
       }))
       .filter((row) => row.with.all + row.without.all + row.before.all > 0)
-      .map((row) => ({ ...row, finding: findingOf(row, rollout, app, accountsByApp.get(app.app) ?? []) }))
+      .map((row) => ({ ...row, finding: findingOf(row, rollout, app, appAccounts), hasStoppedWorking }))
       .map((row, position) => ({ row, position, isRead: app.isRead === true }));
   });
   const urgencyOf = (row: Row): number => Number(isAlarming(row)) + Number(row.finding === 'worse');

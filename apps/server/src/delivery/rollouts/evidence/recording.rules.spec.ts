@@ -150,6 +150,15 @@ describe('the assessment of an app', () => {
     expect(assessApps(apps, record([survey], { ...rollout, apps }).rows)).toMatchObject([{ code }]);
   });
 
+  it.each([
+    ['good', 10],
+    ['few-responses', 70],
+  ])('is %s if good work is followed by %i reports without any', (code, reports) => {
+    const apps = [{ ...web, earlierRates: { responses: 10 } }];
+    const surveys = Array.from({ length: 1 + reports }, () => [aProcess('a', 'holder', responses(300, 0))]);
+    expect(assessApps(apps, record(surveys, { ...rollout, apps }).rows)).toMatchObject([{ code }]);
+  });
+
   it('is not good for a quiet service', () => {
     const { rows } = record([[aProcess('a', 'holder', responses(30, 0))]]);
     expect(assessApps([web], rows)).toMatchObject([{ code: 'few-responses' }]);
