@@ -53,7 +53,9 @@ describe('a rollout', () => {
     const id = await suite.roll(20, { stages: [{ percent: 100, seconds: 1 }] });
     await rollouts.waitFor(id, { waitingFor: expect.stringContaining('have not proved healthy yet: a.') });
     instance.status = 'healthy';
-    await rollouts.waitFor(id, { waitingFor: 'No instance has read the changed configs yet.' });
+    await rollouts.waitFor(id, {
+      waitingFor: expect.stringContaining('No instance has read the changed configs yet.'),
+    });
     expect(await suite.served()).toEqual(initial);
     await rollouts.control(id, 'pause').expect(200);
     instance.isUsed = true;
@@ -200,6 +202,19 @@ describeUnless(withoutProc, 'the agent', () => {
     });
     expect([written(), reloads()]).toEqual([20, ['20']]);
     expect([await instances('?key=other'), await instances('?key=menu')]).toEqual([[], [expect.anything()]]);
+  });
+
+  it('confirms a candidate that equals the published value, without a reload', async () => {
+    const { world, shop, menu, rollouts } = suite;
+    const path = `/v1/projects/${shop.id}/secrets/db`;
+    await world.asAdmin('put', path).send({ value: '10' }).expect(200);
+    await menu.put({ $secret: 'db' });
+    await start(...logReloads, '--', 'sleep', '600');
+    const rotation = { value: '10', publishOnApproval: true, ...oneSecond };
+    const { body } = await world.asAdmin('post', `${path}/rotations`).send(rotation).expect(201);
+
+    await rollouts.waitFor(body.id, { state: 'finished' });
+    expect(reloads()).toEqual([]);
   });
 
   it('keeps the value of a finished rollout if a change that fails --validate follows immediately', async () => {

@@ -116,9 +116,10 @@ export class HealthReports {
   }
 
   /** With `reportsApplied`, a service that was told about the candidates is healthy once it has confirmed them. */
-  #isHealthy({ candidates, index }: Trial): boolean {
+  #isHealthy({ candidates, index, isUnchanged }: Trial): boolean {
     const { applied, listeners } = this.deps;
     if (candidates.size === 0 || !applied.hasConfirmed(0)) return false;
+    if (isUnchanged) return true;
     return applied.hasConfirmed(index) || ![...candidates.keys()].some((key) => listeners.isNotifiedOf(key));
   }
 

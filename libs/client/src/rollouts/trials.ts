@@ -12,6 +12,8 @@ export interface Trial {
   /** The index of the values when the candidates were taken. */
   index: number;
   isRead: boolean;
+  /** Whether all candidates equal the published values. No listener is called, so there is nothing to read or confirm. */
+  isUnchanged?: boolean;
   /** Set once this instance has returned to the values by itself. It does not take this attempt again. */
   end?: { readonly status: 'rejected' | 'dropped'; readonly reason: string };
 }
@@ -103,6 +105,8 @@ export class Trials {
       if (trial.end || trial.offer.texts !== texts) return;
       trial.candidates = candidates;
       trial.index = this.values.index;
+      trial.isUnchanged = texts.size > 0 && [...texts].every(([key, text]) => this.values.find(key)?.text === text);
+      trial.isRead ||= trial.isUnchanged;
     };
     if (pending.length === 0) return take();
     void Promise.all(pending)
