@@ -19571,7 +19571,7 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `too-many-emergencies`: Too many unacknowledged emergency changes. `secret-not-kept`: Previous value not kept."
+          description: "`version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `too-many-emergencies`: Too many unacknowledged emergency changes. `secret-not-kept`: Previous value not kept. `rollout-running`: Config is in a rollout."
           content:
             application/problem+json:
               schema:

@@ -149,6 +149,7 @@ export const rotationOperations: Readonly<Record<string, Operation>> = {
         `undo secret ${name} of ${project.name}`,
         [intent.by, 'POST', `${path}/undo`, fields],
         () => {
+          if (project.rotations.some(({ secret, isActive }) => secret === name && isActive)) refuse('in a rollout');
           const kept = project.keptSecrets.get(name) ?? refuse('nothing was kept');
           const ageMs = model.now - kept.at;
           if (ageMs >= 7 * 24 * 60 * minuteMs) refuse('the kept value has expired');

@@ -129,6 +129,16 @@ describe('a protected secret', () => {
     expectProblem(await rotate(), 422, 'content-invalid');
   });
 
+  it('rejects an undo during its rollout, which would publish the value before the current one', async () => {
+    const { world, rollouts } = suite;
+    await rollouts.connect({ instance: 'only' });
+    const { id } = await open({ stages: longStages, publishOnApproval: true });
+    await approve(id);
+
+    expectProblem(await world.as(editor, 'post', `${path}/undo`).send({}), 409, 'rollout-running');
+    expect(await suite.served()).toBe('current');
+  });
+
   it('halts its rollout at an emergency rotation, which a late re-encryption does not overwrite', async () => {
     const { world, rollouts, menu } = suite;
     await rollouts.connect({ instance: 'only' });

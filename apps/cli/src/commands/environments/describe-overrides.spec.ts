@@ -4,12 +4,12 @@ it.each([
   [
     { pointer: '/port', value: 9, parentValue: 2 },
     'production keeps its override of app/port: 9, not 2.',
-    'Removed the override of app/port: the base project now has the same value, 9.',
+    'This promotion removes the override of app/port: the base project now has the same value, 9.',
   ],
   [
     { pointer: '/port', isCut: true },
     'production keeps its override of app/port (values omitted).',
-    'Removed the override of app/port: the base project now has the same value.',
+    'This promotion removes the override of app/port: the base project now has the same value.',
   ],
   [
     { pointer: '', value: { a: 1 }, parentValue: { a: 2 }, combines: 5000 },

@@ -55,7 +55,7 @@ export function describeKeptOverride(
 /** Describes an override that a promotion removes because the base project now has the same value. */
 export function describeRemovedOverride({ key, pointer, value, combines, isCut }: Override): string {
   if (combines !== undefined) return `Overrides in ${key} now match the base project: ${describeCount(combines)}.`;
-  return `Removed the override of ${key}${pointer}: the base project now has the same value${isCut ? '' : `, ${formatShortValue(value)}`}.`;
+  return `This promotion removes the override of ${key}${pointer}: the base project now has the same value${isCut ? '' : `, ${formatShortValue(value)}`}.`;
 }
 
 /** Describes an override that a promotion leaves where it is. `other` names the project that has `parentValue`. */

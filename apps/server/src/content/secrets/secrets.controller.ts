@@ -78,7 +78,10 @@ export class SecretsController {
       'Rotates to the value that `keepPrevious` kept, and keeps nothing. If the protection has `secrets`, ' +
       'this needs `emergency` after the undo window. Requires the `editor` role.',
   })
-  @Writes(SecretDto, { problems: [...rotationProblems, 'secret-not-found', 'secret-not-kept'], takesIfMatch: false })
+  @Writes(SecretDto, {
+    problems: [...rotationProblems, 'secret-not-found', 'secret-not-kept', 'rollout-running'],
+    takesIfMatch: false,
+  })
   undo(
     @Param('projectId') projectId: string,
     @Param('name') name: string,

@@ -20,6 +20,7 @@ import { SchemaChecks } from '../schemas/schema-checks';
 import { validateAndPropose } from '../../storage/consensus/validate-and-propose';
 import { enforceIntentLimits } from '../write-gate/change-intent';
 import type { Emergency } from '../write-gate/change-intent.rules';
+import { activeRolloutOf } from '../write-gate/rollout.rules';
 import { deleteSecret } from './commands/delete-secret.command';
 import {
   putSecret,
@@ -40,7 +41,7 @@ import {
   secretOf,
   secretVersionsOf,
 } from '../secret-values/secret.rules';
-import { secrets } from '../secret-values/secrets.table';
+import { pendingSecrets, secrets } from '../secret-values/secrets.table';
 import { FutureUsage } from './future-usage';
 import { authorizeDirectWrite, protectsSecrets } from './secret-protection.rules';
 import type { PutSecretDto, SecretDto, UndoSecretDto } from './secrets.dto';
@@ -138,11 +139,24 @@ export class SecretsService {
       const { state, now } = this.consensus;
       const current = secretOf(state, secret.projectId, secret.name) ?? reject('secret-not-found');
       requireVersion(current, expectedVersion ?? null);
+      this.#requireNoRunningRotation(secret);
       const value = this.values.decrypt(keptValueOf(state, secret, now) ?? rejectNotKept(secret.name));
       const write = await this.prepareWrite(secret, value, expectedVersion);
       return emergency ? { ...write, emergency } : write;
     };
     return this.#store(emergency ? undoSecretInEmergency : undoSecret, secret, prepare, context);
+  }
+
+  /** The kept value belongs to the rotation before the running one, and has probably been revoked at its source. */
+  #requireNoRunningRotation({ projectId, name }: SecretName): void {
+    const { state } = this.consensus;
+    for (const pending of state.of(pendingSecrets).list('byProject', [projectId]))
+      if (pending.name === name && activeRolloutOf(state, pending.requestId))
+        reject(
+          'rollout-running',
+          `The new value of ${name} is still in a rollout, so an undo would reverse the rotation before it. ` +
+            `To return to the published value, run "cg rollout halt ${pending.requestId}" instead.`,
+        );
   }
 
   /** Validates the value against the configs that use the secret, and encrypts it for the next version. */

@@ -121,3 +121,8 @@ it('does not announce the end of a temporary change whose expiry restored nothin
   expect(textOf({ type: 'request.ended', request })).toContain('has ended');
   expect(textOf({ type: 'request.ended', request, changes: [] })).toContain('may still be live');
 });
+
+it('names a config once if a change request changes it in several environments', () => {
+  const change = { key: 'db', operation: 'update', version: 2 } as const;
+  expect(textOf({ type: 'request.published', request, changes: [change, change] })).toMatch(/which changed `db`\.$/);
+});

@@ -66,7 +66,8 @@ function describeEvent(
   const projectsLabel = formatList(projects.map(escapeChatText));
   const requestLabel = `${quoted(request?.title ?? '')} in ${projectsLabel}`;
   const rolloutLabel = `the rollout ${quoted(rollout?.title ?? '')} in ${projectsLabel}`;
-  const keys = formatList((rollout?.keys ?? changes.map(({ key }) => key)).map((key) => `\`${key}\``));
+  const uniqueKeys = new Set(rollout?.keys ?? changes.map(({ key }) => key));
+  const keys = formatList([...uniqueKeys].map((key) => `\`${key}\``));
   switch (type) {
     case 'config.changed':
       return `${actorLabel} ${formatList(changes.map(describeChange))} in ${projectsLabel}`;
