@@ -68,18 +68,22 @@ const describeHolders = ({ apps }: Rollout): readonly string[] =>
 export const describeHaltTime = ({ haltsAt }: Rollout): readonly string[] =>
   haltsAt ? [`Unless this changes, the rollout halts itself on ${formatTime(haltsAt)}.`] : [];
 
-function describeRecovery(rollout: Rollout, targetFlags: string): readonly string[] {
+function describeRecovery(rollout: Rollout, targetFlags: string, isStatusCommand: boolean): readonly string[] {
   const { recovery } = rollout;
   const holders = describeHolders(rollout);
   if (holders.length === 0) return [];
   const hint = `To see whether they have recovered, run: cg rollout status ${rolloutId(rollout)}${targetFlags}`;
   const generalAdvice = 'Restart any that read the value only once, or that keep removed map entries (Spring).';
-  const result = recovery?.state === 'watching' ? hint : (recovery?.message ?? generalAdvice);
+  const result = recovery?.state === 'watching' && !isStatusCommand ? hint : (recovery?.message ?? generalAdvice);
   return ['These instances had it:', ...holders, result];
 }
 
 /** Describes the outcome of a rollout that has ended. */
-export function describeEnd(rollout: Rollout, targetFlags: string): readonly string[] {
+export function describeEnd(
+  rollout: Rollout,
+  targetFlags: string,
+  { isStatusCommand = false } = {},
+): readonly string[] {
   const { state, stage, stages, reason, keys, unstaged, spared } = rollout;
   const id = rolloutId(rollout);
   if (state === 'finished') {
@@ -96,7 +100,7 @@ export function describeEnd(rollout: Rollout, targetFlags: string): readonly str
   return [
     `Rollout ${id} halted in stage ${stage} of ${stages.length}: ${reason ?? ''}`,
     `The change was not published.${spared ? ` ${formatCount(spared, 'instance')} never got it.` : ''}`,
-    ...describeRecovery(rollout, targetFlags),
+    ...describeRecovery(rollout, targetFlags, isStatusCommand),
     `To see the change request, run: cg requests show ${id}${targetFlags}`,
   ];
 }
@@ -121,7 +125,7 @@ export const describeEarlierHalt = ({ earlierReason }: Rollout): readonly string
 export function describeRollout(rollout: Rollout, projectLabel: string, targetFlags: string): readonly string[] {
   const { title, state, keys, stages, startedAt, startedByName, waitingFor } = rollout;
   const progress = hasEnded(rollout)
-    ? describeEnd(rollout, targetFlags)
+    ? describeEnd(rollout, targetFlags, { isStatusCommand: true })
     : [
         describeCurrentStage(rollout),
         ...(waitingFor === null ? [] : [`Waiting: ${waitingFor}`]),
