@@ -61,6 +61,15 @@ describe('a protected secret', () => {
     ]);
   });
 
+  it('does not publish its current value again, which would overwrite the kept one', async () => {
+    const { id } = await open({ value: 'current' });
+    await approve(id);
+    expectProblem(await suite.requests.decide(id, 'publish', editor), 400, 'validation-failed');
+
+    await suite.world.as(editor, 'post', `${path}/undo`).send({}).expect(200);
+    expect(await suite.served()).toBe('first');
+  });
+
   it('responds alike to a right and a wrong guess, and keeps the value out of the hash', async () => {
     for (const value of ['current', 'wrong']) {
       expectProblem(await put({ value, keepPrevious: true }), 403, 'approval-required');

@@ -99,7 +99,7 @@ export class SecretsService {
         requireVersion(secretOf(state, secret.projectId, secret.name), expectedVersion ?? null);
       // This precedes the comparison, or an editor who cannot rotate the secret could test guesses of its value.
       authorizeDirectWrite(state, { ...secret, emergency }, context, now);
-      if (keepPrevious) this.#requireNotRepeated(secret, dto);
+      if (keepPrevious) this.requireNotRepeated(secret, dto);
       const write = await this.prepareWrite(secret, dto.value, expectedVersion);
       return emergency ? { ...write, emergency, keepPrevious } : write;
     };
@@ -120,7 +120,7 @@ export class SecretsService {
   }
 
   /** Repeating a rotation would overwrite the kept value with the current one, so an undo would restore nothing. */
-  #requireNotRepeated(secret: SecretName, { value, expectedVersion }: PutSecretDto): void {
+  requireNotRepeated(secret: SecretName, { value, expectedVersion }: PutSecretDto): void {
     const { state, now } = this.consensus;
     const current = secretOf(state, secret.projectId, secret.name);
     if (!current || !keptValueOf(state, secret, now)) return;

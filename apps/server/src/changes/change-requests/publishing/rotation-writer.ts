@@ -39,9 +39,20 @@ export class RotationWriter {
   }
 
   async publish(requestId: string, context: RequestContext): Promise<void> {
-    const prepare = (): Promise<PublishRotation> =>
-      this.prepare(requirePublishableRotation(this.consensus.state, context, requestId));
+    const prepare = (): Promise<PublishRotation> => {
+      const rotation = requirePublishableRotation(this.consensus.state, context, requestId);
+      // The command rejects a change request that has stages.
+      return rotation.changeRequest.stages ? this.prepare(rotation) : this.preparePublication(rotation);
+    };
     await validateAndPropose(this.consensus, publishRotation, prepare, context);
+  }
+
+  /** Only the last step compares the value with the current one, so that a wrong guess always rotates the secret. */
+  async preparePublication(pendingRotation: PendingRotation): Promise<PublishRotation> {
+    const { pending, rotation } = pendingRotation;
+    const write = await this.prepare(pendingRotation);
+    if (rotation.keepPrevious) this.secrets.requireNotRepeated(pending, { value: this.values.decrypt(pending) });
+    return write;
   }
 
   /** Validates the pending value again, because the configs that use the secret and their schemas may have changed. */

@@ -110,7 +110,10 @@ export class RolloutsService implements OnModuleInit {
     } catch (error) {
       if (!(error instanceof Rejected) || error.code !== 'rollout-not-found') throw error;
       const { state } = await this.reader.get(requestId, context);
-      const hint = state === 'finished' ? ' Undo the change instead (cg activity, then cg undo).' : '';
+      const hint =
+        state === 'finished'
+          ? ' Undo the change instead (cg activity, then cg undo), or a rotation with cg secret undo.'
+          : '';
       reject('rollout-not-ready', `The rollout is ${state} already.${hint}`);
     }
     return this.#finishIfAsked(requestId, context);
