@@ -177,7 +177,7 @@ describe('webhooks for change requests', () => {
     await world.asAdmin('patch', `${path}/${body.id}`).send({ format: 'standard' }).expect(200);
     await requests.decide(id, 'reject', other);
     await waitForEvent('request.rejected');
-    const invalid = await world.asAdmin('patch', `${path}/${body.id}`).send({ format: 'teams' });
+    const invalid = await world.asAdmin('patch', `${path}/${body.id}`).send({ format: 'pager' });
     expect(expectProblem(invalid, 400, 'validation-failed').errors).toMatchObject([
       { pointer: '/format', message: expect.stringContaining('standard, slack') },
     ]);

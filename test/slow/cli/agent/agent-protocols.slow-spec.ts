@@ -86,7 +86,7 @@ describeUnless(withoutProc, "the agent with Spring's and Consul's protocols", ()
       await read(url + path);
       const id = await rollOut({ pool: 2 }, 1);
       await eventually('the service is reloaded', hasReloaded);
-      await rollouts.waitFor(id, { waitingFor: 'No instance has read the changed configs yet.' });
+      await rollouts.waitFor(id, { waitingCause: 'no-reader' });
       expect(await read(url + path)).toContain(expected);
       await rollouts.waitFor(id, { state: 'finished' });
     },
