@@ -1,12 +1,14 @@
-import type { Agent as HttpAgent, ClientRequest, OutgoingHttpHeaders, RequestOptions } from 'node:http';
+import type { Agent as HttpAgent, ClientRequest, OutgoingHttpHeaders } from 'node:http';
 import { request as requestHttp } from 'node:http';
-import type { Agent as HttpsAgent } from 'node:https';
+import type { Agent as HttpsAgent, RequestOptions } from 'node:https';
 import { request as requestHttps } from 'node:https';
 import type { Socket } from 'node:net';
 import { isIP } from 'node:net';
 import type { ConnectionOptions, SecureContextOptions } from 'node:tls';
 import { connect as connectTls } from 'node:tls';
 import { urlToHttpOptions } from 'node:url';
+
+const httpsPort = 443;
 
 /** The HTTP agents by URL protocol. They decide whether connections are kept alive. */
 export interface Agents {
@@ -53,28 +55,40 @@ export function beginRequest(target: URL, outgoing: OutgoingOptions): ClientRequ
 }
 
 export function planRoute(target: URL, { method, headers, tls, proxy }: RouteOptions): Route {
-  const direct = { ...addressOf(target), auth: urlToHttpOptions(target).auth, path: target.pathname + target.search };
-  if (!proxy) return { options: { ...direct, ...tls, method, headers } };
-  if (target.protocol === 'https:')
-    return { options: { ...direct, method, headers }, tunnel: planTunnel(target, proxy, tls) };
+  const path = target.pathname + target.search;
+  const direct = { ...addressOf(target), auth: urlToHttpOptions(target).auth, path, method, headers };
+  if (!proxy) return { options: { ...direct, ...tls } };
+  if (target.protocol === 'https:') {
+    // A request in a tunnel has no agent to supply the default port, so Node would put port 80 in the Host header.
+    return { options: { ...direct, defaultPort: httpsPort }, tunnel: planTunnel(target, proxy, tls) };
+  }
   const proxyHeaders = { Host: target.host, ...authorizationFor(proxy), ...headers };
-  // A request to a proxy uses the absolute URL (RFC 9112, section 3.2.2).
-  return { options: { ...addressOf(proxy), path: target.href, method, headers: proxyHeaders } };
+  // A request to a proxy uses the absolute URL, without credentials (RFC 9112, section 3.2.2).
+  return { options: { ...direct, ...proxyAddressOf(proxy), path: target.origin + path, headers: proxyHeaders } };
 }
 
 function planTunnel(target: URL, proxy: URL, tls: SecureContextOptions): Tunnel {
   const host = addressOf(target).hostname;
-  const authority = `${target.hostname}:${target.port || 443}`;
+  const authority = `${target.hostname}:${target.port || httpsPort}`;
   const headers = { Host: authority, ...authorizationFor(proxy) };
   return {
-    options: { ...addressOf(proxy), method: 'CONNECT', path: authority, headers },
-    tls: { ...tls, host, servername: isIP(host) === 0 ? host : '' },
+    options: { ...proxyAddressOf(proxy), method: 'CONNECT', path: authority, headers },
+    tls: { ...tls, host, servername: serverNameOf(host) },
   };
 }
 
 function addressOf({ protocol, hostname, port }: URL): Pick<URL, 'protocol' | 'hostname' | 'port'> {
   return { protocol, hostname: hostname.replace(/^\[(.*)\]$/, '$1'), port };
 }
+
+/** Without `servername`, Node would check an HTTPS proxy's certificate against the Host header, which names the target. */
+function proxyAddressOf(proxy: URL): RequestOptions {
+  const address = addressOf(proxy);
+  return { ...address, servername: serverNameOf(address.hostname) };
+}
+
+/** TLS allows no IP address as a server name (SNI). With an empty name, Node sends none and verifies the address. */
+const serverNameOf = (host: string): string => (isIP(host) === 0 ? host : '');
 
 function begin(options: RequestOptions, { signal, agents, keepsProcessAlive }: OutgoingOptions): ClientRequest {
   const isSecure = options.protocol === 'https:';
@@ -91,7 +105,7 @@ function begin(options: RequestOptions, { signal, agents, keepsProcessAlive }: O
 function unrefSocket(socket: Socket): void {
   const unref = (): void => void socket.unref();
   unref();
-  socket.on('connectionAttempt', unref).once('connect', unref);
+  if (socket.connecting) socket.on('connectionAttempt', unref).once('connect', unref);
 }
 
 function createTunnel(
