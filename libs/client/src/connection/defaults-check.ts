@@ -24,8 +24,9 @@ const isTemporary = (error: unknown): boolean =>
   !(error instanceof NodeResponseError) || error.status === 429 || error.status >= 500;
 
 /**
- * Warns if a default hides a config that the API key cannot read. A read of the whole project omits such a config as
- * if it did not exist, but a node rejects a read that names it.
+ * Warns if the service has a default for a config that its API key is not permitted to read. A read of the whole
+ * project silently omits such a config, so the service would use the default forever. To tell a forbidden config from
+ * one that does not exist, this requests the missing configs by name, which a node rejects if one of them is forbidden.
  */
 export class DefaultsCheck {
   #checkedApiKey: string | undefined;
@@ -35,12 +36,16 @@ export class DefaultsCheck {
   /** Checks each API key once. Call it only after a node has accepted the key. */
   async run(signal: AbortSignal): Promise<void> {
     const { settings, values, apiKey } = this.deps;
-    // With `keys`, every read names its configs.
-    if (settings.keys !== null || this.#checkedApiKey === apiKey.loaded) return;
+    // With the `keys` option, every read already requests its configs by name.
+    if (settings.keys !== null) return;
+    if (this.#checkedApiKey === apiKey.loaded) return;
     this.#checkedApiKey = apiKey.loaded;
-    // Values that were read with other patterns prove nothing about this key.
-    const isSameScope = values.project === (await apiKey.project());
-    const missing = [...settings.defaults.keys()].filter((key) => !isSameScope || !values.configs.has(key));
+
+    // The loaded values may come from an earlier API key. `project` is equal only for keys that permit the same
+    // configs.
+    const hasSamePermissions = values.project === (await apiKey.project());
+    const isKnownReadable = (key: string): boolean => hasSamePermissions && values.configs.has(key);
+    const missing = [...settings.defaults.keys()].filter((key) => !isKnownReadable(key));
     for (let start = 0; start < missing.length; start += maxKeysPerRequest)
       await this.#warnIfForbidden(missing.slice(start, start + maxKeysPerRequest), signal);
   }

@@ -1,3 +1,6 @@
+// Sends the SDK's last reports while the process exits. The main event loop has stopped by then, so a worker thread
+// sends them. The main thread blocks on two flags in shared memory, `started` and `done`, which the worker changes from
+// 0 to 1.
 import { Worker } from 'node:worker_threads';
 import type { PlainRequest } from './outgoing-request';
 
@@ -10,15 +13,19 @@ const workerSource = `
   const { once } = require('node:events');
   const { groups, started, done } = require('node:worker_threads').workerData;
 
-  const notify = (flag) => Atomics.notify(flag.fill(1), 0);
+  function raiseFlag(flag) {
+    Atomics.store(flag, 0, 1);
+    Atomics.notify(flag, 0);
+  }
+
   const begin = (options) => require(options.protocol === 'https:' ? 'node:https' : 'node:http').request(options);
 
   async function openTunnel({ options, tls }) {
-    // This is slow, so it must precede the first await, after which the response timeout runs.
+    // This is slow. Before the first await, it counts toward the long start timeout instead of the response timeout.
     const secureContext = require('node:tls').createSecureContext(tls);
     const [{ statusCode }, socket] = await once(begin({ ...options, agent: false }).end(), 'connect');
     if (statusCode !== 200) throw new Error('the proxy refused the connection');
-    // See delayHandshake in outgoing-request.ts.
+    // Node 24 fails the request if the TLS handshake starts too early, so TLS is made to wait for a connect event.
     socket.connecting = true;
     setImmediate(() => Object.assign(socket, { connecting: false }).emit('connect'));
     return { createConnection: () => require('node:tls').connect({ ...tls, secureContext, socket }) };
@@ -30,18 +37,19 @@ const workerSource = `
     if (statusCode >= 300) throw new Error('the request was rejected');
   }
 
-  Promise.allSettled(groups.map((requests) => Promise.any(requests.map(send)))).then(() => notify(done));
-  notify(started);`;
+  const deliveries = groups.map((alternatives) => Promise.any(alternatives.map(send)));
+  Promise.allSettled(deliveries).then(() => raiseFlag(done));
+  raiseFlag(started);`;
 
 /**
- * Sends requests from a worker thread, because the event loop of an exiting process has stopped. Blocks until one
- * request of each group has succeeded or all have failed, or until the timeout.
+ * Sends all requests in parallel. A group holds alternatives, such as one report addressed to several nodes. Blocks
+ * until each group has one success or only failures, or until the timeout.
  */
 export function sendBlocking(groups: readonly (readonly PlainRequest[])[]): void {
   const started = new Int32Array(new SharedArrayBuffer(4));
   const done = new Int32Array(new SharedArrayBuffer(4));
   const workerData = { groups, started, done };
-  // The service's preloaded modules must not run again.
+  // The service's preloaded modules must not run again, so the worker inherits no Node options.
   new Worker(workerSource, { eval: true, workerData, execArgv: [], env: { ...process.env, NODE_OPTIONS: '' } });
   Atomics.wait(started, 0, 0, startTimeoutMs);
   Atomics.wait(done, 0, 0, responseTimeoutMs);

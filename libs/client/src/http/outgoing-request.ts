@@ -1,3 +1,5 @@
+// Sends a request by one of three routes: directly, through a proxy that forwards it (for an http: target), or through
+// a tunnel that a proxy opens on CONNECT (for an https: target).
 import type { Agent as HttpAgent, ClientRequest, OutgoingHttpHeaders } from 'node:http';
 import { request as requestHttp } from 'node:http';
 import type { Agent as HttpsAgent, RequestOptions } from 'node:https';
@@ -51,7 +53,8 @@ export type RouteOptions = Pick<OutgoingOptions, 'method' | 'headers' | 'tls' | 
 /** Starts a request, through a proxy if one is set. The caller writes the body and ends the request. */
 export function beginRequest(target: URL, outgoing: OutgoingOptions): ClientRequest {
   const { options, tunnel } = planRoute(target, outgoing);
-  return begin({ ...options, ...(tunnel && { createConnection: createTunnel(tunnel, outgoing) }) }, outgoing);
+  if (!tunnel) return begin(options, outgoing);
+  return begin({ ...options, createConnection: createTunnel(tunnel, outgoing) }, outgoing);
 }
 
 export function planRoute(target: URL, { method, headers, tls, proxy }: RouteOptions): Route {
@@ -77,6 +80,7 @@ function planTunnel(target: URL, proxy: URL, tls: SecureContextOptions): Tunnel 
   };
 }
 
+/** Removes the brackets that an IPv6 address has in a URL. */
 function addressOf({ protocol, hostname, port }: URL): Pick<URL, 'protocol' | 'hostname' | 'port'> {
   return { protocol, hostname: hostname.replace(/^\[(.*)\]$/, '$1'), port };
 }
@@ -117,6 +121,7 @@ function createTunnel(
     const fail = (error: Error): void => done(error, undefined as never);
     connectRequest.once('error', fail);
     connectRequest.once('connect', ({ statusCode, statusMessage }, socket) => {
+      // `done` must be called only once, so later errors of the CONNECT request are ignored.
       connectRequest.off('error', fail).on('error', () => undefined);
       if (statusCode === 200) return done(null, connectTls({ ...tls, socket: delayHandshake(socket) }));
       socket.destroy();
@@ -128,8 +133,11 @@ function createTunnel(
 }
 
 /**
- * Node 24 fails a new request if its socket has unread data. In a tunnel, that can be the start of the TLS handshake,
- * if this process was briefly descheduled. TLS waits for a connecting socket, so the request gets it first.
+ * Postpones the TLS handshake by one turn of the event loop. It marks the open socket as still connecting, which makes
+ * TLS wait for a `connect` event, and emits that event later.
+ *
+ * Otherwise, the server's reply to the handshake can arrive before Node has attached the request to the socket, and
+ * Node 24 fails a new request whose socket has unread data.
  */
 function delayHandshake(socket: Socket): Socket {
   setImmediate(() => Object.assign(socket, { connecting: false }).emit('connect'));

@@ -1,19 +1,27 @@
+// When a rollout picks this instance as a holder or a control, the instance receives an offer. From then on, it reports
+// its signals for two periods, which the server compares: `before` the offer, and `since` the offer. The client's first
+// moments (the warm-up) belong to neither, because a service that has just started is often slow or failing.
+//
+// The offer gives the durations in `counters`. A cluster of release 0.5.0 sends `signals` instead, and gets a legacy
+// report.
 import type { RolloutOffer } from './rollout-offer';
 import { countBetween } from '../signals/signal-history';
 import type { Counters, Sample, SignalHistory } from '../signals/signal-history';
 
-/** When this client last held an unpublished candidate, and its counters from before that. */
+/** Describes the last rollout in which this client held a candidate that has not been published. */
 export interface LastHeld {
+  /** The last time at which the client held that candidate. */
   readonly at: number;
+  /** The counts from before that rollout. */
   readonly before: Counters;
 }
 
-/** Counts the work before and since the offer of one attempt. Create it when the offer arrives. */
+/** Counts the work before and since one offer. Create it when the offer arrives. */
 export class TrialCounters {
   readonly before: Counters;
-  readonly #offer: Sample;
-  /** The start of `since`. It is kept here, because an attempt can outlast the history. */
-  #first: Sample | undefined;
+  readonly #sampleAtOffer: Sample;
+  /** The sample at which `since` starts. It is kept here, because the history drops samples after ten minutes. */
+  #sinceStart: Sample | undefined;
 
   constructor(
     private readonly history: SignalHistory,
@@ -21,40 +29,52 @@ export class TrialCounters {
     { counters, signals }: RolloutOffer,
     lastHeld: LastHeld | undefined,
   ) {
-    this.#offer = history.sampleNow();
+    this.#sampleAtOffer = history.sampleNow();
     const warmUpMs = (counters ?? signals)?.warmUpMs ?? 0;
     const beforeMs = counters?.beforeMs ?? signals?.totalMs ?? Infinity;
-    const from = Math.max(clientStartedAt + warmUpMs, this.#offer.at - beforeMs);
-    // The failures that halted one rollout must not make failures look normal in the next.
-    this.before = lastHeld && lastHeld.at > from ? lastHeld.before : history.countSince(from);
+    const beforeStartsAt = Math.max(clientStartedAt + warmUpMs, this.#sampleAtOffer.at - beforeMs);
+    // Failures that an earlier candidate caused must not look normal now, so the counts from before it are reused.
+    const overlapsEarlierCandidate = lastHeld !== undefined && lastHeld.at > beforeStartsAt;
+    this.before = overlapsEarlierCandidate ? lastHeld.before : history.countSince(beforeStartsAt);
   }
 
-  /** Returns the report fields that the latest offer asks for. An upgrade can change them during an attempt. */
+  /**
+   * Returns the counts for a health report. Pass the latest offer, because a cluster upgrade changes the format
+   * mid-rollout.
+   */
   describe({ counters, signals }: RolloutOffer): { readonly counters?: object; readonly signals?: object } {
     const now = this.history.sampleNow();
-    if (Object.keys(now.measured).length === 0) return {};
-    if (counters) return { counters: { before: this.before, since: this.#countSinceOffer(counters.warmUpMs, now) } };
-    if (!signals) return {};
-    const countLast = (ms: number): Counters =>
-      this.history.countSince(Math.max(this.#offer.at + signals.warmUpMs, now.at - ms));
-    return {
-      signals: {
-        before: toSignalCounts(this.before),
-        total: toSignalCounts(countLast(signals.totalMs)),
-        recent: toSignalCounts(countLast(signals.recentMs)),
-      },
-    };
+    const isMeasured = Object.keys(now.measured).length > 0;
+    if (!isMeasured) return {};
+    if (counters) {
+      const since = this.#countSinceOffer(counters.warmUpMs, now);
+      return { counters: { before: this.before, since } };
+    }
+    return signals ? { signals: this.#describeLegacy(signals, now) } : {};
   }
 
+  /** Counts from the offer or from the end of the warm-up, whichever is later. */
   #countSinceOffer(warmUpMs: number, now: Sample): Counters {
     const warmAt = this.clientStartedAt + warmUpMs;
-    this.#first ??= this.#offer.at >= warmAt ? this.#offer : this.history.findSample(warmAt);
-    return countBetween(this.#first ?? now, now);
+    const wasWarmAtOffer = this.#sampleAtOffer.at >= warmAt;
+    this.#sinceStart ??= wasWarmAtOffer ? this.#sampleAtOffer : this.history.findSample(warmAt);
+    // During the warm-up, there is no such sample yet, and the period is empty.
+    return countBetween(this.#sinceStart ?? now, now);
+  }
+
+  /** A legacy report has a long and a short sliding window instead of `since`. Their warm-up starts at the offer. */
+  #describeLegacy({ warmUpMs, totalMs, recentMs }: NonNullable<RolloutOffer['signals']>, now: Sample): object {
+    const warmAt = this.#sampleAtOffer.at + warmUpMs;
+    const countLast = (ms: number): Counters => this.history.countSince(Math.max(warmAt, now.at - ms));
+    return {
+      before: toLegacyCounts(this.before),
+      total: toLegacyCounts(countLast(totalMs)),
+      recent: toLegacyCounts(countLast(recentMs)),
+    };
   }
 }
 
-/** The format of cluster version 5. */
-function toSignalCounts({ seconds, responses, stalls }: Counters): object {
+function toLegacyCounts({ seconds, responses, stalls }: Counters): object {
   return {
     responses: responses?.all ?? 0,
     failedResponses: responses?.bad ?? 0,

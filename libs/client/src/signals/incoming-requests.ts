@@ -25,7 +25,10 @@ interface OpenRequest {
 const maxOpenMs = 30_000;
 /** A request that gets no response counts like the error that a proxy would return for it. */
 const unansweredStatus = 504;
-/** Probes would dilute the failures of a quiet service, and get a 503 from one that starts or drains. */
+/**
+ * The User-Agent prefixes of health probes. Probes are counted separately from responses, because they would dilute the
+ * failures of a quiet service, and get a 503 from one that starts or drains.
+ */
 const probeAgents = [
   'kube-probe',
   'ELB-HealthChecker',
@@ -38,9 +41,9 @@ const probeAgents = [
   'Consul Health Check',
   'Blackbox',
 ];
-/** A scrape is neither work nor a sign of readiness. */
+/** Metrics scrapes are not counted at all, because they are neither work nor a sign of readiness. */
 const scraperAgent = 'Prometheus';
-const monitorPattern = new RegExp(`^(?:${[...probeAgents, scraperAgent].join('|')})`);
+const probePattern = new RegExp(`^(?:${probeAgents.join('|')})`);
 const grpcHealthPath = '/grpc.health.v1.Health/';
 /** UNKNOWN, DEADLINE_EXCEEDED, UNIMPLEMENTED, INTERNAL, UNAVAILABLE and DATA_LOSS. */
 const grpcServerErrors: ReadonlySet<number> = new Set([2, 4, 12, 13, 14, 15]);
@@ -52,12 +55,14 @@ export class IncomingRequests {
    * cost far more than this.
    */
   readonly #queues = new WeakMap<EventEmitter, OpenRequest[]>();
+  /** The queues that may have open requests. `endOverdue` needs them, and cannot iterate over a WeakMap. */
   readonly #activeQueues = new Set<OpenRequest[]>();
   readonly #responses = new Tally();
   readonly #refusals = new Tally();
   readonly #latency = { all: 0, totalMs: 0 };
   readonly #probes = new ProbeSeconds();
 
+  /** The listeners for `node:diagnostics_channel`, by channel name. */
   readonly subscribers: Subscribers = {
     'http.server.request.start': ({ request, response, socket }: HttpMessage) => {
       this.#start(socket, response, findUserAgent(request));
@@ -68,10 +73,11 @@ export class IncomingRequests {
     'http2.server.stream.start': ({ stream, headers }: { stream: ServerHttp2Stream; headers: IncomingHttpHeaders }) => {
       const isServerPush = (stream.id ?? 0) % 2 === 0;
       const isHealthRoute = headers[':path']?.startsWith(grpcHealthPath);
+      // An HTTP/2 stream carries one request, so it acts as both the connection and the response.
       if (!isServerPush) this.#start(stream, stream, headers['user-agent'], isHealthRoute);
     },
     'http2.server.stream.close': ({ stream }: { stream: ServerHttp2Stream }) => {
-      if (stream.aborted || stream.rstCode) this.#abandon(this.#queues.get(stream) ?? []);
+      if (stream.aborted || stream.rstCode) this.#endUnfinished(this.#queues.get(stream) ?? []);
       else this.#finish(stream, stream, statusOf(stream));
     },
   };
@@ -88,32 +94,38 @@ export class IncomingRequests {
     };
   }
 
-  /** Call it regularly. A hung handler that has not read its request's body never learns that the caller has left. */
+  /**
+   * Counts the requests that have been open for too long. Call it regularly: if a handler hangs before it has read the
+   * request's body, no `close` event arrives, even after the caller has left.
+   */
   endOverdue(): void {
     const startedBy = this.clock.now() - maxOpenMs;
     for (const queue of this.#activeQueues) {
-      this.#abandon(queue, startedBy);
+      this.#endUnfinished(queue, startedBy);
       if (queue.length === 0) this.#activeQueues.delete(queue);
     }
   }
 
   #start(connection: EventEmitter, response: Response, userAgent = '', isHealthRoute = false): void {
-    const isMonitor = monitorPattern.test(userAgent);
-    if (isMonitor && userAgent.startsWith(scraperAgent)) return;
+    if (userAgent.startsWith(scraperAgent)) return;
+    const isProbe = isHealthRoute || probePattern.test(userAgent);
     const queue = this.#queues.get(connection) ?? this.#addQueue(connection);
-    queue.push({ response, startedAt: this.clock.now(), isProbe: isMonitor || isHealthRoute });
+    queue.push({ response, startedAt: this.clock.now(), isProbe });
     this.#activeQueues.add(queue);
   }
 
   #addQueue(connection: EventEmitter): OpenRequest[] {
     const queue: OpenRequest[] = [];
     // This runs before the service's listeners, which may still write a response that nobody receives.
-    prependListenerQuietly(connection, 'close', () => this.#abandon(queue));
+    prependListenerQuietly(connection, 'close', () => this.#endUnfinished(queue));
     this.#queues.set(connection, queue);
     return queue;
   }
 
-  /** Responses finish in the order of their requests, so one that is not first is overdue or was never queued. */
+  /**
+   * Responses finish in request order. One that is not first in its queue is skipped: it was counted as overdue, or
+   * never queued.
+   */
   #finish(connection: EventEmitter, response: Response, status: number): void {
     const queue = this.#queues.get(connection) ?? [];
     const request = queue[0];
@@ -122,8 +134,10 @@ export class IncomingRequests {
     this.#count(request, status, 'finished');
   }
 
-  #abandon(queue: OpenRequest[], startedBy = Infinity): void {
-    for (let request = queue[0]; request && request.startedAt <= startedBy; request = queue[0]) {
+  /** Removes and counts the requests that started at or before `startedBy`, or all of them by default. */
+  #endUnfinished(queue: OpenRequest[], startedBy = Infinity): void {
+    while (queue[0] && queue[0].startedAt <= startedBy) {
+      const request = queue[0];
       queue.shift();
       this.#count(request, statusOf(request.response), 'unfinished');
     }
@@ -148,7 +162,7 @@ function prependListenerQuietly(emitter: EventEmitter, event: string, listener: 
   emitter.prependListener(event, listener);
 }
 
-/** Reading `headers` would make Node build that object. */
+/** Searches `rawHeaders`, where names and values alternate, to spare Node the cost of building the `headers` object. */
 function findUserAgent({ rawHeaders }: IncomingMessage): string | undefined {
   for (let n = 0; n < rawHeaders.length; n += 2) {
     const name = rawHeaders[n];
@@ -159,7 +173,7 @@ function findUserAgent({ rawHeaders }: IncomingMessage): string | undefined {
 
 /** Returns the HTTP status that was sent, or its equivalent. */
 function statusOf(response: Response | undefined): number {
-  // This also runs in timers and listeners, where another library's malformed message must not cause an exception.
+  // Another library may publish a message without a response on these channels. That must not crash the service.
   if (!response?.headersSent) return unansweredStatus;
   if ('statusCode' in response) return response.statusCode;
   const { sentHeaders, sentTrailers } = response as Partial<ServerHttp2Stream>;

@@ -2,7 +2,10 @@ import { maxOutcomeNameLength, maxOutcomes } from './signal-source';
 import type { SignalTotals } from './signal-source';
 import { Tally } from './tally';
 
-/** Counts the results that a service passes to `record`. Mistakes only warn, because it is called in error handlers. */
+/**
+ * Counts the successes and failures that a service reports itself, as in `record('send-mail', false)`. Invalid
+ * arguments cause a warning instead of an exception, because services call it in their error handlers.
+ */
 export class Outcomes {
   readonly #tallies = new Map<string, Tally>();
   readonly #warnedProblems = new Set<string>();

@@ -19,9 +19,10 @@ interface ErrorMessage<Request> {
 /** Counts the requests that this process sends with `node:http`, `node:https` and `fetch`. */
 export class OutgoingCalls {
   readonly #calls = new Tally();
-  /** An error can follow the response headers, or another error. */
-  readonly #counted = new WeakSet<object>();
+  /** Only a request's first result counts, although an error can follow the response headers or another error. */
+  readonly #settledRequests = new WeakSet<object>();
 
+  /** The listeners for `node:diagnostics_channel`, by channel name. Undici is the library behind `fetch`. */
   readonly subscribers: Subscribers = {
     'http.client.response.finish': (message: ResponseMessage<ClientRequest>) => {
       if (isServiceCall(message.request)) this.#onResponse(message);
@@ -43,15 +44,16 @@ export class OutgoingCalls {
   }
 
   #onError({ request, error }: ErrorMessage<object>): void {
-    // `node:http` wraps the TimeoutError of `AbortSignal.timeout` in an AbortError.
+    // A call that the service cancels is not counted, but a timeout is a failure. `node:http` reports both as an
+    // AbortError.
     const isCanceled = error.name === 'AbortError' && error.cause?.name !== 'TimeoutError';
-    if (isCanceled) this.#counted.add(request);
+    if (isCanceled) this.#settledRequests.add(request);
     else this.#countOnce(request, true);
   }
 
   #countOnce(request: object, hasFailed: boolean): void {
-    if (this.#counted.has(request)) return;
-    this.#counted.add(request);
+    if (this.#settledRequests.has(request)) return;
+    this.#settledRequests.add(request);
     this.#calls.add(hasFailed);
   }
 }

@@ -17,7 +17,7 @@ export class ProcessSignals implements SignalSource {
   readonly #stalls = new Tally();
   readonly #subscriptions: readonly (() => void)[];
   #measuredAt: number;
-  #users = 0;
+  #clientCount = 0;
   #cancelTick: () => void = () => undefined;
 
   private constructor(private readonly clock: Clock) {
@@ -32,12 +32,13 @@ export class ProcessSignals implements SignalSource {
   static acquire(clock: Clock): ProcessSignals {
     const signals = this.#shared.get(clock) ?? new ProcessSignals(clock);
     this.#shared.set(clock, signals);
-    signals.#users++;
+    signals.#clientCount++;
     return signals;
   }
 
   release(): void {
-    if (--this.#users > 0) return;
+    this.#clientCount--;
+    if (this.#clientCount > 0) return;
     ProcessSignals.#shared.delete(this.clock);
     this.#cancelTick();
     for (const unsubscribe of this.#subscriptions) unsubscribe();
@@ -48,10 +49,12 @@ export class ProcessSignals implements SignalSource {
     return { ...this.#requests.read(), stalls: this.#stalls.read(), calls: this.#calls.read() };
   }
 
+  /** This runs on every tick, so a long gap since the last call means that the event loop was blocked for that time. */
   #measureStall(): void {
     const elapsedMs = this.clock.now() - this.#measuredAt;
     this.#measuredAt += elapsedMs;
-    this.#stalls.add(elapsedMs >= stallMs, elapsedMs / 1_000);
+    const wasBlocked = elapsedMs >= stallMs;
+    this.#stalls.add(wasBlocked, elapsedMs / 1_000);
   }
 
   #tick(): void {

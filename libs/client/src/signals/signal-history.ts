@@ -1,16 +1,20 @@
 import type { Clock } from '../common/clock';
 import type { Count, Latency, SignalSource, SignalTotals } from './signal-source';
 
-/** The work of one period, in whole numbers. */
+/** How much each signal's totals grew in one period, in whole numbers. */
 export interface Counters extends SignalTotals {
   readonly seconds: number;
 }
 
+/** The running totals at one point in time. */
 export interface Sample {
   readonly at: number;
   /** The signals that the source measured at this time. */
   readonly measured: SignalTotals;
-  /** Also has the last totals of absent signals, so that their past does not count again when they return. */
+  /**
+   * The latest totals of every signal so far, including those that are absent from `measured`. A period starts from
+   * these: if a signal disappears at 100 and returns at 110, it has grown by 10, not by 110.
+   */
   readonly known: SignalTotals;
 }
 
@@ -18,7 +22,10 @@ const sampleIntervalMs = 1_000;
 /** Covers ten minutes. */
 const maxSamples = 601;
 
-/** Samples a source's running totals, because a rollout asks about the time before it began. */
+/**
+ * Samples the running totals of a service's signals every second. The difference between two samples is the work done
+ * between them. Sampling never pauses, because a rollout needs the minutes before its start for comparison.
+ */
 export class SignalHistory {
   readonly #samples: Sample[] = [];
   #known: SignalTotals = {};

@@ -8,14 +8,21 @@ export interface Latency {
   readonly totalMs: number;
 }
 
-/** A service's work, as defined in docs/clients/reading.md. A signal that cannot be measured is absent. */
+/** The running totals by which rollouts judge a service. A signal that cannot be measured is absent. */
 export interface SignalTotals {
+  /** The requests that the service has handled. Server errors and unanswered requests are bad. */
   readonly responses?: Count;
+  /** The responses that did not fail. Redirects and client errors are bad. */
   readonly refusals?: Count;
+  /** The number and total duration of good responses. */
   readonly latency?: Latency;
+  /** Elapsed seconds. They are bad while the event loop is blocked. */
   readonly stalls?: Count;
+  /** Elapsed seconds. They are bad shortly after a failed health probe. */
   readonly probes?: Count;
+  /** The HTTP requests that the service has sent. */
   readonly calls?: Count;
+  /** The results that the service records itself, such as those of jobs, by name. */
   readonly outcomes?: Readonly<Record<string, Count>>;
 }
 
@@ -32,7 +39,7 @@ export const maxOutcomes = 10;
 export const maxOutcomeNameLength = 64;
 /** How long the service counts as not ready after a failed probe. */
 export const probeFailureMs = 10_000;
-/** A few downloads must not dominate the mean latency. */
+/** A longer response counts as this long, so that a few downloads do not dominate the mean latency. */
 export const maxLatencyMs = 10_000;
 
 /** A refusal is a valid response that does not do what the caller asked for. */

@@ -1,17 +1,26 @@
-// A rollout covers one project, so `cg` and the console split a replacement that reaches projects with required stages.
+// One edit, such as a search and replace, can change configs in several projects. Some of them may require a rollout in
+// stages, and a rollout covers only one project. So `cg` and the console split the edit into parts, each of which
+// becomes a change request. For example, production gets its own part, while the base project and staging share
+// another.
 
+/** The result of the server's dry run for one config. */
 interface Preview {
   readonly projectId: string;
   readonly errors: readonly { readonly keyword?: string | undefined }[];
 }
 
+/** The change to one config. */
 interface ProposedItem {
   readonly projectId: string;
+  /**
+   * In an environment, the ID of its base project. If the same changeset changes the config there too, the environment
+   * counts as having received that change, and needs no promotion.
+   */
   readonly follows?: string | undefined;
 }
 
 interface Part<Item> {
-  /** The project whose stages the part needs. Undefined for the rest. */
+  /** The ID of the project that requires stages. Undefined if the part needs no rollout. */
   readonly stagedId?: string;
   readonly items: readonly Item[];
 }
@@ -22,17 +31,15 @@ export function findStagedProjects(previews: readonly Preview[]): readonly strin
   return [...new Set(staged.map(({ projectId }) => projectId))];
 }
 
-/** Returns one part for each staged project, and then the rest of each batch, which may be published immediately. */
+/**
+ * A batch holds the items of one changeset. Returns a part for each project in `stagedIds`, then the rest of each
+ * batch.
+ */
 export function splitByStages<Item extends ProposedItem>(
   batches: readonly (readonly Item[])[],
   stagedIds: readonly string[],
 ): readonly Part<Item>[] {
-  // An environment can follow its base project only within one changeset.
-  const isSeparated = ({ projectId, follows }: Item): boolean =>
-    stagedIds.some((id) => id === projectId || id === follows);
-  const unlinked = batches.map((batch) =>
-    batch.map((item) => (isSeparated(item) ? { ...item, follows: undefined } : item)),
-  );
+  const unlinked = batches.map((batch) => batch.map((item) => unlinkIfSplitFromBase(item, stagedIds)));
   const allItems = unlinked.flat();
   const staged = stagedIds.map((stagedId) => ({
     stagedId,
@@ -40,4 +47,12 @@ export function splitByStages<Item extends ProposedItem>(
   }));
   const rest = unlinked.map((batch) => ({ items: batch.filter(({ projectId }) => !stagedIds.includes(projectId)) }));
   return [...staged, ...rest].filter(({ items }) => items.length > 0);
+}
+
+/**
+ * `follows` works only within one changeset, so it is cleared if the environment or its base gets a part of its own.
+ */
+function unlinkIfSplitFromBase<Item extends ProposedItem>(item: Item, stagedIds: readonly string[]): Item {
+  const isSplitFromBase = stagedIds.some((id) => id === item.projectId || id === item.follows);
+  return isSplitFromBase ? { ...item, follows: undefined } : item;
 }

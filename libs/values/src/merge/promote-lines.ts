@@ -25,22 +25,35 @@ const lineEnding = /\r?\n$/;
 
 /**
  * Merges the base project's changes into an environment's text. Lines are compared without their endings, and the result
- * has the environment's. Returns undefined if the contents do not merge by lines.
+ * has the environment's line endings. Returns undefined unless the contents are texts with several lines.
  */
 export function promoteLines(versions: Versions): PromotedLines | undefined {
   const contents = [versions.ancestor, versions.current, versions.incoming];
   if (!mergesByLines(...contents)) return undefined;
   const [ancestor = '', current = '', incoming = ''] = contents.map(textOf);
-  const normalized = [normalize(ancestor), normalize(current), normalize(incoming)] as const;
-  const merged = mergeTextContents(...normalized, { guardsRemovals: true });
-  const conflictLine = merged?.conflicts[0]?.line;
-  const resolved =
-    conflictLine === undefined ? merged : mergeTextContents(...normalized, { guardsRemovals: true, overwrites: true });
-  const text = withEndingsOf(current, textOf(resolved?.content) ?? '');
-  // The final line ending is merged like a value: the side that changed it wins.
+  const merged = mergeKeepingCurrent(normalize(ancestor), normalize(current), normalize(incoming));
+  const terminatedText = withEndingsOf(current, merged.text);
+
+  // The final line ending is merged like a value: the side that added or removed it wins.
   const decidingText = isTerminated(current) === isTerminated(ancestor) ? incoming : current;
-  const content = textLike(versions.current, isTerminated(decidingText) ? text : text.replace(lineEnding, ''));
-  return { content, conflictLine };
+  const text = isTerminated(decidingText) ? terminatedText : terminatedText.replace(lineEnding, '');
+  // `textLike` wraps the text in a template if the environment's content is one.
+  return { content: textLike(versions.current, text), conflictLine: merged.conflictLine };
+}
+
+function mergeKeepingCurrent(
+  ancestor: string,
+  current: string,
+  incoming: string,
+): { readonly text: string; readonly conflictLine: number | undefined } {
+  // With `guardsRemovals`, it is also a conflict if one side adds lines next to a block that the other side removes.
+  const strictMerge = mergeTextContents(ancestor, current, incoming, { guardsRemovals: true });
+  const conflictLine = strictMerge?.conflicts[0]?.line;
+  if (conflictLine === undefined) return { text: textOf(strictMerge?.content) ?? '', conflictLine };
+
+  // A conflict discards a whole block of incoming lines. `overwrites` decides line by line instead, so fewer are lost.
+  const finerMerge = mergeTextContents(ancestor, current, incoming, { guardsRemovals: true, overwrites: true });
+  return { text: textOf(finerMerge?.content) ?? '', conflictLine };
 }
 
 const isTerminated = (text: string): boolean => text === '' || text.endsWith('\n');
@@ -50,7 +63,9 @@ const terminate = (text: string, ending: string): string => (isTerminated(text) 
 /** Ends every line with a line feed alone. */
 const normalize = (text: string): string => terminate(text.replaceAll('\r\n', '\n'), '\n');
 
-/** Lines of `original` keep their own endings, which may be mixed. New lines get that of its first line. */
+/**
+ * Reverses `normalize`. Unchanged lines get their endings from `original`, and new lines the ending of its first line.
+ */
 function withEndingsOf(original: string, normalized: string): string {
   if (!original.includes('\r\n')) return normalized;
   const ending = /\r?\n/.exec(original)?.[0] ?? '\n';
@@ -58,6 +73,7 @@ function withEndingsOf(original: string, normalized: string): string {
   const lines = splitLines(normalized);
   let text = '';
   let position = 0;
+  // Each edit replaces the original lines `start..end` with the new lines `newStart..newEnd`.
   for (const { start, end, newStart, newEnd } of lineEdits(splitLines(normalize(original)), lines)) {
     text += originalLines.slice(position, start).join('');
     text += lines.slice(newStart, newEnd).join('').replaceAll('\n', ending);

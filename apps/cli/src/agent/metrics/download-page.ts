@@ -17,7 +17,10 @@ export class PageError extends Error {
   }
 }
 
-/** Passes on each line as it arrives, so that the page is never in memory. Rejects with a `PageError`. */
+/**
+ * Downloads a service's Prometheus metrics page, and passes on each line as it arrives, so that the whole page is never
+ * in memory. Rejects with a `PageError`.
+ */
 export async function downloadPage(
   url: string,
   onLine: (line: string) => void,
@@ -55,9 +58,10 @@ export async function downloadPage(
   }
 }
 
-/** Decodes each line separately. Whole chunks would survive garbage collections, which makes the heap grow. */
+/** Decodes each line separately, because a substring of a decoded chunk would keep that whole chunk in memory. */
 async function readLines(response: IncomingMessage, onLine: (line: string) => void): Promise<void> {
   let bytes = 0;
+  // This holds the start of a line that continues in the next chunk.
   let partialLine = Buffer.alloc(0);
   for await (const chunk of response as AsyncIterable<Buffer>) {
     bytes += chunk.length;
@@ -65,11 +69,15 @@ async function readLines(response: IncomingMessage, onLine: (line: string) => vo
       throw new PageError('too-large', `The page is larger than ${maxPageMb} MB. Expose fewer series.`);
     let start = 0;
     for (let end = chunk.indexOf(newline); end >= 0; end = chunk.indexOf(newline, start)) {
-      if (start > 0) onLine(chunk.toString('utf8', start, end));
-      else onLine(Buffer.concat([partialLine, chunk.subarray(0, end)]).toString());
+      if (partialLine.length === 0) {
+        onLine(chunk.toString('utf8', start, end));
+      } else {
+        onLine(Buffer.concat([partialLine, chunk.subarray(start, end)]).toString());
+        partialLine = Buffer.alloc(0);
+      }
       start = end + 1;
     }
-    partialLine = Buffer.concat(start > 0 ? [chunk.subarray(start)] : [partialLine, chunk]);
+    partialLine = Buffer.concat([partialLine, chunk.subarray(start)]);
     if (partialLine.length > maxLineLength)
       throw new PageError(
         'too-large',

@@ -1,12 +1,15 @@
-// The metric families that the agent knows, and the meaning of their labels.
+// The agent measures a service by reading its Prometheus metrics, which each framework names and labels differently. A
+// family describes one framework's metrics for one kind of work, and how their labels show whether that work succeeded.
 import { classifyResponse, isFailedCall } from '../../../../../libs/client/src/signals/signal-source';
 import type { Labels } from './sample';
 import { matches, type Selector } from './selector';
 
+/** `refused` is a redirect or a client error, such as 404. `bad` is a failure, such as 500. */
 export type Result = 'good' | 'refused' | 'bad';
 
 export interface Family {
   readonly subject: 'HTTP responses' | 'gRPC responses' | 'outgoing calls' | 'outcomes';
+  /** The name of the metric that counts the requests or events. */
   readonly counter: string;
   /** A histogram or summary of durations, without `_sum` or `_count`. */
   readonly timer?: string;
@@ -102,6 +105,7 @@ export const knownFamilies: readonly Family[] = [
   },
 ];
 
+/** Builds the family for an --outcome option, whose selector matches the failures: `jobs_total{result="error"}`. */
 export function outcomeFamily(selector: Selector): Family {
   return {
     subject: 'outcomes',
@@ -116,6 +120,7 @@ export interface AgentPaths {
   readonly health: string | undefined;
 }
 
+/** Tells a service's real work from health probes, and from management requests such as metrics scrapes. */
 export function purposeOf({ subject }: Family, labels: Labels, paths: AgentPaths): 'work' | 'probe' | 'management' {
   if (subject === 'outcomes' || subject === 'outgoing calls') return 'work';
   const route = findLabel(labels, routeLabels);

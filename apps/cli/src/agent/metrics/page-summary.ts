@@ -5,13 +5,18 @@ import { emptyTally, type Tally } from './tally';
 
 type SampleHandler = (sample: Sample) => void;
 
-/** Adds up one metrics page, line by line. Its size does not depend on the number of series. */
+/**
+ * Sums up one scrape of a Prometheus metrics page, line by line. A family is a request counter with an optional timer
+ * (a histogram of durations). All series of a family go into one tally, so memory does not grow with the number of
+ * series.
+ */
 export class PageSummary {
   /** When the service's process started, or 0 if the page does not say. */
   processStart = 0;
+  /** The handlers by metric name. A timer's `_count` has two if it is also the family's counter. */
   readonly #handlers = new Map<string, readonly SampleHandler[]>();
   readonly #tallies = new Map<Family, Tally>();
-  readonly #present = new Set<Family>();
+  readonly #familiesOnPage = new Set<Family>();
   readonly #parser = new SampleParser();
   #lineNumber = 0;
 
@@ -24,7 +29,7 @@ export class PageSummary {
   }
 
   has(family: Family): boolean {
-    return this.#present.has(family);
+    return this.#familiesOnPage.has(family);
   }
 
   tallyOf(family: Family): Tally {
@@ -57,24 +62,27 @@ export class PageSummary {
     if (timer === undefined) return;
     const unitMs = timer.endsWith('_milliseconds') ? 1 : 1_000;
     this.#on(`${timer}_count`, (sample) => {
-      if (this.#showsLatency(family, sample)) tally.timed += sample.value;
+      if (this.#countsTowardLatency(family, sample)) tally.timed += sample.value;
     });
     this.#on(`${timer}_sum`, (sample) => {
-      if (this.#showsLatency(family, sample)) tally.timedMs += sample.value * unitMs;
+      if (this.#countsTowardLatency(family, sample)) tally.timedMs += sample.value * unitMs;
     });
   }
 
   #count(family: Family, tally: Tally, { labels, value }: Sample): void {
     const result = family.classify(labels);
     if (result === undefined) return;
-    this.#present.add(family);
+    this.#familiesOnPage.add(family);
     const purpose = purposeOf(family, labels, this.paths);
     if (purpose === 'work') tally[result] += value;
     if (purpose === 'probe') tally[isFailedProbe(result, labels) ? 'badProbes' : 'goodProbes'] += value;
   }
 
-  /** A timer without a status label includes the failed responses. */
-  #showsLatency(family: Family, { labels }: Sample): boolean {
+  /**
+   * Latency covers only successful work. A timer without a status label cannot tell, so all its responses count as
+   * good.
+   */
+  #countsTowardLatency(family: Family, { labels }: Sample): boolean {
     const result = family.classify(labels) ?? 'good';
     return result === 'good' && !isStream(labels) && purposeOf(family, labels, this.paths) === 'work';
   }

@@ -1,4 +1,5 @@
-// Parses the lines of Prometheus's text format and of OpenMetrics.
+// Parses the lines of Prometheus's text format and of OpenMetrics. A sample is a line such as:
+//   http_requests_total{method="GET",code="200"} 1027
 
 export type Labels = ReadonlyMap<string, string>;
 
@@ -10,16 +11,20 @@ export interface Sample {
 const noLabels: Labels = new Map();
 const namePattern = /\s*([a-zA-Z_:][\w:]*)/y;
 const openingPattern = /\s*\{/y;
+/** Matches `name="value"` and its comma. The last label needs no comma. The value may contain backslash escapes. */
 const labelPattern = /\s*[a-zA-Z_]\w*\s*=\s*"[^"\\]*(?:\\.[^"\\]*)*"\s*(?:,|(?=\}))/y;
 const closingPattern = /\s*\}/y;
-/** A timestamp and an exemplar may follow the value. */
+/** Captures the sign, and then the number or NaN. `Inf` has no second capture. Anything after the value is ignored. */
 const valuePattern = /\s*([+-]?)(?:((?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?|nan)|inf(?:inity)?)(?:\s|$)/iy;
 
 /** Returns undefined for a comment or an empty line. */
 export const metricNameOf = (line: string): string | undefined => new Scanner(line).take(namePattern)?.[1];
 
-/** Parses the samples of one page. A `_sum` and its `_count` are adjacent, so their labels are parsed only once. */
+/**
+ * Parses the samples of one page. Adjacent lines often have the same labels, so it reuses those of the previous line.
+ */
 export class SampleParser {
+  /** `text` is the part of the line after `{`, up to and including `}`. It starts as that of an empty label set. */
   #previous: { readonly text: string; readonly labels: Labels } = { text: '}', labels: noLabels };
 
   /** Returns undefined if the line is not a valid sample. */
@@ -29,8 +34,9 @@ export class SampleParser {
     const labels = scanner.skip(openingPattern) ? this.#parseLabels(line, scanner) : noLabels;
     const value = scanner.take(valuePattern);
     if (!labels || !value) return undefined;
-    const magnitude = Number(value[2] ?? Infinity);
-    return { labels, value: value[1] === '-' ? -magnitude : magnitude };
+    const [, sign, digits] = value;
+    const magnitude = digits === undefined ? Infinity : Number(digits);
+    return { labels, value: sign === '-' ? -magnitude : magnitude };
   }
 
   #parseLabels(line: string, scanner: Scanner): Labels | undefined {
@@ -43,8 +49,9 @@ export class SampleParser {
     const labels = new Map<string, string>();
     for (let start = from; scanner.skip(labelPattern); start = scanner.position) {
       const name = line.slice(start, line.indexOf('=', start)).trim();
-      const text = line.slice(line.indexOf('"', start) + 1, line.lastIndexOf('"', scanner.position - 1));
-      labels.set(name, unescapeLabel(text));
+      const openingQuote = line.indexOf('"', start);
+      const closingQuote = line.lastIndexOf('"', scanner.position - 1);
+      labels.set(name, unescapeLabel(line.slice(openingQuote + 1, closingQuote)));
     }
     if (!scanner.skip(closingPattern)) return undefined;
     this.#previous = { text: line.slice(from, scanner.position), labels };

@@ -15,9 +15,13 @@ const intervalMs = 4_000;
 /** The pause is this many times as long as the last read, so that a slow page does not keep the service busy. */
 const pauseFactor = 4;
 const oversizedPauseMs = 60_000;
-/** A service that starts has no page at first, and then no series until its first request. */
+/** A missing or empty page is tolerated for this long, because a new process has no series until its first request. */
 const startupMs = 60_000;
-/** A counter is not used while it has decreased this often within the window, other than through restarts. */
+/**
+ * A counter should decrease only at a restart. If it keeps decreasing, each scrape probably reaches another worker
+ * process with its own counts. A counter is therefore not used while it has this many unexplained decreases within the
+ * window.
+ */
 const maxDecreases = 3;
 const decreaseWindowMs = 300_000;
 
@@ -34,7 +38,11 @@ interface Reading {
   readonly isServiceStarting: boolean;
 }
 
-/** Measures the service for rollouts, by comparing each read of the `--metrics` page with the previous one. */
+/**
+ * Measures a service for rollouts. It scrapes the Prometheus page at the `--metrics` URL regularly, and adds up how
+ * much each family has grown since the previous scrape. A family is the counter and timer for one subject, such as HTTP
+ * responses.
+ */
 export class ServiceMetrics implements SignalSource {
   readonly #families: readonly Family[];
   readonly #paths: AgentPaths;
@@ -60,7 +68,9 @@ export class ServiceMetrics implements SignalSource {
     return this.#isMeasured ? this.#totals.snapshot : {};
   }
 
-  /** Excuses the next reset of the counters. */
+  /**
+   * Announces that the service may restart, so that the next decrease of its counters does not count as unexplained.
+   */
   expectRestart(): void {
     this.#mayHaveRestarted = true;
   }
@@ -82,7 +92,7 @@ export class ServiceMetrics implements SignalSource {
       if (!(error instanceof PageError)) throw error;
       if (error.kind === 'unreachable') {
         this.expectRestart();
-        this.#stopMeasuringAfterStartup(error.message);
+        this.#stopMeasuringIfPersistent(error.message);
       } else this.#stopMeasuring(error.message);
       if (error.kind === 'too-large') return oversizedPauseMs;
     }
@@ -92,37 +102,43 @@ export class ServiceMetrics implements SignalSource {
   #record(current: Reading): void {
     const previous = this.#previous ?? current;
     this.#previous = current;
-    this.#noteDecreases(previous, current);
+    this.#recordUnexplainedDecreases(previous, current);
+
     const chosen = chooseFamilies(current.page);
     this.#logChoice(chosen);
     const usable = chosen.filter((family) => this.#recentDecreasesOf(family, current.at).length < maxDecreases);
     const problems = chosen.filter((family) => !usable.includes(family)).map(describeJumps);
-    if (chosen.length === 0) return this.#stopMeasuringAfterStartup(noFamilyProblem);
+    if (chosen.length === 0) return this.#stopMeasuringIfPersistent(noFamilyProblem);
     if (usable.length === 0) return this.#stopMeasuring(problems.join(' '));
+
     this.log.warnIfNew('metrics', problems);
     this.#isMeasured = true;
     this.#problemSince = undefined;
-    // A service may fail requests until it is up. If it never comes up, --health rejects the change.
-    this.#addIncreases(usable, previous.isServiceStarting ? current : previous, current);
+    // A service may fail requests while it starts, so that period is skipped: comparing a reading with itself adds
+    // zero. If the service never comes up, the agent's --health check rejects the change instead.
+    const periodStart = previous.isServiceStarting ? current : previous;
+    this.#addIncreases(usable, periodStart, current);
   }
 
   #addIncreases(families: readonly Family[], previous: Reading, current: Reading): void {
     for (const family of families) {
-      // A lower count is only a new starting point. It may be another worker's, or lack a series that has expired.
+      // After a decrease, the increase is undefined and nothing is added. The new count need not have started from
+      // zero: it may be another worker's, or lack a series that has expired.
       const increase = increaseOf(previous.page.tallyOf(family), current.page.tallyOf(family));
       this.#totals.add(family, increase ?? emptyTally(), current.at);
     }
-    this.#totals.addTime(current.at - previous.at, current.at);
+    this.#totals.addProbeSeconds(current.at - previous.at, current.at);
   }
 
-  #noteDecreases(previous: Reading, { page, at }: Reading): void {
+  #recordUnexplainedDecreases(previous: Reading, { page, at }: Reading): void {
     const isNewProcess = page.processStart > this.#latestProcessStart;
     if (isNewProcess) this.#latestProcessStart = page.processStart;
-    const decreased = this.#families.filter(
-      (family) => !increaseOf(previous.page.tallyOf(family), page.tallyOf(family)),
-    );
+    const hasDecreased = (family: Family): boolean =>
+      increaseOf(previous.page.tallyOf(family), page.tallyOf(family)) === undefined;
+    const decreased = this.#families.filter(hasDecreased);
     if (decreased.length === 0) return;
-    if (!isNewProcess && !this.#mayHaveRestarted)
+    const isExplainedByRestart = isNewProcess || this.#mayHaveRestarted;
+    if (!isExplainedByRestart)
       for (const family of decreased) this.#decreaseTimes.set(family, [...this.#recentDecreasesOf(family, at), at]);
     this.#mayHaveRestarted = false;
   }
@@ -147,7 +163,7 @@ export class ServiceMetrics implements SignalSource {
     );
   }
 
-  #stopMeasuringAfterStartup(problem: string): void {
+  #stopMeasuringIfPersistent(problem: string): void {
     this.#problemSince ??= performance.now();
     if (performance.now() - this.#problemSince >= startupMs) this.#stopMeasuring(problem);
   }
@@ -159,7 +175,9 @@ export class ServiceMetrics implements SignalSource {
   }
 }
 
-/** Returns every outcome that the page has, and its first family for each other subject. */
+/**
+ * Chooses one family per subject, so that no request counts twice. The user's own --outcome counters are all chosen.
+ */
 function chooseFamilies(page: PageSummary): readonly Family[] {
   const present = page.families.filter((family) => page.has(family));
   return present.filter(

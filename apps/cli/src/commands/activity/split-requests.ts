@@ -1,3 +1,4 @@
+// A rollout covers one project, so an edit of several projects is split into parts if some of them require stages.
 import { formatCount } from '@config-guardian/values';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { describeItems, shortId } from '../change-requests/change-request';
@@ -10,7 +11,7 @@ import type { Context } from '../shared/command';
 import { hangingIndent } from '../../terminal/terminal-text';
 
 export interface SplitPart {
-  /** The project in whose default stages the part is rolled out, if any. */
+  /** The ID of the part's project, if that requires stages. */
   readonly stagedId: string | undefined;
   readonly draft: RequestDraft;
 }
@@ -26,11 +27,13 @@ export async function openSplitRequests(
   const opened: ChangeRequestDetails[] = [];
   try {
     for (const { stagedId, draft } of parts) {
-      const request = await createChangeRequest(context, draft, stagedId ? { ...options, stages: true } : options);
+      // `stages: true` selects the project's default stages.
+      const partOptions: ChangeOptions = stagedId ? { ...options, stages: true } : options;
+      const request = await createChangeRequest(context, draft, partOptions);
       opened.push(request);
       const heading = `${request.projectIds.map(nameOf).join(', ')}:`;
-      const rolloutStep = describeRolloutStep(request, shortId(request)) ?? [];
-      out.message(hangingIndent([heading, ...describeOpened(request, targetFlags), ...rolloutStep]));
+      const rolloutAdvice = describeRolloutStep(request, shortId(request)) ?? [];
+      out.message(hangingIndent([heading, ...describeOpened(request, targetFlags), ...rolloutAdvice]));
     }
   } catch (error) {
     if (opened.length > 0)
@@ -40,6 +43,7 @@ export async function openSplitRequests(
       );
     throw error;
   } finally {
+    // The opened change requests are printed even after a failure: as JSON, or as a diff of their configs.
     const items = opened.flatMap((request) => request.items);
     if (opened.length > 0) out.differences({ items: opened }, describeItems(items, nameOf));
   }

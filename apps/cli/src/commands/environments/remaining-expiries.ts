@@ -20,9 +20,15 @@ interface TemporaryValue {
   readonly until: string;
 }
 
+const wholeConfig = '';
+
+/** Whether two JSON Pointers are equal, or one lies inside the other. */
 export const overlap = (one: string, other: string): boolean => isAtOrBelow(one, other) || isAtOrBelow(other, one);
 
-/** A promotion skips the values that the target already has. This warns of those that it has only temporarily. */
+/**
+ * Warns about values that the user promotes, but that will still expire. For example, staging has a limit of 50, and
+ * production has 50 through a temporary change. The promotion skips the equal value, so its expiry stays in place.
+ */
 export async function describeRemainingExpiries(
   context: Context,
   target: Project,
@@ -32,9 +38,10 @@ export async function describeRemainingExpiries(
   const values = await listTemporaryValues(context, target.id, key)
     .catch(ignoreUnsupported)
     .catch(warnAboutFailedCheck(context, 'temporary values', options));
+  const isRequested = (pointer: string): boolean => named.some((path) => overlap(path, pointer));
+  const isWritten = (pointer: string): boolean => differing.some((field) => overlap(field.pointer, pointer));
   return (values ?? [])
-    .filter(({ pointer }) => named.some((path) => overlap(path, pointer)))
-    .filter(({ pointer }) => !differing.some((field) => overlap(field.pointer, pointer)))
+    .filter(({ pointer }) => isRequested(pointer) && !isWritten(pointer))
     .map(
       ({ pointer, until }) =>
         `Warning: ${key}#${pointer} is temporary in ${target.name}, and still expires on ${formatTime(until)}. ` +
@@ -49,12 +56,14 @@ async function listTemporaryValues(
 ): Promise<readonly TemporaryValue[]> {
   const values: TemporaryValue[] = [];
   const active = await api.list<ChangeRequest>('/v1/requests', { projectId, key, only: 'active' });
-  for (const { id, isLive, until } of active) {
-    if (!isLive || until === null) continue;
+  for (const { id, isLive: isInEffect, until } of active) {
+    if (!isInEffect || until === null) continue;
     const { items } = await findRequest(api, id);
     const owned = items.find((item) => item.projectId === projectId && item.key === key)?.owned;
+    if (!owned) continue;
     // The server returns no paths if there are too many, so the whole config counts.
-    if (owned) values.push(...(owned.paths ?? ['']).map((pointer) => ({ pointer, until })));
+    const pointers = owned.paths ?? [wholeConfig];
+    values.push(...pointers.map((pointer) => ({ pointer, until })));
   }
   return values;
 }

@@ -16,7 +16,9 @@ import { secretsPath } from '../shared/secrets';
 
 export interface RotationOptions
   extends RolloutOptions, Pick<ChangeOptions, 'note' | 'request' | 'publishOnApproval' | 'emergency'> {
-  /** If undefined, only a change request keeps the previous value. */
+  /**
+   * Whether to keep the previous value for an undo. By default, a change request keeps it and a direct write does not.
+   */
   readonly keep?: boolean;
 }
 
@@ -43,9 +45,9 @@ export async function requestRotation(
 ): Promise<void> {
   const { api, out, targetFlags } = context;
   const { note, publishOnApproval, keep: keepPrevious } = options;
-  const staging = await toRolloutFields(api, project.id, options);
+  const rolloutFields = await toRolloutFields(api, project.id, options);
   const path = `${secretsPath(project)}/${encodeURIComponent(name)}/rotations`;
-  const body = { value, note, publishOnApproval, keepPrevious, ...staging };
+  const body = { value, note, publishOnApproval, keepPrevious, ...rolloutFields };
   const request = await api.change<ChangeRequestDetails>('POST', path, body).catch((error: unknown) => {
     if (error instanceof ApiError && error.code === 'route-not-found')
       abortCommand(
@@ -60,6 +62,9 @@ export async function requestRotation(
   out.message(describeOpened(request, targetFlags));
 }
 
-/** The server's own advice names its API. If an emergency was rejected, its message is the one to show. */
+/**
+ * Whether a write was rejected for lack of approval, so that `cg` should suggest its flags instead of the server's API
+ * routes. It is false with --emergency, because the server's message then explains why the emergency was not allowed.
+ */
 export const isMissingApproval = (error: unknown, { emergency }: Pick<RotationOptions, 'emergency'>): boolean =>
   error instanceof ApiError && error.code === 'approval-required' && emergency === undefined;

@@ -26,6 +26,7 @@ interface PutSecretProps {
 const describeAffectedConfigs = (keys: readonly string[]): string =>
   keys.length === 1 ? `The config ${keys[0]} gets` : `${keys.length} configs get`;
 
+const versionOfMissingSecret = 0;
 const noErrors = [] as const;
 
 /** Creates or rotates a secret. */
@@ -34,31 +35,37 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
   const [value, setValue] = useState('');
   const [keepsPrevious, setKeepsPrevious] = useState(existing !== undefined);
   const [note, setNote] = useState('');
-  /** The name of a deleted secret, which is protected like an existing one. */
-  const [protectedName, setProtectedName] = useState<string>();
+  // Reusing the name of a deleted secret can need approval, which only the server's rejection reveals. The dialog then
+  // treats that name as a rotation, so that the user can open a change request.
+  const [nameNeedingApproval, setNameNeedingApproval] = useState<string>();
   const { protectsSecrets } = useProtection(projectId);
   const saveSecret = usePutSecret(projectId, ({ usedBy }) => {
     const consequence = usedBy.length === 0 ? '' : ` ${describeAffectedConfigs(usedBy)} a new version with this value.`;
     notifySuccess(`Saved secret ${name}.${consequence}`);
     onClose();
   });
-  // Nodes of earlier releases reject the field even if it is false.
+  // Nodes of earlier releases reject the field even if it is false, so it is omitted then.
   const keepPrevious = keepsPrevious || undefined;
-  const isNew = fixedName === undefined;
-  const isRotation = existing !== undefined || name === protectedName;
+  const asksForName = fixedName === undefined;
+  const isRotation = existing !== undefined || name === nameNeedingApproval;
   const isUsed = existing !== undefined && existing.usedBy.length > 0;
   const label = existing ? 'Rotate secret' : 'Add secret';
   const disabledReason = validateSecretName(name) ?? (value === '' ? 'Enter a value' : undefined);
+  const creationTitle = asksForName ? 'Add secret' : `Create secret ${name}`;
+  const onError = (error: Error): void => {
+    if (hasCode(error, 'approval-required')) setNameNeedingApproval(name);
+  };
   const save = ({ emergency }: WriteIntent = {}): void =>
     saveSecret.mutate(
-      { name, value, keepPrevious, emergency, expectedVersion: existing?.version ?? 0 },
-      { onError: (error) => void (hasCode(error, 'approval-required') && setProtectedName(name)) },
+      { name, value, keepPrevious, emergency, expectedVersion: existing?.version ?? versionOfMissingSecret },
+      { onError },
     );
   const openRotation: SendRequest = ({ stages, checks, ignore, publishOnApproval }, header) => {
     const params = { path: { projectId, name }, header };
     const body = { value, note, keepPrevious: keepsPrevious, stages, checks, ignore, publishOnApproval };
     return dataOf(api.POST('/v1/projects/{projectId}/secrets/{name}/rotations', { params, body }));
   };
+  // These buttons either write the secret directly (`save`) or open a change request (`openRotation`).
   const rotationActions = (
     <PublishActions
       projectId={projectId}
@@ -73,14 +80,14 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
       scheduling="none"
       needsApproval={protectsSecrets}
       canRollOut={isUsed}
-      // Required stages apply only if the protection covers secrets.
+      // A project's required stages apply to secrets only if they are protected. An empty list waives the requirement.
       previewErrors={protectsSecrets ? undefined : noErrors}
     />
   );
   return (
     <SecretDialog
       projectId={projectId}
-      title={existing ? `Rotate ${name}` : isNew ? 'Add secret' : `Create secret ${name}`}
+      title={existing ? `Rotate ${name}` : creationTitle}
       label={label}
       disabledReason={disabledReason}
       isPending={saveSecret.isPending}
@@ -89,7 +96,7 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
       actions={isRotation ? rotationActions : undefined}
       onClose={onClose}
     >
-      {isNew && <SecretNameInput name={name} onChange={setName} autoFocus />}
+      {asksForName && <SecretNameInput name={name} onChange={setName} autoFocus />}
       <SecretValueInput value={value} onChange={setValue} />
       {existing && (
         <Checkbox

@@ -11,27 +11,30 @@ interface SourceBehindProps {
   readonly onChooseBase: () => void;
 }
 
-/** Names the configs that a promotion from base would take further than one from the chosen environment. */
+/**
+ * Warns if the environment that the user promotes from lacks changes of the base project. For example, base has version
+ * 7 of a config and staging only version 5, so a promotion from staging leaves production two versions behind.
+ */
 export function SourceBehind({ scope, differences, onChooseBase }: SourceBehindProps) {
   const { source, target, configKey, canReadBase } = scope;
+  const isSourceAnEnvironment = source.parentId !== null;
+  // This previews a promotion directly from base, to compare it with the one that the user chose.
   const { data: fromBase } = useQuery({
     queryKey: ['promotion', target.id, 'from base', source.id, configKey],
-    enabled: canReadBase && source.parentId !== null,
+    enabled: canReadBase && isSourceAnEnvironment,
     staleTime: Infinity,
     gcTime: 0,
     queryFn: () => previewPromotion(target.id, { keepConflicts: true, ...(configKey && { keys: [configKey] }) }),
   });
-  const offeredVersions = new Map(
-    differences.map(({ key, item, right }) => [key, item?.baseVersion ?? right?.baseVersion]),
-  );
-  const keys = (fromBase?.items ?? [])
-    .filter(({ key, baseVersion, changes }) => changes.length > 0 && baseVersion !== offeredVersions.get(key))
+  const sourceVersions = new Map(differences.map((difference) => [difference.key, baseVersionInSource(difference)]));
+  const outdatedKeys = (fromBase?.items ?? [])
+    .filter(({ key, baseVersion, changes }) => changes.length > 0 && baseVersion !== sourceVersions.get(key))
     .map(({ key }) => key);
-  if (keys.length === 0) return null;
+  if (outdatedKeys.length === 0) return null;
   return (
     <Alert role="status" title={`${source.environment} is behind base`}>
-      It lacks the latest changes to <UserText isCode>{truncate(keys.join(', '), 200)}</UserText>. Promote them to{' '}
-      {source.environment} first, or take them directly from base.
+      It lacks the latest changes to <UserText isCode>{truncate(outdatedKeys.join(', '), 200)}</UserText>. Promote them
+      to {source.environment} first, or take them directly from base.
       <Group mt="xs">
         <Button variant="default" size="xs" onClick={onChooseBase}>
           Use base as the source
@@ -39,4 +42,9 @@ export function SourceBehind({ scope, differences, onChooseBase }: SourceBehindP
       </Group>
     </Alert>
   );
+}
+
+/** Returns the version of the base project's config that the source environment has received. */
+function baseVersionInSource({ item: promotionPreview, right: sourceConfig }: Difference): number | undefined {
+  return promotionPreview?.baseVersion ?? sourceConfig?.baseVersion;
 }

@@ -8,7 +8,10 @@ import { UserText } from '../../ui/user-text';
 import { EvidencePlot } from './evidence-plot';
 import './evidence.css';
 
-/** Green is only for good work that was measured. */
+/**
+ * The badge for each of the server's assessments of an app. Missing evidence is gray, so that it never looks like
+ * success.
+ */
 const badges: Readonly<Record<Assessment['code'], readonly [label: string, tone: Tone]>> = {
   worse: ['Worse with the change', 'orange'],
   lost: ['Instances failed', 'orange'],
@@ -30,10 +33,13 @@ const signalTitles: Readonly<Record<string, string>> = {
 };
 const titleOf = (signal: string): string => signalTitles[signal] ?? signal.replace(/^outcomes:/, 'Failed: ');
 
+/** Each signal is counted for the holders, for the controls, and for the time before the rollout. */
 const sides = ['with', 'without', 'before'] as const;
 const sideLabels = { with: 'With the change', without: 'Without', before: 'Before' };
 
-/** The API client keeps every response field named `before` as text. */
+/**
+ * The API client leaves every field named `before` unparsed, because in diffs it is config content. Here it has counts.
+ */
 const toCounts = (value: unknown): MeasuredCounts | null =>
   (value instanceof JsonText ? JSON.parse(value.text) : value) as MeasuredCounts | null;
 
@@ -93,14 +99,20 @@ const SignalTable = ({ rows }: { readonly rows: readonly EvidenceRow[] }) => (
   </table>
 );
 
+/** Plots the main signal, on which the server based its assessment of the app, and lists the others in a table. */
 function AppCard({ rollout, assessment }: { readonly rollout: Rollout; readonly assessment: Assessment }) {
   const { app, code, signal, message } = assessment;
   const rows = rollout.evidence.filter((row) => row.app === app);
   const main = rows.find((row) => row.signal === signal);
   const others = rows.filter((row) => row !== main);
-  const [label, liveTone] = badges[code];
-  const tone = rollout.state === 'halted' && (code === 'worse' || code === 'lost') ? 'red' : liveTone;
-  const repeatsTotals = main !== undefined && ['good', 'worse', 'failing-anyway'].includes(code);
+  const [label, defaultTone] = badges[code];
+  const showsHarm = code === 'worse' || code === 'lost';
+  const tone = rollout.state === 'halted' && showsHarm ? 'red' : defaultTone;
+  const messageRepeatsTotals = main !== undefined && ['good', 'worse', 'failing-anyway'].includes(code);
+  const isOnlyApp = rollout.assessments.length === 1;
+  const hasFindingInOthers = others.some(({ finding }) => finding);
+  // The table starts open if it needs attention, or if the page has room for it below a single app's main signal.
+  const isTableOpen = hasFindingInOthers || (isOnlyApp && main !== undefined);
   return (
     <section className="rollout-card" data-tone={tone} aria-label={`Evidence for ${app}`}>
       <header>
@@ -110,7 +122,7 @@ function AppCard({ rollout, assessment }: { readonly rollout: Rollout; readonly 
         {main && <UserText>{titleOf(main.signal)}</UserText>}
         <StatusBadge tone={tone}>{label}</StatusBadge>
       </header>
-      {!repeatsTotals && (
+      {!messageRepeatsTotals && (
         <p>
           <UserText>{message}</UserText>
         </p>
@@ -118,7 +130,7 @@ function AppCard({ rollout, assessment }: { readonly rollout: Rollout; readonly 
       {main && <Totals row={main} />}
       {main?.series && <EvidencePlot rollout={rollout} signal={main.signal} series={main.series} />}
       {others.length > 0 && (
-        <details open={(main && rollout.assessments.length === 1) || others.some(({ finding }) => finding)}>
+        <details open={isTableOpen}>
           <summary>{formatCount(others.length, main ? 'other signal' : 'signal')}</summary>
           <SignalTable rows={others} />
         </details>

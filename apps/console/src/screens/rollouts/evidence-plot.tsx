@@ -2,8 +2,10 @@ import { useElementSize } from '@mantine/hooks';
 import { formatLevel } from '@config-guardian/values';
 import type { EvidenceRow, Rollout } from '../../api/rollouts';
 
+/** Each point has a signal's level with and without the change. A level is a share of failures, or a mean latency. */
 type Series = NonNullable<EvidenceRow['series']>;
 type Side = 'with' | 'without';
+/** Converts seconds or a level to a pixel coordinate. */
 type Scale = (value: number) => number;
 
 interface Marker {
@@ -15,6 +17,8 @@ interface Marker {
 const height = 180;
 const margin = { top: 26, right: 8, bottom: 22, left: 62 };
 const labelCharWidth = 8;
+const tenMinutesInSeconds = 600;
+const halfDayInSeconds = 43_200;
 /** The axes have a minimum range, so that a harmless difference does not fill the plot. */
 const minRange = { share: 0.2, latencyMs: 50, seconds: 30 };
 
@@ -25,6 +29,7 @@ function roundUp(value: number): number {
 }
 
 function markersOf({ startedAt, events, stages, recovery }: Rollout): readonly Marker[] {
+  // A halted rollout can be started again, and the plot shows only the latest attempt.
   const attemptEvents = events.filter(({ at }) => at >= startedAt);
   return attemptEvents.flatMap(({ type, at, stage }): readonly Marker[] => {
     const seconds = (Date.parse(at) - Date.parse(startedAt)) / 1_000;
@@ -45,14 +50,17 @@ function pathsOf(series: Series, side: Side, xOf: Scale, yOf: Scale): { line: st
     const previous = series[index - 1];
     const level = point[side];
     if (!previous || level === null) continue;
-    const step = `${xOf(previous.seconds)} ${yOf(level)}H${xOf(point.seconds)}`;
-    line += `${line === '' || previous[side] === null ? 'M' : 'L'}${step}`;
-    area += `M${step}V${yOf(0)}H${xOf(previous.seconds)}Z`;
+    const left = xOf(previous.seconds);
+    const step = `${left} ${yOf(level)}H${xOf(point.seconds)}`;
+    const startsSegment = line === '' || previous[side] === null;
+    line += startsSegment ? `M${step}` : `L${step}`;
+    // The area gets a rectangle from the step down to the axis.
+    area += `M${step}V${yOf(0)}H${left}Z`;
   }
   return { line, area };
 }
 
-function describeCourse(signal: string, series: Series, side: Side): string {
+function describeLevels(signal: string, series: Series, side: Side): string {
   const levels = series.flatMap((point) => point[side] ?? []);
   const last = levels.at(-1);
   if (last === undefined) return 'no data';
@@ -65,7 +73,8 @@ function Markers({ markers, xOf, width }: { markers: readonly Marker[]; xOf: Sca
   const labelStartOf = (marker: Marker): number => xOf(marker.seconds) - (marker.kind === 'halt' ? widthOf(marker) : 0);
   return markers.map((marker, index) => {
     const { kind, seconds, label } = marker;
-    const room = Math.min(width, ...markers.slice(index + 1).map(labelStartOf)) - xOf(seconds);
+    const nextLabelStart = Math.min(width, ...markers.slice(index + 1).map(labelStartOf));
+    const room = nextLabelStart - xOf(seconds);
     const hasLabel = kind === 'halt' || room >= widthOf(marker);
     if (kind === 'recovery' && !hasLabel) return null;
     return (
@@ -88,7 +97,7 @@ interface EvidencePlotProps {
   readonly series: Series;
 }
 
-/** Plots one signal with and without the change. After a halt, the first line follows the former holders. */
+/** Plots one signal with and without the change. After a halt, the "with" line shows the former holders. */
 export function EvidencePlot({ rollout, signal, series }: EvidencePlotProps) {
   const { ref, width } = useElementSize<HTMLDivElement>();
   const markers = markersOf(rollout);
@@ -99,13 +108,13 @@ export function EvidencePlot({ rollout, signal, series }: EvidencePlotProps) {
   const yOf: Scale = (level) => margin.top + (1 - level / maxLevel) * (height - margin.top - margin.bottom);
   const timeAt = (seconds: number): string =>
     new Date(Date.parse(rollout.startedAt) + seconds * 1_000).toLocaleString(undefined, {
-      timeStyle: maxSeconds < 600 ? 'medium' : 'short',
-      dateStyle: maxSeconds < 43_200 ? undefined : 'short',
+      timeStyle: maxSeconds < tenMinutesInSeconds ? 'medium' : 'short',
+      dateStyle: maxSeconds < halfDayInSeconds ? undefined : 'short',
     });
   const withChange = pathsOf(series, 'with', xOf, yOf);
   const description =
-    `With the change: ${describeCourse(signal, series, 'with')}. ` +
-    `Without: ${describeCourse(signal, series, 'without')}.`;
+    `With the change: ${describeLevels(signal, series, 'with')}. ` +
+    `Without: ${describeLevels(signal, series, 'without')}.`;
   return (
     <div ref={ref}>
       <svg className="evidence-plot" height={height} role="img" aria-label={description}>

@@ -13,11 +13,15 @@ interface PermittedRange {
 const contains = (range: PermittedRange | undefined, key: string): boolean =>
   range?.isPrefix ? key.startsWith(range.start) : key === range?.start;
 
+/** Sorts the patterns, and drops those that another one covers: `web`, `db.host` and `db*` become `db*` and `web`. */
 function toDisjointRanges(patterns: readonly string[]): readonly PermittedRange[] {
   const starts = patterns.map((pattern) => pattern.replace(/\*$/, '')).sort();
   const ranges: PermittedRange[] = [];
-  for (const start of starts)
-    if (!contains(ranges.at(-1), start)) ranges.push({ start, isPrefix: patterns.includes(`${start}*`) });
+  for (const start of starts) {
+    // A prefix sorts directly before everything that it covers, so only the last range needs checking.
+    const isCovered = contains(ranges.at(-1), start);
+    if (!isCovered) ranges.push({ start, isPrefix: patterns.includes(`${start}*`) });
+  }
   return ranges;
 }
 
@@ -30,7 +34,10 @@ export class PermittedConfigs {
     this.#ranges = toDisjointRanges(patterns);
   }
 
-  /** Uses a binary search, because each stream calls this for each change. */
+  /**
+   * Checks the last range that starts at or before the key. The search is binary, because streams call it for each
+   * change.
+   */
   has(key: string): boolean {
     let low = 0;
     let high = this.#ranges.length;

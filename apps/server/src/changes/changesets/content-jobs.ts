@@ -4,7 +4,7 @@ import { findOwnedPaths } from './owned-paths';
 import { findOverlaps, patchContent } from './patches/patch-content';
 import { repeatsValue } from './warnings/repeated-values';
 import { findSpringWarnings } from './warnings/spring-warnings';
-import { findUnsetPath } from './warnings/unset-values';
+import { findUntouchedPath } from './warnings/untouched-values';
 import { findRevivedPath, findTakenPath } from './temporary-paths';
 
 /** Pure computations on config contents, which run in a worker thread if the input is large. */
@@ -16,7 +16,7 @@ export const contentJobs = defineJobs(
     findRevivedPath,
     findSpringWarnings,
     findTakenPath,
-    findUnsetPath,
+    findUntouchedPath,
     patchContent,
     planExpiry,
     planUndo,

@@ -1,4 +1,5 @@
-// The write policy for secrets. It applies only in projects whose protection has `secrets`.
+// A protected project can extend its protection to secrets. A new value for a secret (a rotation) then needs an
+// approved change request. Three writes do not: creating a secret, undoing a recent rotation, and an emergency change.
 import { protectionOf } from '../../access/projects/protection.rules';
 import type { Caller } from '../../common/caller';
 import { rejectionWithAdvice } from '../../common/problems/rejected';
@@ -18,8 +19,9 @@ import { hourMs, findEmergencyRejection } from '../write-gate/write-policy.rules
 /** The `rotation` column of a change request. The new value is in `pendingSecrets`. */
 export interface Rotation {
   readonly name: string;
-  /** Any write of the secret changes its version, and so outdates the change request. */
+  /** The secret's version when the change request was opened. The change request is outdated once they differ. */
   readonly replacedVersion: number;
+  /** Whether the replaced value is kept for an undo. */
   readonly keepPrevious: boolean;
 }
 
@@ -28,7 +30,9 @@ export const rotationOf = ({ rotation }: Pick<ChangeRequestEntity, 'rotation'>):
 
 const maxTitleLength = 200;
 
-/** Released clients show nothing else of a rotation, so its author cannot choose the title. */
+/**
+ * Older clients show reviewers only the title of a rotation. It is generated, so that an author cannot mislead them.
+ */
 export const rotationTitle = (name: string, { isUndo = false } = {}): string =>
   `${isUndo ? 'Undo the rotation of' : 'Rotate'} secret ${name}`.slice(0, maxTitleLength);
 
@@ -42,7 +46,10 @@ export interface DirectWrite extends Pick<SecretEntity, 'projectId' | 'name'> {
   readonly emergency?: Emergency | undefined;
 }
 
-/** Rejects a write that needs a change request. Returns its emergency, if only that allows it. */
+/**
+ * Throws if the write needs a change request. Returns the write's `emergency` if it is used to bypass approval, and
+ * undefined if the write needs no approval.
+ */
 export function authorizeDirectWrite(
   state: StateView,
   { projectId, name, isUndo, emergency }: DirectWrite,
@@ -50,7 +57,8 @@ export function authorizeDirectWrite(
   atMs: number,
 ): Emergency | undefined {
   const protection = protectionOf(state, projectId);
-  // Unused and deleted secrets count, because an approved change request or an undo can bring them into use.
+  // This also finds unused and deleted secrets. They are protected too, because an approved change request or an undo
+  // can bring them into use.
   const current = state.of(secrets).get(projectId, name);
   if (!protection?.secrets || !current) return undefined;
   const isInUndoWindow = atMs < Date.parse(current.updatedAt) + protection.undoHours * hourMs;
@@ -71,7 +79,9 @@ export function authorizeDirectWrite(
   return emergency;
 }
 
-/** Authorizes a write in `apply`, and records an emergency for acknowledgement. */
+/**
+ * Authorizes a write while its command is applied. An emergency is recorded, so that another editor can acknowledge it.
+ */
 export function enforceSecretProtection(
   state: WritableState,
   write: DirectWrite & Pick<SecretEntity, 'version'>,
@@ -89,7 +99,7 @@ export function enforceSecretProtection(
 }
 
 /** Returns a rejection if the secret is in use, and these stages are less cautious than the project requires. */
-export function findMissingStages(
+export function findStagesRejection(
   state: StateView,
   { projectId, stages }: Pick<ChangeRequestEntity, 'projectId' | 'stages'>,
   name: string,

@@ -26,12 +26,15 @@ const usesAnySecret = (row: SecretVersionsField | undefined): boolean =>
   row !== undefined && secretNamesOf(row).length > 0;
 
 /**
- * Decides how much of an instance's text the project's viewers see. An error about a config can quote any part of its
- * secrets, which masking cannot hide, so such a text is withheld. All other texts have complete secrets masked.
+ * Keeps secrets out of the error texts that instances report, which every viewer of the project can read.
+ *
+ * Masking replaces the complete values of secrets, but cannot recognize a fragment, as in `Unexpected token "hunt"`. So
+ * a text is withheld entirely if it may be about a config that uses a secret. All other texts are masked.
  */
 @Injectable()
 export class ReportTexts {
-  // The instances of a fleet repeat the same texts, so a report must not cost a scan of all secrets or configs.
+  // Many instances report the same text, so these caches save a scan of all secrets or configs for each report. Their
+  // keys include the log index or the project's revision, so an entry is not used after a change.
   readonly #maskedTexts = new LRUCache<string, string>({ max: maxCachedTexts });
   readonly #halts = new LRUCache<string, Promise<readonly Pick<Rollout, 'keys'>[]>>({ max: maxCachedTexts });
   readonly #configsWithSecrets = new WeakMap<ProjectRevision, readonly ConfigEntity[]>();
@@ -43,7 +46,10 @@ export class ReportTexts {
     private readonly history: History,
   ) {}
 
-  /** The published versions count too, because a listener receives both values. */
+  /**
+   * Sanitizes an instance's reason for rejecting a rollout's candidates. It can also quote the published config,
+   * because the service's change listener receives both the old and the new value.
+   */
   sanitizeRejection(reason: string, { projectId, requestId }: Pick<Rollout, 'projectId' | 'requestId'>): string {
     const { state } = this.consensus;
     const mayQuoteSecret = [...state.of(candidates).list('byRequest', [requestId])].some(
@@ -52,18 +58,31 @@ export class ReportTexts {
     return mayQuoteSecret ? withheldText : this.mask(reason, projectId);
   }
 
-  /** A problem can be about any candidate, or any config that changed after the index that the instance has applied. */
-  async sanitizeProblem(problem: string, { projectId, permitted }: ApiKeyGrant, appliedIndex: number): Promise<string> {
-    const isPermitted = (key: string): boolean => permitted?.has(key) ?? true;
-    const withSecrets = this.#listConfigsWithSecrets(projectId).filter(({ key }) => isPermitted(key));
-    const offered = [...this.consensus.state.of(candidates).list('byProject', [projectId])];
-    const mayQuoteSecret =
-      offered.some((candidate) => isPermitted(candidate.key) && usesAnySecret(candidate)) ||
-      this.#listRotatedKeys(projectId).some(isPermitted) ||
-      withSecrets.some(({ modIndex }) => modIndex > appliedIndex);
-    if (mayQuoteSecret) return withheldText;
+  /**
+   * Sanitizes an instance's reason for failing to apply an update. The report does not name a config, so it can be
+   * about any candidate, or any config that changed after `instanceIndex`, the last log index that the instance has
+   * applied.
+   */
+  async sanitizeProblem(
+    problem: string,
+    { projectId, permitted }: ApiKeyGrant,
+    instanceIndex: number,
+  ): Promise<string> {
+    const canRead = (key: string): boolean => permitted?.has(key) ?? true;
+    const configsWithSecrets = this.#listConfigsWithSecrets(projectId).filter(({ key }) => canRead(key));
+    const currentCandidates = [...this.consensus.state.of(candidates).list('byProject', [projectId])];
+
+    const mayQuoteCandidate = currentCandidates.some((candidate) => canRead(candidate.key) && usesAnySecret(candidate));
+    const mayQuotePendingSecret = this.#listKeysInRotations(projectId).some(canRead);
+    const mayQuoteChangedConfig = configsWithSecrets.some(
+      ({ modIndex: changedAtIndex }) => changedAtIndex > instanceIndex,
+    );
+    if (mayQuoteCandidate || mayQuotePendingSecret || mayQuoteChangedConfig) return withheldText;
+
+    // The text is masked before the wait, during which a secret could be replaced.
     const masked = this.mask(problem, projectId);
-    return (await this.#mayHaveHaltedAfter(appliedIndex, projectId, withSecrets)) ? withheldText : masked;
+    const mayQuoteHaltedCandidate = await this.#mayHaveHaltedAfter(instanceIndex, projectId, configsWithSecrets);
+    return mayQuoteHaltedCandidate ? withheldText : masked;
   }
 
   mask(text: string, projectId: string): string {
@@ -73,16 +92,20 @@ export class ReportTexts {
     return masked;
   }
 
-  /** A halt removes the candidates of a rotation, but their former holders may still report errors about its value. */
-  #listRotatedKeys(projectId: string): readonly string[] {
+  /**
+   * Lists the configs in which a rollout has tried a secret's new, still unpublished value. That includes halted
+   * rollouts, whose candidates are gone, but whose former holders may still report errors about the value.
+   */
+  #listKeysInRotations(projectId: string): readonly string[] {
     const { state } = this.consensus;
     const pending = [...state.of(pendingSecrets).list('byProject', [projectId])];
     return pending.flatMap(({ requestId }) => state.of(rollouts).get(requestId) ?? []).flatMap(keysOf);
   }
 
   /**
-   * An instance repeats its problem until it recovers. By then, a withdrawal or a rejection may have deleted the pending
-   * value, so only the history shows that a rollout of these configs was halted. Returns true if it cannot be read.
+   * Whether a rollout of one of these configs was halted after `index`. An instance repeats its error until it
+   * recovers, even if the change request and its secret value have been discarded, and then only the history shows the
+   * halt. To be safe, this returns true if the history cannot be read.
    */
   async #mayHaveHaltedAfter(index: number, projectId: string, rows: readonly ConfigEntity[]): Promise<boolean> {
     if (rows.length === 0) return false;
@@ -103,6 +126,9 @@ export class ReportTexts {
     }
   }
 
+  /**
+   * Returns the current values, the previous ones that are kept for an undo, and those that wait in change requests.
+   */
   #listSecretValues(projectId: string): readonly string[] {
     const { state } = this.consensus;
     const rows = [
@@ -110,7 +136,8 @@ export class ReportTexts {
       ...state.of(keptSecrets).list('byProject', [projectId]),
       ...state.of(pendingSecrets).list('byProject', [projectId]),
     ];
-    return rows.flatMap((row) => (row.sealed === null ? [] : (this.secretValues.tryDecrypt(row) ?? [])));
+    const rowsWithValue = rows.filter(({ sealed: encryptedValue }) => encryptedValue !== null);
+    return rowsWithValue.flatMap((row) => this.secretValues.tryDecrypt(row) ?? []);
   }
 
   #listConfigsWithSecrets(projectId: string): readonly ConfigEntity[] {

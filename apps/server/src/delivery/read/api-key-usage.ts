@@ -4,8 +4,9 @@ import type { ApiKeyGrant } from '../../access/projects/api-key-grant';
 export type UsedApiKey = Pick<ApiKeyGrant, 'projectId' | 'apiKeyHash'>;
 
 interface Use {
+  /** The time of the last read, or the end of the last stream. */
   atMs: number;
-  streamCount: number;
+  openStreamCount: number;
 }
 
 /**
@@ -14,27 +15,29 @@ interface Use {
  */
 @Injectable()
 export class ApiKeyUsage {
+  /** Indexed by project ID, and then by the hash of the API key. */
   readonly #byProject = new Map<string, Map<string, Use>>();
 
   record(key: UsedApiKey): void {
-    this.#useOf(key).atMs = Date.now();
+    const use = this.#getOrCreateUse(key);
+    use.atMs = Date.now();
   }
 
   /** The key counts as being used until the returned function is called. */
   recordStream(key: UsedApiKey): () => void {
-    const use = this.#useOf(key);
-    use.streamCount += 1;
+    const use = this.#getOrCreateUse(key);
+    use.openStreamCount += 1;
     return () => {
-      use.streamCount -= 1;
+      use.openStreamCount -= 1;
       use.atMs = Date.now();
     };
   }
 
   /** Lists the project's keys that have been used since this node started, including revoked ones. */
   list(projectId: string): readonly { readonly apiKeyHash: string; readonly usedAtMs: number }[] {
-    return Array.from(this.#byProject.get(projectId) ?? [], ([apiKeyHash, { atMs, streamCount }]) => ({
+    return Array.from(this.#byProject.get(projectId) ?? [], ([apiKeyHash, { atMs, openStreamCount }]) => ({
       apiKeyHash,
-      usedAtMs: streamCount > 0 ? Date.now() : atMs,
+      usedAtMs: openStreamCount > 0 ? Date.now() : atMs,
     }));
   }
 
@@ -43,12 +46,13 @@ export class ApiKeyUsage {
     return this.list(projectId).reduce((latest, { usedAtMs }) => Math.max(latest, usedAtMs), 0);
   }
 
-  #useOf({ projectId, apiKeyHash }: UsedApiKey): Use {
+  #getOrCreateUse({ projectId, apiKeyHash }: UsedApiKey): Use {
     const uses = this.#byProject.get(projectId) ?? new Map<string, Use>();
     const known = uses.get(apiKeyHash);
     if (known) return known;
-    const use = { atMs: 0, streamCount: 0 };
-    this.#byProject.set(projectId, uses.set(apiKeyHash, use));
+    const use = { atMs: 0, openStreamCount: 0 };
+    uses.set(apiKeyHash, use);
+    this.#byProject.set(projectId, uses);
     return use;
   }
 }

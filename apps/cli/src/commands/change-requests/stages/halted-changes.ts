@@ -1,5 +1,5 @@
-// A halt writes nothing, so the halted values stay in git, in the base project or in a script, and the next write would
-// publish them.
+// Halting a rollout does not remove the harmful values from where they came from: git, the base project or a script.
+// The next write from there would publish them, so `cg` compares its writes with the halted rollouts first.
 import type { MaybeJson } from '@config-guardian/values';
 import type { Api } from '../../../api/api';
 import { ApiError } from '../../../api/api-error';
@@ -18,8 +18,11 @@ type ConfigName = Pick<DryRunItem, 'projectId' | 'key'>;
 type Write = ConfigName & Pick<DryRunItem, 'previousVersion'> & Partial<Pick<DryRunItem, 'changes'>>;
 
 /**
- * Treats writes that repeat a halted change as risky. Call it before a change request is opened, which may replace the
- * halted one. A withdrawn change request counts only if it is `earlierRequest`, whose commits are being applied again.
+ * Warns and asks for confirmation if the writes repeat the change of a halted rollout. Call it before opening a change
+ * request, because that may withdraw the halted one, whose rollout the server then no longer lists.
+ *
+ * `earlierRequest` is the change request that an earlier `cg apply` opened for commits that these writes include. It is
+ * checked even if it was withdrawn, because a withdrawal does not revert those commits.
  */
 export async function confirmRepeats(
   context: RolloutContext,
@@ -42,12 +45,16 @@ export async function confirmRepeats(
 
 /** The server omits the rollouts of change requests that were since edited or withdrawn. */
 async function listHalted(api: Api, writes: readonly Write[]): Promise<readonly RolloutSummary[]> {
-  const [projectId, ...otherIds] = new Set(writes.map((write) => write.projectId));
-  const query = { only: 'unfinished', projectId: otherIds.length === 0 ? projectId : undefined };
+  const projectIds = [...new Set(writes.map((write) => write.projectId))];
+  // The server can filter by only one project.
+  const query = { only: 'unfinished', projectId: projectIds.length === 1 ? projectIds[0] : undefined };
   const rollouts = await api.list<RolloutSummary>('/v1/rollouts', query).catch(ignoreUnsupported);
   return rollouts?.filter(({ state }) => state === 'halted') ?? [];
 }
 
+/**
+ * Returns the rollout of a withdrawn change request, if its latest content had already been halted for another reason.
+ */
 async function findHaltBeforeWithdrawal(api: Api, request: ChangeRequestDetails): Promise<Rollout | undefined> {
   if (request.state !== 'withdrawn' || !request.stages) return undefined;
   const rollout = await api.get<Rollout>(`/v1/rollouts/${request.id}`).catch((error: unknown) => {
@@ -56,6 +63,7 @@ async function findHaltBeforeWithdrawal(api: Api, request: ChangeRequestDetails)
   });
   const halt = rollout?.events.findLast(({ type }) => type === 'halted');
   if (!halt) return undefined;
+  // Withdrawing a running rollout halts it at the same log index. Such a halt does not mean that the change is harmful.
   const isHaltedByWithdrawal = request.events.some(({ type, index }) => type === 'withdrawn' && index === halt.index);
   const isEditedSince = request.events.some(({ type, index }) => type === 'edited' && index >= halt.index);
   return isHaltedByWithdrawal || isEditedSince ? undefined : rollout;
@@ -75,16 +83,19 @@ async function describeRepeat(
   // A rotation changes no content, so no write of a config repeats it.
   if (request.rotation) return [];
   const ignoredBefore = new Set<string>(request.ignore);
-  // A halt advises --ignore if the change is meant to affect that signal, so this retry is deliberate.
-  if (options.ignore?.some((signal) => !ignoredBefore.has(signal))) return [];
+  const ignoresAnotherSignal = options.ignore?.some((signal) => !ignoredBefore.has(signal));
+  // After a halt, cg suggests a retry with --ignore if the effect on a signal was intended. That retry needs no
+  // warning.
+  if (ignoresAnotherSignal) return [];
 
   const id = rolloutId(rollout);
   const subject = `the rollout ${id} (${rollout.title}), which was halted: ${rollout.reason}`;
-  const isDiffCut = writes.some(({ changes }) => changes?.some(({ isCut }) => isCut));
-  if (isDiffCut || request.items.some(({ contentRemoved }) => contentRemoved))
+  const isDiffTruncated = writes.some(({ changes }) => changes?.some(({ isCut }) => isCut));
+  if (isDiffTruncated || request.items.some(({ contentRemoved }) => contentRemoved))
     return [`Warning: A value is too large or no longer stored, so cg cannot check whether this repeats ${subject}`];
   if (!isRepeat(await readConfigs(api, request, writes))) return [];
-  const canRestart = request.state === 'approved' && !request.isBehind;
+  const { state, isBehind: isOutdated } = request;
+  const canRestart = state === 'approved' && !isOutdated;
   return [
     `Warning: This repeats ${subject}`,
     `Fix or revert that change to ${listNames(rollout.keys)}.`,
@@ -92,6 +103,9 @@ async function describeRepeat(
   ];
 }
 
+/**
+ * Reads every config of the halted change request. For one that is not written now, `before` and `after` are the same.
+ */
 async function readConfigs(
   api: Api,
   { items }: ChangeRequestDetails,

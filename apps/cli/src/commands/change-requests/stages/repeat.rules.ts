@@ -1,44 +1,56 @@
+// Decides whether a write would publish the same change that a halted rollout tried.
 import {
   type Change,
   type MaybeJson,
+  type PatchOperation,
   applyPatch,
-  isSameJsonValue,
   jsonText,
-  mergeDocuments,
-  mergeTextContents,
   parseStored,
 } from '@config-guardian/values';
+import { containsChange } from '../../shared/change-in-content';
 
-/** The halted change led from `original` to `candidate`, and the new write leads from `before` to `after`. */
-export type HaltedConfig = Readonly<Record<'original' | 'candidate' | 'before' | 'after', MaybeJson>>;
+/** Four contents of one config of a halted rollout. Undefined means that the config does not exist. */
+export interface HaltedConfig {
+  /** The content that the rollout started from. */
+  readonly original: MaybeJson;
+  /** The content that the rollout tried. */
+  readonly candidate: MaybeJson;
+  /** The content before the new write. */
+  readonly before: MaybeJson;
+  /** The content after the new write. */
+  readonly after: MaybeJson;
+}
 
-/** A write repeats a halted change if it completes it. Changing or omitting any of its values makes another change. */
+const rootPointer = '';
+
+/**
+ * A write is a repeat if the configs have every edit of the halted change after it, but not before it.
+ *
+ * Suppose that the rollout tried `timeout: 1` and `retries: 0`. A write that sets both is a repeat, whatever else it
+ * changes. A write that sets only `timeout: 1` is a different change, unless `retries` is already 0.
+ */
 export function isRepeat(configs: readonly HaltedConfig[]): boolean {
-  const wasComplete = configs.every((config) => containsChange(config.before, config));
-  return !wasComplete && configs.every((config) => containsChange(config.after, config));
+  const hasHaltedChange = (time: 'before' | 'after'): boolean =>
+    configs.every((config) => containsChange(config[time], { from: config.original, to: config.candidate }));
+  return !hasHaltedChange('before') && hasHaltedChange('after');
 }
 
-function containsChange(content: MaybeJson, { original, candidate }: HaltedConfig): boolean {
-  const text = mergeTextContents(original, content, candidate);
-  if (text) return text.conflicts.length === 0 && isSameJsonValue(text.content, content);
-  const document = mergeDocuments(original, candidate, content);
-  return document.kept.length === 0 && isSameJsonValue(document.content, content);
-}
-
-/** Returns the content that a diff leads to. A dry run, such as that of a promotion, returns only the diff. */
+/** Computes the content after a write from its diff, which is all that the server's dry run of the write returns. */
 export function applyChanges(before: MaybeJson, changes: readonly Change[]): MaybeJson {
-  const replacement = changes.find(({ pointer }) => pointer === '');
-  if (replacement || before === undefined) return replacement?.after;
-  // Removals point into the old content, so they go first, from the end. The others point into the new content.
-  const removals = changes
-    .filter(({ kind }) => kind === 'removed')
-    .map(({ pointer }) => ({ op: 'remove', path: pointer }) as const);
-  const writes = changes
-    .filter(({ kind }) => kind !== 'removed')
-    .map(
-      ({ kind, pointer, after = null }) =>
-        ({ op: kind === 'added' ? 'add' : 'replace', path: pointer, value: after }) as const,
-    );
+  const wholeConfigChange = changes.find(({ pointer }) => pointer === rootPointer);
+  if (wholeConfigChange) return wholeConfigChange.after;
+  if (before === undefined) return undefined;
+
+  // The list indexes of removals refer to the old content, and all others to the new content. So the removals are
+  // applied first, and in reverse order, so that one does not shift the index of the next.
+  const removals = changes.filter(({ kind }) => kind === 'removed').toReversed();
+  const others = changes.filter(({ kind }) => kind !== 'removed');
+  const patch = [...removals, ...others].map(toPatchOperation);
   const copy = parseStored(jsonText(before));
-  return applyPatch(copy, [...removals.toReversed(), ...writes]).document;
+  return applyPatch(copy, patch).document;
+}
+
+function toPatchOperation({ kind, pointer: path, after: value = null }: Change): PatchOperation {
+  if (kind === 'removed') return { op: 'remove', path };
+  return { op: kind === 'added' ? 'add' : 'replace', path, value };
 }

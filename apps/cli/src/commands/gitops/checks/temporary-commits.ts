@@ -1,57 +1,65 @@
-// A commit that matches a temporary change leaves nothing to send, so the change still expires. Later runs start from a
-// newer --base, and never send that commit either.
-import { type MaybeJson, jsonText, mergeDocuments, mergeTextContents } from '@config-guardian/values';
+// Warns about commits that look applied, but that an expiry will undo. For example, a temporary change raises a limit
+// from 10 to 50, and a user commits 50 to keep it. The file equals the server's content, so `cg apply --base COMMIT`
+// sends nothing, and the limit still returns to 10. Later runs apply only later commits, so they do not send it either.
+import { type MaybeJson, jsonText } from '@config-guardian/values';
 import { quoteForShell } from '../../../terminal/shell-quoting';
+import { type Edit, findContainedEdits } from '../../shared/change-in-content';
 import type { StoredConfig } from '../../shared/stored-config';
 import type { Comparison } from '../comparison/compare-directory';
 
-interface Match {
-  /** A JSON Pointer, or the path of some lines in a text. */
-  readonly pointer: string;
-  /** Undefined for a removal. */
-  readonly value: MaybeJson;
-  /** Set if only the whole config can be set. */
-  readonly isWholeConfig?: true;
-}
-
+const rootPointer = '';
 const endFirstAdvice = 'To keep it, end the temporary change with cg requests expire ID, and apply again.';
 
-/** `prunedKeys` are the temporarily deleted configs that --prune applies to. */
+/**
+ * `prunedKeys` are the configs that a temporary change has deleted. It is empty without --prune, which applies
+ * deletions.
+ */
 export async function describeTemporaryCommits(
   { commitRange, plan, files, serverConfigs, mergeBase, targetFlags }: Comparison,
   prunedKeys: ReadonlySet<string>,
 ): Promise<readonly string[]> {
-  if (!commitRange) return [];
+  const isApplyingCommits = commitRange !== undefined;
+  if (!isApplyingCommits) return [];
   const warnings = plan.keysDeletedOnBothSides
     .filter((key) => prunedKeys.has(key))
     .map((key) => `Warning: The deletion of ${key} is temporary on the server, and still expires. ${endFirstAdvice}`);
+
   for (const [key, file] of files) {
-    const remote = serverConfigs.get(key);
-    const matches = remote ? findMatches(remote, file.value) : [];
-    if (!remote || matches.length === 0) continue;
-    // An earlier run has reported the matches that the base already had.
-    const base = await mergeBase.contentOf(key, file, remote);
-    const reported = new Set(findMatches(remote, base).map(({ pointer }) => pointer));
-    for (const match of matches)
-      if (!reported.has(match.pointer)) warnings.push(describeMatch(key, match, targetFlags));
+    const serverConfig = serverConfigs.get(key);
+    if (!serverConfig) continue;
+    const edits = findTemporaryEditsIn(file.value, serverConfig);
+    if (edits.length === 0) continue;
+
+    // If the file already had an edit at the --base commit, an earlier run has warned about it.
+    const contentAtBaseCommit = await mergeBase.contentOf(key, file, serverConfig);
+    const reportedPointers = new Set(
+      findTemporaryEditsIn(contentAtBaseCommit, serverConfig).map(({ pointer }) => pointer),
+    );
+    for (const edit of edits)
+      if (!reportedPointers.has(edit.pointer)) warnings.push(describeEdit(key, edit, targetFlags));
   }
+  // Several edits of one text have the same warning.
   return [...new Set(warnings)];
 }
 
-/** Returns the config's temporary values that `content` has too. */
-function findMatches(remote: StoredConfig, content: MaybeJson): readonly Match[] {
-  if (!remote.isTemporary && remote.permanentContent === undefined) return [];
-  const text = mergeTextContents(remote.permanentContent, content, remote.content);
-  if (text) return text.agreedPaths.map((pointer) => ({ pointer, value: content, isWholeConfig: true }));
-  return mergeDocuments(remote.permanentContent, remote.content, content).ended;
+/** Returns the edits that temporary changes have made on the server, and that the file has too. */
+function findTemporaryEditsIn(fileContent: MaybeJson, serverConfig: StoredConfig): readonly Edit[] {
+  // The server sends the first field if an expiry will delete the config, and the second if one will only change it.
+  const { isTemporary: isDeletedAtExpiry, permanentContent: contentAfterExpiry } = serverConfig;
+  const hasTemporaryChange = isDeletedAtExpiry || contentAfterExpiry !== undefined;
+  if (!hasTemporaryChange) return [];
+  return findContainedEdits(fileContent, { from: contentAfterExpiry, to: serverConfig.content });
 }
 
-function describeMatch(key: string, { pointer, value, isWholeConfig }: Match, targetFlags: string): string {
-  const isField = pointer !== '' && !isWholeConfig;
-  const path = isField ? `${key}#${pointer}` : key;
+/**
+ * Advises `cg set` where possible, because writing a value again cancels its expiry. It cannot address lines of a text.
+ */
+function describeEdit(key: string, edit: Edit, targetFlags: string): string {
+  const isField = edit.kind !== 'lines' && edit.pointer !== rootPointer;
+  const path = isField ? `${key}#${edit.pointer}` : key;
   const warning = `Warning: The committed change to ${path} is temporary on the server, and still expires.`;
-  if (value === undefined) return `${warning} ${endFirstAdvice}`;
-  if (!isField)
-    return `${warning} To keep all of its live content, run: cg get ${key} -o json${targetFlags} | cg set ${key} -f -${targetFlags}`;
-  return `${warning} To keep it, run: cg set ${quoteForShell(path)} ${quoteForShell(jsonText(value))}${targetFlags}`;
+  if (edit.kind === 'removal') return `${warning} ${endFirstAdvice}`;
+  if (edit.kind === 'value' && isField)
+    return `${warning} To keep it, run: cg set ${quoteForShell(path)} ${quoteForShell(jsonText(edit.value))}${targetFlags}`;
+  return `${warning} To keep all of its live content, run: cg get ${key} -o json${targetFlags} | cg set ${key} -f -${targetFlags}`;
 }

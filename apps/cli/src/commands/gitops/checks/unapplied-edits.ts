@@ -1,4 +1,4 @@
-// Finds what the user has asked `cg apply` for, but what it will not do.
+// Warns about edits that `cg apply` skips, although the user probably expects it to apply them.
 import { type MaybeJson, valueAt } from '@config-guardian/values';
 import type { Api } from '../../../api/api';
 import { quoteForShell } from '../../../terminal/shell-quoting';
@@ -21,19 +21,26 @@ export function describeSkippedKeys(
     .map((key) => `Warning: ${key} is not applied, because no file in ${directory} is read as that config.`);
 }
 
-/** Warns about edited entries of existing configs in `.schemas.yaml`, which applies only to new configs. */
+/**
+ * `.schemas.yaml` maps config keys to the names or IDs of their schemas, but `cg apply` uses it only to create configs.
+ * This warns if the user has edited the entry of an existing config, and it now differs from the schema on the server.
+ */
 export async function describeSchemaEdits(
   api: Api,
   { files, serverConfigs, commitRange, pulledVersions, targetFlags }: Comparison,
   schemas: SchemasFile,
 ): Promise<readonly string[]> {
+  // An entry counts as edited if it has changed since the --base commit or, without one, since the last `cg pull`.
   const committedNames = commitRange && (await readCommittedNames(commitRange.git, commitRange.base));
-  const baseNameOf = (key: string): MaybeJson =>
+  const uneditedNameOf = (key: string): MaybeJson =>
     committedNames ? valueAt(committedNames, [key]) : pulledVersions?.schemaNames.get(key);
   const edits = [...serverConfigs.values()].flatMap(({ key, schemaId }) => {
     const file = files.get(key);
-    const name = schemas.get(key) ?? schemaId;
-    return file && name !== schemaId && name !== baseNameOf(key) ? { file, name, schemaId } : [];
+    const name = schemas.get(key);
+    if (!file || name === undefined) return [];
+    const isEdited = name !== uneditedNameOf(key);
+    const isCurrentSchemaId = name === schemaId;
+    return isEdited && !isCurrentSchemaId ? { file, name, schemaId } : [];
   });
   const serverNames = await fetchSchemaNames(
     api,

@@ -7,14 +7,17 @@ export interface GitResult {
   readonly stderr: string;
 }
 
-/** git sets these for hooks. With `GIT_DIR`, it would treat the current directory as the root of the work tree. */
+/**
+ * `cg` inherits these when it runs in a git hook. They are removed, because with `GIT_DIR` git treats the current
+ * directory as the root of the work tree, unless `GIT_WORK_TREE` names the root.
+ */
 const hookVariables: ReadonlySet<string> = new Set(['GIT_DIR', 'GIT_INDEX_FILE', 'GIT_PREFIX']);
 
 /** Removes the variables that change which files a path selects, and turns off translated messages. */
 function gitEnvironment(): NodeJS.ProcessEnv {
-  const namesRoot = Boolean(process.env['GIT_WORK_TREE']);
+  const hasExplicitWorkTree = Boolean(process.env['GIT_WORK_TREE']);
   const variables = Object.entries(process.env)
-    .filter(([name]) => namesRoot || !hookVariables.has(name))
+    .filter(([name]) => hasExplicitWorkTree || !hookVariables.has(name))
     .filter(([name]) => !/^GIT_\w+_PATHSPECS$/.test(name));
   return { ...Object.fromEntries(variables), LC_ALL: 'C' };
 }
@@ -32,7 +35,7 @@ export const runGit = (directory: string, args: readonly string[], input: string
     child.stdin?.end(input);
   });
 
-/** Queries exit with 1 for "no" or "none". Some do so after an error too, such as a commit that cannot be read. */
+/** Exit code 1 usually means "no" or "none". Some commands use it for errors too, so their stderr decides. */
 export const hasFailed = ({ code, stderr }: GitResult): boolean =>
   code === 1 ? /^(?:error|fatal): /m.test(stderr) : code !== 0;
 

@@ -3,7 +3,7 @@ import { projectRole } from '../../../access/roles/roles.permissions';
 import { reject } from '../../../common/problems/rejected';
 import { secrets, pendingSecrets } from '../../../content/secret-values/secrets.table';
 import type { SecretName } from '../../../content/secrets/commands/put-secret.command';
-import { findMissingStages, rotationTitle } from '../../../content/secrets/secret-protection.rules';
+import { findStagesRejection, rotationTitle } from '../../../content/secrets/secret-protection.rules';
 import type { Rotation } from '../../../content/secrets/secret-protection.rules';
 import type { RequestOptions } from '../../../content/write-gate/change-intent.rules';
 import { optionsOf } from '../../../content/write-gate/change-intent.rules';
@@ -28,7 +28,7 @@ export interface OpenRotation extends SecretName, Omit<RequestOptions, 'reverts'
 export const openRotation = defineCommand<OpenRotation, ChangeRequestResult>({
   type: 'request.open-rotation',
   version: 1,
-  ...extendedProtection,
+  since: extendedProtection.since,
   requires: projectRole('editor'),
   allowsApiTokens: true,
   apply(state, payload, context) {
@@ -36,13 +36,14 @@ export const openRotation = defineCommand<OpenRotation, ChangeRequestResult>({
     const current =
       state.of(secrets).get(projectId, name) ??
       reject('secret-not-found', `The secret ${name} does not exist. Create it without a change request.`);
+    // Change requests with the same author and `source` supersede each other.
     const source = `secret ${name}`;
     for (const earlier of findSuperseded(state, context, source, [{ projectId }]))
       if (earlier.rotation) withdraw(state, earlier, 'A newer rotation by the same author replaces it.', context);
     enforceChangeRequestLimit(state, projectId);
     if (payload.stages) requireStageableConfigs(state, payload);
-    const missingStages = findMissingStages(state, payload, name);
-    if (missingStages) throw missingStages;
+    const stagesRejection = findStagesRejection(state, payload, name);
+    if (stagesRejection) throw stagesRejection;
 
     const rotation = JSON.stringify({ name, replacedVersion: current.version, keepPrevious } satisfies Rotation);
     const changeRequest = state.of(changeRequests).put({

@@ -33,7 +33,10 @@ export const setProtection = defineCommand<SetProtection, ProtectionEntity>({
   }),
 });
 
-/** An omitted field keeps its value. `false` and an empty list clear it. */
+/**
+ * Version 2 can also protect secrets and list who may approve. An omitted field keeps its value. `false` and `[]` clear
+ * it.
+ */
 export interface SetProtectionV2 extends SetProtection {
   readonly secrets?: boolean;
   readonly approvers?: readonly string[];
@@ -42,9 +45,11 @@ export interface SetProtectionV2 extends SetProtection {
 export const setProtectionV2 = defineCommand<SetProtectionV2, ProtectionEntity>({
   ...setProtection,
   version: 2,
-  ...extendedProtection,
+  since: extendedProtection.since,
+  // Until every node is upgraded, the cluster runs version 1 instead.
   before: { command: setProtection, payload: toVersion1 },
   apply(state, { secrets, approvers, ...settings }, context) {
+    // A cleared setting is stored as null.
     const requested = {
       ...settings,
       ...(secrets !== undefined && { secrets: secrets || null }),
@@ -54,6 +59,7 @@ export const setProtectionV2 = defineCommand<SetProtectionV2, ProtectionEntity>(
   },
   audit(payload, result) {
     const record = setProtection.audit(payload, result);
+    // The saved protection includes the fields that the payload omits. A rejected command has only its payload.
     const approvers = result ? listedApproversOf(result) : (payload.approvers ?? []);
     const parts = [record.summary];
     if ((result ?? payload).secrets) parts.push('including secrets');

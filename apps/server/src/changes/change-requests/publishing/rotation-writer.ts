@@ -15,7 +15,15 @@ import { requirePublishableRotation } from '../rules/rotation.rules';
 import type { PendingRotation } from '../rules/rotation.rules';
 import type { CreateRotationDto } from '../input/rotations.dto';
 
-/** Proposes the commands that carry the value of a rotation. */
+/**
+ * Opens and publishes rotations: change requests that give a secret a new value. The value waits in `pending`,
+ * encrypted. `validateAndPropose` builds a command's payload and writes it to the log, and starts over if a schema
+ * changes meanwhile.
+ *
+ * Editors may replace a secret, but not read it. The error "this is already the value" would let an editor confirm a
+ * guess. So the new value is compared with the current one only at publication, where a wrong guess cannot go
+ * unnoticed, because it replaces the secret.
+ */
 @Injectable()
 export class RotationWriter {
   constructor(
@@ -24,39 +32,47 @@ export class RotationWriter {
     private readonly values: SecretValues,
   ) {}
 
-  /** Returns the ID of the change request. It never compares the value with the current one, which would test guesses. */
+  /** Returns the ID of the new change request. */
   async open(secret: SecretName, dto: CreateRotationDto, context: RequestContext): Promise<string> {
     const requestId = randomUUID();
     const keepPrevious = dto.keepPrevious ?? true;
     const options = parseRolloutOptions(this.consensus.state, dto);
-    const prepare = async (): Promise<OpenRotation> => {
+    const buildPayload = async (): Promise<OpenRotation> => {
       if (keepPrevious) this.secrets.requireKeepable(secret);
       const sealed = await this.secrets.preparePending(secret, requestId, dto.value);
       return { ...secret, requestId, sealed, note: dto.note || null, keepPrevious, ...options };
     };
-    const { result } = await validateAndPropose(this.consensus, openRotation, prepare, context);
+    const { result } = await validateAndPropose(this.consensus, openRotation, buildPayload, context);
     return result.id;
   }
 
   async publish(requestId: string, context: RequestContext): Promise<void> {
-    const prepare = (): Promise<PublishRotation> => {
+    const buildPayload = (): Promise<PublishRotation> => {
       const rotation = requirePublishableRotation(this.consensus.state, context, requestId);
-      // The command rejects a change request that has stages.
-      return rotation.changeRequest.stages ? this.prepare(rotation) : this.preparePublication(rotation);
+      // Only its rollout can publish a rotation with stages, so the command will reject this call. The comparison is
+      // skipped, or the two different errors would tell a right guess from a wrong one without replacing the secret.
+      if (rotation.changeRequest.stages) return this.validateAndEncrypt(rotation);
+      return this.preparePublication(rotation);
     };
-    await validateAndPropose(this.consensus, publishRotation, prepare, context);
+    await validateAndPropose(this.consensus, publishRotation, buildPayload, context);
   }
 
-  /** Only the last step compares the value with the current one, so that a wrong guess always rotates the secret. */
+  /**
+   * Returns the payload that publishes the rotation. It compares the values, so call it only when nothing else prevents
+   * publication. Repeating the current value would overwrite the previous one that is kept for an undo.
+   */
   async preparePublication(pendingRotation: PendingRotation): Promise<PublishRotation> {
     const { pending, rotation } = pendingRotation;
-    const write = await this.prepare(pendingRotation);
+    const write = await this.validateAndEncrypt(pendingRotation);
     if (rotation.keepPrevious) this.secrets.requireNotRepeated(pending, { value: this.values.decrypt(pending) });
     return write;
   }
 
-  /** Validates the pending value again, because the configs that use the secret and their schemas may have changed. */
-  async prepare({ pending }: PendingRotation): Promise<PublishRotation> {
+  /**
+   * Encrypts the pending value as the secret's next version, without comparing it with the current one. It is validated
+   * again, because the configs that use the secret and their schemas may have changed since the rotation was opened.
+   */
+  async validateAndEncrypt({ pending }: PendingRotation): Promise<PublishRotation> {
     const { requestId, projectId, name } = pending;
     const write = await this.secrets.prepareWrite({ projectId, name }, this.values.decrypt(pending));
     return { ...write, requestId };

@@ -1,4 +1,5 @@
-// A rotation is a change request without items. It replaces the value of one secret.
+// A rotation is a change request that replaces the value of one secret, instead of changing configs. Until it is
+// published, the new value waits in the table `pendingSecrets`.
 import type { Caller } from '../../../common/caller';
 import { reject, Rejected } from '../../../common/problems/rejected';
 import { findReferencingConfigs } from '../../../content/configs/secret-usage';
@@ -6,7 +7,7 @@ import type { ConfigEntity } from '../../../content/configs/tables/config.entity
 import type { PendingSecretEntity } from '../../../content/secret-values/pending-secret.entity';
 import { secrets, pendingSecrets } from '../../../content/secret-values/secrets.table';
 import type { SecretName } from '../../../content/secrets/commands/put-secret.command';
-import { rotationOf, findMissingStages } from '../../../content/secrets/secret-protection.rules';
+import { rotationOf, findStagesRejection } from '../../../content/secrets/secret-protection.rules';
 import type { Rotation } from '../../../content/secrets/secret-protection.rules';
 import { requireChangeRequest, requireRoles, requiredRolesOf } from '../../../content/write-gate/change-request.rules';
 import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
@@ -15,7 +16,9 @@ import { changeRequests } from '../../../content/write-gate/tables/change-reques
 import type { StateView } from '../../../storage/consensus/state/state';
 import { requireAuthorAndApprovals } from '../../changesets/publication.rules';
 
-/** The same limit as for the items of a change request. */
+/**
+ * A rollout has a candidate for each config that uses the secret. Other change requests have the same limit on configs.
+ */
 const maxCandidates = 200;
 
 const retryAdvice = 'Open a new change request for the secret.';
@@ -24,14 +27,18 @@ export function requireNoRotation({ rotation }: ChangeRequestEntity): void {
   if (rotation) reject('request-not-ready', `A rotation cannot be edited, updated or reopened. ${retryAdvice}`);
 }
 
-/** Returns the reason why no approval can make the rotation publishable, or undefined. */
+/**
+ * Returns a rejection if the rotation is outdated: its secret has changed, or it lacks stages that are now required.
+ */
 export function findRotationConflict(state: StateView, changeRequest: ChangeRequestEntity): Rejected | undefined {
   const rotation = rotationOf(changeRequest);
-  // A rollout was checked when it started, and any write of the secret since then would have halted it.
-  if (!rotation || changeRequest.state === 'published' || activeRolloutOf(state, changeRequest.id)) return undefined;
+  if (!rotation || changeRequest.state === 'published') return undefined;
+  // A running rollout was checked when it started, and any write of the secret since then would have halted it.
+  if (activeRolloutOf(state, changeRequest.id)) return undefined;
+
   const { name, replacedVersion } = rotation;
-  if (state.of(secrets).get(changeRequest.projectId, name)?.version === replacedVersion)
-    return findMissingStages(state, changeRequest, name);
+  const currentVersion = state.of(secrets).get(changeRequest.projectId, name)?.version;
+  if (currentVersion === replacedVersion) return findStagesRejection(state, changeRequest, name);
   return new Rejected('version-conflict', {
     detail: `The secret ${name} has changed since this change request was opened. ${retryAdvice}`,
   });

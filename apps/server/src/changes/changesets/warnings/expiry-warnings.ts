@@ -106,7 +106,7 @@ export class ExpiryWarnings {
       const replacesPromotion = isPromotion && promotedVersion !== null && promotedVersion === baseVersion;
       if (path === null && !replacesPromotion) continue;
       const change = describeChange(requestId, state.of(changeRequests).get(requestId)?.title ?? '');
-      const unsetPath = await contentJobs.findUnsetPath(write);
+      const unsetPath = await contentJobs.findUntouchedPath(write);
       const warn = (message: string) =>
         warnings.push({ requestId, kind: 'takes-over', message, ...(unsetPath !== null && { unsetPath }) });
       if (after === null)

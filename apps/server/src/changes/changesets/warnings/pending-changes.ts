@@ -12,7 +12,10 @@ import type { StateView } from '../../../storage/consensus/state/state';
 import type { AffectedRequestDto } from '../changesets.dto';
 import { contentJobs } from '../content-jobs';
 
-/** A change request's items are stored under its `contentIndex`, the log index of its last edit. */
+/**
+ * An item is a change request's change to one config. It is stored under `contentIndex`, the log index of the last
+ * edit.
+ */
 const itemsSql =
   'SELECT index, patch, guards FROM request_items WHERE index = ANY ($1) AND project_id = $2 AND key = $3 ORDER BY index';
 const candidateSql = `SELECT item.content AS candidate, revision.content AS original FROM request_items AS item
@@ -42,12 +45,17 @@ interface PendingItem {
   readonly changeRequest: ChangeRequestEntity;
   /** Null if the item creates, replaces or deletes the whole config. */
   readonly patch: string | null;
+  /** The values that the patch expects to find, as JSON. */
   readonly guards: string | null;
 }
 
 type Effect = Pick<AffectedRequestDto, 'pointer' | 'isRollingOut' | 'haltReason'>;
 
-/** Finds the open and scheduled change requests that a write would interfere with. */
+/**
+ * Finds the open and scheduled change requests that a write would interfere with, so that its author can be warned. A
+ * write interferes if it halts a running rollout, repeats a value of a halted one, or touches the same path as a change
+ * request.
+ */
 @Injectable()
 export class PendingChanges {
   constructor(
@@ -146,9 +154,9 @@ function hasPatch(item: PendingItem): item is PendingItem & { readonly patch: st
   return item.patch !== null;
 }
 
-/** A rotation has no items, so only its candidate links it to the config. */
+/** Finds a rollout that tries a new value of a secret in this config. It has no items, so `itemsSql` misses it. */
 function findRunningRotation(state: StateView, { projectId, key }: ConfigName): AffectedRequestDto[] {
   const rollout = rolloutOfConfig(state, projectId, key);
   if (!rollout || !state.of(changeRequests).get(rollout.requestId)?.rotation) return [];
-  return [{ id: rollout.requestId, title: rollout.title, publishAt: null, pointer: '', isRollingOut: true }];
+  return [{ id: rollout.requestId, title: rollout.title, publishAt: null, pointer: wholeConfig, isRollingOut: true }];
 }

@@ -148,7 +148,7 @@ export class RolloutsService implements OnModuleInit {
   ): Promise<void> {
     const prepare = async (): Promise<StartRotation> => {
       const rotation = requirePublishableRotation(this.consensus.state, context, changeRequest.id);
-      const { requestId, checkedIndex } = await this.rotations.prepare(rotation);
+      const { requestId, checkedIndex } = await this.rotations.validateAndEncrypt(rotation);
       const payload = { requestId, isDue, checkedIndex };
       this.#precheck(startRotation, { ...payload, apps: [] }, context);
       const keys = requireStageableConfigs(this.consensus.state, rotation.pending).map(({ key }) => key);

@@ -1,9 +1,9 @@
 import { inverseOf, serializeOrNull } from '@config-guardian/values';
 import type { JsonValue, MaybeJson } from '@config-guardian/values';
-import { findUnsetPath } from './unset-values';
+import { findUntouchedPath } from './untouched-values';
 
 const find = (original: MaybeJson, before: JsonValue, after: JsonValue, writtenPaths?: readonly string[]) =>
-  findUnsetPath({
+  findUntouchedPath({
     inverse: serializeOrNull(inverseOf(original, before)),
     before: JSON.stringify(before),
     after: JSON.stringify(after),
