@@ -15,7 +15,7 @@ interface LostWork {
   /** Returns fields to publish first. */
   readonly before?: (surroundings: Surroundings) => Promise<object>;
   readonly change: (surroundings: Surroundings) => object | Promise<object>;
-  /** What the callers must have seen during the rollout. */
+  /** An HTTP status that the callers must have received during the rollout. */
   readonly status?: number;
   readonly reason: RegExp;
   readonly maxHaltMs: number;

@@ -12,7 +12,7 @@ interface Noise {
   readonly fields?: object;
   readonly before?: (surroundings: Surroundings) => unknown;
   readonly during?: (surroundings: Surroundings, deployment: Deployment) => unknown;
-  /** What the callers must have seen during the rollout. */
+  /** An HTTP status that the callers must have received during the rollout. */
   readonly status: number;
 }
 

@@ -50,8 +50,8 @@ export function simulate(scenario: Scenario): Result {
     for (;;) {
       fleet.advanceTo(fleet.now + stepMs);
       const { now, observed: processes } = fleet;
-      const takenOverAt = now >= scenario.leaderChangeAt ? scenario.leaderChangeAt : undefined;
-      const evidence = { now, takenOverAt, processes, gap: gapAt(now), checkResults: new Map() };
+      const leaderChangedAt = now >= scenario.leaderChangeAt ? scenario.leaderChangeAt : undefined;
+      const evidence = { now, leaderChangedAt, processes, gap: gapAt(now), checkResults: new Map() };
       const isLeaderNew = now >= scenario.leaderChangeAt && now - stepMs < scenario.leaderChangeAt;
       ledger = isLeaderNew ? openLedger(rollout, now) : stepLedger(ledger, rollout, evidence);
       const isFailing = ledger.accounts.some(({ episode }) => episode?.failingSince !== undefined);

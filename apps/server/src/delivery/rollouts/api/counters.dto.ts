@@ -30,7 +30,7 @@ export class CountersDto {
   readonly seconds: number;
 
   @Signal(
-    'Requests, except probes. Bad: 5xx, a gRPC server error, or no headers before the close or within 30 seconds.',
+    'Requests, except probes. Bad: 5xx, a gRPC server error, or no response headers before the connection closed or within 30 seconds.',
   )
   readonly responses?: CountDto;
 
@@ -60,7 +60,11 @@ export class CountersDto {
 }
 
 export class ReportedCountersDto {
-  @ApiProperty({ type: CountersDto, description: 'The `beforeMs` before the instance received this attempt.' })
+  @ApiProperty({
+    type: CountersDto,
+    description:
+      'The counts from before the instance received this attempt. The `candidates` event gives the period in `beforeMs`.',
+  })
   readonly before: CountersDto;
 
   @ApiProperty({ type: CountersDto, description: 'All the time since then. These counts never decrease.' })

@@ -7,7 +7,7 @@ import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { EvidenceRecorder } from '../conductor/evidence-recorder';
-import { assessApps, countSpared } from '../evidence/assessment.rules';
+import { assessApps } from '../evidence/assessment.rules';
 import { isAlarming } from '../evidence/findings.rules';
 import { isRecovering } from '../evidence/recovery-window.rules';
 import { describeRecovery, hasFailed, newWatch } from '../evidence/recovery.rules';
@@ -17,6 +17,7 @@ import type { Count } from '../rule/counters.rules';
 import { progressOf } from '../rule/progress.rules';
 import type { EvidenceCountsDto, EvidenceDto } from './evidence.dto';
 import type { RolloutDto } from './rollouts.dto';
+import { countSpared } from '../evidence/spared.rules';
 
 type EvidenceFields = Pick<RolloutDto, 'evidence' | 'assessments' | 'recovery' | 'spared'>;
 
@@ -50,14 +51,15 @@ export class EvidenceReader {
       transaction.findOne(RolloutEvidenceEntity, { where: { requestId, attempt }, order: { index: 'ASC' } }),
     );
     if (!stored) return undefined;
+    // Pruning and erasure clear the summary.
     return stored.summary === null ? noEvidence : (JSON.parse(stored.summary) as EvidenceSummary);
   }
 
-  /** Right after a halt, the leader has not begun to watch the recovery. */
   async #askLeader(rollout: Rollout): Promise<EvidenceSummary> {
     const { rows, recovery } = await this.recorder.summaryOf(rollout);
     const { state, now } = this.consensus;
     const current = state.of(rollouts).get(rollout.requestId);
+    // Right after a halt, the leader has no recovery yet, so the initial state stands in for it.
     const isWatched = current !== undefined && isRecovering(state, current, now);
     return { rows, recovery: recovery ?? (isWatched ? newWatch.recovery : null) };
   }

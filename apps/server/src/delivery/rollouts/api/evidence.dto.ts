@@ -4,30 +4,48 @@ import { recoveryStates } from '../evidence/recovery.rules';
 import { findings } from '../evidence/findings.rules';
 
 export class EvidenceCountsDto {
-  @ApiProperty({ type: 'integer', minimum: 1, example: 12_400 })
+  @ApiProperty({
+    type: 'integer',
+    minimum: 1,
+    example: 12_400,
+    description: 'The number of events, or of seconds for `stalls` and `probes`.',
+  })
   readonly all: number;
 
-  @ApiPropertyOptional({ type: 'integer', example: 3, description: 'For every signal except `latency`.' })
+  @ApiPropertyOptional({
+    type: 'integer',
+    example: 3,
+    description: 'How many of `all` were bad. Omitted for `latency`.',
+  })
   readonly bad?: number;
 
-  @ApiPropertyOptional({ type: 'integer', example: 248_000, description: 'Only for `latency`.' })
+  @ApiPropertyOptional({
+    type: 'integer',
+    example: 248_000,
+    description: 'The total response time. Only for `latency`.',
+  })
   readonly totalMs?: number;
 }
 
-const level = { type: Number, nullable: true, example: 0.01 };
+const levelSchema = { type: Number, nullable: true, example: 0.01 };
 
 export class EvidencePointDto {
-  @ApiProperty({ example: 35, description: 'The time since `startedAt`.' })
+  @ApiProperty({ example: 35, description: 'The time since the `startedAt` of the rollout.' })
   readonly seconds: number;
 
-  @ApiProperty({ ...level, description: 'After a halt, this describes the instances that had the change.' })
+  @ApiProperty({
+    ...levelSchema,
+    description:
+      'The bad share (for `latency`, the mean in milliseconds) of the instances with the change since the previous ' +
+      'point, or null if nothing was counted. After a halt, it describes the instances that had the change.',
+  })
   readonly with: number | null;
 
-  @ApiProperty(level)
+  @ApiProperty({ ...levelSchema, description: 'Like `with`, for the instances without the change.' })
   readonly without: number | null;
 }
 
-const side = { type: EvidenceCountsDto, nullable: true };
+const countsSchema = { type: EvidenceCountsDto, nullable: true };
 
 export class EvidenceDto {
   @ApiProperty({ example: 'checkout' })
@@ -39,13 +57,13 @@ export class EvidenceDto {
   })
   readonly signal: string;
 
-  @ApiProperty({ ...side, description: 'The counts of instances while they had the change, in all stages.' })
+  @ApiProperty({ ...countsSchema, description: 'The counts of instances while they had the change, in all stages.' })
   readonly with: EvidenceCountsDto | null;
 
-  @ApiProperty({ ...side, description: 'The counts of the other instances during the rollout.' })
+  @ApiProperty({ ...countsSchema, description: 'The counts of the other instances during the rollout.' })
   readonly without: EvidenceCountsDto | null;
 
-  @ApiProperty({ ...side, description: 'The counts of up to ten minutes before the rollout.' })
+  @ApiProperty({ ...countsSchema, description: 'The counts of up to ten minutes before the rollout.' })
   readonly before: EvidenceCountsDto | null;
 
   @ApiPropertyOptional({ enum: findings, example: 'worse', description: 'Omitted if nothing stands out.' })
@@ -53,9 +71,7 @@ export class EvidenceDto {
 
   @ApiPropertyOptional({
     type: [EvidencePointDto],
-    description:
-      'With `series=true`, for up to 10 rows. Each point has the bad share (for `latency`, the mean in milliseconds) ' +
-      'since the previous point, or null if nothing was counted.',
+    description: 'The signal over time. Only the first 10 rows have it, and only with `series=true`.',
   })
   readonly series?: readonly EvidencePointDto[];
 }
@@ -74,19 +90,28 @@ export class AssessmentDto {
   readonly message: string;
 }
 
-const names = { type: String, isArray: true, example: ['checkout/checkout-7d9f'] };
+const namesSchema = { type: String, isArray: true, example: ['checkout/checkout-7d9f'] };
 
 export class RecoveryDto {
-  @ApiProperty({ enum: recoveryStates, example: 'recovered', description: 'Final two minutes after the halt.' })
+  @ApiProperty({
+    enum: recoveryStates,
+    example: 'recovered',
+    description: 'Stops changing two minutes after the halt.',
+  })
   readonly state: string;
 
-  @ApiProperty({ type: 'integer', nullable: true, example: 5, description: 'All had recovered within this time.' })
+  @ApiProperty({
+    type: 'integer',
+    nullable: true,
+    example: 5,
+    description: 'The time from the halt until all former holders worked again. Null unless `state` is `recovered`.',
+  })
   readonly seconds: number | null;
 
-  @ApiProperty({ ...names, description: 'Up to 50 former holders that still fail or hang, as `app/instance`.' })
+  @ApiProperty({ ...namesSchema, description: 'Up to 50 former holders that still fail or hang, as `app/instance`.' })
   readonly failing: readonly string[];
 
-  @ApiProperty({ ...names, description: 'Up to 50 former holders that are not connected.' })
+  @ApiProperty({ ...namesSchema, description: 'Up to 50 former holders that are not connected.' })
   readonly gone: readonly string[];
 
   @ApiProperty({ example: 'Recovered within 5 s.' })

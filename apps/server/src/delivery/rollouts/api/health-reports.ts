@@ -7,6 +7,7 @@ import { ApiKeys } from '../../../access/projects/api-keys';
 import { controlAttemptOf } from '../conductor/candidate-frames';
 import { haltOnEvidence } from '../commands/conduct-rollout.command';
 import { isActive, keysOf } from '../../../content/write-gate/rollout.rules';
+import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import { toReportedCounters } from './counters.dto';
 import type { HealthReportDto } from './health-report.dto';
@@ -46,17 +47,18 @@ export class HealthReports {
     const { projectId, permitted } =
       this.apiKeys.grantOf(String(headers['x-api-key'] ?? '')) ??
       (await this.apiKeys.rejectInvalidKey(context.address));
+    // An attempt (one run of a rollout) is identified by the log index of its start.
     if (attempt > this.consensus.appliedIndex)
       reject('not-ready', { detail: 'This node does not know the rollout yet.', retryAfterSeconds: 1 });
     // The leader may be unable to ask this node, so the client must report to another one.
     if (this.consensus.stateAgeMs > maxNodeAgeMs)
       reject('not-ready', { detail: 'This node has lost contact with the cluster.', retryAfterSeconds: 1 });
     const rollout = this.consensus.state.of(rollouts).get(requestId);
+    // Late reports for a rollout that has ended are normal. Foreign rollouts get the same response, to reveal nothing.
     if (rollout?.projectId !== projectId || !permitsAny(permitted, keysOf(rollout))) return;
-    const role = attempt === rollout.attempt ? 'holder' : 'control';
-    // After a halt, the former holders report as controls.
-    if (role === 'holder' && !isActive(rollout)) return;
-    if (role === 'control' && (attempt !== controlAttemptOf(rollout.attempt) || status === 'rejected')) return;
+    const role = roleOfReport(dto, rollout);
+    if (!role) return;
+
     const at = performance.now();
     const reason = status === 'rejected' ? this.texts.sanitizeRejection(dto.reason ?? '', rollout) : null;
     const report = {
@@ -82,7 +84,16 @@ export class HealthReports {
       this.consensus.executeAsSystem(haltOnEvidence, payload).finally(() => this.#halts.delete(attempt));
     this.#halts.set(attempt, halt);
     await halt.catch((error: unknown) => {
-      if (!isOvertaken(error)) throw error;
+      const hasEndedMeanwhile = isOvertaken(error);
+      if (!hasEndedMeanwhile) throw error;
     });
   }
+}
+
+/** Holders and controls are sent different attempt numbers, which they send back. Returns undefined for a stale report. */
+function roleOfReport({ attempt, status }: HealthReportDto, rollout: Rollout): 'holder' | 'control' | undefined {
+  // After a halt, the former holders must report as controls.
+  if (attempt === rollout.attempt) return isActive(rollout) ? 'holder' : undefined;
+  // A control has no candidate that it could reject.
+  return attempt === controlAttemptOf(rollout.attempt) && status !== 'rejected' ? 'control' : undefined;
 }

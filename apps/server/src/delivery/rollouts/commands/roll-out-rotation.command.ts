@@ -29,6 +29,9 @@ export interface StartRotation extends Pick<StartRollout, 'apps'> {
   readonly checkedIndex: number;
 }
 
+/** Other candidates keep the changeset item that will publish them, but a rotation has no changeset. */
+const noChangesetItem = '{}';
+
 export const startRotation = defineCommand<StartRotation, RolloutResult>({
   type: 'rollout.start',
   version: 2,
@@ -48,7 +51,7 @@ export const startRotation = defineCommand<StartRotation, RolloutResult>({
       const secrets = withSecretVersion(config, name, pendingVersion);
       state
         .of(candidates)
-        .put({ projectId, key, requestId, schemaId, content, secrets, item: '{}', modIndex: context.index });
+        .put({ projectId, key, requestId, schemaId, content, secrets, item: noChangesetItem, modIndex: context.index });
     }
     const keys = referencing.map(({ key }) => key);
     return recordStart(state, changeRequest, { stages, keys, apps, changeset: null }, context);

@@ -10,9 +10,15 @@ import type { LeaderTask } from '../../../storage/consensus/leader-tasks';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
 import { InstancesService } from '../../instances/instances.service';
 import { storeEvidence } from '../commands/store-evidence.command';
-import { hasSettled, openRecording, recordRecovery, recordStep, withoutSeries } from '../evidence/recording.rules';
+import {
+  hasSettled,
+  openRecording,
+  recordRecovery,
+  recordStep,
+  withLastSamplesOnly,
+} from '../evidence/recording.rules';
 import type { Recording } from '../evidence/recording.rules';
-import { isRecovering, isReported, recoveryMs } from '../evidence/recovery-window.rules';
+import { isRecovering, expectsReports, recoveryMs } from '../evidence/recovery-window.rules';
 import { finalize, noEvidence, serializeSummary, summarize } from '../evidence/summary.rules';
 import type { EvidenceSummary } from '../evidence/summary.rules';
 import type { Account } from '../rule/account.rules';
@@ -21,6 +27,7 @@ import type { Evidence } from '../rule/evidence.rules';
 import { progressOf } from '../rule/progress.rules';
 import { RolloutSurvey } from './rollout-survey';
 
+/** One run of a rollout. Starting a halted rollout again begins a new attempt. */
 type Attempt = Pick<Rollout, 'requestId' | 'attempt'>;
 
 interface OpenAttempt extends Attempt {
@@ -31,6 +38,8 @@ const summaryMethod = 'rollouts/evidence';
 const handoverMethod = 'rollouts/evidence-handover';
 const handoverIntervalMs = 5_000;
 const leaderTimeoutMs = 2_000;
+/** Each node ends the recovery window by its own clock. */
+const clockSkewMs = 2_000;
 
 /**
  * Keeps the evidence of rollouts in the leader's memory, watches the recovery after a halt, and then stores both.
@@ -73,7 +82,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
       .finally(() => (this.#isInPass = false));
   }
 
-  /** Adds a survey of an active rollout. */
+  /** Adds a survey of an active rollout: the latest health reports from all nodes. */
   record(rollout: Rollout, survey: Evidence, accounts: readonly Account[]): void {
     const open = this.#openAttempt(rollout);
     open.recording = recordStep(open.recording, progressOf(rollout), survey, accounts);
@@ -114,20 +123,24 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     // A rejection can halt a rollout before its first survey.
     for (const rollout of state.of(rollouts).all())
       if (isRecovering(state, rollout, now) && !this.#closed.has(rollout.attempt)) this.#openAttempt(rollout);
-    await Promise.all([this.#handOverIfDue(), ...Array.from(this.#open.values(), (open) => this.#followEnd(open))]);
+    await Promise.all([this.#handOverIfDue(), ...Array.from(this.#open.values(), (open) => this.#watchOrClose(open))]);
   }
 
-  async #followEnd(open: OpenAttempt): Promise<void> {
+  /** Records the recovery of a halted attempt, and stores the evidence of an attempt that is over. */
+  async #watchOrClose(open: OpenAttempt): Promise<void> {
     const { state, now } = this.consensus;
     const rollout = state.of(rollouts).get(open.requestId);
+    // The rollout has finished, or was withdrawn, edited or started again.
     if (rollout?.attempt !== open.attempt) return this.#close(open);
     if (isActive(rollout)) return;
     if (!isRecovering(state, rollout, now)) return this.#close(open);
-    if (!isReported(state, rollout, now)) return;
+    // For a moment after the halt, the former holders have not been asked to report yet.
+    if (!expectsReports(state, rollout, now)) return;
     const survey = await this.survey.survey(rollout);
-    // Once a node has ended the watch, its former holders would look gone.
-    const isEnding = !isRecovering(state, rollout, this.consensus.now + leaderTimeoutMs);
-    if (isEnding || this.consensus.state.of(rollouts).get(open.requestId) !== rollout) return;
+    // A survey at the end of the window is discarded: a node may have stopped tracking instances, which would look gone.
+    const isWindowEnding = !isRecovering(state, rollout, this.consensus.now + clockSkewMs);
+    const hasChangedDuringSurvey = this.consensus.state.of(rollouts).get(open.requestId) !== rollout;
+    if (isWindowEnding || hasChangedDuringSurvey) return;
     const progress = progressOf(rollout);
     open.recording = recordRecovery(open.recording, progress, survey);
     if (hasSettled(open.recording, progress)) await this.#close(open);
@@ -146,10 +159,14 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
   async #handOverIfDue(): Promise<void> {
     const at = performance.now();
     const count = this.#open.size;
+    // After the last attempt has closed, one empty handover clears the other nodes' copies.
     const hasNews = count > 0 || this.#lastHandover.count > 0;
     if (!this.#isSupported || !hasNews || at - this.#lastHandover.at < handoverIntervalMs) return;
     this.#lastHandover = { at, count };
-    const copies = Array.from(this.#open.values(), (open) => ({ ...open, recording: withoutSeries(open.recording) }));
+    const copies = Array.from(this.#open.values(), (open) => ({
+      ...open,
+      recording: withLastSamplesOnly(open.recording),
+    }));
     await this.instances.requestFromPeers(handoverMethod, copies);
   }
 }

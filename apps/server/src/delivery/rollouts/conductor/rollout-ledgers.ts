@@ -6,6 +6,7 @@ import type { Evidence } from '../rule/evidence.rules';
 import { openLedger, stepLedger } from '../rule/ledger.rules';
 import type { Ledger } from '../rule/ledger.rules';
 import { progressOf } from '../rule/progress.rules';
+import { wholeApp } from '../rule/comparison.rules';
 
 /** Holds the leader's ledger for each attempt of a rollout. */
 @Injectable()
@@ -26,7 +27,7 @@ export class RolloutLedgers {
 
   /** Omits groups without a debt, which cannot affect a verdict. */
   accountsOf({ attempt }: Pick<Rollout, 'attempt'>): readonly Account[] {
-    return this.#byAttempt.get(attempt)?.accounts.filter(({ group, episode }) => group === '' || episode) ?? [];
+    return this.#byAttempt.get(attempt)?.accounts.filter(({ group, episode }) => group === wholeApp || episode) ?? [];
   }
 
   /** Drops the ledgers of other attempts. In a new term it drops all, because another node may have led in between. */

@@ -154,7 +154,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
         mergeObserved,
       ),
       gap: gaps.find((gap) => gap !== false) ?? null,
-      takenOverAt: hasTakenOver ? now - leader.sinceMs : undefined,
+      leaderChangedAt: hasTakenOver ? now - leader.sinceMs : undefined,
       accounts: leader?.accounts ?? [],
       checks,
       checkResults: new Map(

@@ -1,10 +1,9 @@
 // States in one sentence what is known about each app of a rollout.
 import { listNames } from '../../../common/problems/list-names';
 import { minCounts } from '../rule/coverage.rules';
-import { shareOf } from '../rule/cuts.rules';
 import { instancesOf } from '../rule/evidence.rules';
-import type { AppProgress, Progress } from '../rule/progress.rules';
-import { describeCounts, kindOf } from '../rule/signals.rules';
+import type { AppProgress } from '../rule/progress.rules';
+import { countsMainWork, describeCounts } from '../rule/signals.rules';
 import type { Row } from './findings.rules';
 import { hasFailed } from './recovery.rules';
 
@@ -31,7 +30,7 @@ const notMeasured =
   'It sends no counts, so failed requests cannot halt the rollout. ' +
   'Start its agent with --metrics URL, or use a current Node SDK with signals on.';
 
-/** Skips the apps that cannot take part. The rows must be in order of importance. */
+/** Skips the apps that cannot take part. A row has one app's counts for one signal, and an app's main row is its first. */
 export function assessApps(
   apps: readonly AppProgress[],
   rows: readonly Row[],
@@ -54,25 +53,15 @@ function assess(app: AppProgress, main: Row | undefined, isHalted: boolean): Pic
     return { code: 'lost', message: `Rejected the change, crashed or went silent: ${listNames(lost)}.` };
   if (main?.finding === 'failing-anyway') return { code: 'failing-anyway', message: counts };
   if (app.picked.length === 0) return { code: 'pending', message: 'The change has not reached this app.' };
-  if (app.sendsCounts === undefined) return { code: 'pending', message: 'No instance with the change has reported.' };
+  const hasReported = app.sendsCounts !== undefined;
+  if (!hasReported) return { code: 'pending', message: 'No instance with the change has reported.' };
   if (!app.isRead)
     return { code: 'unread', message: 'No instance has read the change, so its work says nothing about it.' };
   if (!app.sendsCounts) return { code: 'not-measured', message: notMeasured };
   if (!main) return { code: 'pending', message: 'There are no counts for this app.' };
   if (main.hasStoppedWorking || app.hasStoppedWorking)
     return { code: 'few-responses', message: 'The instances with the change have stopped reporting requests or jobs.' };
-  const isWork = main.signal === 'responses' || kindOf(main.signal) === 'outcomes';
-  if (isWork && main.with.all >= minCounts.responses && !main.finding) return { code: 'good', message: counts };
+  const hasEnoughWork = countsMainWork(main.signal) && main.with.all >= minCounts.responses;
+  if (hasEnoughWork && !main.finding) return { code: 'good', message: counts };
   return { code: 'few-responses', message: 'Too few responses or outcomes with the change to call it safe.' };
-}
-
-/** Returns how many of the instances at the start of the stage never got the change. */
-export function countSpared({ apps, percent }: Pick<Progress, 'apps' | 'percent'>): number {
-  const spared = apps.map(({ size = 0, bystanders = 0, cut, picked }) => {
-    // The log names only a sample of a large app's holders.
-    const named = picked.filter(({ leftAt, isReplaced }) => leftAt === undefined && !isReplaced).length;
-    const holders = Math.max(named, cut === null ? 0 : shareOf(size, percent));
-    return bystanders + Math.max(0, size - holders);
-  });
-  return spared.reduce((sum, count) => sum + count, 0);
 }

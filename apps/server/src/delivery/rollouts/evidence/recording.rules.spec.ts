@@ -2,12 +2,13 @@ import type { Counters } from '../rule/counters.rules';
 import type { ObservedProcess, Role } from '../rule/evidence.rules';
 import { openLedger, stepLedger } from '../rule/ledger.rules';
 import type { AppProgress, Progress } from '../rule/progress.rules';
-import { assessApps, countSpared } from './assessment.rules';
-import { openRecording, recordRecovery, recordStep, withoutSeries } from './recording.rules';
+import { assessApps } from './assessment.rules';
+import { openRecording, recordRecovery, recordStep, withLastSamplesOnly } from './recording.rules';
 import type { Recording } from './recording.rules';
 import { finalize, serializeSummary, summarize } from './summary.rules';
 import type { EvidenceSummary } from './summary.rules';
 import { findWarnings } from './warnings.rules';
+import { countSpared } from './spared.rules';
 
 const web: AppProgress = {
   app: 'web',
@@ -84,7 +85,7 @@ function record(surveys: readonly Survey[], progress = rollout, start = openReco
 describe('the totals', () => {
   it('count each response once, across a new role, a new leader, a missing report and an outdated one', () => {
     const first = record([[aProcess('a', 'holder', responses(10, 1)), aProcess('b', 'control', responses(20, 2))]]);
-    const handedOver = JSON.parse(JSON.stringify(withoutSeries(first))) as Recording;
+    const handedOver = JSON.parse(JSON.stringify(withLastSamplesOnly(first))) as Recording;
     const surveys = [
       [aProcess('b', 'holder', responses(5, 0))],
       [aProcess('a', 'holder', responses(4, 0))],
@@ -185,6 +186,7 @@ describe('the recovery', () => {
       [former(20, 20), former(40, 40), former(60, 40)],
       { state: 'recovered', seconds: 15 },
     ],
+    ['good work across a reconnect', [former(20, 20), [], former(40, 20)], { state: 'recovered', seconds: 15 }],
     ['lasting failures', [former(20, 20), former(40, 40)], { state: 'failing', failing: ['web/a'] }],
     ['a relapse', [former(20, 0), former(40, 20), former(60, 40)], { state: 'failing' }],
     ['a hung process', [hung], { state: 'failing', failing: ['web/a'] }],

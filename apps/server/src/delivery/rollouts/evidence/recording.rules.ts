@@ -1,4 +1,5 @@
-// Collects the evidence of one attempt, from its start until the end of its recovery.
+// Collects the evidence of one run of a rollout, from its start until the end of its recovery: the running totals (the
+// tally), and for each app and signal a row with its counts and the samples for its plot.
 import type { Account } from '../rule/account.rules';
 import { addCounts, noCount } from '../rule/counters.rules';
 import type { Evidence } from '../rule/evidence.rules';
@@ -30,7 +31,7 @@ type Reports = Pick<Evidence, 'now' | 'processes' | 'gap'>;
 
 export const openRecording = (startedAt: number): Recording => ({ tally: openTally(startedAt), rows: [], watch: null });
 
-/** The line of the holders continues with their work after a halt. */
+/** After a halt, the `with` series continues with the former holders' counts, so that it shows their recovery. */
 function sampleOf({ app, signal }: Row, tally: Tally, rollout: Progress, at = tally.at): Sample {
   const totals = tally.apps.find((own) => own.app === app);
   return {
@@ -51,12 +52,13 @@ export function recordStep(
   reports: Reports,
   accounts: readonly Account[],
 ): Recording {
-  const tally = countWork(recording.tally, rollout, reports);
-  // The first report of a new row covers one interval.
-  const firstSampleAt = Math.max(rollout.startedAt, recording.tally.at - reportIntervalOf(rollout));
+  const previousTally = recording.tally;
+  const tally = countWork(previousTally, rollout, reports);
+  // A plot needs two samples, so a new row starts with the previous totals, dated one report interval earlier.
+  const firstSampleAt = Math.max(rollout.startedAt, previousTally.at - reportIntervalOf(rollout));
   const rows = toRows(tally, rollout, accounts).map((row) => {
     const known = recording.rows.find(({ app, signal }) => app === row.app && signal === row.signal);
-    const samples = known?.samples ?? [sampleOf(row, recording.tally, rollout, firstSampleAt)];
+    const samples = known?.samples ?? [sampleOf(row, previousTally, rollout, firstSampleAt)];
     return withSample({ ...row, samples }, tally, rollout);
   });
   return { tally, rows, watch: null };
@@ -64,15 +66,20 @@ export function recordStep(
 
 /** The totals and findings of the rows stay as they were at the halt. */
 export function recordRecovery(recording: Recording, rollout: Progress, reports: Reports): Recording {
-  const roleOf = recoveryRolesOf(rollout);
-  // A node that has not applied the halt yet still reports the earlier roles.
-  const processes = reports.processes.filter((process) => process.role === 'control' && roleOf(process) === 'control');
-  const tally = countWork(recording.tally, rollout, { ...reports, processes }, { isHalted: true });
+  const previousTally = recording.tally;
+  // After a halt, only the former holders report, and they do so in the role of controls.
+  const expectedRoleOf = recoveryRolesOf(rollout);
+  const formerHolders = reports.processes.filter((process) => expectedRoleOf(process) === 'control');
+  // A node that has not applied the halt yet still lists them as holders, with their counts from before it.
+  const processes = formerHolders.filter(({ role }) => role === 'control');
+  const tally = countWork(previousTally, rollout, { ...reports, processes }, { isHalted: true });
   const endAtHalt = (row: RecordedRow): RecordedRow => ({
     ...row,
-    samples: endAt(row.samples, sampleOf(row, recording.tally, rollout, rollout.stateChangedAt)),
+    samples: endAt(row.samples, sampleOf(row, previousTally, rollout, rollout.stateChangedAt)),
   });
-  const rows = recording.watch ? recording.rows : recording.rows.map(endAtHalt);
+  // A sample exactly at the halt keeps the failures before it out of the first point of the recovery.
+  const isFirstStep = recording.watch === null;
+  const rows = isFirstStep ? recording.rows.map(endAtHalt) : recording.rows;
   return {
     tally,
     rows: rows.map((row) => withSample(row, tally, rollout)),
@@ -82,12 +89,15 @@ export function recordRecovery(recording: Recording, rollout: Progress, reports:
 
 /** A recovery is watched for two more reports, so that a relapse shows. */
 export function hasSettled({ watch, tally }: Recording, rollout: Progress): boolean {
-  const seconds = watch?.recovery.seconds ?? Infinity;
-  return tally.at >= rollout.stateChangedAt + seconds * 1_000 + 2 * reportIntervalOf(rollout);
+  const secondsToRecover = watch?.recovery.seconds ?? null;
+  if (secondsToRecover === null) return false;
+  const haltedAt = rollout.stateChangedAt;
+  const recoveredAt = haltedAt + secondsToRecover * 1_000;
+  return tally.at >= recoveredAt + 2 * reportIntervalOf(rollout);
 }
 
 /** The series are most of a recording's size, so the next leader starts them again. */
-export const withoutSeries = (recording: Recording): Recording => ({
+export const withLastSamplesOnly = (recording: Recording): Recording => ({
   ...recording,
   rows: recording.rows.map((row) => ({ ...row, samples: row.samples.slice(-1) })),
 });

@@ -18,11 +18,11 @@ export const isRecovering = (state: StateView, rollout: Rollout, now: number): b
   rollout.state === 'halted' && ageOf(rollout, now) < recoveryMs && state.clusterVersion >= countingRollouts.since;
 
 /** Returns whether instances are asked to report for the rollout. */
-export const isReported = (state: StateView, rollout: Rollout, now: number): boolean =>
+export const expectsReports = (state: StateView, rollout: Rollout, now: number): boolean =>
   isActive(rollout) || (isRecovering(state, rollout, now) && ageOf(rollout, now) >= offerDelayMs);
 
 export const reportedRolloutsIn = (state: StateView, projectId: string, now: number): readonly RolloutEntity[] =>
-  [...state.of(rollouts).list('byProject', [projectId])].filter((rollout) => isReported(state, rollout, now));
+  [...state.of(rollouts).list('byProject', [projectId])].filter((rollout) => expectsReports(state, rollout, now));
 
 /** Returns the time until `reportedRolloutsIn` changes without a log entry, or Infinity. */
 export function nextRecoveryChangeMs(state: StateView, projectId: string, now: number): number {

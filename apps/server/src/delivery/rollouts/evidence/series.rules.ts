@@ -1,4 +1,4 @@
-// Records the course of one row over time. Samples hold running totals, so dropping one loses detail but no failure.
+// Records the time series of one app and signal. Samples hold running totals, so dropping one loses detail but no failure.
 import type { Count } from '../rule/counters.rules';
 
 export interface Sample {
@@ -14,12 +14,16 @@ export type Point = readonly [seconds: number, withChange: number | null, withou
 const maxSamples = 120;
 /** The newest samples keep their detail, because they show a halt and the recovery. */
 const detailedSamples = 40;
+/** The time between two samples, in report intervals. The minimum is below 1 to allow for jitter. */
+const minIntervals = 0.8;
+const maxIntervals = 2;
 
 /** Adds the sample if the holders have reported since the last one, or have had enough time to. */
 export function addIfDue(samples: readonly Sample[], sample: Sample, reportSeconds: number): readonly Sample[] {
   const last = samples.at(-1);
   if (!last) return [sample];
-  const dueSeconds = reportSeconds * (sample.with.all > last.with.all ? 0.8 : 2);
+  const hasNewWork = sample.with.all > last.with.all;
+  const dueSeconds = reportSeconds * (hasNewWork ? minIntervals : maxIntervals);
   if (sample.seconds - last.seconds < dueSeconds) return samples;
   return [...(samples.length < maxSamples ? samples : withoutDensest(samples)), sample];
 }
@@ -47,7 +51,7 @@ export const toPoints = (samples: readonly Sample[]): readonly Point[] =>
   samples.map((sample, index) => {
     const [previous, next] = [samples[index - 1], samples[index + 1]];
     const withChange = levelBetween(previous?.with, sample.with);
-    // Samples follow the holders' reports. A control's report that just misses one covers both periods.
+    // Samples follow the holders' reports. If no control reported in this period, average over it and the next one.
     const without = levelBetween(previous?.without, sample.without) ?? levelBetween(previous?.without, next?.without);
     return [Number(sample.seconds.toFixed(1)), withChange, without];
   });

@@ -1,4 +1,4 @@
-// The part of a recording that the API shows and the history keeps. Stored summaries must stay readable.
+// The part of a recording that the API shows and the history keeps. The stored format must stay backward compatible.
 import type { Count } from '../rule/counters.rules';
 import type { Row } from './findings.rules';
 import type { Recording } from './recording.rules';
@@ -18,6 +18,7 @@ export interface EvidenceSummary {
 
 export const noEvidence: EvidenceSummary = { rows: [], recovery: null };
 
+/** Rows are in order of importance, and only the first ones get a series. */
 const maxSeries = 10;
 /** Leaves room for the rest of the log entry within 64 KB. */
 const maxStoredBytes = 63_000;

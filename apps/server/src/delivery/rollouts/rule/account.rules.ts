@@ -1,23 +1,28 @@
-// Follows one signal of one app or group from step to step.
-import type { Baseline } from './baseline.rules';
+// An account tracks one signal of one app or group. It is updated in steps, one for each report interval.
+//
+// The holders and the controls each have a debt, in seconds of lost work. It rises while they achieve less good work
+// than the signal requires, by one each second in a total outage, and falls otherwise. The stage waits from
+// `suspiciousDebt` on, and the holders are failing from `failingDebt` on. failures.rules.ts decides when that halts.
+import type { AppBaseline } from './baseline.rules';
 import { addCounts, noCount } from './counters.rules';
 import type { Count } from './counters.rules';
-import { emptyBalance, failingDebt, maxDebt, rate, stepBalance, suspiciousDebt } from './debt.rules';
+import { emptyBalance, failingDebt, maxDebt, scoreSamples, stepBalance, suspiciousDebt } from './debt.rules';
 import type { Balance, Rating, Sample } from './debt.rules';
 import { nothingRequired } from './signals.rules';
 
+/** A debt is early if it begins before the holders have worked well for longer than this. */
 const earlySeconds = 30;
 
 export interface Account {
   readonly app: string;
-  /** Empty for the whole app. */
+  /** The label of some instances, such as a zone, or `wholeApp`. */
   readonly group: string;
   readonly signal: string;
   readonly holders: Balance;
   readonly controls: Balance;
   /** The holders' counts from before they took the change. */
   readonly before: Count;
-  /** How long the holders have worked without debt since a stage last added to them. */
+  /** How long the holders have worked without debt since the last stage that added holders. */
   readonly cleanSeconds: number;
   /** How long the holders have had no work. */
   readonly idleSeconds: number;
@@ -28,19 +33,21 @@ export interface Account {
 
 /** A period in which the holders have a debt. */
 export interface Episode {
-  /** `inherited` means that an earlier leader saw it begin. */
+  /** An early onset points to the change as the cause. `inherited` means that it began under an earlier leader. */
   readonly onset: 'early' | 'later' | 'inherited';
+  /** The counts during the episode, with the change (holders) and without it (controls). */
   readonly with: Count;
   readonly without: Count;
   readonly peakControlDebt: number;
   readonly peakDebt: number;
-  /** Whether the last step took the debt to its peak. Neither missing work nor a stray failure in a recovery does. */
+  /** Whether the last step missed its requirement and left the debt at its peak. Only such a step can halt. */
   readonly isWorsening: boolean;
+  /** When the debt reached `failingDebt`. Undefined before that, and after a recovery. */
   readonly failingSince: number | undefined;
   readonly suspect: Suspect | undefined;
 }
 
-/** The worst holder of an episode, and how the other holders have done since it stood out. */
+/** The worst holder of an episode. The other holders (`peers`) get a separate debt, which shows whether it fails alone. */
 export interface Suspect {
   readonly instance: string;
   readonly since: number;
@@ -56,7 +63,7 @@ export interface AccountStep {
   readonly hasMissedStart: boolean;
   /** A change cannot harm an app that has not read it. */
   readonly isRead: boolean;
-  readonly baseline: Baseline;
+  readonly baseline: AppBaseline;
   readonly holders: readonly Sample[];
   readonly controls: readonly Sample[];
 }
@@ -96,11 +103,12 @@ export const inheritAccount = (name: AccountName, failingSince: number | undefin
 
 export function stepAccount(account: Account, step: AccountStep): Account {
   const { app, group, signal } = account;
-  const measured = rate(signal, step.holders, step.baseline);
+  const measured = scoreSamples(signal, step.holders, step.baseline);
   const withChange = step.isRead ? measured : { ...measured, ...nothingRequired };
-  const without = rate(signal, step.controls, step.baseline);
+  const without = scoreSamples(signal, step.controls, step.baseline);
   const holders = stepBalance(account.holders, withChange, step.seconds);
   const isClean = holders.debt === 0 && withChange.required > 0;
+  const earlierCleanSeconds = step.isWidened ? 0 : account.cleanSeconds;
   const next: Account = {
     app,
     group,
@@ -108,7 +116,7 @@ export function stepAccount(account: Account, step: AccountStep): Account {
     holders,
     controls: stepBalance(account.controls, without, step.seconds),
     before: withChange.before.all > 0 ? withChange.before : account.before,
-    cleanSeconds: (step.isWidened ? 0 : account.cleanSeconds) + (isClean ? step.seconds : 0),
+    cleanSeconds: earlierCleanSeconds + (isClean ? step.seconds : 0),
     idleSeconds: withChange.work.all > 0 ? 0 : account.idleSeconds + step.seconds,
     watchedSeconds: account.watchedSeconds + step.seconds,
     episode: undefined,
@@ -134,7 +142,7 @@ export function stepAccount(account: Account, step: AccountStep): Account {
 
 function nextFailingSince({ failingSince }: Episode, debt: number, rating: Rating, now: number): number | undefined {
   if (debt >= failingDebt) return failingSince ?? now;
-  // A pause between two failing bursts is no recovery.
+  // An idle debt decays too. A pause between two failing bursts is no recovery, unless it repays almost all of it.
   const hasDoneWell = rating.required > 0 && rating.achieved >= rating.required;
   return hasDoneWell || debt < suspiciousDebt ? undefined : failingSince;
 }
@@ -146,13 +154,13 @@ function followSuspect(suspect: Suspect | undefined, signal: string, step: Accou
   return {
     instance,
     since: suspect?.since ?? step.now,
-    peers: stepBalance(suspect?.peers ?? emptyBalance, rate(signal, peers, step.baseline), step.seconds),
+    peers: stepBalance(suspect?.peers ?? emptyBalance, scoreSamples(signal, peers, step.baseline), step.seconds),
   };
 }
 
 function findWorstHolder(signal: string, { holders, baseline }: AccountStep): string | undefined {
   const rated = holders.map((holder) => {
-    const { required, achieved } = rate(signal, [holder], baseline);
+    const { required, achieved } = scoreSamples(signal, [holder], baseline);
     return { instance: holder.instance, missing: required - achieved };
   });
   return rated.sort((a, b) => b.missing - a.missing)[0]?.instance;

@@ -1,71 +1,77 @@
-// Works out how an app behaved before the change.
+// Computes baselines: the failure share and the throughput of each signal before the change. There are two sources.
+// The app's baseline is taken once, at the start of the rollout. Each process also reports its own counts from the ten
+// minutes before it became a holder or control, which may be in a later stage.
 import { countersOf } from './counters.rules';
-import type { Counters } from './counters.rules';
+import type { Count } from './counters.rules';
 import { reportOf, silentAfterMs } from './evidence.rules';
+import type { ObservedProcess } from './evidence.rules';
 import type { AppView } from './losses.rules';
-import type { AppProgress } from './progress.rules';
-import { builtInSignals, kindOf, maxOutcomes, reportIntervalOf } from './signals.rules';
-import type { Usual, Work } from './signals.rules';
+import type { AppProgress, Progress } from './progress.rules';
+import { reportIntervalOf } from './signals.rules';
+import type { SignalBaseline, Work } from './signals.rules';
+import { signalsIn, sumWork } from './work.rules';
 
-export type Baseline = Pick<AppProgress, 'earlierShares' | 'earlierRates'>;
+/** The `share` and the `goodRate` of each signal, as stored with the rollout. */
+export type AppBaseline = Pick<AppProgress, 'earlierShares' | 'earlierRates'>;
 
-export const minEarlierCount = 20;
+/** Fewer events give no usable mean or rate. */
+export const minSampleSize = 20;
+/** An app was healthy at the start if its failure share was below this. */
 const healthyShare = 0.05;
+/** The highest failure share that counts as normal for an instance of a healthy app. */
 const maxOwnShare = 0.4;
 
-/** Adds up one signal over the processes that measure it. */
-export function sumWork(signal: string, periods: readonly Counters[]): Work {
-  const sum = { all: 0, bad: 0, seconds: 0 };
-  for (const { counts, seconds } of periods) {
-    const count = counts[signal];
-    if (!count) continue;
-    sum.all += count.all;
-    sum.bad += count.bad;
-    sum.seconds += seconds;
-  }
-  return sum;
-}
-
-/** Lists the known signals and those in the counters. Each process can name other outcomes, so they are limited here. */
-export function signalsIn(periods: readonly Counters[], known: readonly string[] = []): readonly string[] {
-  const signals = new Set(known);
-  for (const { counts } of periods) for (const signal in counts) signals.add(signal);
-  const outcomes = [...signals].filter((signal) => kindOf(signal) === 'outcomes');
-  return [...builtInSignals.filter((signal) => signals.has(signal)), ...outcomes.slice(0, maxOutcomes)];
-}
-
-function toUsual(signal: string, { all, bad, seconds }: Work): Usual {
-  // One failure in two requests must not make a share of a half look normal.
-  if (all < minEarlierCount) return { share: bad / minEarlierCount, goodRate: undefined };
+function toSignalBaseline(signal: string, { all, bad, seconds }: Work): SignalBaseline {
+  // A small sample is padded with successes, so that one failure in two requests gives 5% instead of 50%.
+  if (all < minSampleSize) return { share: bad / minSampleSize, goodRate: undefined };
+  // Latency counts only good responses, and has their total time in `bad`. Its share is therefore the mean time.
   const good = signal === 'latency' ? all : Math.max(0, all - bad);
   return { share: bad / all, goodRate: good / Math.max(1, seconds) };
 }
 
-/** Returns the worse of some instances' own past and their app's. */
-export function usualOf(signal: string, before: Work, { earlierShares, earlierRates }: Baseline): Usual {
-  const own = toUsual(signal, before);
-  const appShare = earlierShares?.[signal];
-  // In an app that was healthy at the start, an outage in an instance's past may be the work of earlier holders.
+/**
+ * Returns the baseline for the processes whose own earlier counts are `before`. It takes the more tolerant value from
+ * the two sources: the higher failure share, and the lower throughput.
+ */
+export function baselineOf(signal: string, before: Work, app: AppBaseline): SignalBaseline {
+  const own = toSignalBaseline(signal, before);
+  const appShare = app.earlierShares?.[signal];
+  const appRate = app.earlierRates?.[signal];
+  // The holders of an earlier stage can make other instances fail, for example by overloading a shared database.
+  // The cap keeps such an outage from becoming the baseline of those instances.
   const wasAppHealthy = signal !== 'latency' && appShare !== undefined && appShare < healthyShare;
   const ownShare = wasAppHealthy ? Math.min(own.share, maxOwnShare) : own.share;
-  const appRate = earlierRates?.[signal];
   return {
     share: Math.max(ownShare, appShare ?? 0),
     goodRate: own.goodRate === undefined ? appRate : Math.min(own.goodRate, appRate ?? Infinity),
   };
 }
 
-/** Takes the app's baseline once, from the first reports. The past of later ones may include damage from the change. */
-export function takeBaseline({ rollout, app, processes, now }: AppView): Baseline {
-  if (app.earlierRates || now - rollout.startedAt < reportIntervalOf(rollout) / 2) return {};
-  const pasts = processes
-    .filter(({ roleSince }) => roleSince - rollout.startedAt < silentAfterMs)
-    .flatMap((process) => countersOf(reportOf(process) ?? {})?.before ?? []);
-  if (pasts.length === 0) return {};
+/** Returns whether either source has enough events for a baseline. */
+export const hasBaseline = (signal: string, before: Count, app: AppBaseline): boolean =>
+  before.all >= minSampleSize || app.earlierRates?.[signal] !== undefined;
+
+/** Only the `before` counts of such a process are free of any damage from the change. */
+export const wasPresentAtStart = ({ roleSince }: ObservedProcess, rollout: Pick<Progress, 'startedAt'>): boolean =>
+  roleSince - rollout.startedAt < silentAfterMs;
+
+/** Computes the app's baseline from the first reports. Returns undefined if it is already stored, or cannot be yet. */
+export function takeBaseline({ rollout, app, processes, now }: AppView): AppBaseline | undefined {
+  const isStored = app.earlierRates !== undefined;
+  // Processes report as soon as they get a role, so half an interval is enough to hear from all of them.
+  const isAwaitingReports = now - rollout.startedAt < reportIntervalOf(rollout) / 2;
+  if (isStored || isAwaitingReports) return undefined;
+
+  const countersBefore = processes
+    .filter((process) => wasPresentAtStart(process, rollout))
+    .flatMap((process) => countersOf(reportOf(process))?.before ?? []);
+  if (countersBefore.length === 0) return undefined;
+
+  // A leader of release 0.5.0 may have stored shares, without rates.
   const earlierShares = { ...app.earlierShares };
   const earlierRates: Record<string, number> = {};
-  for (const signal of signalsIn(pasts)) {
-    const { share, goodRate } = toUsual(signal, sumWork(signal, pasts));
+  for (const signal of signalsIn(countersBefore)) {
+    const { share, goodRate } = toSignalBaseline(signal, sumWork(signal, countersBefore));
     if (goodRate === undefined) continue;
     earlierShares[signal] ??= share;
     earlierRates[signal] = goodRate;

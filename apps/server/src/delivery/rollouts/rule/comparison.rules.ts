@@ -38,4 +38,7 @@ export interface Finding {
   readonly haltsAt?: number | undefined;
 }
 
-export const describeScope = (app: string, group: string): string => (group === '' ? app : `${app} (${group})`);
+/** The group name of a comparison that covers all instances of an app. */
+export const wholeApp = '';
+
+export const describeScope = (app: string, group: string): string => (group === wholeApp ? app : `${app} (${group})`);

@@ -1,7 +1,7 @@
 // The counts that processes report, in one form for every signal and every release of the clients.
 import type { VersionChain } from '../../../storage/consensus/command';
 
-/** Older nodes reject a report with counters. */
+/** The cluster version from which clients are asked for counters. Older nodes reject a report that has them. */
 export const countingRollouts = { since: 6 } as const satisfies VersionChain;
 
 export interface Count {
@@ -27,7 +27,7 @@ export interface SignalCounts {
   readonly stalledSeconds: number;
 }
 
-/** Clients of 0.5.0 report two sliding windows in place of running counters. */
+/** Clients of 0.5.0 report two sliding windows, `total` and `recent`, in place of running counters. */
 export type Signals = Readonly<Record<'before' | 'total' | 'recent', SignalCounts>>;
 
 export interface Measurements {
@@ -48,14 +48,17 @@ const fromWindow = (window: SignalCounts, factor = 1): Counters => ({
   },
 });
 
-export const countersOf = ({ counters, signals }: Measurements): ReportedCounters | undefined =>
+export const countersOf = ({ counters, signals }: Measurements = {}): ReportedCounters | undefined =>
   counters ?? (signals && { before: fromWindow(signals.before), since: fromWindow(signals.total) });
+
+export const isLegacyReport = ({ counters }: Measurements): boolean => counters === undefined;
 
 /** Returns the work of a process in one step. `previous` has its running counters from the step before. */
 export function workInStep({ counters, signals }: Measurements, previous: Counters, stepSeconds: number): Counters {
   if (counters) return subtract(counters.since, previous);
   if (!signals) return noCounters;
-  return fromWindow(signals.recent, stepSeconds / Math.max(stepSeconds, signals.recent.seconds));
+  const shareOfWindow = stepSeconds / Math.max(stepSeconds, signals.recent.seconds);
+  return fromWindow(signals.recent, shareOfWindow);
 }
 
 export function subtract(current: Counters, previous: Counters): Counters {

@@ -1,48 +1,64 @@
-// Records how much a rollout could measure in an app, so that its result claims no more than that.
+// Finds out what a rollout could and could not measure in an app. A finished rollout lists the gaps as caveats.
 import type { Account } from './account.rules';
-import { minEarlierCount, sumWork, usualOf } from './baseline.rules';
+import { baselineOf, hasBaseline, minSampleSize } from './baseline.rules';
+import { wholeApp } from './comparison.rules';
 import { countersOf } from './counters.rules';
 import { reportOf } from './evidence.rules';
 import type { AppView } from './losses.rules';
-import type { AppProgress, SignalName } from './progress.rules';
-import { kindOf } from './signals.rules';
+import type { AppProgress, Progress, SignalName } from './progress.rules';
+import { countsFailures, countsMainWork } from './signals.rules';
+import { noWork, sumWork } from './work.rules';
 
+/** Too little data is a caveat only for these two, because many healthy services have none for the other signals. */
+const expectedSignals: readonly SignalName[] = ['responses', 'stalls'];
+/** The data that counts as enough: responses, and seconds that were watched for stalls. */
 export const minCounts: Readonly<Record<SignalName, number>> = { responses: 200, stalls: 60 };
+/** With such a baseline, so many failures are tolerated that passing shows little. */
 const failingShare = 0.5;
 
 export function findMeasured({ app, processes }: AppView): Pick<AppProgress, 'measured' | 'sendsCounts'> {
   const reports = processes.map(reportOf).filter((report) => report?.role === 'holder');
-  const periods = reports.map((report) => countersOf(report ?? {})?.since).filter((since) => since !== undefined);
+  const countersWithChange = reports.flatMap((report) => countersOf(report)?.since ?? []);
   const isMeasured = (signal: SignalName): boolean =>
-    app.measured?.includes(signal) || sumWork(signal, periods).all >= minCounts[signal];
+    app.measured?.includes(signal) || sumWork(signal, countersWithChange).all >= minCounts[signal];
   return {
-    measured: (['responses', 'stalls'] as const).filter(isMeasured),
-    sendsCounts: reports.length === 0 ? app.sendsCounts : periods.length > 0,
+    measured: expectedSignals.filter(isMeasured),
+    sendsCounts: reports.length === 0 ? app.sendsCounts : countersWithChange.length > 0,
   };
 }
 
-/** Missing work, a missing past and an earlier failure cannot halt a rollout, so the result has to name them. */
+/** Finds three conditions that can hide a bad change: stopped traffic, a missing baseline, and failures that predate it. */
 export function findBlindSpots(
-  { rollout, app }: AppView,
+  { rollout, app }: Pick<AppView, 'rollout' | 'app'>,
   accounts: readonly Account[],
 ): Pick<AppProgress, 'hasStoppedWorking' | 'wasFailingBefore' | 'lacksBaseline'> {
-  const ofApp = accounts.filter(({ group }) => group === '' && app.isRead);
-  const hasStopped = ({ signal, idleSeconds }: Account): boolean => {
-    const isWork = signal === 'responses' || kindOf(signal) === 'outcomes';
-    const missedCount = idleSeconds * (app.earlierRates?.[signal] ?? 0) * (app.size ?? 1);
-    return isWork && idleSeconds * 1_000 >= rollout.stageMs / 2 && missedCount >= minEarlierCount;
-  };
-  const lacksBaseline = ({ signal, before, holders }: Account): boolean =>
-    signal === 'refusals' &&
-    holders.total.all >= minEarlierCount &&
-    usualOf(signal, { ...before, seconds: 0 }, app).goodRate === undefined;
-  const wasFailing = ({ signal, before }: Account): boolean => {
-    const countsFailures = signal !== 'latency' && signal !== 'refusals';
-    return countsFailures && usualOf(signal, { ...before, seconds: 0 }, app).share >= failingShare;
-  };
+  // An app that never read the change gets a caveat for that instead.
+  if (!app.isRead) return {};
+  const appWide = accounts.filter(({ group }) => group === wholeApp);
+  // The flags are stored as JSON for each app, so false ones are omitted.
   return {
-    hasStoppedWorking: ofApp.some(hasStopped) || undefined,
-    lacksBaseline: ofApp.some(lacksBaseline) || undefined,
-    wasFailingBefore: ofApp.some(wasFailing) || undefined,
+    hasStoppedWorking: appWide.some((account) => hasStopped(account, app, rollout)) || undefined,
+    lacksBaseline: appWide.some((account) => lacksBaseline(account, app)) || undefined,
+    wasFailingBefore: appWide.some((account) => wasFailing(account, app)) || undefined,
   };
+}
+
+/** Returns whether the holders have been idle for half a stage, in which the baseline predicts a fair amount of work. */
+function hasStopped({ signal, idleSeconds }: Account, app: AppProgress, { stageMs }: Progress): boolean {
+  const ratePerInstance = app.earlierRates?.[signal] ?? 0;
+  const expectedCount = idleSeconds * ratePerInstance * (app.size ?? 1);
+  const isIdleForLong = idleSeconds * 1_000 >= stageMs / 2;
+  return countsMainWork(signal) && isIdleForLong && expectedCount >= minSampleSize;
+}
+
+/** Refusals and latency need a baseline. Both are counted from the same responses, so checking refusals is enough. */
+function lacksBaseline({ signal, before, holders }: Account, app: AppProgress): boolean {
+  const hasTraffic = holders.total.all >= minSampleSize;
+  return signal === 'refusals' && hasTraffic && !hasBaseline(signal, before, app);
+}
+
+function wasFailing({ signal, before }: Account, app: AppProgress): boolean {
+  // The account does not keep the duration of `before`, which the share does not depend on.
+  const { share } = baselineOf(signal, { ...noWork, ...before }, app);
+  return countsFailures(signal) && share >= failingShare;
 }

@@ -20,14 +20,21 @@ export const reporterLimitOf = (apps: readonly AppProgress[]): number =>
 export const rankOf = (rolloutId: string, { app, instance }: InstanceName): number =>
   Number.parseInt(hash('sha256', JSON.stringify([rolloutId, app, instance]), 'hex').slice(0, 12), 16);
 
-export const shareOf = (count: number, percent: number): number => Math.ceil((count * percent) / 100);
+export const waitsForLastStage = ({ cut }: AppProgress): boolean => cut === null;
+
+/** No rank is this low, so an app with this cut takes part only with the instances that are picked by name. */
+const pickedOnlyCut = -1;
+
+export const joinEarly = (app: AppProgress): AppProgress => ({ ...app, cut: pickedOnlyCut });
+
+export const holderCountAt = (count: number, percent: number): number => Math.ceil((count * percent) / 100);
 
 /**
  * Release 0.4.0 chose no controls, so all other instances are controls, unless there are too many. Without their
  * reports, the instances that reconnect during the upgrade would look like replacements for lost holders.
  */
 const controlCutOf = ({ controlCut, reportCut, picked }: AppProgress, percent: number): number =>
-  controlCut ?? (reportCut === null && picked.length <= shareOf(maxReportersPerApp, percent) ? 0 : Infinity);
+  controlCut ?? (reportCut === null && picked.length <= holderCountAt(maxReportersPerApp, percent) ? 0 : Infinity);
 
 export type RoleLookup = (name: InstanceName, rank?: number) => Role;
 
@@ -130,7 +137,7 @@ function cutApp(
   limit: number,
   { percent, now }: CutInput,
 ): AppProgress {
-  const share = shareOf(ranked.length, percent);
+  const share = holderCountAt(ranked.length, percent);
   // The log cannot name every holder of a large app, so ranks alone decide there.
   const isSampled = share > limit;
   const preferred = isSampled ? ranked : ranked.toSorted(byPreference);

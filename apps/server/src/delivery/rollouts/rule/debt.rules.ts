@@ -1,14 +1,18 @@
 // The accumulator behind every signal. A debt is measured in seconds of lost work: it grows by one each second while all
 // work fails. DESIGN.md has the reason for every constant.
-import { sumWork, usualOf } from './baseline.rules';
-import type { Baseline } from './baseline.rules';
+import { baselineOf } from './baseline.rules';
+import { sumWork } from './work.rules';
+import type { AppBaseline } from './baseline.rules';
 import { addCounts, noCount } from './counters.rules';
 import type { Count, Counters } from './counters.rules';
 import { kindOf, signalRules } from './signals.rules';
 import type { Score } from './signals.rules';
 
+/** The cap bounds the time that it takes to repay a long incident. */
 export const maxDebt = 25;
+/** From this debt on, the holders are failing, and the wait before a halt begins. */
 export const failingDebt = 20;
+/** From this debt on, the stage cannot pass. */
 export const suspiciousDebt = 5;
 const idleDecayPerSecond = 0.05;
 
@@ -36,7 +40,7 @@ export interface Balance {
 
 export const emptyBalance: Balance = { debt: 0, total: noCount };
 
-export function rate(signal: string, samples: readonly Sample[], baseline: Baseline): Rating {
+export function scoreSamples(signal: string, samples: readonly Sample[], baseline: AppBaseline): Rating {
   const before = sumWork(
     signal,
     samples.map((sample) => sample.before),
@@ -45,7 +49,7 @@ export function rate(signal: string, samples: readonly Sample[], baseline: Basel
     signal,
     samples.map((sample) => sample.work),
   );
-  const { achieved, required } = signalRules[kindOf(signal)].score(work, usualOf(signal, before, baseline));
+  const { achieved, required } = signalRules[kindOf(signal)].score(work, baselineOf(signal, before, baseline));
   return { achieved, required, work, before };
 }
 

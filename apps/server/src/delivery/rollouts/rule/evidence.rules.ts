@@ -57,7 +57,7 @@ export interface Evidence {
   /** Why reports may be missing, or null if they are complete. */
   readonly gap: string | null;
   /** When the current leader took over, unless it has led since the start of the rollout. */
-  readonly takenOverAt?: number | undefined;
+  readonly leaderChangedAt?: number | undefined;
   /** The results of each check in this stage, oldest first. */
   readonly checkResults: ReadonlyMap<string, readonly CheckResult[]>;
 }

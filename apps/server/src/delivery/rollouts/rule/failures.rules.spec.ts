@@ -98,8 +98,8 @@ function play(
   const logged = new Set<string>();
   for (let at = 5; at < 5_000; at += 5) {
     const processes = pods.map((pod, n) => observe(pod, `pod-${n}`, signal, at));
-    const takenOverAt = at >= newLeaderAt ? newLeaderAt * 1_000 : undefined;
-    const evidence = { now: at * 1_000, takenOverAt, processes, gap: null, checkResults: new Map() };
+    const leaderChangedAt = at >= newLeaderAt ? newLeaderAt * 1_000 : undefined;
+    const evidence = { now: at * 1_000, leaderChangedAt, processes, gap: null, checkResults: new Map() };
     ledger = at === newLeaderAt ? openLedger(rollout, evidence.now) : stepLedger(ledger, rollout, evidence);
     const { outcome, apps } = judge(rollout, evidence, ledger.accounts);
     if (outcome.kind !== 'wait') {

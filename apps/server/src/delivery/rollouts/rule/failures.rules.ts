@@ -1,7 +1,13 @@
-// Decides whether the debts of an app's holders delay the stage or halt the rollout. DESIGN.md has the reason for every
-// constant.
+// Decides whether the debts of an app's holders delay the stage or halt the rollout. A debt is the lost work in one
+// signal, in seconds, and an episode is a period with a debt. DESIGN.md has the reason for every constant.
+//
+// A small debt only delays the stage. A large one sets `failingSince`, and halts the rollout after a wait.
+// One exception covers an instance that fails for its own reasons, such as a broken machine:
+// 1. The worst holder of an episode is its suspect.
+// 2. If the suspect worked at first and the other holders still do, it is an isolated failure, and cannot halt.
+// 3. Once another holder has run the change for longer, it becomes the app's outlier, whose work no longer counts.
 import type { Account, Episode } from './account.rules';
-import { describeScope, scaleToStage } from './comparison.rules';
+import { describeScope, scaleToStage, wholeApp } from './comparison.rules';
 import type { Finding } from './comparison.rules';
 import { suspiciousDebt } from './debt.rules';
 import { isLive } from './evidence.rules';
@@ -12,23 +18,28 @@ import { describeCounts, kindOf, signalRules } from './signals.rules';
 
 const minute = 60_000;
 
-/** How long the holders must be failing, by when it began and by whether the controls point to the change. */
+/**
+ * How long the holders must be failing before a halt. The wait is longer if the failure began later than the change,
+ * if the controls do not confirm that the change is the cause, or if the signal often fails by chance (a slow signal).
+ */
 const waitsMs = {
   early: {
-    clear: { fast: 0, slow: 3 * minute },
-    unclear: { fast: 5 * minute, slow: 5 * minute },
+    attributable: { fast: 0, slow: 3 * minute },
+    ambiguous: { fast: 5 * minute, slow: 5 * minute },
   },
   later: {
-    clear: { fast: 2 * minute, slow: 10 * minute },
-    unclear: { fast: 10 * minute, slow: 10 * minute },
+    attributable: { fast: 2 * minute, slow: 10 * minute },
+    ambiguous: { fast: 10 * minute, slow: 10 * minute },
   },
 } as const;
 
+/** An outage is an episode with at least this share and number of failures. */
 const outageShare = 0.8;
 const minOutageCount = 10;
 const minPartialWaitMs = 30_000;
 export const newLeaderWatchMs = minute;
 const maxControlDebtShare = 0.25;
+/** How long a holder must work with the change before a failure can be its own fault. */
 const goodStartMs = 3 * minute;
 const minPeerCount = 30;
 
@@ -41,10 +52,11 @@ const isOutage = (episode: Episode): boolean =>
 export function isSuspicious(account: Account, rollout: Progress): account is SuspiciousAccount {
   const { episode, holders, signal } = account;
   if (!episode || rollout.ignore.some((ignored) => ignored === kindOf(signal))) return false;
-  // Short-lived processes are always warming up, and have almost no past to compare with.
+  // Short-lived processes are always warming up, and have almost no baseline, so only an outage counts.
   const isShortLived = rollout.apps.some((app) => app.app === account.app && app.isShortLived);
   if (isShortLived && !isOutage(episode)) return false;
-  return holders.debt * 1_000 >= scaleToStage(suspiciousDebt * 1_000, rollout);
+  const debtMs = holders.debt * 1_000;
+  return debtMs >= scaleToStage(suspiciousDebt * 1_000, rollout);
 }
 
 /** Returns a finding for each account. The most useful one for the reader is first. */
@@ -63,62 +75,70 @@ export const judgeDebts = (view: AppView, accounts: readonly SuspiciousAccount[]
 
 /** If only one group is affected, it tells the reader more than its app does. */
 function withNarrowestScopeFirst(accounts: readonly SuspiciousAccount[]): readonly SuspiciousAccount[] {
-  const ofApp = accounts.filter(({ group }) => group === '');
-  const ofGroups = accounts.filter(({ group }) => group !== '');
+  const ofApp = accounts.filter(({ group }) => group === wholeApp);
+  const ofGroups = accounts.filter(({ group }) => group !== wholeApp);
   const isOneGroup = new Set(ofGroups.map(({ group }) => group)).size === 1;
   return isOneGroup ? [...ofGroups, ...ofApp] : [...ofApp, ...ofGroups];
 }
 
 function findHaltTime(view: AppView, account: SuspiciousAccount): number | undefined {
   const { failingSince, onset } = account.episode;
-  if (failingSince === undefined || findBadPod(view, account)) return undefined;
+  if (failingSince === undefined || findIsolatedFailure(view, account)) return undefined;
   const haltsAt = failingSince + waitMsOf(view, account);
-  // A new leader does not know yet whether the controls are failing too.
-  const watchedAt = view.now + newLeaderWatchMs - account.watchedSeconds * 1_000;
-  return onset === 'inherited' ? Math.max(haltsAt, watchedAt) : haltsAt;
+  if (onset !== 'inherited') return haltsAt;
+  // A new leader must first observe whether the controls are failing too.
+  const observationEndsAt = view.now + newLeaderWatchMs - account.watchedSeconds * 1_000;
+  return Math.max(haltsAt, observationEndsAt);
 }
 
 function waitMsOf({ rollout, app }: AppView, account: SuspiciousAccount): number {
   const { signal, episode } = account;
   const isEarly = episode.onset === 'early';
-  const isClear = areControlsWell(account) || (isEarly && app.size === 1);
-  const { fast, slow } = waitsMs[isEarly ? 'early' : 'later'][isClear ? 'clear' : 'unclear'];
+  // An app with one instance has no controls, so the timing alone has to show the cause.
+  const isAttributable = areControlsWell(account) || (isEarly && app.size === 1);
+  const waitsForOnset = isEarly ? waitsMs.early : waitsMs.later;
+  const { fast, slow } = isAttributable ? waitsForOnset.attributable : waitsForOnset.ambiguous;
+  // This wait must outlast a warm-up, so it does not shrink with the stage.
   if (!signalRules[kindOf(signal)].isFast) return slow;
-  // A cold cache or connection pool can fail a part of the work for a while.
-  return scaleToStage(isOutage(episode) ? fast : Math.max(fast, minPartialWaitMs), rollout);
+  // A partial failure always gets a wait, because a cold cache or connection pool can cause one.
+  const waitMs = isOutage(episode) ? fast : Math.max(fast, minPartialWaitMs);
+  return scaleToStage(waitMs, rollout);
 }
 
 const areControlsWell = ({ holders, episode }: SuspiciousAccount): boolean =>
   episode.without.all > 0 && episode.peakControlDebt < holders.debt * maxControlDebtShare;
 
 const liveHoldersOf = ({ processes, now }: AppView, { group }: Account): readonly ObservedProcess[] =>
-  processes.filter((it) => it.role === 'holder' && isLive(it, now) && (group === '' || it.group === group));
+  processes.filter((it) => it.role === 'holder' && isLive(it, now) && (group === wholeApp || it.group === group));
 
-/** Returns the only failing holder, if it did well with the change at first. Each app gets this excuse once. */
-function findBadPod(view: AppView, account: SuspiciousAccount): ObservedProcess | undefined {
+/** Returns the suspect if it is an isolated failure. An app can have only one, because a second suggests the change. */
+function findIsolatedFailure(view: AppView, account: SuspiciousAccount): ObservedProcess | undefined {
   const { suspect } = account.episode;
-  if (!suspect || (view.app.outlier ?? suspect.instance) !== suspect.instance) return undefined;
+  if (!suspect) return undefined;
+  const hasOtherOutlier = view.app.outlier !== undefined && view.app.outlier !== suspect.instance;
   const arePeersWell = suspect.peers.total.all >= minPeerCount && suspect.peers.debt < suspiciousDebt;
-  if (!arePeersWell) return undefined;
+  if (hasOtherOutlier || !arePeersWell) return undefined;
   return liveHoldersOf(view, account).find(
     ({ instance, roleSince }) =>
       instance === suspect.instance && suspect.since - roleSince > scaleToStage(goodStartMs, view.rollout),
   );
 }
 
-/** The damage may be slow, so a bad pod becomes the outlier only after another holder has outlasted it. */
+/**
+ * Returns the name of the app's outlier. A change can fail after a delay, as a leak does. An isolated failure therefore
+ * qualifies only after another holder has run the change for `goodStartMs` longer than it took that one to fail.
+ */
 export function findOutlier(view: AppView, accounts: readonly SuspiciousAccount[]): string | undefined {
   for (const account of accounts) {
     const { failingSince } = account.episode;
-    const badPod = findBadPod(view, account);
-    if (!badPod || failingSince === undefined) continue;
+    const isolated = findIsolatedFailure(view, account);
+    if (!isolated || failingSince === undefined) continue;
     const hasOutlasted = ({ instance, roleSince }: ObservedProcess): boolean => {
-      const headStartMs = Math.max(0, roleSince - badPod.roleSince);
-      return (
-        instance !== badPod.instance && view.now - failingSince >= headStartMs + scaleToStage(goodStartMs, view.rollout)
-      );
+      const headStartMs = Math.max(0, roleSince - isolated.roleSince);
+      const marginMs = view.now - failingSince - headStartMs;
+      return instance !== isolated.instance && marginMs >= scaleToStage(goodStartMs, view.rollout);
     };
-    if (liveHoldersOf(view, account).some(hasOutlasted)) return badPod.instance;
+    if (liveHoldersOf(view, account).some(hasOutlasted)) return isolated.instance;
   }
   return view.app.outlier;
 }

@@ -1,6 +1,6 @@
 // Keeps an app's picked instances up to date during a stage, while processes come and go.
 import { groupsOf, scaleToStage } from './comparison.rules';
-import { rankOf, reporterLimitOf, shareOf } from './cuts.rules';
+import { rankOf, reporterLimitOf, holderCountAt } from './cuts.rules';
 import { groupBy, heardAtOf, holds, instancesOf, isLive, reportOf, silentAfterMs } from './evidence.rules';
 import type { ObservedProcess } from './evidence.rules';
 import { replacementMs } from './losses.rules';
@@ -140,7 +140,7 @@ export function pickSuccessors({ rollout, app, processes, now }: AppView): AppPr
     }
   }
   if (newcomers.length > 0) {
-    const share = shareOf(Math.min(app.size ?? 0, instancesOf(live).length), rollout.percent);
+    const share = holderCountAt(Math.min(app.size ?? 0, instancesOf(live).length), rollout.percent);
     const vacancies = Math.min(share, reporterLimitOf(rollout.apps)) - instancesOf(live.filter(isHolder)).length;
     const maxAdded = added.length + vacancies;
     for (const newcomer of newcomers) if (added.length < maxAdded && !isHolder(newcomer)) pick(newcomer);

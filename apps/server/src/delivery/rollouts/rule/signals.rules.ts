@@ -1,4 +1,5 @@
-// Defines how much good work each signal requires. DESIGN.md has the reason for every constant.
+// Defines how much good work each signal requires, and the periods over which clients count it.
+// DESIGN.md has the reason for every constant.
 import { scaleToStage } from './comparison.rules';
 import type { Count } from './counters.rules';
 import type { Progress } from './progress.rules';
@@ -13,8 +14,14 @@ export const maxOutcomes = 10;
 export const kindOf = (signal: string): SignalKind =>
   signal.startsWith(outcomePrefix) ? 'outcomes' : (signal as SignalKind);
 
+/** Requests and jobs are what a service exists for. The other signals describe how it handles them. */
+export const countsMainWork = (signal: string): boolean => signal === 'responses' || kindOf(signal) === 'outcomes';
+
+/** Refusals and latency are no failures in themselves, so they can only be compared with a baseline. */
+export const countsFailures = (signal: string): boolean => signal !== 'refusals' && signal !== 'latency';
+
 /** The behavior of some processes before the change. */
-export interface Usual {
+export interface SignalBaseline {
   /** The bad share, or the mean latency in milliseconds. */
   readonly share: number;
   /** The good events per second of one process. Undefined if there were too few events to tell. */
@@ -35,7 +42,7 @@ interface SignalRule {
   /** A fast signal rarely fails by chance, so it halts sooner. */
   readonly isFast: boolean;
   readonly label: string;
-  readonly score: (work: Work, usual: Usual) => Score;
+  readonly score: (work: Work, baseline: SignalBaseline) => Score;
 }
 
 export const nothingRequired: Score = { achieved: 0, required: 0 };
@@ -47,22 +54,23 @@ const toleratedDelayMs = 20;
 
 const requireShare =
   (goodShare: number): SignalRule['score'] =>
-  ({ all, bad }, usual) => ({
+  ({ all, bad }, baseline) => ({
     achieved: Math.max(0, all - bad),
-    required: all * Math.max(0, goodShare - toleratedFactor * usual.share),
+    required: all * Math.max(0, goodShare - toleratedFactor * baseline.share),
   });
 
-/** A scanner adds refusals but takes no good responses away, so the usual rate caps the requirement. */
-function scoreRefusals({ all, bad, seconds }: Work, { share, goodRate }: Usual): Score {
+/** A vulnerability scanner adds 404s but takes no good responses away, so the baseline's rate caps the requirement. */
+function scoreRefusals({ all, bad, seconds }: Work, { share, goodRate }: SignalBaseline): Score {
   if (goodRate === undefined) return nothingRequired;
   const expected = Math.min(all * Math.max(0, 1 - share), goodRate * seconds);
   return { achieved: Math.max(0, all - bad), required: expected * minAcceptedShare };
 }
 
 /** Each response earns a time allowance, and the allowances must cover the time taken. */
-function scoreLatency({ all, bad: totalMs }: Work, { share: meanMs, goodRate }: Usual): Score {
+function scoreLatency({ all, bad: totalMs }: Work, { share: meanMs, goodRate }: SignalBaseline): Score {
   if (goodRate === undefined || all === 0) return nothingRequired;
-  return { achieved: all * (toleratedSlowdown * meanMs + toleratedDelayMs), required: totalMs };
+  const allowedMs = all * (toleratedSlowdown * meanMs + toleratedDelayMs);
+  return { achieved: allowedMs, required: totalMs };
 }
 
 export const signalRules: Readonly<Record<SignalKind, SignalRule>> = {

@@ -1,5 +1,6 @@
 // Decides from the evidence whether a stage has passed, must wait, or halts the rollout. Time alone passes nothing, and
-// a change is bad if the instances that have it do worse than those that do not.
+// a change is bad if the instances that have it do worse than those that do not. A verdict also has each app's
+// updated progress, such as the instances that were picked to replace lost holders.
 import { listNames } from '../../../common/problems/list-names';
 import type { Account } from './account.rules';
 import { takeBaseline } from './baseline.rules';
@@ -8,7 +9,7 @@ import { scaleToStage } from './comparison.rules';
 import type { Finding } from './comparison.rules';
 import { countersOf } from './counters.rules';
 import { findBlindSpots, findMeasured } from './coverage.rules';
-import { maxApps, newApp } from './cuts.rules';
+import { joinEarly, maxApps, newApp, waitsForLastStage } from './cuts.rules';
 import {
   groupBy,
   hasDropped,
@@ -54,34 +55,42 @@ interface JudgedApp extends AppView {
 }
 
 const maxWaitMs = 3_600_000;
-/** No rank is this low, so an app with this cut takes part only with the instances that are picked by name. */
-const pickedOnlyCut = -1;
+/** Some instances of a large app are always starting, so a stage can pass without them. */
+const maxUnprovenPercent = 10;
 
 export const describeRejection = (holder: InstanceName, reason: string | null | undefined): string =>
   `${nameOf(holder)} rejected the change${reason ? `: ${reason}` : '.'}`;
 
 export function judge(rollout: Progress, evidence: Evidence, accounts: readonly Account[]): Verdict {
-  const { gap } = evidence;
+  const views = viewsOf(rollout, evidence);
+  // `gap` says why reports may be missing, such as an unreachable node. Its instances would look lost, so no app is judged.
+  const mayMissReports = evidence.gap !== null;
   const accountsByApp = groupBy(accounts, ({ app }) => app);
-  const judged = viewsOf(rollout, evidence).map((view): JudgedApp =>
-    gap === null ? judgeApp(view, accountsByApp.get(view.app.app) ?? []) : { ...view, accounts: [], findings: [] },
-  );
+  const judged = mayMissReports
+    ? views.map((view) => ({ ...view, accounts: [], findings: [] }))
+    : views.map((view) => judgeApp(view, accountsByApp.get(view.app.app) ?? []));
+
   const reason = findHaltReason(rollout, judged, evidence);
   if (reason) return { outcome: { kind: 'halt', reason }, apps: judged.map(({ app }) => app) };
-  const outcome = findProgress(rollout, judged, evidence);
-  if (gap !== null) return { outcome, apps: rollout.apps };
-  if (outcome.kind === 'pass' && rollout.percent === 100) return { outcome, apps: judged.map(toFinishedApp) };
-  // The only reader may be an app with a single instance.
-  const joining = outcome.kind === 'wait' && outcome.cause === 'no-reader' ? nextWaitingApp(judged) : undefined;
-  const views = judged.map((view) => (view === joining ? { ...view, app: { ...view.app, cut: pickedOnlyCut } } : view));
-  return { outcome, apps: views.map(pickSuccessors) };
+  const outcome = decideStageOutcome(rollout, judged, evidence);
+  if (mayMissReports) return { outcome, apps: rollout.apps };
+  const isFinished = outcome.kind === 'pass' && rollout.percent === 100;
+  return { outcome, apps: isFinished ? judged.map(toFinishedApp) : pickHolders(judged, outcome) };
+}
+
+/** An app with one instance normally waits for the last stage. If no holder reads the change, one such app joins early. */
+function pickHolders(apps: readonly AppView[], outcome: Outcome): readonly AppProgress[] {
+  const needsReader = outcome.kind === 'wait' && outcome.cause === 'no-reader';
+  const joining = needsReader ? nextWaitingApp(apps) : undefined;
+  const views = apps.map((view) => (view === joining ? { ...view, app: joinEarly(view.app) } : view));
+  return views.map(pickSuccessors);
 }
 
 /** Includes the apps that have appeared since the stage began. */
 function viewsOf(rollout: Progress, { processes, now }: Evidence): readonly AppView[] {
   const byApp = groupBy(processes, ({ app }) => app);
   const known = new Set(rollout.apps.map(({ app }) => app));
-  // A goodbye does not tell which configs the process followed.
+  // Apps that are known only from shutdown reports are skipped, because those do not say which configs they used.
   const lateApps = [...byApp].flatMap(([app, own]) =>
     known.has(app) || own.every(({ hasLeft }) => hasLeft) ? [] : newApp(app),
   );
@@ -131,7 +140,7 @@ function findHaltReason(
   return undefined;
 }
 
-function findProgress(rollout: Progress, apps: readonly JudgedApp[], evidence: Evidence): Outcome {
+function decideStageOutcome(rollout: Progress, apps: readonly JudgedApp[], evidence: Evidence): Outcome {
   const { now, gap } = evidence;
   if (rollout.isPaused) return { kind: 'wait', cause: 'pause', waitingFor: 'The rollout is paused.' };
   const doubt: Obstacle | undefined = gap === null ? findDoubt(apps) : { cause: 'gap', waitingFor: gap };
@@ -155,7 +164,7 @@ function findDoubt(apps: readonly JudgedApp[]): Obstacle | undefined {
     const waitingFor = joinSentences(finding.text, 'That is not conclusive yet.', finding.advice);
     return { cause: 'finding', waitingFor, haltsAt: finding.haltsAt };
   }
-  const deserted = apps.find(isDeserted)?.app.app;
+  const deserted = apps.find(needsHolder)?.app.app;
   if (deserted === undefined) return undefined;
   const waitingFor = `Every instance of ${deserted} that had the change is gone. If the change is the cause, halt the rollout.`;
   return { cause: 'no-holder', waitingFor };
@@ -174,16 +183,19 @@ function toFinishedApp(view: JudgedApp): AppProgress {
   return { ...app, unhealthy: instancesOf(unhealthy), ...findBlindSpots(view, accounts) };
 }
 
-/** The candidate may be why an app has shut down entirely. In the last stage, programs may come and go. */
-function isDeserted({ rollout, app, processes, now }: AppView): boolean {
-  if (app.cut === null || app.isShortLived || processes.some((process) => isCurrentHolder(process, now))) return false;
-  const hasInstances = processes.some(({ isConnected, hasLeft }) => isConnected && !hasLeft);
-  const hasDied = app.picked.some(({ lostAt, isReplaced }) => lostAt !== undefined && !isReplaced);
-  return hasInstances || hasDied || (rollout.percent < 100 && app.isRead === true);
+/** Returns whether an app has no holder left, although the stage cannot pass without one. */
+function needsHolder({ rollout, app, processes, now }: AppView): boolean {
+  const hasHolder = processes.some((process) => isCurrentHolder(process, now));
+  if (hasHolder || waitsForLastStage(app) || app.isShortLived) return false;
+  const canPickAnother = processes.some(({ isConnected, hasLeft }) => isConnected && !hasLeft);
+  const hasCrashed = app.picked.some(({ lostAt, isReplaced }) => lostAt !== undefined && !isReplaced);
+  // The change may also have caused a clean shutdown. The last stage allows one, because it reaches one-off scripts too.
+  const isShutdownSuspicious = app.isRead === true && rollout.percent < 100;
+  return canPickAnother || hasCrashed || isShutdownSuspicious;
 }
 
 function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evidence: Evidence): Obstacle | undefined {
-  if (evidence.takenOverAt !== undefined && apps.some(isRebuildingDebts))
+  if (evidence.leaderChangedAt !== undefined && apps.some(needsMoreReports))
     return { cause: 'gap', waitingFor: 'The leader is new, and is collecting reports.' };
   const unproven = apps.map(findMissingHealth).find((text) => text !== undefined);
   if (unproven) return { cause: 'health', waitingFor: unproven };
@@ -198,8 +210,8 @@ function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evid
   return pendingCheck === undefined ? undefined : { cause: 'check', waitingFor: pendingCheck };
 }
 
-/** The log does not have the smaller debts, which may have held the stage back under the previous leader. */
-function isRebuildingDebts({ rollout, processes, accounts, now }: JudgedApp): boolean {
+/** Only severe failures are replicated, so a new leader must measure for a while to find any that just delay the stage. */
+function needsMoreReports({ rollout, processes, accounts, now }: JudgedApp): boolean {
   const isCounting = processes.some((process) => isLive(process, now) && hasCounts(process));
   // The first step only notes where the counters stand, and can span two reports.
   const watchMs = scaleToStage(newLeaderWatchMs, rollout) + 2 * reportIntervalOf(rollout);
@@ -207,7 +219,7 @@ function isRebuildingDebts({ rollout, processes, accounts, now }: JudgedApp): bo
 }
 
 const hasCounts = (process: ObservedProcess): boolean =>
-  Object.keys(countersOf(reportOf(process) ?? {})?.since.counts ?? {}).length > 0;
+  Object.keys(countersOf(reportOf(process))?.since.counts ?? {}).length > 0;
 
 function findPendingCheck({ checks }: Progress, { checkResults }: Evidence): string | undefined {
   for (const { name } of checks) {
@@ -225,8 +237,9 @@ function findMissingHealth({ rollout, app, processes, now }: AppView): string | 
   const isOverdue = (holder: ObservedProcess): boolean => heardAtOf(holder) < rollout.stageEndsAt;
   const missing = instancesOf(holders.filter((holder) => isOverdue(holder) || !isHealthy(holder)));
   const total = instancesOf(holders).length;
-  // Some instances of a large app are always starting. An overdue one soon reports, or counts as lost.
-  if (missing.length * 10 > total || holders.some(isOverdue))
+  const areTooManyMissing = missing.length * 100 > total * maxUnprovenPercent;
+  // Waiting for every overdue holder is cheap: it soon either reports or counts as lost.
+  if (areTooManyMissing || holders.some(isOverdue))
     return `${missing.length} of ${total} picked instances of ${app.app} have not proved healthy yet: ${listNames(missing)}.`;
   const hasLasted = ({ report }: ObservedProcess): boolean =>
     report !== null && report.at - report.healthySince >= rollout.stageMs;
