@@ -19453,7 +19453,7 @@ paths:
         - Secrets
   /v1/projects/{projectId}/secrets/{name}/undo:
     post:
-      description: Rotates to the value that `keepPrevious` kept, and keeps nothing. If the protection has `secrets`, this needs `emergency` after the undo window. Requires the `editor` role.
+      description: Rotates to the value that `keepPrevious` kept, and keeps nothing. If the protection has `secrets`, this needs `emergency` after the undo window. If a newer rotation was halted, it needs `expectedVersion`. Requires the `editor` role.
       operationId: undoSecret
       parameters:
         - name: projectId
@@ -19571,7 +19571,7 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `too-many-emergencies`: Too many unacknowledged emergency changes. `secret-not-kept`: Previous value not kept. `rollout-running`: Config is in a rollout."
+          description: "`version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `too-many-emergencies`: Too many unacknowledged emergency changes. `secret-not-kept`: Previous value not kept. `rollout-running`: Config is in a rollout. `rollout-not-ready`: Rollout cannot take this step."
           content:
             application/problem+json:
               schema:
@@ -35149,7 +35149,7 @@ components:
           example: 60
           description: The length of the period.
         responses:
-          description: "Requests, except probes. Bad: 5xx, a gRPC server error, or no headers before the close or within 30 seconds."
+          description: "Requests, except probes. Bad: 5xx, a gRPC server error, or no response headers before the connection closed or within 30 seconds."
           allOf:
             - $ref: "#/components/schemas/CountDto"
         stalls:
@@ -35188,7 +35188,7 @@ components:
       type: object
       properties:
         before:
-          description: The `beforeMs` before the instance received this attempt.
+          description: The counts from before the instance received this attempt. The `candidates` event gives the period in `beforeMs`.
           allOf:
             - $ref: "#/components/schemas/CountersDto"
         since:
@@ -35578,14 +35578,15 @@ components:
           type: integer
           minimum: 1
           example: 12400
+          description: The number of events, or of seconds for `stalls` and `probes`.
         bad:
           type: integer
           example: 3
-          description: For every signal except `latency`.
+          description: How many of `all` were bad. Omitted for `latency`.
         totalMs:
           type: integer
           example: 248000
-          description: Only for `latency`.
+          description: The total response time. Only for `latency`.
       required:
         - all
     EvidencePointDto:
@@ -35594,16 +35595,17 @@ components:
         seconds:
           type: number
           example: 35
-          description: The time since `startedAt`.
+          description: The time since the `startedAt` of the rollout.
         with:
           type: number
           nullable: true
           example: 0.01
-          description: After a halt, this describes the instances that had the change.
+          description: The bad share (for `latency`, the mean in milliseconds) of the instances with the change since the previous point, or null if nothing was counted. After a halt, it describes the instances that had the change.
         without:
           type: number
           nullable: true
           example: 0.01
+          description: Like `with`, for the instances without the change.
       required:
         - seconds
         - with
@@ -35645,7 +35647,7 @@ components:
           example: worse
           description: Omitted if nothing stands out.
         series:
-          description: With `series=true`, for up to 10 rows. Each point has the bad share (for `latency`, the mean in milliseconds) since the previous point, or null if nothing was counted.
+          description: The signal over time. Only the first 10 rows have it, and only with `series=true`.
           type: array
           items:
             $ref: "#/components/schemas/EvidencePointDto"
@@ -35666,12 +35668,12 @@ components:
             - failing
             - unknown
           example: recovered
-          description: Final two minutes after the halt.
+          description: Stops changing two minutes after the halt.
         seconds:
           type: integer
           nullable: true
           example: 5
-          description: All had recovered within this time.
+          description: The time from the halt until all former holders worked again. Null unless `state` is `recovered`.
         failing:
           example:
             - checkout/checkout-7d9f

@@ -41,6 +41,10 @@ export class Rotation {
   get isActive(): boolean {
     return this.rolloutState === 'running';
   }
+  /** Whether an undo could be meant for this rotation, which has reached instances but was never published. */
+  get blocksUndo(): boolean {
+    return this.rolloutState !== undefined && this.stage !== 'rejected' && !this.#isOutdated;
+  }
   get isClosed(): boolean {
     return this.stage === 'withdrawn' || this.stage === 'published';
   }

@@ -138,14 +138,19 @@ describe('a protected secret', () => {
     expectProblem(await rotate(), 422, 'content-invalid');
   });
 
-  it('rejects an undo during its rollout, which would publish the value before the current one', async () => {
+  it('rejects an undo during its rollout and after a halt, which would publish the value before the current one', async () => {
     const { world, rollouts } = suite;
     await rollouts.connect({ instance: 'only' });
     const { id } = await open({ stages: longStages, publishOnApproval: true });
     await approve(id);
 
     expectProblem(await world.as(editor, 'post', `${path}/undo`).send({}), 409, 'rollout-running');
+    await rollouts.control(id, 'halt');
+    expectProblem(await world.as(editor, 'post', `${path}/undo`).send({}), 409, 'rollout-not-ready');
     expect(await suite.served()).toBe('current');
+
+    await world.as(editor, 'post', `${path}/undo`).send({ expectedVersion: 2 }).expect(200);
+    expect(await suite.served()).toBe('first');
   });
 
   it('halts its rollout at an emergency rotation, which a late re-encryption does not overwrite', async () => {

@@ -76,10 +76,11 @@ export class SecretsController {
     summary: 'Undo the last rotation of a secret',
     description:
       'Rotates to the value that `keepPrevious` kept, and keeps nothing. If the protection has `secrets`, ' +
-      'this needs `emergency` after the undo window. Requires the `editor` role.',
+      'this needs `emergency` after the undo window. If a newer rotation was halted, it needs `expectedVersion`. ' +
+      'Requires the `editor` role.',
   })
   @Writes(SecretDto, {
-    problems: [...rotationProblems, 'secret-not-found', 'secret-not-kept', 'rollout-running'],
+    problems: [...rotationProblems, 'secret-not-found', 'secret-not-kept', 'rollout-running', 'rollout-not-ready'],
     takesIfMatch: false,
   })
   undo(

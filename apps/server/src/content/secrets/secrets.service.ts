@@ -21,6 +21,8 @@ import { validateAndPropose } from '../../storage/consensus/validate-and-propose
 import { enforceIntentLimits } from '../write-gate/change-intent';
 import type { Emergency } from '../write-gate/change-intent.rules';
 import { activeRolloutOf } from '../write-gate/rollout.rules';
+import { changeRequests } from '../write-gate/tables/change-request.table';
+import { rollouts } from '../write-gate/tables/rollouts.table';
 import { deleteSecret } from './commands/delete-secret.command';
 import {
   putSecret,
@@ -43,7 +45,7 @@ import {
 } from '../secret-values/secret.rules';
 import { pendingSecrets, secrets } from '../secret-values/secrets.table';
 import { FutureUsage } from './future-usage';
-import { authorizeDirectWrite, protectsSecrets } from './secret-protection.rules';
+import { authorizeDirectWrite, protectsSecrets, rotationOf } from './secret-protection.rules';
 import type { PutSecretDto, SecretDto, UndoSecretDto } from './secrets.dto';
 
 const maxValueBytes = 64 * 1024;
@@ -139,7 +141,7 @@ export class SecretsService {
       const { state, now } = this.consensus;
       const current = secretOf(state, secret.projectId, secret.name) ?? reject('secret-not-found');
       requireVersion(current, expectedVersion ?? null);
-      this.#requireNoRunningRotation(secret);
+      this.#requireNoUnpublishedRotation(current, dto);
       const value = this.values.decrypt(keptValueOf(state, secret, now) ?? rejectNotKept(secret.name));
       const write = await this.prepareWrite(secret, value, expectedVersion);
       return emergency ? { ...write, emergency } : write;
@@ -147,16 +149,28 @@ export class SecretsService {
     return this.#store(emergency ? undoSecretInEmergency : undoSecret, secret, prepare, context);
   }
 
-  /** The kept value belongs to the rotation before the running one, and has probably been revoked at its source. */
-  #requireNoRunningRotation({ projectId, name }: SecretName): void {
+  /**
+   * A user who wants to undo a running or halted rotation would reverse the published one before it instead. That
+   * restores a value which has probably been revoked. After a halt, `expectedVersion` shows that this is intended.
+   */
+  #requireNoUnpublishedRotation({ projectId, name, version }: SecretEntity, { expectedVersion }: UndoSecretDto): void {
     const { state } = this.consensus;
-    for (const pending of state.of(pendingSecrets).list('byProject', [projectId]))
-      if (pending.name === name && activeRolloutOf(state, pending.requestId))
+    for (const { requestId } of state.of(pendingSecrets).list('byProject', [projectId])) {
+      const rotation = rotationOf(state.of(changeRequests).get(requestId) ?? {});
+      if (rotation?.name !== name || rotation.replacedVersion !== version) continue;
+      if (activeRolloutOf(state, requestId))
         reject(
           'rollout-running',
           `The new value of ${name} is still in a rollout, so an undo would reverse the rotation before it. ` +
-            `To return to the published value, run "cg rollout halt ${pending.requestId}" instead.`,
+            `To return to the published value, run "cg rollout halt ${requestId}" instead.`,
         );
+      if (state.of(rollouts).get(requestId)?.state === 'halted' && !expectedVersion)
+        reject(
+          'rollout-not-ready',
+          `The last rotation of ${name} was halted and never published, so it needs no undo. ` +
+            `To reverse the rotation before it, send "expectedVersion": ${version} (cg: --expected-version ${version}).`,
+        );
+    }
   }
 
   /** Validates the value against the configs that use the secret, and encrypts it for the next version. */
