@@ -23,10 +23,12 @@ export function RolloutVerdict({ rollout }: VerdictProps) {
   return rollout.state === 'finished' ? <Finished rollout={rollout} /> : <Active rollout={rollout} />;
 }
 
-/** Sums up the server's assessments of the apps. */
+/** Sums up the server's assessments of the apps and the stage's reason for waiting. The most urgent case comes first. */
 function headlineOf({ assessments = [], checks, waitingCause }: Rollout): Headline {
-  const nameApps = (...codes: readonly Assessment['code'][]): string => {
+  /** Names the apps that have one of these assessments, if any. */
+  const nameApps = (...codes: readonly Assessment['code'][]): string | undefined => {
     const apps = assessments.filter(({ code }) => codes.includes(code)).map(({ app }) => app);
+    if (apps.length === 0) return undefined;
     return apps.length > maxNamedApps ? `${apps.length} apps` : apps.join(', ');
   };
   const advice = 'Halt now if you suspect the change.';
@@ -42,9 +44,12 @@ function headlineOf({ assessments = [], checks, waitingCause }: Rollout): Headli
       advice:
         'Halt unless this change is the fix. An outage can hide its harm. If the failures began with the rollout, it may be their cause.',
     };
-  if (waitingCause === 'finding' || waitingCause === 'no-holder')
+  const hasInconclusiveFailure = waitingCause === 'finding';
+  const hasLostAllHolders = waitingCause === 'no-holder';
+  if (hasInconclusiveFailure || hasLostAllHolders)
     return { color: 'orange', title: 'The change is under suspicion', advice };
-  if (waitingCause === 'gap') return { color: 'gray', title: 'The evidence may be incomplete' };
+  const mayMissReports = waitingCause === 'gap';
+  if (mayMissReports) return { color: 'gray', title: 'The evidence may be incomplete' };
   const unmeasured = nameApps('not-measured');
   if (unmeasured)
     return {
@@ -54,7 +59,8 @@ function headlineOf({ assessments = [], checks, waitingCause }: Rollout): Headli
     };
   const good = nameApps('good');
   if (!good) return { color: 'gray', title: 'No evidence yet that the change is safe' };
-  const isComplete = waitingCause !== 'check' && waitingCause !== 'health' && !nameApps('few-responses');
+  const awaitsResults = waitingCause === 'check' || waitingCause === 'health';
+  const isComplete = !awaitsResults && !nameApps('few-responses');
   return { color: isComplete ? 'green' : 'gray', title: `No sign of harm in ${good} so far` };
 }
 
@@ -89,7 +95,9 @@ const recoveryHeadlines: Readonly<Record<NonNullable<Rollout['recovery']>['state
 };
 
 function Halted({ rollout: { reason, apps, events, spared, recovery } }: VerdictProps) {
-  const title = events.at(-1)?.actorId === null ? 'The rollout halted itself' : 'The rollout was halted';
+  const wasAutomatic = events.at(-1)?.actorId === null;
+  const title = wasAutomatic ? 'The rollout halted itself' : 'The rollout was halted';
+  // The reason for a rejection is written by the instance, so anyone with an API key can choose it.
   const isQuoted = apps.some(({ instances }) => instances.some(({ state }) => state === 'rejected'));
   const headline = recovery && recoveryHeadlines[recovery.state];
   return (
@@ -111,20 +119,22 @@ function Halted({ rollout: { reason, apps, events, spared, recovery } }: Verdict
   );
 }
 
+function StagesOutcome({ rollout: { unstaged, reason } }: VerdictProps) {
+  if (unstaged) return 'No instance could take part, so it was published without stages.';
+  if (reason === null) return 'All stages passed.';
+  return (
+    <>
+      The remaining stages were skipped: <UserText>{reason}</UserText>
+    </>
+  );
+}
+
 function Finished({ rollout }: VerdictProps) {
-  const { reason, unstaged, untried = [] } = rollout;
+  const { untried = [] } = rollout;
   const { color } = headlineOf(rollout);
   return (
     <Alert color={color} icon={<Icon name="check" />} role="status" title="The change is published">
-      {unstaged ? (
-        'No instance could take part, so it was published without stages.'
-      ) : reason === null ? (
-        'All stages passed.'
-      ) : (
-        <>
-          The remaining stages were skipped: <UserText>{reason}</UserText>
-        </>
-      )}
+      <StagesOutcome rollout={rollout} />
       {untried.length > 0 && (
         <ul aria-label="Not tried">
           {untried.map(({ code, message }) => (

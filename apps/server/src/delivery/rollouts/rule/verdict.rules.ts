@@ -203,7 +203,7 @@ function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evid
   if (live.length === 0) return { cause: 'no-holder', waitingFor: 'No connected instance can try the change.' };
   const hasReader = live.some((process) => isHealthy(process) && hasReadChange(process));
   if (!hasReader && !rollout.ignore.includes('reads')) {
-    const advice = 'If they are rarely read, repeat the change with --ignore reads.';
+    const advice = 'If they are rarely read, halt the rollout and repeat the change with --ignore reads.';
     return { cause: 'no-reader', waitingFor: `No instance has read the changed configs yet. ${advice}` };
   }
   const pendingCheck = findPendingCheck(rollout, evidence);
