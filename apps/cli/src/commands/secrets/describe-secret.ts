@@ -12,6 +12,11 @@ import { formatReferencePath, listSecrets } from '../shared/secrets';
 
 const maxListed = 10;
 
+/** Neither a rollout nor `cg wait` can see which password a connection pool uses. */
+export const reconnectHint =
+  'Before you revoke the previous value, check that your services have reconnected with the new one. ' +
+  'Open connections keep working even if it is wrong.';
+
 const formatKeys = (keys: readonly string[]): string =>
   keys.slice(0, maxListed).join(', ') + (keys.length > maxListed ? ` and ${keys.length - maxListed} more` : '');
 
@@ -64,10 +69,11 @@ export async function reportSecretUsage(
   const runningCount = items.filter(({ lost }) => !lost).length;
   // An instance may watch only some of the configs, so waiting for one of them is not enough.
   const command = usedBy.length === 1 ? `run: cg wait ${first}` : 'run for each of these configs: cg wait KEY';
-  if (runningCount > 0)
-    out.message(
-      `In use by ${describeInstances(runningCount)}. To wait until all have the new value, ${command}${targetFlags}`,
-    );
+  if (runningCount === 0) return;
+  out.message(
+    `In use by ${describeInstances(runningCount)}. To wait until all have the new value, ${command}${targetFlags}`,
+  );
+  out.message(reconnectHint);
 }
 
 /** Warns about configs whose reference to the secret is not resolved, and shows how to republish them. */

@@ -13,6 +13,7 @@ import { withRolloutOptions } from '../change-requests/stages/rollout-options';
 import { toRolloutFields, rollOut } from '../change-requests/stages/start-rollout';
 import type { Context } from '../shared/command';
 import { secretsPath } from '../shared/secrets';
+import { reconnectHint } from './describe-secret';
 
 export interface RotationOptions
   extends RolloutOptions, Pick<ChangeOptions, 'note' | 'request' | 'publishOnApproval' | 'emergency'> {
@@ -57,7 +58,10 @@ export async function requestRotation(
     throw error;
   });
   await warnAboutMissingApprovers(context, request);
-  if (options.stages) return rollOut(context, request, options);
+  if (options.stages) {
+    await rollOut(context, request, options);
+    return out.message(reconnectHint);
+  }
   showItems(out, request);
   out.message(describeOpened(request, targetFlags));
 }

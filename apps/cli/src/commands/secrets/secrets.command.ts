@@ -94,6 +94,7 @@ const valueAsArgumentError =
 const setHelp = `
 Without --request or --stages, configs that reference the secret get a new version immediately.
 During a rollout, both the previous and the new value must work.
+A wrong password halts a rollout only if the service reconnects with it, as after a restart.
 A piped single line loses its final line break; a multi-line value is stored unchanged.`;
 
 const requestOptionNames = ['request', 'publishOnApproval', 'stages'];
@@ -153,7 +154,9 @@ async function setSecret(context: Context, name: string, options: SetOptions): P
 }
 
 const undoCommand = (): Command =>
-  defineCommand('undo', 'Restore the value that the last rotation kept', ['cg secret undo db-password'])
+  defineCommand('undo', 'Restore the value that the last rotation kept, and discard the current one', [
+    'cg secret undo db-password',
+  ])
     .argument('<name>', 'Secret name')
     .addOption(expectedVersionOption())
     .addOption(emergencyOption())
