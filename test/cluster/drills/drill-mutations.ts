@@ -15,8 +15,8 @@ export const drillMutations: readonly DrillMutation[] = [
   {
     name: 'no-rejection',
     file: 'apps/server/src/delivery/rollouts/api/health-reports.js',
-    original: 'const at = performance.now();',
-    mutated: "if (status === 'rejected') return; const at = performance.now();",
+    original: 'if (!role) return;',
+    mutated: "if (!role || dto.status === 'rejected') return;",
     drill: 'listener',
     failure: /^no halt/,
   },

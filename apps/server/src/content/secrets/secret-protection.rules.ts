@@ -1,5 +1,6 @@
 // A protected project can extend its protection to secrets. A new value for a secret (a rotation) then needs an
-// approved change request. Three writes do not: creating a secret, undoing a recent rotation, and an emergency change.
+// approved change request. So does creating a deleted secret again. Three writes need none: using a name for the first
+// time, undoing a recent rotation, and an emergency change.
 import { protectionOf } from '../../access/projects/protection.rules';
 import type { Caller } from '../../common/caller';
 import { rejectionWithAdvice } from '../../common/problems/rejected';
@@ -46,23 +47,24 @@ export interface DirectWrite extends Pick<SecretEntity, 'projectId' | 'name'> {
   readonly emergency?: Emergency | undefined;
 }
 
-/**
- * Throws if the write needs a change request. Returns the write's `emergency` if it is used to bypass approval, and
- * undefined if the write needs no approval.
- */
+type Authorization =
+  | { readonly kind: 'needs-no-approval' }
+  | { readonly kind: 'emergency'; readonly emergency: Emergency };
+
+/** Returns why the write is allowed. Throws if it needs a change request. */
 export function authorizeDirectWrite(
   state: StateView,
   { projectId, name, isUndo, emergency }: DirectWrite,
   caller: Caller,
   atMs: number,
-): Emergency | undefined {
+): Authorization {
   const protection = protectionOf(state, projectId);
   // This also finds unused and deleted secrets. They are protected too, because an approved change request or an undo
   // can bring them into use.
   const current = state.of(secrets).get(projectId, name);
-  if (!protection?.secrets || !current) return undefined;
+  if (!protection?.secrets || !current) return { kind: 'needs-no-approval' };
   const isInUndoWindow = atMs < Date.parse(current.updatedAt) + protection.undoHours * hourMs;
-  if (isUndo && isInUndoWindow) return undefined;
+  if (isUndo && isInUndoWindow) return { kind: 'needs-no-approval' };
   if (!emergency) {
     const cause = isUndo
       ? `The undo window for the secret ${name} has closed.`
@@ -76,7 +78,7 @@ export function authorizeDirectWrite(
   }
   const rejection = findEmergencyRejection(state, protection, caller);
   if (rejection) throw rejection;
-  return emergency;
+  return { kind: 'emergency', emergency };
 }
 
 /**
@@ -87,18 +89,15 @@ export function enforceSecretProtection(
   write: DirectWrite & Pick<SecretEntity, 'version'>,
   context: ApplyContext,
 ): void {
-  const emergency = authorizeDirectWrite(state, write, context, context.atMs);
-  if (!emergency) return;
-  const { projectId, name, version, keepPrevious = false } = write;
-  const rotation = JSON.stringify({ name, replacedVersion: version - 1, keepPrevious } satisfies Rotation);
-  recordEmergency(
-    state,
-    { ...emergency, title: rotationTitle(name, write), rotation, projectIds: [projectId] },
-    context,
-  );
+  const authorization = authorizeDirectWrite(state, write, context, context.atMs);
+  if (authorization.kind !== 'emergency') return;
+  const { projectId, name, version: newVersion, isUndo, keepPrevious = false } = write;
+  const rotation = JSON.stringify({ name, replacedVersion: newVersion - 1, keepPrevious } satisfies Rotation);
+  const title = rotationTitle(name, { isUndo });
+  recordEmergency(state, { ...authorization.emergency, title, rotation, projectIds: [projectId] }, context);
 }
 
-/** Returns a rejection if the secret is in use, and these stages are less cautious than the project requires. */
+/** Returns a rejection if the secret is protected and in use, and these stages are less cautious than the project requires. */
 export function findStagesRejection(
   state: StateView,
   { projectId, stages }: Pick<ChangeRequestEntity, 'projectId' | 'stages'>,

@@ -1,5 +1,8 @@
 // A change whose rollout was halted stays in the files until it is reverted there, so any later `cg apply` would
 // publish it. This check warns about that, and asks for confirmation.
+//
+// In CI, `cg apply --base COMMIT` applies the commits after COMMIT, which are its `commitRange`. A change request that it
+// opens records that range, so later runs can find it.
 import { type ChangeOptions, opensChangeRequest } from '../../change-requests/change-options';
 import type { ChangeRequestDetails } from '../../change-requests/change-request';
 import { confirmRepeats } from '../../change-requests/stages/halted-changes';
@@ -18,7 +21,7 @@ interface Apply {
 }
 
 export async function confirmHaltedCommits(context: Context, apply: Apply, options: ChangeOptions): Promise<void> {
-  // Such a run only follows the existing rollout, and fails if that was halted.
+  // A rerun publishes nothing new: it follows the existing rollout, and fails if that was halted.
   if (isRerunOfRollout(apply, options)) return;
 
   const { project, serverConfigs } = apply.comparison;
@@ -36,13 +39,14 @@ export async function confirmHaltedCommits(context: Context, apply: Apply, optio
 function isRerunOfRollout({ comparison, differences }: Apply, options: ChangeOptions): boolean {
   const existingRequest = findCommitRequest(comparison.commitRange, options);
   if (!existingRequest || !options.stages) return false;
+  // New configs are created first, by a separate change request, so such a run does more than follow the rollout.
   const createsConfigs = differences.some(({ state }) => state === 'new');
   return hasRequestedStages(existingRequest, options) && !createsConfigs;
 }
 
 /**
- * Returns the unpublished change request of an earlier run, if this run applies its commits again. `commitRange` is set
- * by `--base COMMIT`, and stands for the commits after that one.
+ * Returns the unpublished change request of an earlier run, if this run applies its commits again. `confirmRepeats` cannot
+ * find it once it is withdrawn, because the server then no longer lists its halted rollout.
  */
 async function findEarlierRequest(
   { api }: Context,
@@ -51,13 +55,16 @@ async function findEarlierRequest(
 ): Promise<ChangeRequestDetails | undefined> {
   if (!commitRange) return undefined;
   const { git, base, earlierRequest } = commitRange;
-  // A change request for the whole directory replaces the earlier one, so the comparison has already looked that up.
+  // A change request for the whole directory replaces the earlier one. In that case, the comparison has already found the
+  // earlier one, and has extended the range to cover its commits.
   const replacesEarlierRequest = opensChangeRequest(options) && keys.length === 0;
   if (replacesEarlierRequest) return earlierRequest?.request;
 
+  // This callback reports a change request from a commit newer than the checkout, which this run does not apply.
   const ignoreStaleCheckout = (): void => undefined;
-  const earlier = await findUnpublishedRequest(api, project, git, ignoreStaleCheckout);
-  if (!earlier) return undefined;
-  const endsBeforeThisRange = await git.isAncestor(earlier.head, base);
-  return endsBeforeThisRange ? undefined : earlier.request;
+  const unpublished = await findUnpublishedRequest(api, project, git, ignoreStaleCheckout);
+  if (!unpublished) return undefined;
+  const { request, head: lastCommitOfRequest } = unpublished;
+  const endsBeforeThisRange = await git.isAncestor(lastCommitOfRequest, base);
+  return endsBeforeThisRange ? undefined : request;
 }

@@ -8,11 +8,11 @@ import type { StoredConfig } from '../../shared/stored-config';
 import type { Comparison } from '../comparison/compare-directory';
 
 const rootPointer = '';
-const endFirstAdvice = 'To keep it, end the temporary change with cg requests expire ID, and apply again.';
+const expireFirstAdvice = 'To keep it, end the temporary change with cg requests expire ID, and apply again.';
 
 /**
- * `prunedKeys` are the configs that a temporary change has deleted. It is empty without --prune, which applies
- * deletions.
+ * With --prune, `prunedKeys` are the configs that a temporary change has deleted on the server. Without it, `cg apply`
+ * does not apply committed deletions at all, so they need no warning, and the caller passes an empty set.
  */
 export async function describeTemporaryCommits(
   { commitRange, plan, files, serverConfigs, mergeBase, targetFlags }: Comparison,
@@ -22,7 +22,9 @@ export async function describeTemporaryCommits(
   if (!isApplyingCommits) return [];
   const warnings = plan.keysDeletedOnBothSides
     .filter((key) => prunedKeys.has(key))
-    .map((key) => `Warning: The deletion of ${key} is temporary on the server, and still expires. ${endFirstAdvice}`);
+    .map(
+      (key) => `Warning: The deletion of ${key} is temporary on the server, and still expires. ${expireFirstAdvice}`,
+    );
 
   for (const [key, file] of files) {
     const serverConfig = serverConfigs.get(key);
@@ -44,7 +46,7 @@ export async function describeTemporaryCommits(
 
 /** Returns the edits that temporary changes have made on the server, and that the file has too. */
 function findTemporaryEditsIn(fileContent: MaybeJson, serverConfig: StoredConfig): readonly Edit[] {
-  // The server sends the first field if an expiry will delete the config, and the second if one will only change it.
+  // `permanentContent` is undefined both if nothing expires and if an expiry will delete the config.
   const { isTemporary: isDeletedAtExpiry, permanentContent: contentAfterExpiry } = serverConfig;
   const hasTemporaryChange = isDeletedAtExpiry || contentAfterExpiry !== undefined;
   if (!hasTemporaryChange) return [];
@@ -58,7 +60,7 @@ function describeEdit(key: string, edit: Edit, targetFlags: string): string {
   const isField = edit.kind !== 'lines' && edit.pointer !== rootPointer;
   const path = isField ? `${key}#${edit.pointer}` : key;
   const warning = `Warning: The committed change to ${path} is temporary on the server, and still expires.`;
-  if (edit.kind === 'removal') return `${warning} ${endFirstAdvice}`;
+  if (edit.kind === 'removal') return `${warning} ${expireFirstAdvice}`;
   if (edit.kind === 'value' && isField)
     return `${warning} To keep it, run: cg set ${quoteForShell(path)} ${quoteForShell(jsonText(edit.value))}${targetFlags}`;
   return `${warning} To keep all of its live content, run: cg get ${key} -o json${targetFlags} | cg set ${key} -f -${targetFlags}`;

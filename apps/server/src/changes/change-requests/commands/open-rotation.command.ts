@@ -36,10 +36,14 @@ export const openRotation = defineCommand<OpenRotation, ChangeRequestResult>({
     const current =
       state.of(secrets).get(projectId, name) ??
       reject('secret-not-found', `The secret ${name} does not exist. Create it without a change request.`);
-    // Change requests with the same author and `source` supersede each other.
+    // Change requests with the same author and `source` supersede each other. Users can give any `source` to an ordinary
+    // change request, so only rotations count here.
     const source = `secret ${name}`;
-    for (const earlier of findSuperseded(state, context, source, [{ projectId }]))
-      if (earlier.rotation) withdraw(state, earlier, 'A newer rotation by the same author replaces it.', context);
+    const affectedProjects = [{ projectId }];
+    const replaced = findSuperseded(state, context, source, affectedProjects).filter(({ rotation }) => rotation);
+    // The withdrawal precedes the checks, because it frees a place under the limit. A rejection rolls it back.
+    for (const earlier of replaced)
+      withdraw(state, earlier, 'A newer rotation by the same author replaces it.', context);
     enforceChangeRequestLimit(state, projectId);
     if (payload.stages) requireStageableConfigs(state, payload);
     const stagesRejection = findStagesRejection(state, payload, name);
@@ -54,7 +58,7 @@ export const openRotation = defineCommand<OpenRotation, ChangeRequestResult>({
       rotation,
     });
     state.of(pendingSecrets).put({ requestId, projectId, name, sealed, modIndex: context.index });
-    recordEvent(state, changeRequest, [{ projectId }], { type: 'opened', note }, context);
+    recordEvent(state, changeRequest, affectedProjects, { type: 'opened', note }, context);
     return resultOf(state, changeRequest);
   },
   audit: ({ requestId, projectId, name }) =>

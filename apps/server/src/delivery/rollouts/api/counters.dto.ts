@@ -1,3 +1,4 @@
+// The `counters` field of a health report: its API schema, its validation, and its conversion for the rules.
 import { ApiProperty, ApiPropertyOptional, getSchemaPath } from '@nestjs/swagger';
 import type { Count, Counters, ReportedCounters } from '../rule/counters.rules';
 import { builtInSignals, maxOutcomes, outcomePrefix } from '../rule/signals.rules';
@@ -116,7 +117,7 @@ export const toReportedCounters = ({ before, since }: ReportedCountersDto, mask:
 function toCounters(dto: CountersDto, mask: MaskSecrets): Counters {
   const counts: Record<string, Count> = {};
   for (const signal of builtInSignals) {
-    const count = signal === 'latency' ? dto.latency && { ...dto.latency, bad: dto.latency.totalMs } : dto[signal];
+    const count = signal === 'latency' ? toLatencyCount(dto.latency) : dto[signal];
     if (count) counts[signal] = { all: count.all, bad: count.bad };
   }
   for (const [name, { all, bad }] of Object.entries(dto.outcomes ?? {})) {
@@ -126,4 +127,9 @@ function toCounters(dto: CountersDto, mask: MaskSecrets): Counters {
     counts[signal] = { all: sum.all + all, bad: sum.bad + bad };
   }
   return { seconds: dto.seconds, counts };
+}
+
+/** The rules use one type for all signals, so the total time goes into `bad`, and `bad / all` is the mean latency. */
+function toLatencyCount(latency: LatencyCountDto | undefined): Count | undefined {
+  return latency && { all: latency.all, bad: latency.totalMs };
 }

@@ -15,13 +15,18 @@ import { noEvidence } from '../evidence/summary.rules';
 import type { EvidenceSummary, SummaryRow } from '../evidence/summary.rules';
 import type { Count } from '../rule/counters.rules';
 import { progressOf } from '../rule/progress.rules';
+import type { AppProgress } from '../rule/progress.rules';
 import type { EvidenceCountsDto, EvidenceDto } from './evidence.dto';
 import type { RolloutDto } from './rollouts.dto';
 import { countSpared } from '../evidence/spared.rules';
 
 type EvidenceFields = Pick<RolloutDto, 'evidence' | 'assessments' | 'recovery' | 'spared'>;
 
-/** Reads the evidence of a rollout from the history, or from the leader until it is stored. */
+/**
+ * Reads the evidence of a rollout: one row of counts for each app and signal, and an assessment of each app. After a halt,
+ * it also reports whether the former holders work again (`recovery`), and how many instances never got the change
+ * (`spared`). The leader keeps the evidence in memory, and stores it in the history after the rollout has ended.
+ */
 @Injectable()
 export class EvidenceReader {
   constructor(
@@ -32,13 +37,15 @@ export class EvidenceReader {
 
   /** The caller must have checked that the user may see the rollout. */
   async describe(rollout: Rollout, deadline: Deadline, withSeries: boolean): Promise<EvidenceFields> {
-    const { rows, recovery } = (await this.#findStored(rollout, deadline)) ?? (await this.#askLeader(rollout));
+    const stored = await this.#findStored(rollout, deadline);
+    const { rows, recovery } = stored ?? (await this.#askLeader(rollout));
     const progress = progressOf(rollout);
     const isHalted = rollout.state === 'halted';
-    const wasHarmSeen = rows.some(isAlarming) || progress.apps.some(({ picked }) => picked.some(hasFailed));
+    const wasHarmSeen = rows.some(isAlarming) || progress.apps.some(hasFailedHolder);
+    const canAssess = isActive(rollout) || rows.length > 0;
     return {
       evidence: rows.map((row) => toDto(row, withSeries)),
-      assessments: isActive(rollout) || rows.length > 0 ? assessApps(progress.apps, rows, { isHalted }) : [],
+      assessments: canAssess ? assessApps(progress.apps, rows, { isHalted }) : [],
       recovery: isHalted && recovery ? { ...recovery, message: describeRecovery(recovery, wasHarmSeen) } : null,
       spared: isHalted ? countSpared(progress) : null,
     };
@@ -47,6 +54,7 @@ export class EvidenceReader {
   async #findStored(rollout: Rollout, deadline: Deadline): Promise<EvidenceSummary | undefined> {
     if (isActive(rollout)) return undefined;
     const { requestId, attempt } = rollout;
+    // If two leaders have both stored this attempt, the first row counts.
     const stored = await this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
       transaction.findOne(RolloutEvidenceEntity, { where: { requestId, attempt }, order: { index: 'ASC' } }),
     );
@@ -59,25 +67,32 @@ export class EvidenceReader {
     const { rows, recovery } = await this.recorder.summaryOf(rollout);
     const { state, now } = this.consensus;
     const current = state.of(rollouts).get(rollout.requestId);
-    // Right after a halt, the leader has no recovery yet, so the initial state stands in for it.
-    const isWatched = current !== undefined && isRecovering(state, current, now);
-    return { rows, recovery: recovery ?? (isWatched ? newWatch.recovery : null) };
+    // Right after a halt, the leader has not begun to watch the former holders. Report the initial state, `watching`.
+    const isInRecoveryWindow = current !== undefined && isRecovering(state, current, now);
+    const initialRecovery = isInRecoveryWindow ? newWatch.recovery : null;
+    return { rows, recovery: recovery ?? initialRecovery };
   }
 }
 
-function toDto({ app, signal, finding, series, ...sides }: SummaryRow, withSeries: boolean): EvidenceDto {
-  const toCounts = ({ all, bad }: Count): EvidenceCountsDto | null => {
-    if (all === 0) return null;
-    return signal === 'latency' ? { all, totalMs: bad } : { all, bad };
-  };
+/** Whether a holder rejected the change, crashed or went silent. */
+const hasFailedHolder = ({ picked: holders }: AppProgress): boolean => holders.some(hasFailed);
+
+function toCountsDto(signal: string, { all, bad }: Count): EvidenceCountsDto | null {
+  if (all === 0) return null;
+  // The latency signal keeps the total response time in `bad`.
+  return signal === 'latency' ? { all, totalMs: bad } : { all, bad };
+}
+
+function toDto(row: SummaryRow, withSeries: boolean): EvidenceDto {
+  const { app, signal, finding, series } = row;
   const points =
     withSeries && series?.map(([seconds, withChange, without]) => ({ seconds, with: withChange, without }));
   return {
     app,
     signal,
-    with: toCounts(sides.with),
-    without: toCounts(sides.without),
-    before: toCounts(sides.before),
+    with: toCountsDto(signal, row.with),
+    without: toCountsDto(signal, row.without),
+    before: toCountsDto(signal, row.before),
     ...(finding && { finding }),
     ...(points && { series: points }),
   };

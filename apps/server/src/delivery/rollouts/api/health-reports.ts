@@ -14,11 +14,18 @@ import type { HealthReportDto } from './health-report.dto';
 import { HolderTracker } from '../conductor/holder-tracker';
 import { toPlainText } from '../../instances/reason.rules';
 import { ReportTexts } from '../../instances/report-texts';
-import { isOvertaken } from '../conductor/rollout-conductor';
+import { isStaleRolloutError } from '../conductor/rollout-conductor';
 import { maxNodeAgeMs } from '../conductor/rollout-survey';
+import type { HealthReport, InstanceName, Role } from '../rule/evidence.rules';
 import { describeRejection } from '../rule/verdict.rules';
 
-/** Accepts the reports of holders and controls. They stay on this node until the leader asks for them, except for a rejection. */
+/**
+ * Accepts the health reports of holders and controls. They stay on this node until the leader asks for them, except for
+ * a rejection, which halts the rollout immediately.
+ *
+ * A report names its `attempt`, which is one run of a rollout. For holders, that is the log index at which the run
+ * started. Controls are given the index before it, so the number also tells the role.
+ */
 @Injectable()
 export class HealthReports {
   /** The halts that this node has proposed, by attempt. A bad candidate makes many holders reject at once. */
@@ -33,64 +40,62 @@ export class HealthReports {
 
   /** For a rejection, resolves only once the rollout has ended, so that an accepted rejection is never lost. */
   async accept(dto: HealthReportDto, { headers, context }: ContextRequest): Promise<void> {
-    const {
-      app,
-      instance,
-      client,
-      rollout: requestId,
-      attempt,
-      status,
-      used = false,
-      uptimeMs = 0,
-      healthyMs = 0,
-    } = dto;
     const { projectId, permitted } =
       this.apiKeys.grantOf(String(headers['x-api-key'] ?? '')) ??
       (await this.apiKeys.rejectInvalidKey(context.address));
-    // An attempt (one run of a rollout) is identified by the log index of its start.
-    if (attempt > this.consensus.appliedIndex)
-      reject('not-ready', { detail: 'This node does not know the rollout yet.', retryAfterSeconds: 1 });
-    // The leader may be unable to ask this node, so the client must report to another one.
-    if (this.consensus.stateAgeMs > maxNodeAgeMs)
-      reject('not-ready', { detail: 'This node has lost contact with the cluster.', retryAfterSeconds: 1 });
-    const rollout = this.consensus.state.of(rollouts).get(requestId);
+    this.#requireUpToDateNode(dto.attempt);
+    const rollout = this.consensus.state.of(rollouts).get(dto.rollout);
     // Late reports for a rollout that has ended are normal. Foreign rollouts get the same response, to reveal nothing.
     if (rollout?.projectId !== projectId || !permitsAny(permitted, keysOf(rollout))) return;
     const role = roleOfReport(dto, rollout);
     if (!role) return;
 
+    const { app, instance, client, uptimeMs = 0 } = dto;
+    const report = this.#toReport(dto, role, rollout);
+    const processStartedAt = report.at - uptimeMs;
+    this.tracker.record(rollout, { app, instance, client }, report, processStartedAt);
+    if (report.status === 'rejected') await this.#haltOnce(rollout, { app, instance }, report.reason);
+  }
+
+  #requireUpToDateNode(attempt: number): void {
+    if (attempt > this.consensus.appliedIndex)
+      reject('not-ready', { detail: 'This node does not know the rollout yet.', retryAfterSeconds: 1 });
+    // The leader may be unable to ask this node, so the client must report to another one.
+    if (this.consensus.stateAgeMs > maxNodeAgeMs)
+      reject('not-ready', { detail: 'This node has lost contact with the cluster.', retryAfterSeconds: 1 });
+  }
+
+  /** Removes secrets from the texts that the instance has chosen: the reason for a rejection, and the names of outcomes. */
+  #toReport(dto: HealthReportDto, role: Role, rollout: Rollout): HealthReport {
+    const { status, used = false, healthyMs = 0, counters } = dto;
+    const maskSecrets = (text: string): string => this.texts.mask(text, rollout.projectId);
     const at = performance.now();
-    const reason = status === 'rejected' ? this.texts.sanitizeRejection(dto.reason ?? '', rollout) : null;
-    const report = {
+    return {
       role,
       status,
       isUsed: used,
-      reason,
+      reason: status === 'rejected' ? this.texts.sanitizeRejection(dto.reason ?? '', rollout) : null,
       at,
       healthySince: at - healthyMs,
       signals: dto.signals ?? undefined,
-      counters: dto.counters ? toReportedCounters(dto.counters, (name) => this.texts.mask(name, projectId)) : undefined,
-    } as const;
-    this.tracker.record(rollout, { app, instance, client }, report, at - uptimeMs);
-    if (status !== 'rejected') return;
-    const payload = {
-      requestId,
-      attempt,
-      reason: toPlainText(describeRejection(dto, reason)),
-      rejectedBy: { app, instance },
+      counters: counters ? toReportedCounters(counters, maskSecrets) : undefined,
     };
+  }
+
+  /** Proposes a halt, or waits for the one that is already proposed. */
+  async #haltOnce({ requestId, attempt }: Rollout, rejectedBy: InstanceName, reason: string | null): Promise<void> {
+    const payload = { requestId, attempt, reason: toPlainText(describeRejection(rejectedBy, reason)), rejectedBy };
     const halt =
       this.#halts.get(attempt) ??
       this.consensus.executeAsSystem(haltOnEvidence, payload).finally(() => this.#halts.delete(attempt));
     this.#halts.set(attempt, halt);
     await halt.catch((error: unknown) => {
-      const hasEndedMeanwhile = isOvertaken(error);
-      if (!hasEndedMeanwhile) throw error;
+      if (!isStaleRolloutError(error)) throw error;
     });
   }
 }
 
-/** Holders and controls are sent different attempt numbers, which they send back. Returns undefined for a stale report. */
+/** Returns undefined for a stale report. */
 function roleOfReport({ attempt, status }: HealthReportDto, rollout: Rollout): 'holder' | 'control' | undefined {
   // After a halt, the former holders must report as controls.
   if (attempt === rollout.attempt) return isActive(rollout) ? 'holder' : undefined;

@@ -1,4 +1,5 @@
-// The rollout of a rotation. Its candidates are the configs that use the secret, unchanged but for the secret's value.
+// Starts and finishes the rollout of a secret's new (pending) value. Each config that uses the secret gets a candidate
+// with the same content, which refers to the pending value instead of the current one.
 import { extendedProtection } from '../../../access/projects/protection.rules';
 import { anyUser } from '../../../access/users/users.permissions';
 import type { PublishRotation } from '../../../changes/change-requests/commands/publish-rotation.command';
@@ -23,7 +24,7 @@ import { requireStartable, recordStart } from './start-rollout.command';
 
 export interface StartRotation extends Pick<StartRollout, 'apps'> {
   readonly requestId: string;
-  /** Whether the last approval starts it, not a user. */
+  /** True if the rollout starts automatically after the last approval, and false if a user starts it. */
   readonly isDue: boolean;
   /** The log index at which the configs were validated with the pending value. */
   readonly checkedIndex: number;
@@ -32,41 +33,56 @@ export interface StartRotation extends Pick<StartRollout, 'apps'> {
 /** Other candidates keep the changeset item that will publish them, but a rotation has no changeset. */
 const noChangesetItem = '{}';
 
+/** Version 1 of `rollout.start` starts the rollout of a changeset, and this version that of a rotation. */
 export const startRotation = defineCommand<StartRotation, RolloutResult>({
   type: 'rollout.start',
   version: 2,
-  ...extendedProtection,
+  since: extendedProtection.since,
   requires: anyUser,
   allowsApiTokens: true,
   apply(state, { requestId, isDue, checkedIndex, apps }, context) {
     const { changeRequest, pending } = requirePublishableRotation(state, context, requestId);
     const { projectId, name } = pending;
     const stages = requireStartable(state, changeRequest, { isDue });
-    const referencing = requireStageableConfigs(state, pending);
-    requireConfigsUnchangedSince(state, referencing, checkedIndex);
-    for (const config of referencing) {
+    const configsUsingSecret = requireStageableConfigs(state, pending);
+    requireConfigsUnchangedSince(state, configsUsingSecret, checkedIndex);
+
+    for (const config of configsUsingSecret) {
       const { key, schemaId, content } = config;
-      const other = rolloutOfConfig(state, projectId, key);
-      if (other) throw rolloutRunningError(other, key);
-      const secrets = withSecretVersion(config, name, pendingVersion);
-      state
-        .of(candidates)
-        .put({ projectId, key, requestId, schemaId, content, secrets, item: noChangesetItem, modIndex: context.index });
+      const conflictingRollout = rolloutOfConfig(state, projectId, key);
+      if (conflictingRollout) throw rolloutRunningError(conflictingRollout, key);
+      state.of(candidates).put({
+        projectId,
+        key,
+        requestId,
+        schemaId,
+        content,
+        secrets: withSecretVersion(config, name, pendingVersion),
+        item: noChangesetItem,
+        modIndex: context.index,
+      });
     }
-    const keys = referencing.map(({ key }) => key);
+    const keys = configsUsingSecret.map(({ key }) => key);
     return recordStart(state, changeRequest, { stages, keys, apps, changeset: null }, context);
   },
-  audit: ({ requestId, apps }, result) =>
-    rolloutAuditNote(apps.length === 0 ? 'start unstaged' : 'start', requestId, result),
+  audit({ requestId, apps }, result) {
+    // If no instance can take part, the rotation is published without stages.
+    const isUnstaged = apps.length === 0;
+    return rolloutAuditNote(isUnstaged ? 'start unstaged' : 'start', requestId, result);
+  },
 });
 
-/** Publishes the pending value as the author. Roles and approvals were checked at the start. */
+/**
+ * Publishes the pending value on behalf of the change request's author. Roles and approvals were checked at the start.
+ * Its type is `secret.put`, so webhooks report it like any other rotation.
+ */
 export const finishRotation = defineCommand<PublishRotation & JudgedState, WrittenSecret>({
   type: 'secret.put',
   version: 5,
-  ...extendedProtection,
+  since: extendedProtection.since,
   requires: theSystem,
   apply(state, payload, context) {
+    // A halt or pause since the leader decided to finish takes precedence, and rejects this command.
     const rollout = requireUnchanged(state, payload);
     const { changeRequest, rotation } = requirePendingRotation(state, payload.requestId);
     saveRollout(state, { ...rollout, state: 'finished' }, 'finished', context);

@@ -27,11 +27,19 @@ import type { Evidence } from '../rule/evidence.rules';
 import { progressOf } from '../rule/progress.rules';
 import { RolloutSurvey } from './rollout-survey';
 
-/** One run of a rollout. Starting a halted rollout again begins a new attempt. */
+/**
+ * One run of a rollout. Starting a halted rollout again begins a new attempt. `attempt` is the log index of the start,
+ * so it is unique across rollouts.
+ */
 type Attempt = Pick<Rollout, 'requestId' | 'attempt'>;
 
 interface OpenAttempt extends Attempt {
   recording: Recording;
+}
+
+interface ClosedAttempt {
+  readonly summary: EvidenceSummary;
+  readonly closedAt: number;
 }
 
 const summaryMethod = 'rollouts/evidence';
@@ -42,16 +50,20 @@ const leaderTimeoutMs = 2_000;
 const clockSkewMs = 2_000;
 
 /**
- * Keeps the evidence of rollouts in the leader's memory, watches the recovery after a halt, and then stores both.
- * The other nodes get a copy of the totals: a control forgets its counts when it becomes a holder, so a new leader
- * could not collect them again.
+ * Records the evidence that users see for a rollout: the counts with and without the change, and the recovery.
+ * 1. While the rollout is active, `record` adds the instances' reports to an open attempt in the leader's memory.
+ * 2. After a halt, the attempt stays open for up to `recoveryMs`, to record whether the former holders work again.
+ * 3. When the attempt is over, it is closed, which writes its summary to the log.
+ *
+ * The leader regularly copies the open attempts to the other nodes (the handover). A control forgets its counts when it
+ * becomes a holder, so a new leader could not collect them again.
  */
 @Injectable()
 export class EvidenceRecorder implements LeaderTask, OnModuleInit {
   readonly name = 'record rollout evidence';
   #open = new Map<number, OpenAttempt>();
-  /** Stays for a while, for the nodes that have not applied the stored entry yet. */
-  readonly #closed = new Map<number, { readonly summary: EvidenceSummary; readonly at: number }>();
+  /** Serves the nodes that have not applied the stored summary yet, and keeps a halted attempt from being reopened. */
+  readonly #closed = new Map<number, ClosedAttempt>();
   #lastHandover = { at: -Infinity, count: 0 };
   #isInPass = false;
 
@@ -84,7 +96,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
 
   /** Adds a survey of an active rollout: the latest health reports from all nodes. */
   record(rollout: Rollout, survey: Evidence, accounts: readonly Account[]): void {
-    const open = this.#openAttempt(rollout);
+    const open = this.#getOrOpen(rollout);
     open.recording = recordStep(open.recording, progressOf(rollout), survey, accounts);
   }
 
@@ -102,7 +114,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     return this.consensus.status().role === 'leader';
   }
 
-  get #isSupported(): boolean {
+  get #clusterSupportsEvidence(): boolean {
     return this.consensus.state.clusterVersion >= countingRollouts.since;
   }
 
@@ -111,19 +123,31 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     return open ? summarize(open.recording) : (this.#closed.get(attempt)?.summary ?? noEvidence);
   }
 
-  #openAttempt({ requestId, attempt, startedAt }: Rollout): OpenAttempt {
+  #getOrOpen({ requestId, attempt, startedAt }: Rollout): OpenAttempt {
     const open = this.#open.get(attempt) ?? { requestId, attempt, recording: openRecording(Date.parse(startedAt)) };
     this.#open.set(attempt, open);
     return open;
   }
 
   async #runPass(): Promise<void> {
-    const { state, now } = this.consensus;
-    for (const [attempt, { at }] of this.#closed) if (now - at > recoveryMs) this.#closed.delete(attempt);
-    // A rejection can halt a rollout before its first survey.
-    for (const rollout of state.of(rollouts).all())
-      if (isRecovering(state, rollout, now) && !this.#closed.has(rollout.attempt)) this.#openAttempt(rollout);
+    const { now } = this.consensus;
+    this.#evictClosedAttempts(now);
+    this.#openHaltedAttempts(now);
     await Promise.all([this.#handOverIfDue(), ...Array.from(this.#open.values(), (open) => this.#watchOrClose(open))]);
+  }
+
+  #evictClosedAttempts(now: number): void {
+    for (const [attempt, { closedAt }] of this.#closed) {
+      if (now - closedAt > recoveryMs) this.#closed.delete(attempt);
+    }
+  }
+
+  /** An instance that rejects the change can halt a rollout before `record` has opened its attempt. */
+  #openHaltedAttempts(now: number): void {
+    const { state } = this.consensus;
+    for (const rollout of state.of(rollouts).all()) {
+      if (isRecovering(state, rollout, now) && !this.#closed.has(rollout.attempt)) this.#getOrOpen(rollout);
+    }
   }
 
   /** Records the recovery of a halted attempt, and stores the evidence of an attempt that is over. */
@@ -135,7 +159,11 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     if (isActive(rollout)) return;
     if (!isRecovering(state, rollout, now)) return this.#close(open);
     // For a moment after the halt, the former holders have not been asked to report yet.
-    if (!expectsReports(state, rollout, now)) return;
+    if (expectsReports(state, rollout, now)) await this.#surveyRecovery(open, rollout);
+  }
+
+  async #surveyRecovery(open: OpenAttempt, rollout: Rollout): Promise<void> {
+    const { state } = this.consensus;
     const survey = await this.survey.survey(rollout);
     // A survey at the end of the window is discarded: a node may have stopped tracking instances, which would look gone.
     const isWindowEnding = !isRecovering(state, rollout, this.consensus.now + clockSkewMs);
@@ -150,10 +178,10 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     const summary = finalize(summarize(recording));
     const { rows, recovery } = summary;
     const hasRecoveryResult = recovery !== null && (recovery.state !== 'unknown' || recovery.gone.length > 0);
-    if (this.#isSupported && (rows.length > 0 || hasRecoveryResult))
+    if (this.#clusterSupportsEvidence && (rows.length > 0 || hasRecoveryResult))
       await this.consensus.executeAsSystem(storeEvidence, { requestId, attempt, summary: serializeSummary(summary) });
     this.#open.delete(attempt);
-    this.#closed.set(attempt, { summary, at: this.consensus.now });
+    this.#closed.set(attempt, { summary, closedAt: this.consensus.now });
   }
 
   async #handOverIfDue(): Promise<void> {
@@ -161,7 +189,8 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     const count = this.#open.size;
     // After the last attempt has closed, one empty handover clears the other nodes' copies.
     const hasNews = count > 0 || this.#lastHandover.count > 0;
-    if (!this.#isSupported || !hasNews || at - this.#lastHandover.at < handoverIntervalMs) return;
+    const isDue = at - this.#lastHandover.at >= handoverIntervalMs;
+    if (!this.#clusterSupportsEvidence || !hasNews || !isDue) return;
     this.#lastHandover = { at, count };
     const copies = Array.from(this.#open.values(), (open) => ({
       ...open,

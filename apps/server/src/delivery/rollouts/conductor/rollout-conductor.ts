@@ -68,7 +68,7 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
       const { requestId } = rollout;
       if (this.#steps.has(requestId)) continue;
       const step = this.#step(rollout).catch((error: unknown) => {
-        if (!isOvertaken(error))
+        if (!isStaleRolloutError(error))
           this.logger.warn({ err: error, request: requestId }, 'failed to process a rollout; will retry');
       });
       this.#steps.set(
@@ -92,7 +92,7 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
       const changeset = JSON.parse(rollout.changeset) as PendingChangeset;
       await this.consensus.executeAsSystem(finishRollout, { ...changeset, items, judged: { requestId, modIndex } });
     } catch (error) {
-      if (isOvertaken(error)) return;
+      if (isStaleRolloutError(error)) return;
       const problem = describePermanentFailure(error);
       if (problem === undefined) throw error;
       await this.consensus.executeAsSystem(haltOnEvidence, {
@@ -185,4 +185,5 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
 }
 
 /** Returns whether a command failed because another step of the rollout came first. */
-export const isOvertaken = (error: unknown): boolean => error instanceof Rejected && error.code === 'rollout-not-ready';
+export const isStaleRolloutError = (error: unknown): boolean =>
+  error instanceof Rejected && error.code === 'rollout-not-ready';

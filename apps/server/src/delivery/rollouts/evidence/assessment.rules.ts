@@ -26,42 +26,65 @@ export interface Assessment {
   readonly message: string;
 }
 
+type Conclusion = Pick<Assessment, 'code' | 'message'>;
+
 const notMeasured =
   'It sends no counts, so failed requests cannot halt the rollout. ' +
   'Start its agent with --metrics URL, or use a current Node SDK with signals on.';
 
-/** Skips the apps that cannot take part. A row has one app's counts for one signal, and an app's main row is its first. */
+/** `size` is the number of instances that can take part, and `picked` lists those that were chosen as holders. */
+const takesPart = ({ size = 0, picked }: AppProgress): boolean => size + picked.length > 0;
+
+/** A row has one app's counts for one signal. `rows` is sorted by importance, so each app is assessed by its first. */
 export function assessApps(
   apps: readonly AppProgress[],
   rows: readonly Row[],
   { isHalted = false } = {},
 ): readonly Assessment[] {
   return apps
-    .filter(({ size = 0, picked }) => size + picked.length > 0)
+    .filter(takesPart)
     .map((app) => {
-      const main = rows.find((row) => row.app === app.app);
-      return { app: app.app, signal: main?.signal ?? null, ...assess(app, main, isHalted) };
+      const topRow = rows.find((row) => row.app === app.app);
+      const conclusion = findFailure(app, topRow, isHalted) ?? explainMissingEvidence(app) ?? assessCounts(app, topRow);
+      return { app: app.app, signal: topRow?.signal ?? null, ...conclusion };
     })
     .sort((a, b) => assessmentCodes.indexOf(a.code) - assessmentCodes.indexOf(b.code));
 }
 
-function assess(app: AppProgress, main: Row | undefined, isHalted: boolean): Pick<Assessment, 'code' | 'message'> {
-  const counts = main ? `${describeCounts(main.signal, main)}.` : '';
-  if (main?.finding === 'worse') return { code: 'worse', message: counts };
-  const lost = instancesOf(app.picked.filter((picked) => hasFailed(picked) && (isHalted || !picked.isReplaced)));
+const describeRow = (row: Row): string => `${describeCounts(row.signal, row)}.`;
+
+function findFailure(app: AppProgress, row: Row | undefined, isHalted: boolean): Conclusion | undefined {
+  if (row?.finding === 'worse') return { code: 'worse', message: describeRow(row) };
+  const lost = listLostHolders(app, isHalted);
   if (lost.length > 0)
     return { code: 'lost', message: `Rejected the change, crashed or went silent: ${listNames(lost)}.` };
-  if (main?.finding === 'failing-anyway') return { code: 'failing-anyway', message: counts };
-  if (app.picked.length === 0) return { code: 'pending', message: 'The change has not reached this app.' };
-  const hasReported = app.sendsCounts !== undefined;
-  if (!hasReported) return { code: 'pending', message: 'No instance with the change has reported.' };
-  if (!app.isRead)
+  if (row?.finding === 'failing-anyway') return { code: 'failing-anyway', message: describeRow(row) };
+  return undefined;
+}
+
+/** A failed holder that has been replaced is listed only after a halt, which it may have caused. */
+function listLostHolders({ picked }: AppProgress, isHalted: boolean): readonly string[] {
+  const failed = picked.filter(hasFailed);
+  return instancesOf(isHalted ? failed : failed.filter(({ isReplaced }) => !isReplaced));
+}
+
+function explainMissingEvidence({ picked, sendsCounts, isRead }: AppProgress): Conclusion | undefined {
+  if (picked.length === 0) return { code: 'pending', message: 'The change has not reached this app.' };
+  // The first report of a holder sets `sendsCounts` to true or false.
+  if (sendsCounts === undefined) return { code: 'pending', message: 'No instance with the change has reported.' };
+  if (!isRead)
     return { code: 'unread', message: 'No instance has read the change, so its work says nothing about it.' };
-  if (!app.sendsCounts) return { code: 'not-measured', message: notMeasured };
-  if (!main) return { code: 'pending', message: 'There are no counts for this app.' };
-  if (main.hasStoppedWorking || app.hasStoppedWorking)
+  if (!sendsCounts) return { code: 'not-measured', message: notMeasured };
+  return undefined;
+}
+
+/** Decides whether an app without failures has done enough work to call the change safe. */
+function assessCounts(app: AppProgress, row: Row | undefined): Conclusion {
+  if (!row) return { code: 'pending', message: 'There are no counts for this app.' };
+  if (row.hasStoppedWorking || app.hasStoppedWorking)
     return { code: 'few-responses', message: 'The instances with the change have stopped reporting requests or jobs.' };
-  const hasEnoughWork = countsMainWork(main.signal) && main.with.all >= minCounts.responses;
-  if (hasEnoughWork && !main.finding) return { code: 'good', message: counts };
+  const hasEnoughWork = countsMainWork(row.signal) && row.with.all >= minCounts.responses;
+  // The finding can still be `ignored` here, and an ignored signal is not checked for failures.
+  if (hasEnoughWork && !row.finding) return { code: 'good', message: describeRow(row) };
   return { code: 'few-responses', message: 'Too few responses or outcomes with the change to call it safe.' };
 }

@@ -10,7 +10,7 @@ import { isSuspicious } from '../rule/failures.rules';
 import type { AppProgress, Progress } from '../rule/progress.rules';
 import { countsFailures, kindOf, signalRules } from '../rule/signals.rules';
 import type { SignalKind, SignalBaseline, Work } from '../rule/signals.rules';
-import type { Tally } from './tally.rules';
+import type { AppTally, Tally } from './tally.rules';
 
 /**
  * - `worse`: the holders do badly, and the controls do not.
@@ -23,22 +23,32 @@ export type Finding = (typeof findings)[number];
 export interface Row<Counts extends Count = Count> {
   readonly app: string;
   readonly signal: string;
+  /** The holders' counts, with the change. */
   readonly with: Counts;
+  /** The controls' counts. */
   readonly without: Counts;
+  /** The app's counts from before the rollout. */
   readonly before: Counts;
   readonly finding?: Finding | undefined;
   /** Whether the app's holders have stopped getting work, which the totals do not show. */
   readonly hasStoppedWorking?: boolean | undefined;
 }
 
+interface RankedRow {
+  readonly row: Row<Work>;
+  /** The index among the rows of its app. The app's main signal has 0. */
+  readonly indexInApp: number;
+  readonly hasAppReadChange: boolean;
+}
+
 const maxRows = 100;
 /** The signals that best describe an app's work come first. */
 const kindOrder: readonly SignalKind[] = ['responses', 'outcomes', 'latency', 'refusals', 'calls', 'probes', 'stalls'];
-/** One or two failures too many are chance. */
+/** Fewer unexpected failures than this can happen by chance. */
 const minExcessFailures = 3;
 const frequentFailureShare = 0.1;
-/** The other instances fail too if their level is at least this part of the holders'. */
-const similarLevel = 0.5;
+/** Other counts are similarly bad if their share of bad events is at least this fraction of the holders' share. */
+const minSimilarRatio = 0.5;
 
 export const isAlarming = ({ finding }: Row): boolean => finding === 'worse' || finding === 'failing-anyway';
 
@@ -51,27 +61,47 @@ export function toRows(tally: Tally, rollout: Progress, accounts: readonly Accou
   const ranked = tally.apps.flatMap((totals) => {
     const app = rollout.apps.find((other) => other.app === totals.app);
     if (!app) return [];
-    const appAccounts = accountsByApp.get(app.app) ?? [];
-    const { hasStoppedWorking } = findBlindSpots({ rollout, app }, appAccounts);
-    return signalsIn([totals.with, totals.without])
-      .toSorted((a, b) => kindOrder.indexOf(kindOf(a)) - kindOrder.indexOf(kindOf(b)))
-      .map((signal) => ({
-        app: app.app,
-        signal,
-        with: sumWork(signal, [totals.with]),
-        without: sumWork(signal, [totals.without]),
-        before: sumWork(signal, [totals.before]),
-      }))
-      .filter((row) => row.with.all + row.without.all + row.before.all > 0)
-      .map((row) => ({ ...row, finding: findingOf(row, rollout, app, appAccounts), hasStoppedWorking }))
-      .map((row, position) => ({ row, position, isRead: app.isRead === true }));
+    const rows = toAppRows(totals, rollout, app, accountsByApp.get(app.app) ?? []);
+    return rows.map((row, indexInApp) => ({ row, indexInApp, hasAppReadChange: app.isRead === true }));
   });
   return ranked
-    .sort(
-      (a, b) => urgencyOf(b.row) - urgencyOf(a.row) || a.position - b.position || Number(b.isRead) - Number(a.isRead),
-    )
+    .sort(byImportance)
     .slice(0, maxRows)
     .map(({ row }) => row);
+}
+
+/** Returns a labeled row for each signal that has data, in `kindOrder`. */
+function toAppRows(
+  totals: AppTally,
+  rollout: Progress,
+  app: AppProgress,
+  accounts: readonly Account[],
+): readonly Row<Work>[] {
+  const { hasStoppedWorking } = findBlindSpots({ rollout, app }, accounts);
+  return signalsIn([totals.with, totals.without])
+    .toSorted(byKindOrder)
+    .map((signal) => toUnlabeledRow(totals, signal))
+    .filter(hasData)
+    .map((row) => ({ ...row, finding: findingOf(row, rollout, app, accounts), hasStoppedWorking }));
+}
+
+const toUnlabeledRow = (totals: AppTally, signal: string): Row<Work> => ({
+  app: totals.app,
+  signal,
+  with: sumWork(signal, [totals.with]),
+  without: sumWork(signal, [totals.without]),
+  before: sumWork(signal, [totals.before]),
+});
+
+const hasData = (row: Row): boolean => row.with.all + row.without.all + row.before.all > 0;
+
+const byKindOrder = (a: string, b: string): number => kindOrder.indexOf(kindOf(a)) - kindOrder.indexOf(kindOf(b));
+
+function byImportance(a: RankedRow, b: RankedRow): number {
+  const urgentFirst = urgencyOf(b.row) - urgencyOf(a.row);
+  const mainSignalsFirst = a.indexInApp - b.indexInApp;
+  const readersFirst = Number(b.hasAppReadChange) - Number(a.hasAppReadChange);
+  return urgentFirst || mainSignalsFirst || readersFirst;
 }
 
 function urgencyOf({ finding }: Row): number {
@@ -87,9 +117,12 @@ function findingOf(
 ): Finding | undefined {
   const { signal } = row;
   if (rollout.ignore.some((ignored) => ignored === kindOf(signal))) return 'ignored';
+  // A change cannot harm an app that has not read it.
   if (!app.isRead) return undefined;
+  // An account is the halting rule's record of one signal, in the app or in one of its groups.
+  const signalAccounts = accounts.filter((account) => account.signal === signal);
   // If the halting rule has found a failure, only the counts since its start (the episode) are compared.
-  const suspicious = accounts.filter((account) => account.signal === signal).find((it) => isSuspicious(it, rollout));
+  const suspicious = signalAccounts.find((account) => isSuspicious(account, rollout));
   if (suspicious) return labelRegression(suspicious.episode);
   // The rule takes several reports to react, so the totals can show a failure first.
   if (missesRequirement(row, app)) return labelRegression(row);
@@ -97,7 +130,7 @@ function findingOf(
 }
 
 const isSimilarlyBad = (other: Count, holders: Count): boolean =>
-  other.all > 0 && shareOf(other) >= similarLevel * shareOf(holders);
+  other.bad > 0 && shareOf(other) >= minSimilarRatio * shareOf(holders);
 
 /** Labels holders that do worse than their baseline. */
 const labelRegression = (counts: Pick<Row, 'with' | 'without'>): Finding =>
@@ -122,13 +155,17 @@ const lacksBaseline = ({ signal, before }: Row, app: AppProgress): boolean =>
 export const baselineOfRow = (row: Row<Work>, app: AppProgress): SignalBaseline =>
   baselineOf(row.signal, lacksBaseline(row, app) ? row.without : row.before, app);
 
+/** Returns whether the holders' totals fall short of the good work that the signal requires, given the baseline. */
 function missesRequirement(row: Row<Work>, app: AppProgress): boolean {
   const { signal, with: work } = row;
-  const { isFast, score } = signalRules[kindOf(signal)];
-  // A slow signal often fails by chance, so it is left to the halting rule, unless that has no baseline to judge it by.
-  const isLeftToRule = !isFast && !lacksBaseline(row, app);
+  const { isFast: rarelyFailsByChance, score } = signalRules[kindOf(signal)];
+  // A noisy signal is left to the halting rule, which watches it for longer. That works only if no baseline is missing.
+  const isLeftToRule = !rarelyFailsByChance && !lacksBaseline(row, app);
   if (isLeftToRule || work.all < minSampleSize) return false;
   const { required, achieved } = score(work, baselineOfRow(row, app));
-  // The score of latency is in milliseconds, and already includes a wide margin.
-  return signal === 'latency' ? achieved < required : required - achieved >= minExcessFailures;
+  // For latency, `required` is the time that the responses took, and `achieved` is the time that they were allowed.
+  // That allowance already includes a wide margin.
+  if (signal === 'latency') return achieved < required;
+  const excessFailures = required - achieved;
+  return excessFailures >= minExcessFailures;
 }

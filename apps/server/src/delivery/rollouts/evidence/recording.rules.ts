@@ -1,5 +1,5 @@
-// Collects the evidence of one run of a rollout, from its start until the end of its recovery: the running totals (the
-// tally), and for each app and signal a row with its counts and the samples for its plot.
+// Records the evidence that users see for one attempt of a rollout. The leader calls `recordStep` while the rollout is
+// active. After a halt, it calls `recordRecovery` instead, to show whether the former holders work well again.
 import type { Account } from '../rule/account.rules';
 import { addCounts, noCount } from '../rule/counters.rules';
 import type { Evidence } from '../rule/evidence.rules';
@@ -17,13 +17,16 @@ import { countWork, openTally } from './tally.rules';
 import type { Tally } from './tally.rules';
 
 export interface RecordedRow extends Row<Work> {
+  /** Snapshots of the running totals, oldest first. The plot shows the differences between them. */
   readonly samples: readonly Sample[];
 }
 
 export interface Recording {
+  /** Each app's running totals: `with` the change, `without` it, `before` the rollout, and `after` a halt. */
   readonly tally: Tally;
+  /** One row for each app and signal. */
   readonly rows: readonly RecordedRow[];
-  /** Null until the rollout is halted. */
+  /** Tracks whether the former holders have recovered. Null until the first step after a halt. */
   readonly watch: RecoveryWatch | null;
 }
 
@@ -33,7 +36,7 @@ export const openRecording = (startedAt: number): Recording => ({ tally: openTal
 
 /** After a halt, the `with` series continues with the former holders' counts, so that it shows their recovery. */
 function sampleOf({ app, signal }: Row, tally: Tally, rollout: Progress, at = tally.at): Sample {
-  const totals = tally.apps.find((own) => own.app === app);
+  const totals = tally.apps.find((appTally) => appTally.app === app);
   return {
     seconds: (at - rollout.startedAt) / 1_000,
     with: addCounts(totals?.with.counts[signal] ?? noCount, totals?.after.counts[signal] ?? noCount),
@@ -41,11 +44,12 @@ function sampleOf({ app, signal }: Row, tally: Tally, rollout: Progress, at = ta
   };
 }
 
-const withSample = (row: RecordedRow, tally: Tally, rollout: Progress): RecordedRow => ({
+const addSampleIfDue = (row: RecordedRow, tally: Tally, rollout: Progress): RecordedRow => ({
   ...row,
   samples: addIfDue(row.samples, sampleOf(row, tally, rollout), reportIntervalOf(rollout) / 1_000),
 });
 
+/** Adds the newly reported work to the tally, and rebuilds the rows from it. Each row keeps its earlier samples. */
 export function recordStep(
   recording: Recording,
   rollout: Progress,
@@ -59,35 +63,43 @@ export function recordStep(
   const rows = toRows(tally, rollout, accounts).map((row) => {
     const known = recording.rows.find(({ app, signal }) => app === row.app && signal === row.signal);
     const samples = known?.samples ?? [sampleOf(row, previousTally, rollout, firstSampleAt)];
-    return withSample({ ...row, samples }, tally, rollout);
+    return addSampleIfDue({ ...row, samples }, tally, rollout);
   });
   return { tally, rows, watch: null };
 }
 
-/** The totals and findings of the rows stay as they were at the halt. */
-export function recordRecovery(recording: Recording, rollout: Progress, reports: Reports): Recording {
-  const previousTally = recording.tally;
-  // After a halt, only the former holders report, and they do so in the role of controls.
-  const expectedRoleOf = recoveryRolesOf(rollout);
-  const formerHolders = reports.processes.filter((process) => expectedRoleOf(process) === 'control');
-  // A node that has not applied the halt yet still lists them as holders, with their counts from before it.
-  const processes = formerHolders.filter(({ role }) => role === 'control');
-  const tally = countWork(previousTally, rollout, { ...reports, processes }, { isHalted: true });
-  const endAtHalt = (row: RecordedRow): RecordedRow => ({
-    ...row,
-    samples: endAt(row.samples, sampleOf(row, previousTally, rollout, rollout.stateChangedAt)),
-  });
-  // A sample exactly at the halt keeps the failures before it out of the first point of the recovery.
-  const isFirstStep = recording.watch === null;
-  const rows = isFirstStep ? recording.rows.map(endAtHalt) : recording.rows;
+/** Extends the plots after a halt. The totals and findings of the rows stay as they were at the halt. */
+export function recordRecovery(recording: Recording, rollout: Progress, allReports: Reports): Recording {
+  const reports = selectRecoveryReports(allReports, rollout);
+  const tally = countWork(recording.tally, rollout, reports, { isHalted: true });
+  const isFirstStepAfterHalt = recording.watch === null;
+  const rows = isFirstStepAfterHalt ? endSamplesAtHalt(recording, rollout) : recording.rows;
   return {
     tally,
-    rows: rows.map((row) => withSample(row, tally, rollout)),
-    watch: watchRecovery(recording.watch ?? newWatch, rollout, { ...reports, processes, tally, rows }),
+    rows: rows.map((row) => addSampleIfDue(row, tally, rollout)),
+    watch: watchRecovery(recording.watch ?? newWatch, rollout, { ...reports, tally, rows }),
   };
 }
 
-/** A recovery is watched for two more reports, so that a relapse shows. */
+/** Keeps only the former holders. A halt returns them to the published value, and makes them the only controls. */
+function selectRecoveryReports(reports: Reports, rollout: Progress): Reports {
+  const roleAfterHaltOf = recoveryRolesOf(rollout);
+  const processes = reports.processes.filter((process) => {
+    const isFormerHolder = roleAfterHaltOf(process) === 'control';
+    // A node that has not applied the halt yet still lists the process as a holder, with counts from before the halt.
+    const hasSwitchedRole = process.role === 'control';
+    return isFormerHolder && hasSwitchedRole;
+  });
+  return { ...reports, processes };
+}
+
+/** A sample exactly at the halt keeps the failures before it out of the first point of the recovery. */
+function endSamplesAtHalt({ rows, tally }: Recording, rollout: Progress): readonly RecordedRow[] {
+  const haltedAt = rollout.stateChangedAt;
+  return rows.map((row) => ({ ...row, samples: endAt(row.samples, sampleOf(row, tally, rollout, haltedAt)) }));
+}
+
+/** Returns whether the recording can end. It continues for two reports after a recovery, so that a relapse shows. */
 export function hasSettled({ watch, tally }: Recording, rollout: Progress): boolean {
   const secondsToRecover = watch?.recovery.seconds ?? null;
   if (secondsToRecover === null) return false;
@@ -96,7 +108,10 @@ export function hasSettled({ watch, tally }: Recording, rollout: Progress): bool
   return tally.at >= recoveredAt + 2 * reportIntervalOf(rollout);
 }
 
-/** The series are most of a recording's size, so the next leader starts them again. */
+/**
+ * Returns the copy that the leader sends to the other nodes, in case one of them takes over. Samples are most of a
+ * recording's size, so the next leader starts each plot again from the last one.
+ */
 export const withLastSamplesOnly = (recording: Recording): Recording => ({
   ...recording,
   rows: recording.rows.map((row) => ({ ...row, samples: row.samples.slice(-1) })),

@@ -1,5 +1,5 @@
-// Decides whether the former holders work again after a halt. Only good work counts: an instance that is merely
-// connected, or gets no traffic, has not shown anything.
+// Decides whether the former holders work again after a halt. Only good work counts, such as successful responses or
+// jobs. An instance that is merely connected, or gets no traffic, has not shown anything.
 import { listNames } from '../../../common/problems/list-names';
 import { noCounters } from '../rule/counters.rules';
 import { groupBy, isSilent, keyOf, nameOf, processKeyOf } from '../rule/evidence.rules';
@@ -9,7 +9,7 @@ import type { Work } from '../rule/signals.rules';
 import type { Row } from './findings.rules';
 import { extendStreak, newStreak } from './streak.rules';
 import type { Streak } from './streak.rules';
-import { countedFor } from './tally.rules';
+import { totalOfProcess } from './tally.rules';
 import type { Tally } from './tally.rules';
 
 export const recoveryStates = ['watching', 'recovered', 'failing', 'unknown'] as const;
@@ -21,10 +21,12 @@ export interface Recovery {
   readonly gone: readonly string[];
 }
 
+/** The good work of each process since its last failure. */
+type Streaks = Readonly<Record<string, Streak>>;
+
 export interface RecoveryWatch {
   readonly recovery: Recovery;
-  /** The good work of each process since its last failure. */
-  readonly streaks: Readonly<Record<string, Streak>>;
+  readonly streaks: Streaks;
 }
 
 interface Observations extends Pick<Evidence, 'now' | 'processes' | 'gap'> {
@@ -47,59 +49,78 @@ const toleratedFailedReports = 1;
 export const hasFailed = ({ hasRejected, lostAt }: PickedInstance): boolean =>
   hasRejected === true || lostAt !== undefined;
 
-/** Skips the instances that were replaced or scaled in before the halt, and apps that never read the change. */
-function formerHoldersOf(
-  { picked, isRead }: AppProgress,
-  hasProcess: (instance: string) => boolean,
-): readonly PickedInstance[] {
-  if (isRead === false && !picked.some(hasFailed)) return [];
-  const remaining = picked.filter(
-    ({ instance, leftAt, isReplaced }) => hasProcess(instance) || (leftAt === undefined && !isReplaced),
-  );
-  // If all have left, the change may have made them exit, so they are reported as gone.
-  return remaining.length > 0 ? remaining : picked;
+/** An instance that had the change, with its connected processes. */
+interface FormerHolder {
+  readonly app: AppProgress;
+  readonly name: string;
+  readonly processes: readonly ObservedProcess[];
 }
 
 export function watchRecovery(watch: RecoveryWatch, rollout: Progress, observations: Observations): RecoveryWatch {
-  const { now, gap, tally, rows } = observations;
-  const running = groupBy(
-    observations.processes.filter(({ isConnected, hasLeft }) => isConnected && !hasLeft),
-    keyOf,
-  );
-  // A process keeps its streak while it reconnects.
-  const streaks = { ...watch.streaks };
-  const haltedAt = rollout.stateChangedAt;
-  let recoveredAt = haltedAt;
+  const connected = observations.processes.filter(({ isConnected, hasLeft }) => isConnected && !hasLeft);
+  const processesByInstance = groupBy(connected, keyOf);
+  const holders = rollout.apps.filter(mayBeAffected).flatMap((app) => formerHoldersOf(app, processesByInstance));
+  const streaks = extendStreaks(watch.streaks, holders, observations);
+
   const results: Record<InstanceResult, string[]> = { recovered: [], failing: [], gone: [], unproven: [] };
-  for (const app of rollout.apps) {
-    const appRows = rows.filter((row) => row.app === app.app);
-    const processesOf = (instance: string): readonly ObservedProcess[] =>
-      running.get(keyOf({ app: app.app, instance })) ?? [];
-    for (const { instance } of formerHoldersOf(app, (name) => processesOf(name).length > 0)) {
-      const processResults: InstanceResult[] = [];
-      for (const process of processesOf(instance)) {
-        const key = processKeyOf(process);
-        const workSinceHalt = countedFor(tally, 'after', process) ?? noCounters;
-        const streak = extendStreak(streaks[key] ?? newStreak, workSinceHalt, { app, rows: appRows, now });
-        streaks[key] = streak;
-        recoveredAt = Math.max(recoveredAt, streak.firstGoodAt ?? now);
-        processResults.push(isSilent(process, now) ? 'failing' : resultOf(streak));
-      }
-      const result = classifyInstance(processResults, { mayMissReports: gap !== null });
-      results[result].push(nameOf({ app: app.app, instance }));
+  for (const holder of holders) results[classifyInstance(holder, streaks, observations)].push(holder.name);
+
+  const haltedAt = rollout.stateChangedAt;
+  const recoveryTimes = holders
+    .flatMap(({ processes }) => processes)
+    .map((process) => streakOf(streaks, process).firstGoodAt ?? observations.now);
+  return { streaks, recovery: toRecovery(results, Math.max(...recoveryTimes) - haltedAt) };
+}
+
+/** An app that never read the change has nothing to recover from. A holder can crash before it reports a read, though. */
+function mayBeAffected({ isRead, picked: holders }: AppProgress): boolean {
+  const isKnownUnread = isRead === false;
+  return !isKnownUnread || holders.some(hasFailed);
+}
+
+/** Skips the instances that were replaced or scaled in before the halt. */
+function formerHoldersOf(
+  app: AppProgress,
+  processesByInstance: ReadonlyMap<string, readonly ObservedProcess[]>,
+): readonly FormerHolder[] {
+  const all = app.picked.map(({ instance, leftAt, isReplaced }) => {
+    const id = { app: app.app, instance };
+    const isRetired = leftAt !== undefined || isReplaced === true;
+    return { app, name: nameOf(id), processes: processesByInstance.get(keyOf(id)) ?? [], isRetired };
+  });
+  const remaining = all.filter(({ processes, isRetired }) => processes.length > 0 || !isRetired);
+  // If all have left, the change may have made them exit, so they are reported as gone.
+  return remaining.length > 0 ? remaining : all;
+}
+
+const streakOf = (streaks: Streaks, process: ObservedProcess): Streak => streaks[processKeyOf(process)] ?? newStreak;
+
+/** A process that is reconnecting keeps its streak. */
+function extendStreaks(
+  previous: Streaks,
+  holders: readonly FormerHolder[],
+  { tally, rows, now }: Observations,
+): Streaks {
+  const streaks = { ...previous };
+  for (const { app, processes } of holders) {
+    const context = { app, rows: rows.filter((row) => row.app === app.app), now };
+    for (const process of processes) {
+      const workSinceHalt = totalOfProcess(tally, 'after', process) ?? noCounters;
+      streaks[processKeyOf(process)] = extendStreak(streakOf(previous, process), workSinceHalt, context);
     }
   }
-  return { streaks, recovery: toRecovery(results, recoveredAt - haltedAt) };
+  return streaks;
 }
 
 /** An instance can have several processes, and the worst one decides. */
-function classifyInstance(
-  processResults: readonly InstanceResult[],
-  { mayMissReports }: { readonly mayMissReports: boolean },
-): InstanceResult {
-  if (processResults.length === 0) return mayMissReports ? 'unproven' : 'gone';
-  if (processResults.includes('failing')) return 'failing';
-  return processResults.includes('unproven') ? 'unproven' : 'recovered';
+function classifyInstance({ processes }: FormerHolder, streaks: Streaks, { now, gap }: Observations): InstanceResult {
+  const mayMissReports = gap !== null;
+  if (processes.length === 0) return mayMissReports ? 'unproven' : 'gone';
+  const results = processes.map((process) =>
+    isSilent(process, now) ? 'failing' : resultOf(streakOf(streaks, process)),
+  );
+  if (results.includes('failing')) return 'failing';
+  return results.includes('unproven') ? 'unproven' : 'recovered';
 }
 
 function resultOf({ isProven, failedReports }: Streak): InstanceResult {
@@ -121,11 +142,15 @@ function toRecovery(
 export const endRecovery = (recovery: Recovery): Recovery =>
   recovery.state === 'watching' ? { ...recovery, state: 'unknown' } : recovery;
 
+/** Spring merges new values into its old ones, so a map entry that the change added survives the halt. */
 const restartAdvice = 'Restart any that read the value only at startup, or that keep removed map entries (Spring).';
 
 /** If the rollout saw no harm, good work does not show that an instance has dropped the change. */
 export function describeRecovery({ state, seconds, failing, gone }: Recovery, wasHarmSeen: boolean): string {
-  const list = (names: readonly string[]): string => `${listNames(names)}${names.length < maxNames ? '' : ' at least'}`;
+  const list = (names: readonly string[]): string => {
+    const mayBeTruncated = names.length >= maxNames;
+    return mayBeTruncated ? `${listNames(names)}, and possibly more` : listNames(names);
+  };
   const missing = gone.length > 0 ? ` Not connected: ${list(gone)}. Check that they were restarted or replaced.` : '';
   switch (state) {
     case 'recovered':
@@ -135,8 +160,8 @@ export function describeRecovery({ state, seconds, failing, gone }: Recovery, wa
     case 'failing':
       return `Still failing: ${list(failing)}. Restart them. If other instances fail too, look for another cause.${missing}`;
     case 'watching':
-      return `Waiting up to two minutes for the instances that had the change to show good work.${missing}`;
+      return `Waiting up to two minutes for the instances that had the change to handle requests or jobs.${missing}`;
     case 'unknown':
-      return `Not all instances that had the change have shown good work since. ${restartAdvice}${missing}`;
+      return `Not all instances that had the change have handled requests or jobs successfully since. ${restartAdvice}${missing}`;
   }
 }

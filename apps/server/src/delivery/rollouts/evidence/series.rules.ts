@@ -1,9 +1,11 @@
-// Records the time series of one app and signal. Samples hold running totals, so dropping one loses detail but no failure.
+// Records the time series of one app and signal. A sample holds running totals, and a point describes the period between
+// two samples. Dropping a sample therefore merges two periods, which loses detail but no failure.
 import type { Count } from '../rule/counters.rules';
 
 export interface Sample {
   /** The time since the start of the rollout. */
   readonly seconds: number;
+  /** The totals with the change (holders) and without it (controls). */
   readonly with: Count;
   readonly without: Count;
 }
@@ -25,33 +27,46 @@ export function addIfDue(samples: readonly Sample[], sample: Sample, reportSecon
   const hasNewWork = sample.with.all > last.with.all;
   const dueSeconds = reportSeconds * (hasNewWork ? minIntervals : maxIntervals);
   if (sample.seconds - last.seconds < dueSeconds) return samples;
-  return [...(samples.length < maxSamples ? samples : withoutDensest(samples)), sample];
+  const retained = samples.length < maxSamples ? samples : mergeShortestPeriods(samples);
+  return [...retained, sample];
 }
 
-/** Extends the last period to this sample, so that the next period begins exactly there. */
-export const endAt = (samples: readonly Sample[], sample: Sample): readonly Sample[] => [
-  ...(samples.length > 1 ? samples.slice(0, -1) : samples),
-  sample,
-];
-
-/** Drops the sample whose neighbors are closest, which keeps a rollout of any length evenly covered. */
-function withoutDensest(samples: readonly Sample[]): readonly Sample[] {
-  const spans = samples
-    .slice(0, -detailedSamples)
-    .map((before, index) => (samples[index + 2]?.seconds ?? Infinity) - before.seconds);
-  return samples.toSpliced(spans.indexOf(Math.min(...spans)) + 1, 1);
+/** Replaces the last sample, so that the last period ends at an exact time, such as that of a halt. */
+export function endAt(samples: readonly Sample[], sample: Sample): readonly Sample[] {
+  // The first sample is never replaced, because it marks the start of the first period.
+  const retained = samples.length > 1 ? samples.slice(0, -1) : samples;
+  return [...retained, sample];
 }
 
-function levelBetween(from: Count | undefined, to: Count | undefined): number | null {
+/** Drops the older sample whose neighbors are closest in time, which keeps a rollout of any length evenly covered. */
+function mergeShortestPeriods(samples: readonly Sample[]): readonly Sample[] {
+  const lastDroppableIndex = samples.length - detailedSamples;
+  const gaps = samples.map((_, index) => (index <= lastDroppableIndex ? gapIfDropped(samples, index) : Infinity));
+  const droppedIndex = gaps.indexOf(Math.min(...gaps));
+  return samples.toSpliced(droppedIndex, 1);
+}
+
+/** Returns the seconds between the neighbors of a sample, or Infinity at either end of the series. */
+function gapIfDropped(samples: readonly Sample[], index: number): number {
+  const previous = samples[index - 1];
+  const next = samples[index + 1];
+  return previous && next ? next.seconds - previous.seconds : Infinity;
+}
+
+/** Returns null for a period without events. For latency, `bad` is the total time, so the result is the mean. */
+function badShareBetween(from: Count | undefined, to: Count | undefined): number | null {
   if (!from || !to || to.all <= from.all) return null;
-  return Number(((to.bad - from.bad) / (to.all - from.all)).toPrecision(3));
+  const share = (to.bad - from.bad) / (to.all - from.all);
+  return Number(share.toPrecision(3));
 }
 
 export const toPoints = (samples: readonly Sample[]): readonly Point[] =>
   samples.map((sample, index) => {
-    const [previous, next] = [samples[index - 1], samples[index + 1]];
-    const withChange = levelBetween(previous?.with, sample.with);
+    const previous = samples[index - 1];
+    const next = samples[index + 1];
+    const withChange = badShareBetween(previous?.with, sample.with);
     // Samples follow the holders' reports. If no control reported in this period, average over it and the next one.
-    const without = levelBetween(previous?.without, sample.without) ?? levelBetween(previous?.without, next?.without);
+    const without =
+      badShareBetween(previous?.without, sample.without) ?? badShareBetween(previous?.without, next?.without);
     return [Number(sample.seconds.toFixed(1)), withChange, without];
   });

@@ -16,6 +16,7 @@ export interface Streak {
   readonly start: Counters;
   /** The number of failing reports since the halt. */
   readonly failedReports: number;
+  /** When the streak first had events in every required signal. This is reported as the time of the recovery. */
   readonly firstGoodAt?: number | undefined;
   readonly isProven: boolean;
 }
@@ -35,7 +36,10 @@ interface Requirement {
 
 export const newStreak: Streak = { start: noCounters, failedReports: 0, isProven: false };
 
+/** A streak must be long enough that this many of its events would have failed with the change. */
 const minAvoidedFailures = 8;
+/** If no signal was harmed, there is no failure share to go by, so the shortest possible streak is enough. */
+const minCountWithoutHarm = minAvoidedFailures;
 /** A failure that began late has a low share in the totals. This floor keeps the required streak within reach. */
 const minAssumedShare = 0.1;
 /** The baseline is capped, so that an outage that began before the rollout does not count as recovered. */
@@ -44,7 +48,7 @@ const maxBaselineShare = 0.25;
 /** `total` is all work of the process since the halt. A failure starts a new streak. */
 export function extendStreak(streak: Streak, total: Counters, context: StreakContext): Streak {
   const work = subtract(total, streak.start);
-  const isFailing = Object.keys(work.counts).some((signal) => failsIn(signal, work, context));
+  const isFailing = Object.keys(work.counts).some((signal) => isSignalFailing(signal, work, context));
   if (isFailing) return { start: total, failedReports: streak.failedReports + 1, isProven: false };
 
   const requirements = listRequirements(work, context.rows);
@@ -56,30 +60,33 @@ export function extendStreak(streak: Streak, total: Counters, context: StreakCon
   };
 }
 
-function failsIn(signal: string, work: Counters, { app, rows }: StreakContext): boolean {
+/** Scores the streak's work as the halting rule does: against the baseline, which is the level before the change. */
+function isSignalFailing(signal: string, work: Counters, { app, rows }: StreakContext): boolean {
   const { isFast, score } = signalRules[kindOf(signal)];
-  // Signals such as latency and refusals vary by chance, and their normal level can be high.
-  const isNoisy = !isFast;
   const rowAtHalt = rows.find((row) => row.signal === signal);
   const wasHarmed = rowAtHalt !== undefined && isAlarming(rowAtHalt);
-  if (isNoisy && !wasHarmed) return false;
+  // A signal is "fast" if it is reliable enough to halt a rollout quickly. The others, such as latency and refusals,
+  // often fail by chance, so they can end a streak only if they were already bad at the halt.
+  if (!isFast && !wasHarmed) return false;
 
+  // Without a row, the holders have no earlier counts of their own, so only the app's stored baseline applies.
   const baseline = rowAtHalt ? baselineOfRow(rowAtHalt, app) : baselineOf(signal, noWork, app);
-  const share = isNoisy ? baseline.share : Math.min(baseline.share, maxBaselineShare);
+  // Only fast signals are capped, because the normal level of the others can be high.
+  const share = isFast ? Math.min(baseline.share, maxBaselineShare) : baseline.share;
   const { achieved, required } = score(sumWork(signal, [work]), { ...baseline, share });
   return achieved < required;
 }
 
-/** Each harmed signal has to show good work. Without one, the app's main signal has to. */
+/** Requires events in each signal that was bad at the halt or, if none was, in the app's most important signal. */
 function listRequirements(work: Counters, rows: readonly Row[]): readonly Requirement[] {
   const countOf = (signal: string): number => work.counts[signal]?.all ?? 0;
   const harmed = rows.filter(isAlarming);
   if (harmed.length > 0) return harmed.map((row) => ({ count: countOf(row.signal), minCount: minCountAfterHarm(row) }));
   const [main] = rows;
-  if (main) return [{ count: countOf(main.signal), minCount: minAvoidedFailures }];
+  if (main) return [{ count: countOf(main.signal), minCount: minCountWithoutHarm }];
   // A rejection can halt a rollout before it has any row. Work in any signal then counts.
   const largestCount = Math.max(0, ...Object.keys(work.counts).map(countOf));
-  return [{ count: largestCount, minCount: minAvoidedFailures }];
+  return [{ count: largestCount, minCount: minCountWithoutHarm }];
 }
 
 function minCountAfterHarm(row: Row): number {

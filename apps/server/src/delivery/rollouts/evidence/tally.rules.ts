@@ -13,19 +13,24 @@ type Side = 'with' | 'without' | 'before' | 'after';
 
 export type AppTally = Readonly<Record<Side, Counters>> & { readonly app: string };
 
+interface ProcessTally {
+  readonly total: Counters;
+  readonly seenAt: number;
+}
+
 export interface Tally {
   readonly at: number;
   readonly apps: readonly AppTally[];
   /** The totals that were already added, by side and process. Reports are cumulative, so these are subtracted. */
-  readonly counted: Readonly<Record<string, { readonly total: Counters; readonly seenAt: number }>>;
+  readonly byProcess: Readonly<Record<string, ProcessTally>>;
 }
 
 /** A process disappears while it moves to another node. Its totals are kept this long, to prevent double counting. */
 const processMemoryMs = 600_000;
 /** A legacy report (release 0.5.0) has a rate instead of totals. It is extrapolated over at most this time. */
-const maxStepSeconds = 10;
+const maxExtrapolatedSeconds = 10;
 
-export const openTally = (at: number): Tally => ({ at, apps: [], counted: {} });
+export const openTally = (at: number): Tally => ({ at, apps: [], byProcess: {} });
 
 const openApp = (app: string): AppTally => ({
   app,
@@ -43,46 +48,71 @@ function addCounters(a: Counters, b: Counters): Counters {
   return { seconds: a.seconds + b.seconds, counts: Object.fromEntries(entries) };
 }
 
-export const countedFor = (
-  { counted }: Pick<Tally, 'counted'>,
-  side: Side,
-  process: ObservedProcess,
-): Counters | undefined => counted[side + processKeyOf(process)]?.total;
+const toKey = (side: Side, process: ObservedProcess): string => side + processKeyOf(process);
+
+export const totalOfProcess = (tally: Tally, side: Side, process: ObservedProcess): Counters | undefined =>
+  tally.byProcess[toKey(side, process)]?.total;
+
+/** The increase of one process's counters since the previous tally. */
+interface Delta {
+  readonly process: ObservedProcess;
+  readonly side: Side;
+  readonly increase: Counters;
+}
 
 /** Adds the work that was reported since the last call. After a halt, pass only the former holders. */
 export function countWork(
-  tally: Tally,
+  previous: Tally,
   rollout: Pick<Progress, 'apps' | 'startedAt'>,
   { processes, now }: Pick<Evidence, 'processes' | 'now'>,
   { isHalted = false } = {},
 ): Tally {
-  const seconds = Math.min(maxStepSeconds, (now - tally.at) / 1_000);
-  if (seconds <= 0) return tally;
+  if (now <= previous.at) return previous;
   const apps = new Map(rollout.apps.map(({ app }) => [app, openApp(app)]));
-  for (const appTally of tally.apps) apps.set(appTally.app, appTally);
-  const counted = Object.fromEntries(
-    Object.entries(tally.counted).filter(([, { seenAt }]) => now - seenAt < processMemoryMs),
-  );
-  const add = (app: string, side: Side, work: Counters): void => {
-    const appTally = apps.get(app);
-    if (appTally) apps.set(app, { ...appTally, [side]: addCounters(appTally[side], work) });
-  };
-  for (const process of processes) {
-    const report = reportOf(process);
-    const counters = report && countersOf(report);
-    if (!counters || !apps.has(process.app) || hasDropped(process)) continue;
-    // The last rate of a process that has gone must not be extrapolated any further.
-    if (isLegacyReport(report) && !isLive(process, now)) continue;
-    const activeSide = process.role === 'holder' ? 'with' : 'without';
-    const side = isHalted ? 'after' : activeSide;
-    const previous = countedFor(tally, side, process);
-    const work = workInStep(report, previous ?? noCounters, seconds);
-    add(process.app, side, work);
-    counted[side + processKeyOf(process)] = { total: addCounters(previous ?? noCounters, work), seenAt: now };
-    // Each process adds its `before` once, although a control starts new counters when it becomes a holder.
-    const wasControl = countedFor(tally, 'without', process) !== undefined;
-    const isFirstReport = !isHalted && !previous && !wasControl;
-    if (isFirstReport && wasPresentAtStart(process, rollout)) add(process.app, 'before', counters.before);
+  for (const appTally of previous.apps) apps.set(appTally.app, appTally);
+
+  const deltas = processes
+    .filter(({ app }) => apps.has(app))
+    .flatMap((process) => findDelta(previous, process, isHalted ? 'after' : sideOf(process), now) ?? []);
+  const baselines = isHalted ? [] : deltas.flatMap(({ process }) => findNewBaseline(previous, process, rollout) ?? []);
+  for (const { process, side, increase } of [...deltas, ...baselines]) {
+    const appTally = apps.get(process.app);
+    if (appTally) apps.set(process.app, { ...appTally, [side]: addCounters(appTally[side], increase) });
   }
-  return { at: now, apps: [...apps.values()], counted };
+  return { at: now, apps: [...apps.values()], byProcess: updateProcesses(previous, deltas, now) };
+}
+
+const sideOf = ({ role }: ObservedProcess): Side => (role === 'holder' ? 'with' : 'without');
+
+function findDelta(previous: Tally, process: ObservedProcess, side: Side, now: number): Delta | undefined {
+  const report = reportOf(process);
+  // A holder that has dropped the candidate no longer works with the change.
+  if (!report || !countersOf(report) || hasDropped(process)) return undefined;
+  // The last rate of a process that has gone must not be extrapolated any further.
+  if (isLegacyReport(report) && !isLive(process, now)) return undefined;
+  const extrapolatedSeconds = Math.min(maxExtrapolatedSeconds, (now - previous.at) / 1_000);
+  const previousTotal = totalOfProcess(previous, side, process) ?? noCounters;
+  return { process, side, increase: workInStep(report, previousTotal, extrapolatedSeconds) };
+}
+
+/** Every report repeats the process's counters from before the rollout, so only its first report adds them. */
+function findNewBaseline(
+  previous: Tally,
+  process: ObservedProcess,
+  rollout: Pick<Progress, 'startedAt'>,
+): Delta | undefined {
+  const isKnown = totalOfProcess(previous, 'with', process) ?? totalOfProcess(previous, 'without', process);
+  if (isKnown || !wasPresentAtStart(process, rollout)) return undefined;
+  const counters = countersOf(reportOf(process));
+  return counters && { process, side: 'before', increase: counters.before };
+}
+
+function updateProcesses(previous: Tally, deltas: readonly Delta[], now: number): Tally['byProcess'] {
+  const recent = Object.entries(previous.byProcess).filter(([, { seenAt }]) => now - seenAt < processMemoryMs);
+  const byProcess = Object.fromEntries(recent);
+  for (const { process, side, increase } of deltas) {
+    const previousTotal = totalOfProcess(previous, side, process) ?? noCounters;
+    byProcess[toKey(side, process)] = { total: addCounters(previousTotal, increase), seenAt: now };
+  }
+  return byProcess;
 }

@@ -10,7 +10,7 @@ import { emptyBalance, failingDebt, maxDebt, scoreSamples, stepBalance, suspicio
 import type { Balance, Rating, Sample } from './debt.rules';
 import { nothingRequired } from './signals.rules';
 
-/** A debt is early if it begins before the holders have worked well for longer than this. */
+/** An episode has an early onset if the account has at most this many `cleanSeconds` when it begins. */
 const earlySeconds = 30;
 
 export interface Account {
@@ -61,7 +61,7 @@ export interface AccountStep {
   readonly isWidened: boolean;
   /** Whether an earlier leader watched the beginning of this stage. */
   readonly hasMissedStart: boolean;
-  /** A change cannot harm an app that has not read it. */
+  /** Whether the app has read the change. */
   readonly isRead: boolean;
   readonly baseline: AppBaseline;
   readonly holders: readonly Sample[];
@@ -101,52 +101,75 @@ export const inheritAccount = (name: AccountName, failingSince: number | undefin
   episode: { ...newEpisode('inherited'), failingSince },
 });
 
+/** Returns the account after one more report interval. */
 export function stepAccount(account: Account, step: AccountStep): Account {
   const { app, group, signal } = account;
-  const measured = scoreSamples(signal, step.holders, step.baseline);
-  const withChange = step.isRead ? measured : { ...measured, ...nothingRequired };
-  const without = scoreSamples(signal, step.controls, step.baseline);
-  const holders = stepBalance(account.holders, withChange, step.seconds);
-  const isClean = holders.debt === 0 && withChange.required > 0;
+  const holderRating = rateHolders(signal, step);
+  const controlRating = scoreSamples(signal, step.controls, step.baseline);
+  const holders = stepBalance(account.holders, holderRating, step.seconds);
+  const controls = stepBalance(account.controls, controlRating, step.seconds);
+  const hasWorkedWithoutDebt = holders.debt === 0 && holderRating.required > 0;
   const earlierCleanSeconds = step.isWidened ? 0 : account.cleanSeconds;
   const next: Account = {
     app,
     group,
     signal,
     holders,
-    controls: stepBalance(account.controls, without, step.seconds),
-    before: withChange.before.all > 0 ? withChange.before : account.before,
-    cleanSeconds: earlierCleanSeconds + (isClean ? step.seconds : 0),
-    idleSeconds: withChange.work.all > 0 ? 0 : account.idleSeconds + step.seconds,
+    controls,
+    before: holderRating.before.all > 0 ? holderRating.before : account.before,
+    cleanSeconds: earlierCleanSeconds + (hasWorkedWithoutDebt ? step.seconds : 0),
+    idleSeconds: holderRating.work.all > 0 ? 0 : account.idleSeconds + step.seconds,
     watchedSeconds: account.watchedSeconds + step.seconds,
     episode: undefined,
   };
+  // An episode ends when its debt is repaid.
   if (holders.debt === 0) return next;
 
-  const isEarly = next.cleanSeconds <= earlySeconds && !step.hasMissedStart;
-  const episode = account.episode ?? newEpisode(isEarly ? 'early' : 'later');
+  const episode = account.episode ?? newEpisode(onsetOf(next, step));
+  return { ...next, episode: stepEpisode(episode, next, { holderRating, controlRating }, step) };
+}
+
+/** A change cannot harm an app that has not read it. The work of such an app is counted, but adds no debt. */
+function rateHolders(signal: string, { holders, baseline, isRead }: AccountStep): Rating {
+  const rating = scoreSamples(signal, holders, baseline);
+  return isRead ? rating : { ...rating, ...nothingRequired };
+}
+
+function onsetOf({ cleanSeconds }: Account, { hasMissedStart }: AccountStep): Episode['onset'] {
+  // A leader that missed the start of the stage does not know how long the holders have worked well.
+  if (hasMissedStart) return 'later';
+  return cleanSeconds <= earlySeconds ? 'early' : 'later';
+}
+
+/** The account's balances must already include this step. */
+function stepEpisode(
+  episode: Episode,
+  { signal, holders, controls }: Account,
+  { holderRating, controlRating }: { readonly holderRating: Rating; readonly controlRating: Rating },
+  step: AccountStep,
+): Episode {
   return {
-    ...next,
-    episode: {
-      onset: episode.onset,
-      with: addCounts(episode.with, withChange.work),
-      without: addCounts(episode.without, without.work),
-      peakControlDebt: Math.max(episode.peakControlDebt, next.controls.debt),
-      peakDebt: Math.max(episode.peakDebt, holders.debt),
-      isWorsening: withChange.achieved < withChange.required && holders.debt >= episode.peakDebt,
-      failingSince: nextFailingSince(episode, holders.debt, withChange, step.now),
-      suspect: holders.debt >= suspiciousDebt ? followSuspect(episode.suspect, signal, step) : undefined,
-    },
+    onset: episode.onset,
+    with: addCounts(episode.with, holderRating.work),
+    without: addCounts(episode.without, controlRating.work),
+    peakControlDebt: Math.max(episode.peakControlDebt, controls.debt),
+    peakDebt: Math.max(episode.peakDebt, holders.debt),
+    isWorsening: holderRating.achieved < holderRating.required && holders.debt >= episode.peakDebt,
+    failingSince: nextFailingSince(episode, holders.debt, holderRating, step.now),
+    suspect: holders.debt >= suspiciousDebt ? followSuspect(episode.suspect, signal, step) : undefined,
   };
 }
 
 function nextFailingSince({ failingSince }: Episode, debt: number, rating: Rating, now: number): number | undefined {
   if (debt >= failingDebt) return failingSince ?? now;
-  // An idle debt decays too. A pause between two failing bursts is no recovery, unless it repays almost all of it.
-  const hasDoneWell = rating.required > 0 && rating.achieved >= rating.required;
-  return hasDoneWell || debt < suspiciousDebt ? undefined : failingSince;
+  // The debt also falls while the holders are idle, as between two bursts of failures. So a drop below `failingDebt` is
+  // not enough for a recovery: the holders must do good work, or have repaid most of the debt.
+  const hasMetRequirement = rating.required > 0 && rating.achieved >= rating.required;
+  const hasRecovered = hasMetRequirement || debt < suspiciousDebt;
+  return hasRecovered ? undefined : failingSince;
 }
 
+/** Updates the debt of the suspect's peers. An existing suspect is kept, even if another holder is now worse. */
 function followSuspect(suspect: Suspect | undefined, signal: string, step: AccountStep): Suspect | undefined {
   const instance = suspect?.instance ?? findWorstHolder(signal, step);
   if (instance === undefined) return undefined;

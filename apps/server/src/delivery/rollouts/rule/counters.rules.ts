@@ -1,4 +1,6 @@
 // The counts that processes report, in one form for every signal and every release of the clients.
+// Current clients send cumulative counters (`ReportedCounters`). Clients of 0.5.0 send sliding windows (`Signals`),
+// which this file converts.
 import type { VersionChain } from '../../../storage/consensus/command';
 
 /** The cluster version from which clients are asked for counters. Older nodes reject a report that has them. */
@@ -17,9 +19,10 @@ export interface Counters {
   readonly counts: Readonly<Partial<Record<string, Count>>>;
 }
 
-/** The counters from before the process got its role, and the running ones since then. */
+/** The counters from before the process became a holder or control, and the cumulative ones since then. */
 export type ReportedCounters = Readonly<Record<'before' | 'since', Counters>>;
 
+/** One window in the report of a 0.5.0 client. */
 export interface SignalCounts {
   readonly responses: number;
   readonly failedResponses: number;
@@ -27,9 +30,10 @@ export interface SignalCounts {
   readonly stalledSeconds: number;
 }
 
-/** Clients of 0.5.0 report two sliding windows, `total` and `recent`, in place of running counters. */
+/** Clients of 0.5.0 report a long sliding window (`total`) and a short one (`recent`) in place of `since`. */
 export type Signals = Readonly<Record<'before' | 'total' | 'recent', SignalCounts>>;
 
+/** The counts in a health report: `counters` from a current client, `signals` from a 0.5.0 client, or neither. */
 export interface Measurements {
   readonly counters?: ReportedCounters | undefined;
   readonly signals?: Signals | undefined;
@@ -40,7 +44,7 @@ export const noCounters: Counters = { seconds: 0, counts: {} };
 
 export const addCounts = (a: Count, b: Count): Count => ({ all: a.all + b.all, bad: a.bad + b.bad });
 
-const fromWindow = (window: SignalCounts, factor = 1): Counters => ({
+const windowToCounters = (window: SignalCounts, factor = 1): Counters => ({
   seconds: window.seconds * factor,
   counts: {
     responses: { all: window.responses * factor, bad: window.failedResponses * factor },
@@ -49,16 +53,20 @@ const fromWindow = (window: SignalCounts, factor = 1): Counters => ({
 });
 
 export const countersOf = ({ counters, signals }: Measurements = {}): ReportedCounters | undefined =>
-  counters ?? (signals && { before: fromWindow(signals.before), since: fromWindow(signals.total) });
+  counters ?? (signals && { before: windowToCounters(signals.before), since: windowToCounters(signals.total) });
 
 export const isLegacyReport = ({ counters }: Measurements): boolean => counters === undefined;
 
-/** Returns the work of a process in one step. `previous` has its running counters from the step before. */
+/**
+ * Returns the work of a process in one step, which is the time between two evaluations of its reports.
+ * `previous` is its `counters.since` at the earlier evaluation.
+ */
 export function workInStep({ counters, signals }: Measurements, previous: Counters, stepSeconds: number): Counters {
   if (counters) return subtract(counters.since, previous);
   if (!signals) return noCounters;
+  // Sliding windows cannot be subtracted, so this estimates: a step of 5 s gets a twelfth of a window of 60 s.
   const shareOfWindow = stepSeconds / Math.max(stepSeconds, signals.recent.seconds);
-  return fromWindow(signals.recent, shareOfWindow);
+  return windowToCounters(signals.recent, shareOfWindow);
 }
 
 export function subtract(current: Counters, previous: Counters): Counters {

@@ -1,4 +1,5 @@
 // Finds out what a rollout could and could not measure in an app. A finished rollout lists the gaps as caveats.
+// It reads accounts, each of which has the running statistics of one signal in the app or in one of its groups.
 import type { Account } from './account.rules';
 import { baselineOf, hasBaseline, minSampleSize } from './baseline.rules';
 import { wholeApp } from './comparison.rules';
@@ -13,7 +14,7 @@ import { noWork, sumWork } from './work.rules';
 const expectedSignals: readonly SignalName[] = ['responses', 'stalls'];
 /** The data that counts as enough: responses, and seconds that were watched for stalls. */
 export const minCounts: Readonly<Record<SignalName, number>> = { responses: 200, stalls: 60 };
-/** With such a baseline, so many failures are tolerated that passing shows little. */
+/** If this share failed before the rollout, the rule tolerates so many failures that passing shows little. */
 const failingShare = 0.5;
 
 export function findMeasured({ app, processes }: AppView): Pick<AppProgress, 'measured' | 'sendsCounts'> {
@@ -23,6 +24,7 @@ export function findMeasured({ app, processes }: AppView): Pick<AppProgress, 'me
     app.measured?.includes(signal) || sumWork(signal, countersWithChange).all >= minCounts[signal];
   return {
     measured: expectedSignals.filter(isMeasured),
+    // The last result stays while no holder reports.
     sendsCounts: reports.length === 0 ? app.sendsCounts : countersWithChange.length > 0,
   };
 }
@@ -37,14 +39,14 @@ export function findBlindSpots(
   const appWide = accounts.filter(({ group }) => group === wholeApp);
   // The flags are stored as JSON for each app, so false ones are omitted.
   return {
-    hasStoppedWorking: appWide.some((account) => hasStopped(account, app, rollout)) || undefined,
+    hasStoppedWorking: appWide.some((account) => hasLostTraffic(account, app, rollout)) || undefined,
     lacksBaseline: appWide.some((account) => lacksBaseline(account, app)) || undefined,
     wasFailingBefore: appWide.some((account) => wasFailing(account, app)) || undefined,
   };
 }
 
-/** Returns whether the holders have been idle for half a stage, in which the baseline predicts a fair amount of work. */
-function hasStopped({ signal, idleSeconds }: Account, app: AppProgress, { stageMs }: Progress): boolean {
+/** Returns whether the holders have had no requests or jobs for half a stage, although the baseline predicts some. */
+function hasLostTraffic({ signal, idleSeconds }: Account, app: AppProgress, { stageMs }: Progress): boolean {
   const ratePerInstance = app.earlierRates?.[signal] ?? 0;
   const expectedCount = idleSeconds * ratePerInstance * (app.size ?? 1);
   const isIdleForLong = idleSeconds * 1_000 >= stageMs / 2;
@@ -58,7 +60,7 @@ function lacksBaseline({ signal, before, holders }: Account, app: AppProgress): 
 }
 
 function wasFailing({ signal, before }: Account, app: AppProgress): boolean {
-  // The account does not keep the duration of `before`, which the share does not depend on.
+  // `noWork` only supplies the `seconds` field, which the share does not depend on.
   const { share } = baselineOf(signal, { ...noWork, ...before }, app);
   return countsFailures(signal) && share >= failingShare;
 }

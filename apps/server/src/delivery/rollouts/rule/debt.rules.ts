@@ -1,5 +1,7 @@
-// The accumulator behind every signal. A debt is measured in seconds of lost work: it grows by one each second while all
-// work fails. DESIGN.md has the reason for every constant.
+// A debt measures how long and how badly some processes have failed, in seconds of lost work. It is a leaky bucket.
+// In each step (one report interval), the good work that they achieved is compared with the amount that the signal
+// requires. A shortfall adds to the debt, by one each second if all work fails, and a surplus repays it.
+// DESIGN.md has the reason for every constant.
 import { baselineOf } from './baseline.rules';
 import { sumWork } from './work.rules';
 import type { AppBaseline } from './baseline.rules';
@@ -14,6 +16,7 @@ export const maxDebt = 25;
 export const failingDebt = 20;
 /** From this debt on, the stage cannot pass. */
 export const suspiciousDebt = 5;
+/** Idle processes repay about as fast as healthy ones, so that they cannot block a stage permanently. */
 const idleDecayPerSecond = 0.05;
 
 /** The contribution of one process to a step. */
@@ -21,11 +24,13 @@ export interface Sample {
   readonly instance: string;
   readonly group: string;
   readonly isHolder: boolean;
+  /** The counts from before the process became a holder or control. */
   readonly before: Counters;
+  /** The counts during this step. */
   readonly work: Counters;
 }
 
-/** The work of some processes for one signal in one step. */
+/** One signal's score (`achieved` and `required`) for one step, with the summed counts that it is based on. */
 export interface Rating extends Score {
   readonly work: Count;
   readonly before: Count;
@@ -40,26 +45,29 @@ export interface Balance {
 
 export const emptyBalance: Balance = { debt: 0, total: noCount };
 
+/** Adds up the samples, and scores the sum against the baseline of the same processes. */
 export function scoreSamples(signal: string, samples: readonly Sample[], baseline: AppBaseline): Rating {
-  const before = sumWork(
-    signal,
-    samples.map((sample) => sample.before),
-  );
-  const work = sumWork(
-    signal,
-    samples.map((sample) => sample.work),
-  );
-  const { achieved, required } = signalRules[kindOf(signal)].score(work, baselineOf(signal, before, baseline));
+  const countersBefore = samples.map((sample) => sample.before);
+  const countersInStep = samples.map((sample) => sample.work);
+  const before = sumWork(signal, countersBefore);
+  const work = sumWork(signal, countersInStep);
+  const rule = signalRules[kindOf(signal)];
+  const { achieved, required } = rule.score(work, baselineOf(signal, before, baseline));
   return { achieved, required, work, before };
 }
 
-/** Returns the change of a debt per second, between -1 and 1. */
+/**
+ * Returns the change of a debt per second, between -1 and 1: the share of the required work that is missing. With 100
+ * good responses required, 75 give 0.25, and 105 give -0.05.
+ */
 export function shortfallOf({ achieved, required }: Score): number {
   if (required === 0) return -idleDecayPerSecond;
-  return Math.max(-1, (required - achieved) / Math.max(1, required));
+  const missingShare = (required - achieved) / Math.max(1, required);
+  return Math.max(-1, missingShare);
 }
 
-export const stepBalance = ({ debt, total }: Balance, rating: Rating, seconds: number): Balance => ({
-  debt: Math.min(maxDebt, Math.max(0, debt + seconds * shortfallOf(rating))),
-  total: addCounts(total, rating.work),
-});
+/** Returns the balance after a step that lasted `seconds`. */
+export function stepBalance({ debt, total }: Balance, rating: Rating, seconds: number): Balance {
+  const unclampedDebt = debt + seconds * shortfallOf(rating);
+  return { debt: Math.min(maxDebt, Math.max(0, unclampedDebt)), total: addCounts(total, rating.work) };
+}

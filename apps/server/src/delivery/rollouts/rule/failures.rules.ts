@@ -1,5 +1,10 @@
-// Decides whether the debts of an app's holders delay the stage or halt the rollout. A debt is the lost work in one
-// signal, in seconds, and an episode is a period with a debt. DESIGN.md has the reason for every constant.
+// Decides whether the failed work of an app's holders delays the stage or halts the rollout.
+// DESIGN.md has the reason for every constant.
+//
+// The input is one account for each signal of the app, and of each group of its instances, such as a zone.
+// - An account has a debt for the holders and one for the controls. A debt is a leaky bucket of lost work, in seconds:
+//   it rises by one each second in a total outage, and drains while the work succeeds.
+// - An episode lasts while the holders have a debt. It counts the events `with` the change and `without` it.
 //
 // A small debt only delays the stage. A large one sets `failingSince`, and halts the rollout after a wait.
 // One exception covers an instance that fails for its own reasons, such as a broken machine:
@@ -19,7 +24,7 @@ import { describeCounts, kindOf, signalRules } from './signals.rules';
 const minute = 60_000;
 
 /**
- * How long the holders must be failing before a halt. The wait is longer if the failure began later than the change,
+ * How long the holders must be failing before a halt. The wait is longer if the failure began well after the change,
  * if the controls do not confirm that the change is the cause, or if the signal often fails by chance (a slow signal).
  */
 const waitsMs = {
@@ -37,10 +42,13 @@ const waitsMs = {
 const outageShare = 0.8;
 const minOutageCount = 10;
 const minPartialWaitMs = 30_000;
+/** The controls' debt is not in the log, so a new leader needs this long to see whether they are failing too. */
 export const newLeaderWatchMs = minute;
+/** The controls are healthy if their debt has stayed below this share of the holders' debt. */
 const maxControlDebtShare = 0.25;
 /** How long a holder must work with the change before a failure can be its own fault. */
 const goodStartMs = 3 * minute;
+/** The number of events, such as responses, that a suspect's peers (the other holders) need to count as healthy. */
 const minPeerCount = 30;
 
 export type SuspiciousAccount = Account & { readonly episode: Episode };
@@ -55,18 +63,21 @@ export function isSuspicious(account: Account, rollout: Progress): account is Su
   // Short-lived processes are always warming up, and have almost no baseline, so only an outage counts.
   const isShortLived = rollout.apps.some((app) => app.app === account.app && app.isShortLived);
   if (isShortLived && !isOutage(episode)) return false;
+  // `scaleToStage` shortens a duration for short stages, and rounds it to whole milliseconds.
   const debtMs = holders.debt * 1_000;
   return debtMs >= scaleToStage(suspiciousDebt * 1_000, rollout);
 }
 
-/** Returns a finding for each account. The most useful one for the reader is first. */
+/** Returns a finding for each account, the most informative first. A conclusive finding halts the rollout. */
 export const judgeDebts = (view: AppView, accounts: readonly SuspiciousAccount[]): readonly Finding[] =>
   withNarrowestScopeFirst(accounts).map((account) => {
     const { app, group, signal, before, episode } = account;
     const haltsAt = findHaltTime(view, account);
     const kind = kindOf(signal);
+    const isWaitOver = haltsAt !== undefined && haltsAt <= view.now;
     return {
-      isConclusive: haltsAt !== undefined && haltsAt <= view.now && episode.isWorsening,
+      // Holders that are idle or recovering still have a debt, but must not cause a halt.
+      isConclusive: isWaitOver && episode.isWorsening,
       text: `${describeScope(app, group)}: ${describeCounts(signal, { ...episode, before })}.`,
       advice: kind === 'responses' ? undefined : `If that is intended, repeat the change with --ignore ${kind}.`,
       haltsAt,
@@ -86,16 +97,16 @@ function findHaltTime(view: AppView, account: SuspiciousAccount): number | undef
   if (failingSince === undefined || findIsolatedFailure(view, account)) return undefined;
   const haltsAt = failingSince + waitMsOf(view, account);
   if (onset !== 'inherited') return haltsAt;
-  // A new leader must first observe whether the controls are failing too.
-  const observationEndsAt = view.now + newLeaderWatchMs - account.watchedSeconds * 1_000;
-  return Math.max(haltsAt, observationEndsAt);
+  // The failure began under an earlier leader.
+  const remainingWatchMs = newLeaderWatchMs - account.watchedSeconds * 1_000;
+  return Math.max(haltsAt, view.now + remainingWatchMs);
 }
 
 function waitMsOf({ rollout, app }: AppView, account: SuspiciousAccount): number {
   const { signal, episode } = account;
   const isEarly = episode.onset === 'early';
   // An app with one instance has no controls, so the timing alone has to show the cause.
-  const isAttributable = areControlsWell(account) || (isEarly && app.size === 1);
+  const isAttributable = areControlsHealthy(account) || (isEarly && app.size === 1);
   const waitsForOnset = isEarly ? waitsMs.early : waitsMs.later;
   const { fast, slow } = isAttributable ? waitsForOnset.attributable : waitsForOnset.ambiguous;
   // This wait must outlast a warm-up, so it does not shrink with the stage.
@@ -105,7 +116,7 @@ function waitMsOf({ rollout, app }: AppView, account: SuspiciousAccount): number
   return scaleToStage(waitMs, rollout);
 }
 
-const areControlsWell = ({ holders, episode }: SuspiciousAccount): boolean =>
+const areControlsHealthy = ({ holders, episode }: SuspiciousAccount): boolean =>
   episode.without.all > 0 && episode.peakControlDebt < holders.debt * maxControlDebtShare;
 
 const liveHoldersOf = ({ processes, now }: AppView, { group }: Account): readonly ObservedProcess[] =>
@@ -116,29 +127,33 @@ function findIsolatedFailure(view: AppView, account: SuspiciousAccount): Observe
   const { suspect } = account.episode;
   if (!suspect) return undefined;
   const hasOtherOutlier = view.app.outlier !== undefined && view.app.outlier !== suspect.instance;
-  const arePeersWell = suspect.peers.total.all >= minPeerCount && suspect.peers.debt < suspiciousDebt;
-  if (hasOtherOutlier || !arePeersWell) return undefined;
+  const arePeersHealthy = suspect.peers.total.all >= minPeerCount && suspect.peers.debt < suspiciousDebt;
+  if (hasOtherOutlier || !arePeersHealthy) return undefined;
+  // `roleSince` is when the process became a holder.
+  const hasWorkedAtFirst = ({ roleSince }: ObservedProcess): boolean =>
+    suspect.since - roleSince > scaleToStage(goodStartMs, view.rollout);
   return liveHoldersOf(view, account).find(
-    ({ instance, roleSince }) =>
-      instance === suspect.instance && suspect.since - roleSince > scaleToStage(goodStartMs, view.rollout),
+    (holder) => holder.instance === suspect.instance && hasWorkedAtFirst(holder),
   );
 }
 
 /**
- * Returns the name of the app's outlier. A change can fail after a delay, as a leak does. An isolated failure therefore
- * qualifies only after another holder has run the change for `goodStartMs` longer than it took that one to fail.
+ * Returns the name of the app's outlier. A change can fail after a delay, as a leak does, so the isolated failure may
+ * only be the first of many. It qualifies once a peer has outlasted the same delay by `goodStartMs`.
  */
 export function findOutlier(view: AppView, accounts: readonly SuspiciousAccount[]): string | undefined {
   for (const account of accounts) {
     const { failingSince } = account.episode;
     const isolated = findIsolatedFailure(view, account);
     if (!isolated || failingSince === undefined) continue;
-    const hasOutlasted = ({ instance, roleSince }: ObservedProcess): boolean => {
-      const headStartMs = Math.max(0, roleSince - isolated.roleSince);
-      const marginMs = view.now - failingSince - headStartMs;
-      return instance !== isolated.instance && marginMs >= scaleToStage(goodStartMs, view.rollout);
+    const hasOutlasted = (peer: ObservedProcess): boolean => {
+      // If the change is at fault, a peer that received it a minute later should fail a minute later.
+      const lagMs = Math.max(0, peer.roleSince - isolated.roleSince);
+      const expectedFailureAt = failingSince + lagMs;
+      return view.now - expectedFailureAt >= scaleToStage(goodStartMs, view.rollout);
     };
-    if (liveHoldersOf(view, account).some(hasOutlasted)) return isolated.instance;
+    const peers = liveHoldersOf(view, account).filter(({ instance }) => instance !== isolated.instance);
+    if (peers.some(hasOutlasted)) return isolated.instance;
   }
   return view.app.outlier;
 }
@@ -150,7 +165,8 @@ export function summarizeFailures(
   const failingSince: Record<string, number> = {};
   const failingGroups: Record<string, string> = {};
   for (const { signal, group, episode } of accounts) {
-    if (episode.failingSince === undefined || episode.failingSince >= (failingSince[signal] ?? Infinity)) continue;
+    const earliestSoFar = failingSince[signal] ?? Infinity;
+    if (episode.failingSince === undefined || episode.failingSince >= earliestSoFar) continue;
     failingSince[signal] = episode.failingSince;
     failingGroups[signal] = group;
   }

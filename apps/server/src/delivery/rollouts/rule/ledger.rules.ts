@@ -1,6 +1,9 @@
-// The ledger holds the accounts of a rollout. An account tracks how far the holders and the controls of one app or group
-// have fallen short in one signal: their debts. Once per report interval, a step adds the work from the new health
-// reports to all accounts. The ledger is in the leader's memory, so a step writes no log entry.
+// Turns the health reports of a rollout into the accounts that the halting rule judges. There is one account for each
+// signal of each app, and of each group in an app, such as a zone. In it, the holders and the controls each have a
+// debt: the seconds of work that they have lost. It rises while they fail, and falls while they work well.
+//
+// Once per report interval, a step takes a sample of each process (its work since the previous step), and adds the
+// samples to the accounts. The ledger is in the leader's memory, so a step writes no log entry.
 import { inheritAccount, openAccount, stepAccount } from './account.rules';
 import type { Account, AccountStep } from './account.rules';
 import { signalsIn } from './work.rules';
@@ -18,6 +21,19 @@ export interface Ledger {
   readonly accounts: readonly Account[];
   /** The last counted report of each process. Counters are cumulative, so the next step subtracts it. */
   readonly lastReports: ReadonlyMap<string, HealthReport>;
+}
+
+/** The part of a step that is the same for all accounts of an app. */
+type AppStep = Omit<AccountStep, 'baseline' | 'holders' | 'controls'>;
+
+/** The two reports of a process that a step compares. */
+interface ReportPair {
+  readonly process: ObservedProcess;
+  /** The key of the process in `lastReports`. */
+  readonly key: string;
+  readonly previous: HealthReport | undefined;
+  /** Undefined if the process has nothing to count in this step. */
+  readonly current: HealthReport | undefined;
 }
 
 /** Starts with the failures that are in the log, so that a change of leader loses no halt. */
@@ -42,37 +58,40 @@ export function stepLedger(ledger: Ledger, rollout: Progress, evidence: Evidence
   // The length is capped, so that a single step after a long interruption cannot add enough debt to halt.
   const seconds = Math.min(now - ledger.steppedAt, 2 * intervalMs) / 1_000;
   const stageStartedAt = rollout.stageEndsAt - rollout.stageMs;
+  // A leader that missed the start of the stage cannot tell whether a failure began right after it.
   const hasMissedStart = isBeforeLeaderChange(stageStartedAt, evidence);
   const processesByApp = groupBy(processes, ({ app }) => app);
   const accountsByApp = groupBy(ledger.accounts, ({ app }) => app);
-  const lastReports = new Map<string, HealthReport>();
-  const accounts: Account[] = [];
+  const isNewStage = rollout.stage !== ledger.stage;
 
-  for (const app of rollout.apps) {
-    const appProcesses = processesByApp.get(app.app) ?? [];
-    const samples: Sample[] = [];
-    for (const process of appProcesses) {
-      // A process starts its counters again when its role changes.
-      const key = process.role + processKeyOf(process);
-      const previous = ledger.lastReports.get(key);
-      const report = chooseReport(process, previous);
-      // An agent sends no counters while it cannot read the metrics, and then continues from the previous totals.
-      const lastReport = report ?? previous;
-      if (lastReport) lastReports.set(key, lastReport);
-      const sample = report && toSample(process, { report, previous, seconds }, evidence);
-      if (sample) samples.push(sample);
-    }
-    // A new stage adds holders, except to an app with one instance.
-    const isWidened = rollout.stage !== ledger.stage && app.size !== 1;
-    const isRead = app.isRead || appProcesses.some(hasReadChange);
+  const appReports = rollout.apps.map((app) => ({
+    app,
+    pairs: pairReports(processesByApp.get(app.app) ?? [], ledger),
+  }));
+  const accounts = appReports.flatMap(({ app, pairs }) => {
+    const samples = pairs.flatMap((pair) => toSample(pair, seconds, evidence) ?? []);
+    // A new stage widens the rollout to more holders, except in an app with one instance.
+    const isWidened = isNewStage && app.size !== 1;
+    // An app gets no debt for its holders' failures until one of them has read the change.
+    const isRead = app.isRead || pairs.some(({ process }) => hasReadChange(process));
     const step = { now, seconds, isWidened, hasMissedStart, isRead };
-    accounts.push(...stepApp(app, accountsByApp.get(app.app) ?? [], samples, step));
-  }
+    return stepApp(app, accountsByApp.get(app.app) ?? [], samples, step);
+  });
+  const lastReports = collectLastReports(appReports.flatMap(({ pairs }) => pairs));
   return { steppedAt: now, stage: rollout.stage, accounts, lastReports };
 }
 
 const isBeforeLeaderChange = (time: number, { leaderChangedAt }: Evidence): boolean =>
   leaderChangedAt !== undefined && time < leaderChangedAt;
+
+function pairReports(processes: readonly ObservedProcess[], { lastReports }: Ledger): readonly ReportPair[] {
+  return processes.map((process) => {
+    // The key includes the role, because a process resets its counters when its role changes.
+    const key = process.role + processKeyOf(process);
+    const previous = lastReports.get(key);
+    return { process, key, previous, current: chooseReport(process, previous) };
+  });
+}
 
 /** Returns the report to count, or undefined if the process sends no counters or has dropped the candidate. */
 function chooseReport(process: ObservedProcess, previous: HealthReport | undefined): HealthReport | undefined {
@@ -82,26 +101,28 @@ function chooseReport(process: ObservedProcess, previous: HealthReport | undefin
   return previous && previous.at > report.at ? previous : report;
 }
 
-interface ReportedStep {
-  readonly report: HealthReport;
-  readonly previous: HealthReport | undefined;
-  readonly seconds: number;
+function collectLastReports(pairs: readonly ReportPair[]): Ledger['lastReports'] {
+  const lastReports = new Map<string, HealthReport>();
+  for (const { key, previous, current } of pairs) {
+    // An agent sends no counters while it cannot read the metrics, and then continues from the previous totals.
+    const report = current ?? previous;
+    if (report) lastReports.set(key, report);
+  }
+  return lastReports;
 }
 
-/** Returns the work between the two reports. A process that has gone counts until its last report is used up. */
-function toSample(
-  process: ObservedProcess,
-  { report, previous, seconds }: ReportedStep,
-  evidence: Evidence,
-): Sample | undefined {
-  const counters = countersOf(report);
+/** Returns the work between the two reports. A process that is no longer live has a sample only if it has new work. */
+function toSample({ process, previous, current }: ReportPair, seconds: number, evidence: Evidence): Sample | undefined {
+  if (!current) return undefined;
+  // `counters.since` has the running totals since the process got its role, and `counters.before` its work before that.
+  const counters = countersOf(current);
   if (!counters) return undefined;
   // A new leader starts from the current totals. Counting from zero would dilute a new failure with old successes.
   const initialTotals = isBeforeLeaderChange(process.roleSince, evidence) ? counters.since : noCounters;
   const previousTotals = previous?.counters?.since ?? initialTotals;
-  const work = workInStep(report, previousTotals, seconds);
-  // A legacy report has a rate instead of totals, so it would yield the same work in every step.
-  const hasNewWork = !isLegacyReport(report) && work.seconds > 0;
+  const work = workInStep(current, previousTotals, seconds);
+  // A legacy report (release 0.5.0) has a rate instead of totals, so it would yield the same work in every step.
+  const hasNewWork = !isLegacyReport(current) && work.seconds > 0;
   if (!isLive(process, evidence.now) && !hasNewWork) return undefined;
   const { instance, group, role } = process;
   return { instance, group, isHolder: role === 'holder', before: counters.before, work };
@@ -112,7 +133,7 @@ function stepApp(
   app: AppProgress,
   accounts: readonly Account[],
   allSamples: readonly Sample[],
-  { now, seconds, isWidened, hasMissedStart, isRead }: Omit<AccountStep, 'baseline' | 'holders' | 'controls'>,
+  { now, seconds, isWidened, hasMissedStart, isRead }: AppStep,
 ): readonly Account[] {
   // The outlier is the one instance of an app that was found to fail for its own reasons.
   const samples = allSamples.filter(({ instance }) => instance !== app.outlier);
@@ -120,14 +141,11 @@ function stepApp(
     samples.map(({ work }) => work),
     accounts.map(({ signal }) => signal),
   );
-  // A group with a debt keeps its accounts even without samples, because the change may have crashed its holders.
-  const indebted = accounts.filter(({ holders }) => holders.debt > 0).map(({ group }) => group);
-  const groups = new Set([wholeApp, ...groupsOf(samples).map(([group]) => group), ...indebted]);
   const next: Account[] = [];
-  for (const group of groups) {
-    const members = group === wholeApp ? samples : samples.filter((sample) => sample.group === group);
-    const holders = members.filter(({ isHolder }) => isHolder);
-    const controls = members.filter(({ isHolder }) => !isHolder);
+  for (const group of groupsToTrack(samples, accounts)) {
+    const groupSamples = group === wholeApp ? samples : samples.filter((sample) => sample.group === group);
+    const holders = groupSamples.filter(({ isHolder }) => isHolder);
+    const controls = groupSamples.filter(({ isHolder }) => !isHolder);
     const step = { now, seconds, isWidened, hasMissedStart, isRead, baseline: app, holders, controls };
     for (const signal of signals) {
       const known = accounts.find((account) => account.group === group && account.signal === signal);
@@ -138,7 +156,17 @@ function stepApp(
   return next;
 }
 
-/** If the account's worst holder (its suspect) has become the outlier, this keeps only the debt of the other holders. */
+function groupsToTrack(samples: readonly Sample[], accounts: readonly Account[]): ReadonlySet<string> {
+  const sampled = groupsOf(samples).map(([group]) => group);
+  // A group with a debt keeps its accounts even without samples, because the change may have crashed its holders.
+  const indebted = accounts.filter(({ holders }) => holders.debt > 0).map(({ group }) => group);
+  return new Set([wholeApp, ...sampled, ...indebted]);
+}
+
+/**
+ * During a period of debt (an episode), an account tracks its worst holder (the suspect), and a separate debt for the
+ * other holders (its peers). If the suspect has become the outlier, the episode ends and only the peers' debt remains.
+ */
 function withoutOutlier(account: Account, { outlier }: AppProgress): Account {
   const suspect = account.episode?.suspect;
   if (!suspect || suspect.instance !== outlier) return account;

@@ -1,4 +1,5 @@
 // Defines how much good work each signal requires, and the periods over which clients count it.
+// Each signal scores the work of some processes against their baseline, and debt.rules.ts adds up the shortfalls.
 // DESIGN.md has the reason for every constant.
 import { scaleToStage } from './comparison.rules';
 import type { Count } from './counters.rules';
@@ -33,6 +34,7 @@ export interface Work extends Count {
   readonly seconds: number;
 }
 
+/** Work is failing if `achieved` is below `required`. Both are numbers of good events, or milliseconds for latency. */
 export interface Score {
   readonly achieved: number;
   readonly required: number;
@@ -41,6 +43,7 @@ export interface Score {
 interface SignalRule {
   /** A fast signal rarely fails by chance, so it halts sooner. */
   readonly isFast: boolean;
+  /** The words that follow the counts in a message. */
   readonly label: string;
   readonly score: (work: Work, baseline: SignalBaseline) => Score;
 }
@@ -52,6 +55,10 @@ const minAcceptedShare = 0.25;
 const toleratedSlowdown = 3;
 const toleratedDelayMs = 20;
 
+/**
+ * Requires `goodShare` of the events to succeed, less an allowance for the failures that were normal before the change.
+ * For example, if 10% failed before, a requirement of 95% drops to 95% - 1.5 * 10% = 80%.
+ */
 const requireShare =
   (goodShare: number): SignalRule['score'] =>
   ({ all, bad }, baseline) => ({
@@ -59,18 +66,27 @@ const requireShare =
     required: all * Math.max(0, goodShare - toleratedFactor * baseline.share),
   });
 
-/** A vulnerability scanner adds 404s but takes no good responses away, so the baseline's rate caps the requirement. */
+/**
+ * Requires `minAcceptedShare` of the accepted requests that the baseline predicts. A vulnerability scanner adds 404s
+ * but takes no good responses away. It inflates the prediction by share, so the prediction by rate caps that.
+ */
 function scoreRefusals({ all, bad, seconds }: Work, { share, goodRate }: SignalBaseline): Score {
   if (goodRate === undefined) return nothingRequired;
-  const expected = Math.min(all * Math.max(0, 1 - share), goodRate * seconds);
+  const expectedByShare = all * Math.max(0, 1 - share);
+  const expectedByRate = goodRate * seconds;
+  const expected = Math.min(expectedByShare, expectedByRate);
   return { achieved: Math.max(0, all - bad), required: expected * minAcceptedShare };
 }
 
-/** Each response earns a time allowance, and the allowances must cover the time taken. */
+/**
+ * Fails if the responses took longer than their time budget. Less time is better, so the sides of the score are
+ * swapped: the budget is `achieved`, and the time taken is `required`.
+ */
 function scoreLatency({ all, bad: totalMs }: Work, { share: meanMs, goodRate }: SignalBaseline): Score {
-  if (goodRate === undefined || all === 0) return nothingRequired;
-  const allowedMs = all * (toleratedSlowdown * meanMs + toleratedDelayMs);
-  return { achieved: allowedMs, required: totalMs };
+  const hasBaseline = goodRate !== undefined;
+  if (!hasBaseline || all === 0) return nothingRequired;
+  const budgetMs = all * (toleratedSlowdown * meanMs + toleratedDelayMs);
+  return { achieved: budgetMs, required: totalMs };
 }
 
 export const signalRules: Readonly<Record<SignalKind, SignalRule>> = {
@@ -101,13 +117,16 @@ type StageLength = Pick<Progress, 'stageMs'>;
 /** A short stage would otherwise spend most of its time waiting for the next report. */
 export const reportIntervalOf = ({ stageMs }: StageLength): number => Math.min(5_000, stageMs / 2);
 
-/** The periods for which clients report their counters. */
+/**
+ * Returns the periods for clients' counters. `warmUpMs` is the grace period of a starting process, and `beforeMs` is
+ * how far back its counts from before the change reach.
+ */
 export const counterPeriodsOf = (rollout: StageLength): Readonly<Record<'warmUpMs' | 'beforeMs', number>> => ({
   warmUpMs: scaleToStage(30_000, rollout),
   beforeMs: 600_000,
 });
 
-/** The periods for which clients of 0.5.0 report their counts. */
+/** Clients of 0.5.0 count in two sliding windows instead, of the lengths `recentMs` and `totalMs`. */
 export const signalWindowsOf = (
   rollout: StageLength,
 ): Readonly<Record<'warmUpMs' | 'recentMs' | 'totalMs', number>> => ({

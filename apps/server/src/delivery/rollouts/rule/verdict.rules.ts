@@ -1,6 +1,9 @@
-// Decides from the evidence whether a stage has passed, must wait, or halts the rollout. Time alone passes nothing, and
-// a change is bad if the instances that have it do worse than those that do not. A verdict also has each app's
-// updated progress, such as the instances that were picked to replace lost holders.
+// Decides whether a stage has passed, must wait, or halts the rollout. `judge` does this in four steps:
+// 1. It collects each app's findings: evidence against the change, such as holders that crash or fail their work.
+// 2. It halts on a rejection, an outage, a conclusive finding or a failed check.
+// 3. Otherwise, the stage passes if its time is up, nothing suggests harm, and the holders have proved healthy. Until
+//    then it waits, and it halts after an extra hour.
+// 4. It updates each app's progress, for example by picking instances to replace lost holders.
 import { listNames } from '../../../common/problems/list-names';
 import type { Account } from './account.rules';
 import { takeBaseline } from './baseline.rules';
@@ -49,7 +52,9 @@ export interface Verdict {
   readonly apps: readonly AppProgress[];
 }
 
+/** An `AppView` holds one app's progress and processes, with the rollout and the current time. */
 interface JudgedApp extends AppView {
+  /** Each account tracks the work lost in one signal (the debt). See ledger.rules.ts. */
   readonly accounts: readonly Account[];
   readonly findings: readonly Finding[];
 }
@@ -63,22 +68,32 @@ export const describeRejection = (holder: InstanceName, reason: string | null | 
 
 export function judge(rollout: Progress, evidence: Evidence, accounts: readonly Account[]): Verdict {
   const views = viewsOf(rollout, evidence);
-  // `gap` says why reports may be missing, such as an unreachable node. Its instances would look lost, so no app is judged.
-  const mayMissReports = evidence.gap !== null;
+  if (evidence.gap !== null) return judgeWithMissingReports(rollout, views, evidence);
   const accountsByApp = groupBy(accounts, ({ app }) => app);
-  const judged = mayMissReports
-    ? views.map((view) => ({ ...view, accounts: [], findings: [] }))
-    : views.map((view) => judgeApp(view, accountsByApp.get(view.app.app) ?? []));
+  const judged = views.map((view) => judgeApp(view, accountsByApp.get(view.app.app) ?? []));
 
   const reason = findHaltReason(rollout, judged, evidence);
   if (reason) return { outcome: { kind: 'halt', reason }, apps: judged.map(({ app }) => app) };
   const outcome = decideStageOutcome(rollout, judged, evidence);
-  if (mayMissReports) return { outcome, apps: rollout.apps };
   const isFinished = outcome.kind === 'pass' && rollout.percent === 100;
   return { outcome, apps: isFinished ? judged.map(toFinishedApp) : pickHolders(judged, outcome) };
 }
 
-/** An app with one instance normally waits for the last stage. If no holder reads the change, one such app joins early. */
+/**
+ * `evidence.gap` says why reports may be missing, such as an unreachable node. Its instances would look lost, so no
+ * findings are collected. The stage cannot pass, but the other reasons to halt still apply.
+ */
+function judgeWithMissingReports(rollout: Progress, views: readonly AppView[], evidence: Evidence): Verdict {
+  const unjudged = views.map((view) => ({ ...view, accounts: [], findings: [] }));
+  const reason = findHaltReason(rollout, unjudged, evidence);
+  if (reason) return { outcome: { kind: 'halt', reason }, apps: views.map(({ app }) => app) };
+  return { outcome: decideStageOutcome(rollout, unjudged, evidence), apps: rollout.apps };
+}
+
+/**
+ * Replaces the holders that are gone. An app with one instance normally waits for the last stage, but if no holder
+ * reads the change, one such app joins early.
+ */
 function pickHolders(apps: readonly AppView[], outcome: Outcome): readonly AppProgress[] {
   const needsReader = outcome.kind === 'wait' && outcome.cause === 'no-reader';
   const joining = needsReader ? nextWaitingApp(apps) : undefined;
@@ -91,14 +106,18 @@ function viewsOf(rollout: Progress, { processes, now }: Evidence): readonly AppV
   const byApp = groupBy(processes, ({ app }) => app);
   const known = new Set(rollout.apps.map(({ app }) => app));
   // Apps that are known only from shutdown reports are skipped, because those do not say which configs they used.
-  const lateApps = [...byApp].flatMap(([app, own]) =>
-    known.has(app) || own.every(({ hasLeft }) => hasLeft) ? [] : newApp(app),
-  );
+  const lateApps = [...byApp]
+    .filter(([app, appProcesses]) => !known.has(app) && appProcesses.some(({ hasLeft }) => !hasLeft))
+    .map(([app]) => newApp(app));
   return [...rollout.apps, ...lateApps]
     .slice(0, maxApps)
     .map((app) => ({ rollout, app, processes: withMissingHolders(app, byApp.get(app.app) ?? [], now), now }));
 }
 
+/**
+ * Updates the app's progress, and collects findings from three sources: losses (processes that crashed or went silent),
+ * debts (failed work) and clean exits. The findings are based on the progress from before the update.
+ */
 function judgeApp(view: AppView, accounts: readonly Account[]): JudgedApp {
   const { rollout, processes, now } = view;
   const losses = findLosses(view);
@@ -126,12 +145,22 @@ function findHaltReason(
 ): string | undefined {
   const rejecting = processes.find(({ report }) => report?.status === 'rejected');
   if (rejecting) return describeRejection(rejecting, rejecting.report?.reason);
-  const holders = processes.filter(({ role, hasLeft }) => role === 'holder' && !hasLeft);
-  // An instance never takes a dropped candidate again.
-  if (holders.filter(hasDropped).length > holders.filter((holder) => isLive(holder, now)).length)
+  if (haveMostHoldersDropped(processes, now))
     return 'An outage interrupted the rollout: its instances reached no working node for a minute, and returned to the published values. Check the nodes and the network, then start it again.';
   const finding = apps.flatMap(({ findings }) => findings).find(({ isConclusive }) => isConclusive);
   if (finding) return joinSentences(finding.text, finding.advice);
+  return findFailedCheck(checks, checkResults);
+}
+
+/** A holder drops the candidate if it reaches no node for a minute. It never takes it again, so waiting cannot help. */
+function haveMostHoldersDropped(processes: readonly ObservedProcess[], now: number): boolean {
+  const holders = processes.filter(({ role, hasLeft }) => role === 'holder' && !hasLeft);
+  const dropped = holders.filter(hasDropped);
+  const live = holders.filter((holder) => isLive(holder, now));
+  return dropped.length > live.length;
+}
+
+function findFailedCheck(checks: Progress['checks'], checkResults: Evidence['checkResults']): string | undefined {
   for (const { name } of checks) {
     const bad = checkResults.get(name)?.filter(({ outcome }) => outcome === 'bad') ?? [];
     if (bad.length >= requiredResults)
@@ -141,32 +170,38 @@ function findHaltReason(
 }
 
 function decideStageOutcome(rollout: Progress, apps: readonly JudgedApp[], evidence: Evidence): Outcome {
-  const { now, gap } = evidence;
+  const { now } = evidence;
   if (rollout.isPaused) return { kind: 'wait', cause: 'pause', waitingFor: 'The rollout is paused.' };
-  const doubt: Obstacle | undefined = gap === null ? findDoubt(apps) : { cause: 'gap', waitingFor: gap };
-  if (now < rollout.stageEndsAt)
-    return {
-      kind: 'wait',
-      ...(doubt ?? { cause: 'time', waitingFor: 'The stage has not run for its full time yet.' }),
-    };
-  const obstacle = doubt ?? findMissingEvidence(rollout, apps, evidence);
+  const obstacle = findObstacle(rollout, apps, evidence);
   if (!obstacle) return { kind: 'pass' };
+  if (now < rollout.stageEndsAt) return { kind: 'wait', ...obstacle };
+  // Resuming a paused rollout changes its state, and so restarts the timeout.
   const timeoutAt = Math.max(rollout.stageEndsAt, rollout.stateChangedAt) + maxWaitMs;
   if (now >= timeoutAt) return { kind: 'halt', reason: `Waited for an hour. ${obstacle.waitingFor}`, isTimeout: true };
   return { kind: 'wait', ...obstacle, haltsAt: Math.min(timeoutAt, obstacle.haltsAt ?? Infinity) };
 }
 
+/** Returns the most important reason why the stage cannot pass yet. */
+function findObstacle(rollout: Progress, apps: readonly JudgedApp[], evidence: Evidence): Obstacle | undefined {
+  const { now, gap } = evidence;
+  if (gap !== null) return { cause: 'gap', waitingFor: gap };
+  const possibleHarm = findPossibleHarm(apps);
+  if (possibleHarm) return possibleHarm;
+  if (now < rollout.stageEndsAt) return { cause: 'time', waitingFor: 'The stage has not run for its full time yet.' };
+  return findMissingEvidence(rollout, apps, evidence);
+}
+
 /** Returns the finding that will halt the rollout first, or an app that has lost all its holders. */
-function findDoubt(apps: readonly JudgedApp[]): Obstacle | undefined {
+function findPossibleHarm(apps: readonly JudgedApp[]): Obstacle | undefined {
   const haltTimeOf = ({ haltsAt }: Finding): number => haltsAt ?? Number.MAX_SAFE_INTEGER;
   const [finding] = apps.flatMap(({ findings }) => findings).sort((a, b) => haltTimeOf(a) - haltTimeOf(b));
   if (finding) {
     const waitingFor = joinSentences(finding.text, 'That is not conclusive yet.', finding.advice);
     return { cause: 'finding', waitingFor, haltsAt: finding.haltsAt };
   }
-  const deserted = apps.find(needsHolder)?.app.app;
-  if (deserted === undefined) return undefined;
-  const waitingFor = `Every instance of ${deserted} that had the change is gone. If the change is the cause, halt the rollout.`;
+  const appWithoutHolder = apps.find(needsHolder)?.app;
+  if (!appWithoutHolder) return undefined;
+  const waitingFor = `Every instance of ${appWithoutHolder.app} that had the change is gone. If the change is the cause, halt the rollout.`;
   return { cause: 'no-holder', waitingFor };
 }
 
@@ -176,7 +211,7 @@ const isCurrentHolder = (process: ObservedProcess, now: number): boolean =>
 
 const isHealthy = (holder: ObservedProcess): boolean => holder.isConnected && reportOf(holder)?.status === 'healthy';
 
-/** A stage can pass without a tenth of its holders, so the result has to name them. */
+/** Adds the caveats of a finished rollout: the few holders that were not healthy, and what could not be measured. */
 function toFinishedApp(view: JudgedApp): AppProgress {
   const { app, processes, accounts, now } = view;
   const unhealthy = processes.filter((process) => isCurrentHolder(process, now) && !isHealthy(process));
@@ -210,10 +245,13 @@ function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evid
   return pendingCheck === undefined ? undefined : { cause: 'check', waitingFor: pendingCheck };
 }
 
-/** Only severe failures are replicated, so a new leader must measure for a while to find any that just delay the stage. */
+/**
+ * Returns whether a new leader must watch the app for longer. It inherits only severe failures from the log, and has to
+ * detect the milder ones, which delay the stage, again.
+ */
 function needsMoreReports({ rollout, processes, accounts, now }: JudgedApp): boolean {
   const isCounting = processes.some((process) => isLive(process, now) && hasCounts(process));
-  // The first step only notes where the counters stand, and can span two reports.
+  // The new ledger's first step only records the counters' starting values, and can span two report intervals.
   const watchMs = scaleToStage(newLeaderWatchMs, rollout) + 2 * reportIntervalOf(rollout);
   return isCounting && accounts.every(({ watchedSeconds }) => watchedSeconds * 1_000 < watchMs);
 }
@@ -231,6 +269,10 @@ function findPendingCheck({ checks }: Progress, { checkResults }: Evidence): str
   return undefined;
 }
 
+/**
+ * Describes the proof of health that an app still lacks. Every holder must report after the stage's end, and nearly all
+ * must be healthy. If the app has read the change, one holder must also have been healthy for the length of a stage.
+ */
 function findMissingHealth({ rollout, app, processes, now }: AppView): string | undefined {
   const holders = processes.filter((process) => isCurrentHolder(process, now));
   if (holders.length === 0 || app.isShortLived) return undefined;
@@ -241,9 +283,9 @@ function findMissingHealth({ rollout, app, processes, now }: AppView): string | 
   // Waiting for every overdue holder is cheap: it soon either reports or counts as lost.
   if (areTooManyMissing || holders.some(isOverdue))
     return `${missing.length} of ${total} picked instances of ${app.app} have not proved healthy yet: ${listNames(missing)}.`;
-  const hasLasted = ({ report }: ObservedProcess): boolean =>
+  const wasHealthyForWholeStage = ({ report }: ObservedProcess): boolean =>
     report !== null && report.at - report.healthySince >= rollout.stageMs;
-  if (app.isRead && !holders.filter(isHealthy).some(hasLasted))
+  if (app.isRead && !holders.filter(isHealthy).some(wasHealthyForWholeStage))
     return `No instance of ${app.app} has been healthy for a whole stage yet.`;
   return undefined;
 }
