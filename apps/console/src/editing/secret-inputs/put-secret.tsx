@@ -111,7 +111,8 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
       )}
       {isUsed && (
         <Text size="sm">
-          {describeAffectedConfigs(existing.usedBy)} a new version. In a rollout, both values must work until it ends.
+          {describeAffectedConfigs(existing.usedBy)} a new version. In a rollout, both values must work until it ends. A
+          wrong password halts it only if your services reconnect with it.
         </Text>
       )}
       {isRotation && protectsSecrets && (

@@ -42,7 +42,7 @@ function headlineOf({ assessments = [], checks, waitingCause }: Rollout): Headli
       color: 'orange',
       title: `Failures in ${failing}, with and without the change`,
       advice:
-        'Halt unless this change is the fix. An outage can hide its harm. If the failures began with the rollout, it may be their cause.',
+        'Halt unless this change is the fix. An outage can hide harm from the change. If the failures began with the rollout, the change may have caused them.',
     };
   const hasInconclusiveFailure = waitingCause === 'finding';
   const hasLostAllHolders = waitingCause === 'no-holder';
@@ -89,7 +89,7 @@ function formatTimeUntil(time: string): string {
 
 const recoveryHeadlines: Readonly<Record<NonNullable<Rollout['recovery']>['state'], Headline>> = {
   watching: { color: 'gray', title: 'Watching the recovery' },
-  recovered: { color: 'green', title: 'The instances have recovered' },
+  recovered: { color: 'green', title: 'The instances work normally' },
   failing: { color: 'red', title: 'The halt has not ended the failures' },
   unknown: { color: 'orange', title: 'The recovery is not confirmed' },
 };
