@@ -19453,7 +19453,7 @@ paths:
         - Secrets
   /v1/projects/{projectId}/secrets/{name}/undo:
     post:
-      description: Rotates to the value that `keepPrevious` kept, and keeps nothing. If the protection has `secrets`, this needs `emergency` after the undo window. If a newer rotation was halted, it needs `expectedVersion`. Requires the `editor` role.
+      description: Rotates to the value that `keepPrevious` kept, and keeps nothing. If the protection has `secrets`, this needs `emergency` after the undo window. It also does while a newer, halted rotation is open. Requires the `editor` role.
       operationId: undoSecret
       parameters:
         - name: projectId

@@ -149,8 +149,8 @@ export const rotationOperations: Readonly<Record<string, Operation>> = {
         `undo secret ${name} of ${project.name}`,
         [intent.by, 'POST', `${path}/undo`, fields],
         () => {
-          if (project.rotations.some(({ secret, blocksUndo }) => secret === name && blocksUndo))
-            refuse('not published');
+          const unpublished = project.rotations.filter(({ secret, blocksUndo }) => secret === name && blocksUndo);
+          if (unpublished.some(({ isActive }) => isActive || !intent.isEmergency)) refuse('not published');
           const kept = project.keptSecrets.get(name) ?? refuse('nothing was kept');
           const ageMs = model.now - kept.at;
           if (ageMs >= 7 * 24 * 60 * minuteMs) refuse('the kept value has expired');

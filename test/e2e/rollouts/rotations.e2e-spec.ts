@@ -28,6 +28,22 @@ const pendingValues = () => [
   ...suite.world.app.get(ConsensusService).state.of(pendingSecrets).list('byProject', [suite.shop.id]),
 ];
 
+it("withholds a problem after the halt of a change that added a config's first secret", async () => {
+  const { world, rollouts, shop } = suite;
+  await world.asAdmin('put', `/v1/projects/${shop.id}/secrets/db`).send({ value: 'hunter2-password' }).expect(200);
+  const holder = await rollouts.connect({ instance: 'only' });
+  const index = world.app.get(ConsensusService).appliedIndex;
+  const shownAfterHaltOf = async (value: unknown): Promise<string> => {
+    await rollouts.control(await suite.roll(value), 'halt');
+    const report = { ...holder.identity, index, problem: 'Unexpected token "hunter2"' };
+    await world.http('post', '/v1/watch/applied').set('X-API-Key', shop.apiKey).send(report).expect(204);
+    return (await get(`/v1/projects/${shop.id}/instances`)).items[0].problem;
+  };
+
+  expect(await shownAfterHaltOf(20)).toBe('Unexpected token "hunter2"');
+  expect(await shownAfterHaltOf({ $secret: 'db' })).toMatch(/^See the instance's log/);
+});
+
 describe('a protected secret', () => {
   beforeEach(async () => {
     const { world, shop, menu, requests } = suite;
@@ -149,7 +165,8 @@ describe('a protected secret', () => {
     expectProblem(await world.as(editor, 'post', `${path}/undo`).send({}), 409, 'rollout-not-ready');
     expect(await suite.served()).toBe('current');
 
-    await world.as(editor, 'post', `${path}/undo`).send({ expectedVersion: 2 }).expect(200);
+    await world.as(editor, 'post', `/v1/requests/${id}/withdraw`).send({}).expect(200);
+    await world.as(editor, 'post', `${path}/undo`).send({}).expect(200);
     expect(await suite.served()).toBe('first');
   });
 

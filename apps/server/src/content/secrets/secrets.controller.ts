@@ -76,7 +76,7 @@ export class SecretsController {
     summary: 'Undo the last rotation of a secret',
     description:
       'Rotates to the value that `keepPrevious` kept, and keeps nothing. If the protection has `secrets`, ' +
-      'this needs `emergency` after the undo window. If a newer rotation was halted, it needs `expectedVersion`. ' +
+      'this needs `emergency` after the undo window. It also does while a newer, halted rotation is open. ' +
       'Requires the `editor` role.',
   })
   @Writes(SecretDto, {

@@ -151,9 +151,9 @@ export class SecretsService {
 
   /**
    * A user who wants to undo a running or halted rotation would reverse the published one before it instead. That
-   * restores a value which has probably been revoked. After a halt, `expectedVersion` shows that this is intended.
+   * restores a value which has probably been revoked.
    */
-  #requireNoUnpublishedRotation({ projectId, name, version }: SecretEntity, { expectedVersion }: UndoSecretDto): void {
+  #requireNoUnpublishedRotation({ projectId, name, version }: SecretEntity, { emergency }: UndoSecretDto): void {
     const { state } = this.consensus;
     for (const { requestId } of state.of(pendingSecrets).list('byProject', [projectId])) {
       const rotation = rotationOf(state.of(changeRequests).get(requestId) ?? {});
@@ -164,11 +164,11 @@ export class SecretsService {
           `The new value of ${name} is still in a rollout, so an undo would reverse the rotation before it. ` +
             `To return to the published value, run "cg rollout halt ${requestId}" instead.`,
         );
-      if (state.of(rollouts).get(requestId)?.state === 'halted' && !expectedVersion)
+      if (state.of(rollouts).get(requestId)?.state === 'halted' && !emergency)
         reject(
           'rollout-not-ready',
           `The last rotation of ${name} was halted and never published, so it needs no undo. ` +
-            `To reverse the rotation before it, send "expectedVersion": ${version} (cg: --expected-version ${version}).`,
+            `To reverse the rotation before it, first withdraw or reject the change request ${requestId}.`,
         );
     }
   }

@@ -20,7 +20,19 @@ import { sanitizeReason } from './reason.rules';
 const withheldText = "See the instance's log. The reason is not shown here, because a changed config uses a secret.";
 const maxCachedTexts = 1_000;
 const historyTimeoutMs = 1_000;
-const haltsSql = "SELECT keys FROM rollout_events WHERE project_id = $1 AND index > $2 AND type = 'halted'";
+/** The patterns match a reference and a template's placeholder. A false match only withholds a text. */
+const haltsSql = `
+  SELECT keys, EXISTS (
+    SELECT FROM request_events JOIN request_items USING (index)
+    WHERE request_events.request_id = halt.request_id
+      AND (content LIKE '%"$secret"%' OR content LIKE '%"$template"%secret%')
+  ) AS "proposedSecret"
+  FROM rollout_events halt WHERE project_id = $1 AND index > $2 AND type = 'halted'`;
+
+interface Halt extends Pick<Rollout, 'keys'> {
+  /** Whether its change request had a config that uses a secret. */
+  readonly proposedSecret: boolean;
+}
 
 const usesAnySecret = (row: SecretVersionsField | undefined): boolean =>
   row !== undefined && secretNamesOf(row).length > 0;
@@ -36,7 +48,7 @@ export class ReportTexts {
   // Many instances report the same text, so these caches save a scan of all secrets or configs for each report. Their
   // keys include the log index or the project's revision, so an entry is not used after a change.
   readonly #maskedTexts = new LRUCache<string, string>({ max: maxCachedTexts });
-  readonly #halts = new LRUCache<string, Promise<readonly Pick<Rollout, 'keys'>[]>>({ max: maxCachedTexts });
+  readonly #halts = new LRUCache<string, Promise<readonly Halt[]>>({ max: maxCachedTexts });
   readonly #configsWithSecrets = new WeakMap<ProjectRevision, readonly ConfigEntity[]>();
 
   constructor(
@@ -47,7 +59,7 @@ export class ReportTexts {
   ) {}
 
   /**
-   * Sanitizes an instance's reason for rejecting a rollout's candidates. It can also quote the published config,
+   * Sanitizes an instance's reason for rejecting a rollout's candidates. The reason can also quote the published config,
    * because the service's change listener receives both the old and the new value.
    */
   sanitizeRejection(reason: string, { projectId, requestId }: Pick<Rollout, 'projectId' | 'requestId'>): string {
@@ -79,7 +91,7 @@ export class ReportTexts {
     );
     if (mayQuoteCandidate || mayQuotePendingSecret || mayQuoteChangedConfig) return withheldText;
 
-    // The text is masked before the wait, during which a secret could be replaced.
+    // The text is masked before the history query, during which a secret could be replaced.
     const masked = this.mask(problem, projectId);
     const mayQuoteHaltedCandidate = await this.#mayHaveHaltedAfter(instanceIndex, projectId, configsWithSecrets);
     return mayQuoteHaltedCandidate ? withheldText : masked;
@@ -103,23 +115,24 @@ export class ReportTexts {
   }
 
   /**
-   * Whether a rollout of one of these configs was halted after `index`. An instance repeats its error until it
-   * recovers, even if the change request and its secret value have been discarded, and then only the history shows the
-   * halt. To be safe, this returns true if the history cannot be read.
+   * Whether a rollout was halted after `index` that either proposed a secret, or changed one of these configs. An
+   * instance repeats its error until it recovers, even if the change request and its secret value have been discarded,
+   * and then only the history shows the halt. To be safe, this returns true if the history cannot be read.
    */
   async #mayHaveHaltedAfter(index: number, projectId: string, rows: readonly ConfigEntity[]): Promise<boolean> {
-    if (rows.length === 0) return false;
-    const { appliedIndex } = this.consensus;
+    const { state, appliedIndex } = this.consensus;
+    const [anySecret] = state.of(secrets).list('byProject', [projectId]);
+    if (!anySecret) return false;
     const cacheKey = `${appliedIndex} ${projectId} ${index}`;
     const halts =
       this.#halts.get(cacheKey) ??
       this.history.at(appliedIndex, Deadline.after(historyTimeoutMs), (transaction) =>
-        transaction.query<Pick<Rollout, 'keys'>[]>(haltsSql, [projectId, index]),
+        transaction.query<Halt[]>(haltsSql, [projectId, index]),
       );
     this.#halts.set(cacheKey, halts);
     try {
-      const haltedKeys = new Set((await halts).flatMap(keysOf));
-      return rows.some(({ key }) => haltedKeys.has(key));
+      const keysWithSecrets = new Set(rows.map(({ key }) => key));
+      return (await halts).some((halt) => halt.proposedSecret || keysOf(halt).some((key) => keysWithSecrets.has(key)));
     } catch {
       this.#halts.delete(cacheKey);
       return true;
