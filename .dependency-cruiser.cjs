@@ -60,8 +60,8 @@ module.exports = {
     ...Object.entries(serverGroups).flatMap(([group, folders]) =>
       layerRules(`apps/server/src/${group}`, folders, exceptTests),
     ),
-    ...layerRules('apps/server/src/changes/change-requests', changeRequestFolders, exceptTests),
-    ...layerRules('apps/cli/src', cliGroups, exceptTests),
+    ...layerRules('apps/server/src/changes/change-requests', changeRequestFolders),
+    ...layerRules('apps/cli/src', cliGroups),
     ...Object.entries(orderedFolders).flatMap(([parent, folders]) => layerRules(parent, folders)),
     { name: 'no-cycles', severity: 'error', from: {}, to: { circular: true } },
     {

@@ -2,7 +2,7 @@ import { lineEdits, splitLines } from '../diff/line-diff';
 import type { JsonValue } from '../json/json-value';
 import { textOf } from '../json/templates';
 import type { MaybeJson } from './merge-documents';
-import { mergeTextContents } from './merge-lines';
+import { mergeLines } from './merge-lines';
 import { mergesByLines, textLike } from './text-values';
 
 interface Versions {
@@ -17,7 +17,7 @@ interface Versions {
 interface PromotedLines {
   /** Has the environment's lines wherever there is a conflict. */
   readonly content: JsonValue;
-  /** The number of the first conflicting line. */
+  /** The number of the first conflicting line, in a merge that keeps the environment's conflicting blocks whole. */
   readonly conflictLine: number | undefined;
 }
 
@@ -47,13 +47,15 @@ function mergeKeepingCurrent(
   incoming: string,
 ): { readonly text: string; readonly conflictLine: number | undefined } {
   // With `guardsRemovals`, it is also a conflict if one side adds lines next to a block that the other side removes.
-  const strictMerge = mergeTextContents(ancestor, current, incoming, { guardsRemovals: true });
-  const conflictLine = strictMerge?.conflicts[0]?.line;
-  if (conflictLine === undefined) return { text: textOf(strictMerge?.content) ?? '', conflictLine };
+  const byBlock = { guardsRemovals: true };
+  const { text, conflicts } = mergeLines(ancestor, current, incoming, byBlock);
+  const conflictLine = conflicts[0]?.line;
+  if (conflictLine === undefined) return { text, conflictLine };
 
-  // A conflict discards a whole block of incoming lines. `overwrites` decides line by line instead, so fewer are lost.
-  const finerMerge = mergeTextContents(ancestor, current, incoming, { guardsRemovals: true, overwrites: true });
-  return { text: textOf(finerMerge?.content) ?? '', conflictLine };
+  // If the base changes lines 1 and 2 and the environment changes line 2, that merge drops both changes of the base.
+  // In this one, the environment overwrites only line 2.
+  const byLine = { ...byBlock, overwrites: true };
+  return { text: mergeLines(ancestor, current, incoming, byLine).text, conflictLine };
 }
 
 const isTerminated = (text: string): boolean => text === '' || text.endsWith('\n');

@@ -1,11 +1,10 @@
 import { extendedProtection } from '../../../access/projects/protection.rules';
 import { anyUser } from '../../../access/users/users.permissions';
-import { reject } from '../../../common/problems/rejected';
 import type { PutSecret, WrittenSecret } from '../../../content/secrets/commands/put-secret.command';
 import { writeSecret, putSecret } from '../../../content/secrets/commands/put-secret.command';
 import { defineCommand } from '../../../storage/consensus/command';
 import { recordPublished } from '../../changesets/publication.rules';
-import { requirePublishableRotation } from '../rules/rotation.rules';
+import { requireNoStages, requirePublishableRotation } from '../rules/rotation.rules';
 
 /** The proposer has encrypted the pending value for the secret's next version. */
 export interface PublishRotation extends PutSecret {
@@ -21,8 +20,7 @@ export const publishRotation = defineCommand<PublishRotation, WrittenSecret>({
   allowsApiTokens: true,
   apply(state, payload, context) {
     const { changeRequest, rotation } = requirePublishableRotation(state, context, payload.requestId);
-    if (changeRequest.stages)
-      reject('request-not-ready', 'It has stages. Start its rollout with POST /v1/rollouts (cg rollout start).');
+    requireNoStages(changeRequest);
     recordPublished(state, changeRequest, [], context);
     return writeSecret(state, { ...payload, keepPrevious: rotation.keepPrevious }, context);
   },

@@ -11,7 +11,7 @@ import { openRotation } from '../commands/open-rotation.command';
 import type { PublishRotation } from '../commands/publish-rotation.command';
 import { publishRotation } from '../commands/publish-rotation.command';
 import { parseRolloutOptions } from '../input/parse-change-request';
-import { requirePublishableRotation } from '../rules/rotation.rules';
+import { requireNoStages, requirePublishableRotation } from '../rules/rotation.rules';
 import type { PendingRotation } from '../rules/rotation.rules';
 import type { CreateRotationDto } from '../input/rotations.dto';
 
@@ -38,6 +38,7 @@ export class RotationWriter {
     const keepPrevious = dto.keepPrevious ?? true;
     const options = parseRolloutOptions(this.consensus.state, dto);
     const buildPayload = async (): Promise<OpenRotation> => {
+      // A value that cannot be decrypted would be useless for an undo.
       if (keepPrevious) this.secrets.requireKeepable(secret);
       const sealed = await this.secrets.preparePending(secret, requestId, dto.value);
       return { ...secret, requestId, sealed, note: dto.note || null, keepPrevious, ...options };
@@ -48,11 +49,9 @@ export class RotationWriter {
 
   async publish(requestId: string, context: RequestContext): Promise<void> {
     const buildPayload = (): Promise<PublishRotation> => {
-      const rotation = requirePublishableRotation(this.consensus.state, context, requestId);
-      // Only its rollout can publish a rotation with stages, so the command will reject this call. The comparison is
-      // skipped, or the two different errors would tell a right guess from a wrong one without replacing the secret.
-      if (rotation.changeRequest.stages) return this.validateAndEncrypt(rotation);
-      return this.preparePublication(rotation);
+      const pendingRotation = requirePublishableRotation(this.consensus.state, context, requestId);
+      requireNoStages(pendingRotation.changeRequest);
+      return this.buildPayloadRejectingRepeat(pendingRotation);
     };
     await validateAndPropose(this.consensus, publishRotation, buildPayload, context);
   }
@@ -61,7 +60,7 @@ export class RotationWriter {
    * Returns the payload that publishes the rotation. It compares the values, so call it only when nothing else prevents
    * publication. Repeating the current value would overwrite the previous one that is kept for an undo.
    */
-  async preparePublication(pendingRotation: PendingRotation): Promise<PublishRotation> {
+  async buildPayloadRejectingRepeat(pendingRotation: PendingRotation): Promise<PublishRotation> {
     const { pending, rotation } = pendingRotation;
     const write = await this.validateAndEncrypt(pendingRotation);
     if (rotation.keepPrevious) this.secrets.requireNotRepeated(pending, { value: this.values.decrypt(pending) });

@@ -86,3 +86,9 @@ export function requireStageableConfigs(state: StateView, { projectId, name }: S
     );
   return referencing;
 }
+
+/** Only its rollout can publish a rotation that has stages. */
+export function requireNoStages({ stages }: ChangeRequestEntity): void {
+  if (stages)
+    reject('request-not-ready', 'It has stages. Start its rollout with POST /v1/rollouts (cg rollout start).');
+}

@@ -8,7 +8,7 @@ import { reportIntervalOf } from '../rule/signals.rules';
 import type { Work } from '../rule/signals.rules';
 import { toRows } from './findings.rules';
 import type { Row } from './findings.rules';
-import { recoveryRolesOf } from './recovery-window.rules';
+import { formerHolderTest } from './recovery-window.rules';
 import { newWatch, watchRecovery } from './recovery.rules';
 import type { RecoveryWatch } from './recovery.rules';
 import { addIfDue, endAt } from './series.rules';
@@ -58,7 +58,7 @@ export function recordStep(
 ): Recording {
   const previousTally = recording.tally;
   const tally = countWork(previousTally, rollout, reports);
-  // A plot needs two samples, so a new row starts with the previous totals, dated one report interval earlier.
+  // A new row needs a starting sample. It is backdated by one report interval, which the row's first report covers.
   const firstSampleAt = Math.max(rollout.startedAt, previousTally.at - reportIntervalOf(rollout));
   const rows = toRows(tally, rollout, accounts).map((row) => {
     const known = recording.rows.find(({ app, signal }) => app === row.app && signal === row.signal);
@@ -81,15 +81,11 @@ export function recordRecovery(recording: Recording, rollout: Progress, allRepor
   };
 }
 
-/** Keeps only the former holders. A halt returns them to the published value, and makes them the only controls. */
+/** Keeps the reports that the former holders have sent since the halt. */
 function selectRecoveryReports(reports: Reports, rollout: Progress): Reports {
-  const roleAfterHaltOf = recoveryRolesOf(rollout);
-  const processes = reports.processes.filter((process) => {
-    const isFormerHolder = roleAfterHaltOf(process) === 'control';
-    // A node that has not applied the halt yet still lists the process as a holder, with counts from before the halt.
-    const hasSwitchedRole = process.role === 'control';
-    return isFormerHolder && hasSwitchedRole;
-  });
+  const wasHolder = formerHolderTest(rollout);
+  // A halt turns a holder into a control. A node that still lists it as a holder has counts from before the halt.
+  const processes = reports.processes.filter((process) => wasHolder(process) && process.role === 'control');
   return { ...reports, processes };
 }
 

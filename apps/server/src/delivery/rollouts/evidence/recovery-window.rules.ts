@@ -6,6 +6,7 @@ import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { countingRollouts } from '../rule/counters.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
+import type { InstanceName } from '../rule/evidence.rules';
 import type { Progress } from '../rule/progress.rules';
 
 export const recoveryMs = 120_000;
@@ -33,7 +34,14 @@ export function nextRecoveryChangeMs(state: StateView, projectId: string, now: n
   return Math.min(...delays);
 }
 
-export function recoveryRolesOf({ apps }: Pick<Progress, 'apps'>): RoleLookup {
+/** Returns a predicate for the instances that had the change. */
+export function formerHolderTest({ apps }: Pick<Progress, 'apps'>): (name: InstanceName) => boolean {
   const pickedByApp = new Map(apps.map(({ app, picked }) => [app, new Set(picked.map(({ instance }) => instance))]));
-  return ({ app, instance }) => (pickedByApp.get(app)?.has(instance) ? 'control' : 'none');
+  return ({ app, instance }) => pickedByApp.get(app)?.has(instance) ?? false;
+}
+
+/** The former holders report without a candidate, as controls do. The original controls stop reporting. */
+export function recoveryRolesOf(rollout: Pick<Progress, 'apps'>): RoleLookup {
+  const wasHolder = formerHolderTest(rollout);
+  return (name) => (wasHolder(name) ? 'control' : 'none');
 }

@@ -11,20 +11,26 @@ import { reportIntervalOf } from './signals.rules';
 import type { SignalBaseline, Work } from './signals.rules';
 import { signalsIn, sumWork } from './work.rules';
 
-/** The `share` and the `goodRate` of each signal, as stored with the rollout. */
+/** As stored with the rollout: `earlierShares` has each signal's failure share, and `earlierRates` its throughput. */
 export type AppBaseline = Pick<AppProgress, 'earlierShares' | 'earlierRates'>;
 
 /** Fewer events give no usable mean or rate. */
 export const minSampleSize = 20;
 /** An app was healthy at the start if its failure share was below this. */
 const healthyShare = 0.05;
-/** The highest failure share that counts as normal for an instance of a healthy app. */
+/** In a healthy app, one flaky instance is excused for up to this failure share. More than that is an outage. */
 const maxOwnShare = 0.4;
 
+/** A process that was running at the start reports within this time, or else counts as crashed. */
+const startGraceMs = silentAfterMs;
+
+/**
+ * Latency counts only good responses, and has their total time in `bad`, so its `share` is the mean time.
+ * `goodRate` is undefined if the sample is too small.
+ */
 function toSignalBaseline(signal: string, { all, bad, seconds }: Work): SignalBaseline {
   // A small sample is padded with successes, so that one failure in two requests gives 5% instead of 50%.
   if (all < minSampleSize) return { share: bad / minSampleSize, goodRate: undefined };
-  // Latency counts only good responses, and has their total time in `bad`. Its share is therefore the mean time.
   const good = signal === 'latency' ? all : Math.max(0, all - bad);
   return { share: bad / all, goodRate: good / Math.max(1, seconds) };
 }
@@ -51,9 +57,9 @@ export function baselineOf(signal: string, before: Work, app: AppBaseline): Sign
 export const hasBaseline = (signal: string, before: Count, app: AppBaseline): boolean =>
   before.all >= minSampleSize || app.earlierRates?.[signal] !== undefined;
 
-/** Only the `before` counts of such a process are free of any damage from the change. */
+/** A process that joins later is no use for the app's baseline, because the change may already have affected it. */
 export const wasPresentAtStart = ({ roleSince }: ObservedProcess, rollout: Pick<Progress, 'startedAt'>): boolean =>
-  roleSince - rollout.startedAt < silentAfterMs;
+  roleSince - rollout.startedAt < startGraceMs;
 
 /** Computes the app's baseline from the first reports. Returns undefined if it is already stored, or cannot be yet. */
 export function takeBaseline({ rollout, app, processes, now }: AppView): AppBaseline | undefined {

@@ -4,42 +4,21 @@
 // 3. Otherwise, the stage passes if its time is up, nothing suggests harm, and the holders have proved healthy. Until
 //    then it waits, and it halts after an extra hour.
 // 4. It updates each app's progress, for example by picking instances to replace lost holders.
-import { listNames } from '../../../common/problems/list-names';
 import type { Account } from './account.rules';
 import { takeBaseline } from './baseline.rules';
 import { requiredResults } from './check-results.rules';
-import { scaleToStage } from './comparison.rules';
-import type { Finding } from './comparison.rules';
-import { countersOf } from './counters.rules';
 import { findBlindSpots, findMeasured } from './coverage.rules';
-import { joinEarly, maxApps, newApp, waitsForLastStage } from './cuts.rules';
-import {
-  groupBy,
-  hasDropped,
-  hasReadChange,
-  heardAtOf,
-  instancesOf,
-  isLive,
-  isSilent,
-  nameOf,
-  reportOf,
-} from './evidence.rules';
+import { joinEarly, maxApps, newApp } from './cuts.rules';
+import { groupBy, hasDropped, hasReadChange, instancesOf, isLive, nameOf } from './evidence.rules';
 import type { Evidence, InstanceName, ObservedProcess } from './evidence.rules';
 import { judgeExits } from './exits.rules';
-import { findOutlier, isSuspicious, judgeDebts, newLeaderWatchMs, summarizeFailures } from './failures.rules';
+import { findOutlier, isSuspicious, judgeDebts, summarizeFailures } from './failures.rules';
 import { limitControls, nextWaitingApp, pickSuccessors, updatePicked, withMissingHolders } from './holders.rules';
 import { findLosses, judgeLosses } from './losses.rules';
 import type { AppView } from './losses.rules';
+import { findObstacle, isCurrentHolder, isHealthy, joinSentences } from './obstacles.rules';
+import type { JudgedApp, Obstacle } from './obstacles.rules';
 import type { AppProgress, Progress } from './progress.rules';
-import { reportIntervalOf } from './signals.rules';
-
-/** The reason why a stage has not passed. */
-interface Obstacle {
-  readonly cause: 'pause' | 'gap' | 'finding' | 'no-holder' | 'time' | 'health' | 'no-reader' | 'check';
-  readonly waitingFor: string;
-  /** When the rollout halts if nothing changes, if that is known. */
-  readonly haltsAt?: number | undefined;
-}
 
 export type Outcome =
   | { readonly kind: 'halt'; readonly reason: string; readonly isTimeout?: true }
@@ -52,20 +31,12 @@ export interface Verdict {
   readonly apps: readonly AppProgress[];
 }
 
-/** An `AppView` holds one app's progress and processes, with the rollout and the current time. */
-interface JudgedApp extends AppView {
-  /** Each account tracks the work lost in one signal (the debt). See ledger.rules.ts. */
-  readonly accounts: readonly Account[];
-  readonly findings: readonly Finding[];
-}
-
 const maxWaitMs = 3_600_000;
-/** Some instances of a large app are always starting, so a stage can pass without them. */
-const maxUnprovenPercent = 10;
 
 export const describeRejection = (holder: InstanceName, reason: string | null | undefined): string =>
   `${nameOf(holder)} rejected the change${reason ? `: ${reason}` : '.'}`;
 
+/** Each of the `accounts` has the recent failures of one signal in one app. See account.rules.ts. */
 export function judge(rollout: Progress, evidence: Evidence, accounts: readonly Account[]): Verdict {
   const views = viewsOf(rollout, evidence);
   if (evidence.gap !== null) return judgeWithMissingReports(rollout, views, evidence);
@@ -87,6 +58,7 @@ function judgeWithMissingReports(rollout: Progress, views: readonly AppView[], e
   const unjudged = views.map((view) => ({ ...view, accounts: [], findings: [] }));
   const reason = findHaltReason(rollout, unjudged, evidence);
   if (reason) return { outcome: { kind: 'halt', reason }, apps: views.map(({ app }) => app) };
+  // A halt records any new apps for its report. Otherwise the stored progress stays as it is until reports are complete.
   return { outcome: decideStageOutcome(rollout, unjudged, evidence), apps: rollout.apps };
 }
 
@@ -125,9 +97,11 @@ function judgeApp(view: AppView, accounts: readonly Account[]): JudgedApp {
   const app: AppProgress = {
     ...view.app,
     picked: updatePicked(view, losses),
+    // In a large app, only a sample of the controls reports. This threshold selects them.
     controlCut: limitControls(view),
     isRead: view.app.isRead || processes.some(hasReadChange),
     outlier: findOutlier(view, suspicious),
+    // These store the app's baseline, which signals have enough data, and since when each signal has been failing.
     ...takeBaseline(view),
     ...findMeasured(view),
     ...summarizeFailures(suspicious),
@@ -135,8 +109,6 @@ function judgeApp(view: AppView, accounts: readonly Account[]): JudgedApp {
   const findings = [...judgeLosses(view, losses), ...judgeDebts(view, suspicious), ...judgeExits(view)];
   return { rollout, app, processes, now, accounts, findings };
 }
-
-const joinSentences = (...sentences: (string | undefined)[]): string => sentences.filter(Boolean).join(' ');
 
 function findHaltReason(
   { checks }: Progress,
@@ -156,6 +128,7 @@ function findHaltReason(
 function haveMostHoldersDropped(processes: readonly ObservedProcess[], now: number): boolean {
   const holders = processes.filter(({ role, hasLeft }) => role === 'holder' && !hasLeft);
   const dropped = holders.filter(hasDropped);
+  // `isLive` excludes the holders that have dropped it.
   const live = holders.filter((holder) => isLive(holder, now));
   return dropped.length > live.length;
 }
@@ -181,111 +154,9 @@ function decideStageOutcome(rollout: Progress, apps: readonly JudgedApp[], evide
   return { kind: 'wait', ...obstacle, haltsAt: Math.min(timeoutAt, obstacle.haltsAt ?? Infinity) };
 }
 
-/** Returns the most important reason why the stage cannot pass yet. */
-function findObstacle(rollout: Progress, apps: readonly JudgedApp[], evidence: Evidence): Obstacle | undefined {
-  const { now, gap } = evidence;
-  if (gap !== null) return { cause: 'gap', waitingFor: gap };
-  const possibleHarm = findPossibleHarm(apps);
-  if (possibleHarm) return possibleHarm;
-  if (now < rollout.stageEndsAt) return { cause: 'time', waitingFor: 'The stage has not run for its full time yet.' };
-  return findMissingEvidence(rollout, apps, evidence);
-}
-
-/** Returns the finding that will halt the rollout first, or an app that has lost all its holders. */
-function findPossibleHarm(apps: readonly JudgedApp[]): Obstacle | undefined {
-  const haltTimeOf = ({ haltsAt }: Finding): number => haltsAt ?? Number.MAX_SAFE_INTEGER;
-  const [finding] = apps.flatMap(({ findings }) => findings).sort((a, b) => haltTimeOf(a) - haltTimeOf(b));
-  if (finding) {
-    const waitingFor = joinSentences(finding.text, 'That is not conclusive yet.', finding.advice);
-    return { cause: 'finding', waitingFor, haltsAt: finding.haltsAt };
-  }
-  const appWithoutHolder = apps.find(needsHolder)?.app;
-  if (!appWithoutHolder) return undefined;
-  const waitingFor = `Every instance of ${appWithoutHolder.app} that had the change is gone. If the change is the cause, halt the rollout.`;
-  return { cause: 'no-holder', waitingFor };
-}
-
-/** Includes a holder whose stream has just closed, until it returns or counts as lost. */
-const isCurrentHolder = (process: ObservedProcess, now: number): boolean =>
-  process.role === 'holder' && !process.hasLeft && !isSilent(process, now);
-
-const isHealthy = (holder: ObservedProcess): boolean => holder.isConnected && reportOf(holder)?.status === 'healthy';
-
 /** Adds the caveats of a finished rollout: the few holders that were not healthy, and what could not be measured. */
 function toFinishedApp(view: JudgedApp): AppProgress {
   const { app, processes, accounts, now } = view;
   const unhealthy = processes.filter((process) => isCurrentHolder(process, now) && !isHealthy(process));
   return { ...app, unhealthy: instancesOf(unhealthy), ...findBlindSpots(view, accounts) };
-}
-
-/** Returns whether an app has no holder left, although the stage cannot pass without one. */
-function needsHolder({ rollout, app, processes, now }: AppView): boolean {
-  const hasHolder = processes.some((process) => isCurrentHolder(process, now));
-  if (hasHolder || waitsForLastStage(app) || app.isShortLived) return false;
-  const canPickAnother = processes.some(({ isConnected, hasLeft }) => isConnected && !hasLeft);
-  const hasCrashed = app.picked.some(({ lostAt, isReplaced }) => lostAt !== undefined && !isReplaced);
-  // The change may also have caused a clean shutdown. The last stage allows one, because it reaches one-off scripts too.
-  const isShutdownSuspicious = app.isRead === true && rollout.percent < 100;
-  return canPickAnother || hasCrashed || isShutdownSuspicious;
-}
-
-function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evidence: Evidence): Obstacle | undefined {
-  if (evidence.leaderChangedAt !== undefined && apps.some(needsMoreReports))
-    return { cause: 'gap', waitingFor: 'The leader is new, and is collecting reports.' };
-  const unproven = apps.map(findMissingHealth).find((text) => text !== undefined);
-  if (unproven) return { cause: 'health', waitingFor: unproven };
-  const live = evidence.processes.filter((process) => isLive(process, evidence.now));
-  if (live.length === 0) return { cause: 'no-holder', waitingFor: 'No connected instance can try the change.' };
-  const hasReader = live.some((process) => isHealthy(process) && hasReadChange(process));
-  if (!hasReader && !rollout.ignore.includes('reads')) {
-    const advice = 'If they are rarely read, halt the rollout and repeat the change with --ignore reads.';
-    return { cause: 'no-reader', waitingFor: `No instance has read the changed configs yet. ${advice}` };
-  }
-  const pendingCheck = findPendingCheck(rollout, evidence);
-  return pendingCheck === undefined ? undefined : { cause: 'check', waitingFor: pendingCheck };
-}
-
-/**
- * Returns whether a new leader must watch the app for longer. It inherits only severe failures from the log, and has to
- * detect the milder ones, which delay the stage, again.
- */
-function needsMoreReports({ rollout, processes, accounts, now }: JudgedApp): boolean {
-  const isCounting = processes.some((process) => isLive(process, now) && hasCounts(process));
-  // The new ledger's first step only records the counters' starting values, and can span two report intervals.
-  const watchMs = scaleToStage(newLeaderWatchMs, rollout) + 2 * reportIntervalOf(rollout);
-  return isCounting && accounts.every(({ watchedSeconds }) => watchedSeconds * 1_000 < watchMs);
-}
-
-const hasCounts = (process: ObservedProcess): boolean =>
-  Object.keys(countersOf(reportOf(process))?.since.counts ?? {}).length > 0;
-
-function findPendingCheck({ checks }: Progress, { checkResults }: Evidence): string | undefined {
-  for (const { name } of checks) {
-    const latest = checkResults.get(name)?.slice(-requiredResults) ?? [];
-    const notGood = latest.findLast(({ outcome }) => outcome !== 'good');
-    if (notGood || latest.length < requiredResults)
-      return `The check ${JSON.stringify(name)} needs ${requiredResults} good results in a row.${notGood ? ` ${notGood.detail}` : ''}`;
-  }
-  return undefined;
-}
-
-/**
- * Describes the proof of health that an app still lacks. Every holder must report after the stage's end, and nearly all
- * must be healthy. If the app has read the change, one holder must also have been healthy for the length of a stage.
- */
-function findMissingHealth({ rollout, app, processes, now }: AppView): string | undefined {
-  const holders = processes.filter((process) => isCurrentHolder(process, now));
-  if (holders.length === 0 || app.isShortLived) return undefined;
-  const isOverdue = (holder: ObservedProcess): boolean => heardAtOf(holder) < rollout.stageEndsAt;
-  const missing = instancesOf(holders.filter((holder) => isOverdue(holder) || !isHealthy(holder)));
-  const total = instancesOf(holders).length;
-  const areTooManyMissing = missing.length * 100 > total * maxUnprovenPercent;
-  // Waiting for every overdue holder is cheap: it soon either reports or counts as lost.
-  if (areTooManyMissing || holders.some(isOverdue))
-    return `${missing.length} of ${total} picked instances of ${app.app} have not proved healthy yet: ${listNames(missing)}.`;
-  const wasHealthyForWholeStage = ({ report }: ObservedProcess): boolean =>
-    report !== null && report.at - report.healthySince >= rollout.stageMs;
-  if (app.isRead && !holders.filter(isHealthy).some(wasHealthyForWholeStage))
-    return `No instance of ${app.app} has been healthy for a whole stage yet.`;
-  return undefined;
 }

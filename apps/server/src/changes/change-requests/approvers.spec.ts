@@ -1,20 +1,20 @@
-import { ChangeRequestMachine, formatOutcome } from '../../../../../../test/support/changes/change-request-machine';
-import { aConfigMachine, root } from '../../../../../../test/support/content/config-machine';
-import type { MachineWithLog } from '../../../../../../test/support/storage/state-machine';
-import { cliLoginFeature } from '../../../access/cli-login/cli-login.feature';
-import { grantRole } from '../../../access/roles/commands/grant-role.command';
-import { setGroupRole } from '../../../access/roles/commands/set-group-role.command';
-import { changeGroups } from '../../../access/sso/commands/change-groups.command';
-import { signIn } from '../../../access/sso/commands/sign-in.command';
-import { suspendAccount } from '../../../access/sso/commands/suspend-account.command';
-import { providerSessions } from '../../../access/sso/provider-sessions.table';
-import { ssoFeature } from '../../../access/sso/sso.feature';
-import { tokensFeature } from '../../../access/tokens/tokens.feature';
-import { newestClusterVersion } from '../../../common/release';
-import { selectCommandVersion } from '../../../storage/consensus/command';
-import { findApprovers } from './approvers';
-import { changeRequestsFeature } from '../change-requests.feature';
-import { setProtection, setProtectionV2 } from '../commands/set-protection.command';
+import { ChangeRequestMachine, formatOutcome } from '../../../../../test/support/changes/change-request-machine';
+import { aConfigMachine, root } from '../../../../../test/support/content/config-machine';
+import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
+import { cliLoginFeature } from '../../access/cli-login/cli-login.feature';
+import { grantRole } from '../../access/roles/commands/grant-role.command';
+import { setGroupRole } from '../../access/roles/commands/set-group-role.command';
+import { changeGroups } from '../../access/sso/commands/change-groups.command';
+import { signIn } from '../../access/sso/commands/sign-in.command';
+import { suspendAccount } from '../../access/sso/commands/suspend-account.command';
+import { providerSessions } from '../../access/sso/provider-sessions.table';
+import { ssoFeature } from '../../access/sso/sso.feature';
+import { tokensFeature } from '../../access/tokens/tokens.feature';
+import { newestClusterVersion } from '../../common/release';
+import { selectCommandVersion } from '../../storage/consensus/command';
+import { findApprovers } from './protection/approvers';
+import { changeRequestsFeature } from './change-requests.feature';
+import { setProtection, setProtectionV2 } from './commands/set-protection.command';
 
 function aMachineWithGroups(): MachineWithLog {
   const machine = aConfigMachine(changeRequestsFeature, tokensFeature, ssoFeature, cliLoginFeature);

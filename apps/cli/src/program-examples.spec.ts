@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import { createProgram } from '../program';
-import { getExamples, isComment } from './examples';
+import { createProgram } from './program';
+import { getExamples, isComment } from './terminal/examples';
 
 // Jest cannot load this ES module. It only adds `cg completion`, which the spec of the CLI reference covers.
 jest.mock('@bomb.sh/tab/commander', () => jest.fn());

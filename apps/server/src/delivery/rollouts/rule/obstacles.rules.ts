@@ -1,0 +1,140 @@
+// Finds the reason why a stage cannot pass yet. Time alone passes nothing: the holders must also prove healthy.
+//
+// A process is "live" while it is connected, reports, and has not dropped the candidate. It has "left" after a clean
+// shutdown, and is "silent" after 30 s without a report.
+import { listNames } from '../../../common/problems/list-names';
+import type { Account } from './account.rules';
+import { requiredResults } from './check-results.rules';
+import { scaleToStage } from './comparison.rules';
+import type { Finding } from './comparison.rules';
+import { countersOf } from './counters.rules';
+import { waitsForLastStage } from './cuts.rules';
+import { hasReadChange, heardAtOf, instancesOf, isLive, isSilent, reportOf } from './evidence.rules';
+import type { Evidence, ObservedProcess } from './evidence.rules';
+import { newLeaderWatchMs } from './failures.rules';
+import type { AppView } from './losses.rules';
+import type { Progress } from './progress.rules';
+import { reportIntervalOf } from './signals.rules';
+
+/** The reason why a stage has not passed. */
+export interface Obstacle {
+  readonly cause: 'pause' | 'gap' | 'finding' | 'no-holder' | 'time' | 'health' | 'no-reader' | 'check';
+  readonly waitingFor: string;
+  /** When the rollout halts if nothing changes, if that is known. */
+  readonly haltsAt?: number | undefined;
+}
+
+/** An `AppView` holds one app's progress and processes, with the rollout and the current time. */
+export interface JudgedApp extends AppView {
+  /** Each account tracks the work lost in one signal (the debt). See ledger.rules.ts. */
+  readonly accounts: readonly Account[];
+  readonly findings: readonly Finding[];
+}
+
+/** Some instances of a large app are always starting, so a stage can pass without them. */
+const maxUnprovenPercent = 10;
+
+export const joinSentences = (...sentences: (string | undefined)[]): string => sentences.filter(Boolean).join(' ');
+
+/** Returns the most important reason why the stage cannot pass yet. */
+export function findObstacle(rollout: Progress, apps: readonly JudgedApp[], evidence: Evidence): Obstacle | undefined {
+  const { now, gap } = evidence;
+  if (gap !== null) return { cause: 'gap', waitingFor: gap };
+  const possibleHarm = findPossibleHarm(apps);
+  if (possibleHarm) return possibleHarm;
+  if (now < rollout.stageEndsAt) return { cause: 'time', waitingFor: 'The stage has not run for its full time yet.' };
+  return findMissingEvidence(rollout, apps, evidence);
+}
+
+/** Returns the finding that will halt the rollout first, or an app that has lost all its holders. */
+function findPossibleHarm(apps: readonly JudgedApp[]): Obstacle | undefined {
+  const haltTimeOf = ({ haltsAt }: Finding): number => haltsAt ?? Number.MAX_SAFE_INTEGER;
+  const [finding] = apps.flatMap(({ findings }) => findings).sort((a, b) => haltTimeOf(a) - haltTimeOf(b));
+  if (finding) {
+    const waitingFor = joinSentences(finding.text, 'That is not conclusive yet.', finding.advice);
+    return { cause: 'finding', waitingFor, haltsAt: finding.haltsAt };
+  }
+  const appWithoutHolder = apps.find(needsHolder)?.app;
+  if (!appWithoutHolder) return undefined;
+  const waitingFor = `Every instance of ${appWithoutHolder.app} that had the change is gone. If the change is the cause, halt the rollout.`;
+  return { cause: 'no-holder', waitingFor };
+}
+
+/** Includes a holder whose stream has just closed, until it returns or counts as lost. */
+export const isCurrentHolder = (process: ObservedProcess, now: number): boolean =>
+  process.role === 'holder' && !process.hasLeft && !isSilent(process, now);
+
+export const isHealthy = (holder: ObservedProcess): boolean =>
+  holder.isConnected && reportOf(holder)?.status === 'healthy';
+
+/** Returns whether an app has no holder left, although the stage cannot pass without one. */
+function needsHolder({ rollout, app, processes, now }: AppView): boolean {
+  const hasHolder = processes.some((process) => isCurrentHolder(process, now));
+  if (hasHolder || waitsForLastStage(app) || app.isShortLived) return false;
+  const canPickAnother = processes.some(({ isConnected, hasLeft }) => isConnected && !hasLeft);
+  const hasCrashed = app.picked.some(({ lostAt, isReplaced }) => lostAt !== undefined && !isReplaced);
+  // The change may also have caused a clean shutdown. The last stage allows one, because it reaches one-off scripts too.
+  const isShutdownSuspicious = app.isRead === true && rollout.percent < 100;
+  return canPickAnother || hasCrashed || isShutdownSuspicious;
+}
+
+function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evidence: Evidence): Obstacle | undefined {
+  if (evidence.leaderChangedAt !== undefined && apps.some(needsMoreReports))
+    return { cause: 'gap', waitingFor: 'The leader is new, and is collecting reports.' };
+  const unproven = apps.map(findMissingHealth).find((text) => text !== undefined);
+  if (unproven) return { cause: 'health', waitingFor: unproven };
+  const live = evidence.processes.filter((process) => isLive(process, evidence.now));
+  if (live.length === 0) return { cause: 'no-holder', waitingFor: 'No connected instance can try the change.' };
+  const hasReader = live.some((process) => isHealthy(process) && hasReadChange(process));
+  if (!hasReader && !rollout.ignore.includes('reads')) {
+    const advice = 'If they are rarely read, halt the rollout and repeat the change with --ignore reads.';
+    return { cause: 'no-reader', waitingFor: `No instance has read the changed configs yet. ${advice}` };
+  }
+  const pendingCheck = findPendingCheck(rollout, evidence);
+  return pendingCheck === undefined ? undefined : { cause: 'check', waitingFor: pendingCheck };
+}
+
+/**
+ * Returns whether a new leader must watch the app for longer. It inherits only severe failures from the log, and has to
+ * re-detect the milder ones that delay the stage. One account with enough time shows that it has watched the app.
+ */
+function needsMoreReports({ rollout, processes, accounts, now }: JudgedApp): boolean {
+  const isCounting = processes.some((process) => isLive(process, now) && hasCounts(process));
+  // The new ledger's first step only records the counters' starting values, and can span two report intervals.
+  const watchMs = scaleToStage(newLeaderWatchMs, rollout) + 2 * reportIntervalOf(rollout);
+  return isCounting && accounts.every(({ watchedSeconds }) => watchedSeconds * 1_000 < watchMs);
+}
+
+const hasCounts = (process: ObservedProcess): boolean =>
+  Object.keys(countersOf(reportOf(process))?.since.counts ?? {}).length > 0;
+
+function findPendingCheck({ checks }: Progress, { checkResults }: Evidence): string | undefined {
+  for (const { name } of checks) {
+    const latest = checkResults.get(name)?.slice(-requiredResults) ?? [];
+    const notGood = latest.findLast(({ outcome }) => outcome !== 'good');
+    if (notGood || latest.length < requiredResults)
+      return `The check ${JSON.stringify(name)} needs ${requiredResults} good results in a row.${notGood ? ` ${notGood.detail}` : ''}`;
+  }
+  return undefined;
+}
+
+/**
+ * Describes the proof of health that an app still lacks. Every holder must report after the stage's end, and nearly all
+ * must be healthy. If the app has read the change, one holder must also have been healthy for the length of a stage.
+ */
+function findMissingHealth({ rollout, app, processes, now }: AppView): string | undefined {
+  const holders = processes.filter((process) => isCurrentHolder(process, now));
+  if (holders.length === 0 || app.isShortLived) return undefined;
+  const isOverdue = (holder: ObservedProcess): boolean => heardAtOf(holder) < rollout.stageEndsAt;
+  const missing = instancesOf(holders.filter((holder) => isOverdue(holder) || !isHealthy(holder)));
+  const total = instancesOf(holders).length;
+  const areTooManyMissing = missing.length * 100 > total * maxUnprovenPercent;
+  // Waiting for every overdue holder is cheap: it soon either reports or counts as lost.
+  if (areTooManyMissing || holders.some(isOverdue))
+    return `${missing.length} of ${total} picked instances of ${app.app} have not proved healthy yet: ${listNames(missing)}.`;
+  const wasHealthyForWholeStage = ({ report }: ObservedProcess): boolean =>
+    report !== null && report.at - report.healthySince >= rollout.stageMs;
+  if (app.isRead && !holders.filter(isHealthy).some(wasHealthyForWholeStage))
+    return `No instance of ${app.app} has been healthy for a whole stage yet.`;
+  return undefined;
+}
