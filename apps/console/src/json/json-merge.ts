@@ -95,7 +95,7 @@ function mergeContents(base: JsonValue, theirs: JsonValue, mine: JsonValue): Mer
 }
 
 function mergeValues(base: JsonValue, theirs: JsonValue, mine: JsonValue): Merge {
-  const { content, kept: conflictingPaths } = mergeDocuments(base, theirs, mine);
+  const { content, conflicts: conflictingPaths } = mergeDocuments(base, theirs, mine);
   const isInConflict = (pointer: string): boolean =>
     conflictingPaths.some((location) => `${pointer}/`.startsWith(`${location.pointer}/`));
   const local = overridesIn(theirs, content)

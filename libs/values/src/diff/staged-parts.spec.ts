@@ -4,7 +4,7 @@ it('gathers a staged project from all batches, and keeps only the links within a
   const [base, live] = [{ projectId: 'base' }, { projectId: 'live' }];
   const test = { projectId: 'test', follows: 'base' };
   expect(splitByStages([[base, test, { ...live, follows: 'base' }], [live]], ['live'])).toEqual([
-    { stagedId: 'live', items: [live, live] },
+    { stagedProjectId: 'live', items: [live, live] },
     { items: [base, test] },
   ]);
   expect(splitByStages([[base, test]], ['base'])[1]).toEqual({ items: [{ projectId: 'test' }] });

@@ -21,7 +21,7 @@ interface ProposedItem {
 
 interface Part<Item> {
   /** The ID of the project that requires stages. Undefined if the part needs no rollout. */
-  readonly stagedId?: string;
+  readonly stagedProjectId?: string;
   readonly items: readonly Item[];
 }
 
@@ -41,9 +41,9 @@ export function splitByStages<Item extends ProposedItem>(
 ): readonly Part<Item>[] {
   const unlinked = batches.map((batch) => batch.map((item) => unlinkIfSplitFromBase(item, stagedIds)));
   const allItems = unlinked.flat();
-  const staged = stagedIds.map((stagedId) => ({
-    stagedId,
-    items: allItems.filter(({ projectId }) => projectId === stagedId),
+  const staged = stagedIds.map((stagedProjectId) => ({
+    stagedProjectId,
+    items: allItems.filter(({ projectId }) => projectId === stagedProjectId),
   }));
   const rest = unlinked.map((batch) => ({ items: batch.filter(({ projectId }) => !stagedIds.includes(projectId)) }));
   return [...staged, ...rest].filter(({ items }) => items.length > 0);

@@ -7,9 +7,9 @@ import type { MaybeJson } from './merge-documents';
 import { mergeDocuments, overridesIn } from './merge-documents';
 
 const merge = (base: string, parent: string, derived: string) => {
-  const { content, kept, ended } = mergeDocuments(parseStored(base), parseStored(parent), parseStored(derived));
-  const pointers = (overrides: typeof kept) => overrides.map(({ pointer }) => pointer);
-  return { content: jsonText(content), kept: pointers(kept), ended: pointers(ended) };
+  const { content, conflicts, agreed } = mergeDocuments(parseStored(base), parseStored(parent), parseStored(derived));
+  const pointers = (overrides: typeof conflicts) => overrides.map(({ pointer }) => pointer);
+  return { content: jsonText(content), conflicts: pointers(conflicts), agreed: pointers(agreed) };
 };
 
 /** Every non-object value, keyed by its path. */
@@ -47,7 +47,7 @@ function roundTrip(value: unknown): JsonValue {
 describe('mergeDocuments', () => {
   it("applies the parent's changes and keeps the environment's overrides on top", () => {
     const merged = merge('{"pool":5,"log":"info"}', '{"pool":5,"log":"debug","new":1}', '{"pool":20,"log":"info"}');
-    expect(merged).toEqual({ content: '{"pool":20,"log":"debug","new":1}', kept: [], ended: [] });
+    expect(merged).toEqual({ content: '{"pool":20,"log":"debug","new":1}', conflicts: [], agreed: [] });
   });
 
   it.each([
@@ -83,23 +83,23 @@ describe('mergeDocuments', () => {
     ['a name with a slash', '{"a/b":1}', '{"a/b":2}', '{"a/b":3}', '{"a/b":3}', ['/a~1b'], []],
     ['a different field order', '{"a":1,"b":2}', '{"b":2,"a":9}', '{"b":2,"a":1}', '{"b":2,"a":9}', [], []],
     ['a scalar document', '1', '2', '1', '2', [], []],
-  ])('merges %s', (_what, base, parent, derived, content, kept, ended) => {
-    expect(merge(base, parent, derived)).toEqual({ content, kept, ended });
+  ])('merges %s', (_what, base, parent, derived, content, conflicts, agreed) => {
+    expect(merge(base, parent, derived)).toEqual({ content, conflicts, agreed });
   });
 
   it('compares and preserves numbers that JavaScript cannot represent', () => {
     const [one, other] = ['{"id":9007199254740993,"rate":1.0}', '{"id":9007199254740992,"rate":1.0}'];
-    expect(merge(one, other, one)).toEqual({ content: other, kept: [], ended: [] });
+    expect(merge(one, other, one)).toEqual({ content: other, conflicts: [], agreed: [] });
     expect(merge(one, one, other).content).toBe(other);
   });
 
   it('matches a flat table model', () => {
     fc.assert(
       fc.property(fixedShapeDocument, fixedShapeDocument, fixedShapeDocument, (base, parent, derived) => {
-        const { content, kept, ended } = mergeDocuments(base, parent, derived);
+        const { content, conflicts, agreed } = mergeDocuments(base, parent, derived);
         const [baseLeaves, parentLeaves, derivedLeaves] = [base, parent, derived].map((value) => leaves(value));
         const expected = new Map<string, string>();
-        const expectedOverrides: Record<'kept' | 'ended', string[]> = { kept: [], ended: [] };
+        const expectedOverrides: Record<'conflicts' | 'agreed', string[]> = { conflicts: [], agreed: [] };
         for (const path of new Set([
           ...(parentLeaves?.keys() ?? []),
           ...(derivedLeaves?.keys() ?? []),
@@ -113,10 +113,13 @@ describe('mergeDocuments', () => {
           const result = derivedValue === baseValue ? parentValue : derivedValue;
           if (result !== undefined) expected.set(path, result);
           if (derivedValue !== baseValue && parentValue !== baseValue)
-            expectedOverrides[derivedValue === parentValue ? 'ended' : 'kept'].push(path);
+            expectedOverrides[derivedValue === parentValue ? 'agreed' : 'conflicts'].push(path);
         }
         expect(Object.fromEntries(leaves(content))).toEqual(Object.fromEntries(expected));
-        expect([kept.length, ended.length]).toEqual([expectedOverrides.kept.length, expectedOverrides.ended.length]);
+        expect([conflicts.length, agreed.length]).toEqual([
+          expectedOverrides.conflicts.length,
+          expectedOverrides.agreed.length,
+        ]);
       }),
       { numRuns: cases(100) },
     );
@@ -127,11 +130,11 @@ describe('mergeDocuments', () => {
       fc.property(anyDocument, anyDocument, anyDocument, (base, parent, derived) => {
         const first = mergeDocuments(base, parent, derived);
         const second = mergeDocuments(parent, parent, first.content);
-        expect(second).toMatchObject({ kept: [], ended: [] });
+        expect(second).toMatchObject({ conflicts: [], agreed: [] });
         expect(overridesIn(first.content, second.content)).toEqual([]);
         expect(jsonText(mergeDocuments(base, parent, base).content)).toBe(jsonText(parent));
         const remaining = overridesIn(parent, first.content).map(({ pointer }) => pointer);
-        for (const { pointer } of first.kept)
+        for (const { pointer } of first.conflicts)
           expect(
             remaining.filter((candidate) => candidate === pointer || candidate.startsWith(`${pointer}/`)),
           ).not.toEqual([]);
@@ -142,8 +145,14 @@ describe('mergeDocuments', () => {
 
   it('handles a missing document', () => {
     expect(mergeDocuments({ a: 1 }, undefined, { a: 1 }).content).toBeUndefined();
-    expect(mergeDocuments({ a: 1 }, undefined, { a: 2 })).toMatchObject({ content: { a: 2 }, kept: [{ pointer: '' }] });
-    expect(mergeDocuments(undefined, { a: 1 }, { b: 1 })).toMatchObject({ content: { b: 1 }, kept: [{ pointer: '' }] });
+    expect(mergeDocuments({ a: 1 }, undefined, { a: 2 })).toMatchObject({
+      content: { a: 2 },
+      conflicts: [{ pointer: '' }],
+    });
+    expect(mergeDocuments(undefined, { a: 1 }, { b: 1 })).toMatchObject({
+      content: { b: 1 },
+      conflicts: [{ pointer: '' }],
+    });
   });
 });
 

@@ -21,10 +21,10 @@ export interface Override {
 export interface Merged {
   /** Undefined when the config is to be deleted. */
   readonly content: MaybeJson;
-  /** Overrides that remain although the parent changed the same path: the conflicts. */
-  readonly kept: readonly Override[];
+  /** Overrides that remain although the parent changed the same path. */
+  readonly conflicts: readonly Override[];
   /** Overrides that no longer exist because the parent now has the same value. */
-  readonly ended: readonly Override[];
+  readonly agreed: readonly Override[];
 }
 
 /**
@@ -44,8 +44,8 @@ export interface Merged {
  */
 export function mergeDocuments(base: MaybeJson, parent: MaybeJson, derived: MaybeJson, permanent = derived): Merged {
   const ids = new StructuralIds();
-  const kept: Override[] = [];
-  const ended: Override[] = [];
+  const conflicts: Override[] = [];
+  const agreed: Override[] = [];
   const merge = (
     before: MaybeJson,
     parentValue: MaybeJson,
@@ -74,11 +74,11 @@ export function mergeDocuments(base: MaybeJson, parent: MaybeJson, derived: Mayb
     }
     const matchesParent = ids.isSame(value, parentValue);
     if (matchesParent || !ids.isSame(parentValue, before))
-      (matchesParent ? ended : kept).push({ pointer, value, parentValue });
+      (matchesParent ? agreed : conflicts).push({ pointer, value, parentValue });
     return matchesParent ? parentValue : value;
   };
   const content = merge(base, parent, derived, permanent, '');
-  return { content, kept, ended };
+  return { content, conflicts, agreed };
 }
 
 /** Returns the value that a field is merged against. An object that both sides added counts as having been empty. */

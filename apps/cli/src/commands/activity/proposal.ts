@@ -210,10 +210,15 @@ async function submitSplit(
     .filter(({ keyword }) => keyword === 'rollout-running' || (keyword === 'suspicious-change' && !options.confirm));
   if (blockers.length > 0) abortCommand('failed', [...new Set(blockers.map(errorMessage)), 'Nothing was changed.']);
   const previewByName = new Map(previews.map((preview) => [nameOf(preview), preview]));
-  const parts = splitByStages(batches.map(validItemsOf), findStagedProjects(previews)).map(({ stagedId, items }) => {
-    const preview = items.flatMap((item) => previewByName.get(nameOf(item)) ?? []);
-    return { stagedId, draft: { title, note: options.note, items, patches: toPatchItems(items, { preview }) } };
-  });
+  const parts = splitByStages(batches.map(validItemsOf), findStagedProjects(previews)).map(
+    ({ stagedProjectId, items }) => {
+      const preview = items.flatMap((item) => previewByName.get(nameOf(item)) ?? []);
+      return {
+        stagedProjectId,
+        draft: { title, note: options.note, items, patches: toPatchItems(items, { preview }) },
+      };
+    },
+  );
   await openSplitRequests(context, parts, options);
   if (parts.length > 1)
     context.out.message(

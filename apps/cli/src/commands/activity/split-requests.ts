@@ -12,7 +12,7 @@ import { hangingIndent } from '../../terminal/terminal-text';
 
 export interface SplitPart {
   /** The ID of the part's project, if that requires stages. */
-  readonly stagedId: string | undefined;
+  readonly stagedProjectId: string | undefined;
   readonly draft: RequestDraft;
 }
 
@@ -26,9 +26,9 @@ export async function openSplitRequests(
   const nameOf = await loadQualifiedNames(api);
   const opened: ChangeRequestDetails[] = [];
   try {
-    for (const { stagedId, draft } of parts) {
+    for (const { stagedProjectId, draft } of parts) {
       // `stages: true` selects the project's default stages.
-      const partOptions: ChangeOptions = stagedId ? { ...options, stages: true } : options;
+      const partOptions: ChangeOptions = stagedProjectId ? { ...options, stages: true } : options;
       const request = await createChangeRequest(context, draft, partOptions);
       opened.push(request);
       const heading = `${request.projectIds.map(nameOf).join(', ')}:`;

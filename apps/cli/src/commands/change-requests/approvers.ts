@@ -20,7 +20,7 @@ export async function warnAboutMissingApprovers(
 }
 
 /** Warns if too few users could approve the caller's next change in the project. */
-export async function warnAboutShortList(
+export async function warnIfProjectLacksApprovers(
   { api, out }: Pick<Context, 'api' | 'out'>,
   { id: projectId, name }: Project,
 ): Promise<void> {

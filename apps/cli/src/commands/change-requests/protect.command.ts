@@ -9,7 +9,7 @@ import { quoteForShell } from '../../terminal/shell-quoting';
 import { allEnvironmentsOption, changeEach, environmentsBelow } from '../shared/sibling-environments';
 import type { Project } from '../../api/find-project';
 import { findProject } from '../../api/find-project';
-import { warnAboutShortList, nameApprovers } from './approvers';
+import { warnIfProjectLacksApprovers, nameApprovers } from './approvers';
 import { warnAboutBlockedRequests } from './remaining-requests';
 
 type Protection = ApiSchemas['ProtectionDto'];
@@ -126,7 +126,7 @@ async function setProtection(context: Context, project: Project, requested: Opti
   const updated = await warnAboutBlockedRequests(context, project.id, () =>
     api.change<Protection>('PUT', protectionPath(project), body),
   );
-  if (updated.approvers) await warnAboutShortList(context, project);
+  if (updated.approvers) await warnIfProjectLacksApprovers(context, project);
   return updated;
 }
 

@@ -196,7 +196,7 @@ function mergeConcurrentChange(current: StoredConfig, original: StoredConfig, ed
   }
   // The response does not say which values are temporary, so any added object may be.
   const permanent = current.until ? null : current.content;
-  const { content = null, kept: conflicts } = mergeDocuments(original.content, current.content, edited, permanent);
+  const { content = null, conflicts } = mergeDocuments(original.content, current.content, edited, permanent);
   if (conflicts.length === 0) return content;
   return abortWithConflict(conflicts.map(({ pointer }) => `${key}${pointer && `#${pointer}`}`).join(', '));
 }

@@ -24,9 +24,13 @@ export function mergeEdits(format: FormatName, base: Buffer, edited: Buffer, imp
     const [before, local, source] = [read(format, base), read(format, edited), read(format, imported)];
     const text = format === 'text' ? mergeText(before, local, source) : undefined;
     if (text?.conflicts.length) return { conflicts: text.conflicts.map(({ line }) => `line ${line}`) };
-    const { content = null, kept = [] } = text ? { content: text.content } : mergeDocuments(before, source, local);
-    const secrets = kept.flatMap(({ pointer, value, parentValue }) => secretInPlaceOf(parentValue, value, pointer));
-    const conflicts = kept.filter(({ pointer }) => !secrets.some((secret) => secret.pointer === pointer));
+    const { content = null, conflicts: allConflicts = [] } = text
+      ? { content: text.content }
+      : mergeDocuments(before, source, local);
+    const secrets = allConflicts.flatMap(({ pointer, value, parentValue }) =>
+      secretInPlaceOf(parentValue, value, pointer),
+    );
+    const conflicts = allConflicts.filter(({ pointer }) => !secrets.some((secret) => secret.pointer === pointer));
     if (conflicts.length > 0) return { conflicts: conflicts.flatMap(describeConflict) };
     return { bytes: renderConfigFile(format, content, edited), secrets };
   } catch (error) {

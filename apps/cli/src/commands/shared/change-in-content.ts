@@ -1,6 +1,5 @@
 // Checks how much of a change is already in a config's content, by merging the change into that content. A text with
-// several lines is merged by lines, and any other value by fields. The two merge functions order their arguments
-// differently, but both take the common ancestor first, and `content` as the side that wins a conflict.
+// several lines is merged by lines, and any other value by fields.
 import {
   type JsonValue,
   type MaybeJson,
@@ -15,25 +14,31 @@ interface ContentChange {
   readonly to: MaybeJson;
 }
 
-/** One part of a change. The `pointer` of a value is a JSON Pointer, and that of lines identifies their range. */
+/** One part of a change. */
 export type Edit =
+  /** A value that is set or removed at a JSON Pointer, such as `/pool/size`. */
   | { readonly kind: 'value'; readonly pointer: string; readonly value: JsonValue }
-  | { readonly kind: 'removal' | 'lines'; readonly pointer: string };
+  | { readonly kind: 'removal'; readonly pointer: string }
+  /** Adjacent changed lines of a multiline string. Here, `pointer` is only a label that tells such blocks apart. */
+  | { readonly kind: 'lines'; readonly pointer: string };
+
+/** Returns undefined unless the contents merge by lines. `mergeTextContents` takes the ancestor, ours, then theirs. */
+const mergeByLines = (content: MaybeJson, { from, to }: ContentChange) => mergeTextContents(from, content, to);
+
+/** `mergeDocuments` takes the ancestor, theirs, then ours. */
+const mergeByFields = (content: MaybeJson, { from, to }: ContentChange) => mergeDocuments(from, to, content);
 
 /** Content contains a change if merging the change into it causes no conflict and alters nothing. */
-export function containsChange(content: MaybeJson, { from, to }: ContentChange): boolean {
-  const textMerge = mergeTextContents(from, content, to);
-  if (textMerge) return textMerge.conflicts.length === 0 && isSameJsonValue(textMerge.content, content);
-  const { kept: conflicts, content: merged } = mergeDocuments(from, to, content);
-  return conflicts.length === 0 && isSameJsonValue(merged, content);
+export function containsChange(content: MaybeJson, change: ContentChange): boolean {
+  const merged = mergeByLines(content, change) ?? mergeByFields(content, change);
+  return merged.conflicts.length === 0 && isSameJsonValue(merged.content, content);
 }
 
-/** Returns the parts of the change that the content has too. */
-export function findContainedEdits(content: MaybeJson, { from, to }: ContentChange): readonly Edit[] {
-  const textMerge = mergeTextContents(from, content, to);
+/** Returns the parts of the change that the content has too: those on which both sides of the merge agree. */
+export function findContainedEdits(content: MaybeJson, change: ContentChange): readonly Edit[] {
+  const textMerge = mergeByLines(content, change);
   if (textMerge) return textMerge.agreedPaths.map((pointer) => ({ kind: 'lines', pointer }));
-  const { ended: sameOnBothSides } = mergeDocuments(from, to, content);
-  return sameOnBothSides.map(({ pointer, value }) =>
+  return mergeByFields(content, change).agreed.map(({ pointer, value }) =>
     value === undefined ? { kind: 'removal', pointer } : { kind: 'value', pointer, value },
   );
 }

@@ -83,6 +83,8 @@ interface PublishActionsProps {
   readonly stagesNotice?: ReactNode;
   /** The errors of the change's dry run. If set, they decide whether stages are required, not the project's safeguards. */
   readonly previewErrors?: readonly InputError[];
+  /** Set if the project's required stages do not apply to this change. */
+  readonly isExemptFromStages?: boolean;
   readonly disabledReason?: string | undefined;
   readonly disabled?: boolean;
   /** False while the last edit is being validated, so `disabledReason` may be stale. */
@@ -162,7 +164,8 @@ export function PublishActions({
   const isEmergency = mode === 'emergency';
   const isScheduled = mode === 'scheduled';
   const needsStages =
-    safeguardErrors.areStagesRequired || Boolean(props.canRollOut && !props.previewErrors && safeguards?.stages);
+    safeguardErrors.areStagesRequired ||
+    Boolean(props.canRollOut && !props.isExemptFromStages && !props.previewErrors && safeguards?.stages);
   const isStaged = !isEmergency && (needsStages || wantsStages);
   const hasPlan = isStaged && props.canRollOut !== false;
   // Ignore `props.needsApproval` when scheduling or staging: an undo may be exempt from approval now, but not as a

@@ -27,13 +27,12 @@ const describeAffectedConfigs = (keys: readonly string[]): string =>
   keys.length === 1 ? `The config ${keys[0]} gets` : `${keys.length} configs get`;
 
 const versionOfMissingSecret = 0;
-const noErrors = [] as const;
 
 /** Creates or rotates a secret. */
 export function PutSecret({ projectId, name: fixedName, existing, onClose }: PutSecretProps) {
   const [name, setName] = useState(fixedName ?? '');
   const [value, setValue] = useState('');
-  const [keepsPrevious, setKeepsPrevious] = useState(existing !== undefined);
+  const [shouldKeepPrevious, setShouldKeepPrevious] = useState(existing !== undefined);
   const [note, setNote] = useState('');
   // Reusing the name of a deleted secret can need approval, which only the server's rejection reveals. The dialog then
   // treats that name as a rotation, so that the user can open a change request.
@@ -44,8 +43,6 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
     notifySuccess(`Saved secret ${name}.${consequence}`);
     onClose();
   });
-  // Nodes of earlier releases reject the field even if it is false, so it is omitted then.
-  const keepPrevious = keepsPrevious || undefined;
   const asksForName = fixedName === undefined;
   const isRotation = existing !== undefined || name === nameNeedingApproval;
   const isUsed = existing !== undefined && existing.usedBy.length > 0;
@@ -57,15 +54,23 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
   };
   const save = ({ emergency }: WriteIntent = {}): void =>
     saveSecret.mutate(
-      { name, value, keepPrevious, emergency, expectedVersion: existing?.version ?? versionOfMissingSecret },
+      {
+        name,
+        value,
+        // Nodes of earlier releases reject this field even if it is false.
+        keepPrevious: shouldKeepPrevious || undefined,
+        emergency,
+        expectedVersion: existing?.version ?? versionOfMissingSecret,
+      },
       { onError },
     );
   const openRotation: SendRequest = ({ stages, checks, ignore, publishOnApproval }, header) => {
     const params = { path: { projectId, name }, header };
-    const body = { value, note, keepPrevious: keepsPrevious, stages, checks, ignore, publishOnApproval };
+    const body = { value, note, keepPrevious: shouldKeepPrevious, stages, checks, ignore, publishOnApproval };
     return dataOf(api.POST('/v1/projects/{projectId}/secrets/{name}/rotations', { params, body }));
   };
-  // These buttons either write the secret directly (`save`) or open a change request (`openRotation`).
+  // For a rotation, these buttons replace the dialog's own submit button and error message, and handle Enter.
+  // They either write the secret directly (`save`) or open a change request (`openRotation`).
   const rotationActions = (
     <PublishActions
       projectId={projectId}
@@ -74,14 +79,14 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
       onPublish={save}
       isPublishing={saveSecret.isPending}
       error={saveSecret.error}
+      // A title is required here, but is never sent: the server names a rotation itself.
       buildRequest={() => ({ title: name })}
       sendRequest={openRotation}
       onRequested={onClose}
       scheduling="none"
       needsApproval={protectsSecrets}
       canRollOut={isUsed}
-      // A project's required stages apply to secrets only if they are protected. An empty list waives the requirement.
-      previewErrors={protectsSecrets ? undefined : noErrors}
+      isExemptFromStages={!protectsSecrets}
     />
   );
   return (
@@ -102,8 +107,8 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
         <Checkbox
           label="Keep the previous value for seven days"
           description="Lets any editor undo this rotation. Turn it off if that value has leaked."
-          checked={keepsPrevious}
-          onChange={(event) => setKeepsPrevious(event.currentTarget.checked)}
+          checked={shouldKeepPrevious}
+          onChange={(event) => setShouldKeepPrevious(event.currentTarget.checked)}
         />
       )}
       {existing?.undoableUntil && (

@@ -232,10 +232,12 @@ function ItemSelection({
   const buildChangesets = () => selectedBatches.map((batch) => ({ ...summary, items: batch }));
   const buildRequests = () => {
     const patchOf = new Map(items.map((item, position) => [idOf(item), patches?.[position]]));
-    const requests = splitByStages(selectedBatches, stagedIds).map(async ({ stagedId, items: partItems }) => ({
+    const requests = splitByStages(selectedBatches, stagedIds).map(async ({ stagedProjectId, items: partItems }) => ({
       ...summary,
       items: partItems.map((item) => ({ ...item, patch: patchOf.get(idOf(item)) })),
-      ...(stagedId && { stages: (await queryClient.fetchQuery(safeguardsQuery(stagedId)))?.defaultStages }),
+      ...(stagedProjectId && {
+        stages: (await queryClient.fetchQuery(safeguardsQuery(stagedProjectId)))?.defaultStages,
+      }),
     }));
     return Promise.all(requests);
   };

@@ -93,7 +93,7 @@ export class SecretsService {
     requireName(secret.name);
     requireValue(dto.value);
     const { keepPrevious = false, expectedVersion } = dto;
-    if (keepPrevious) this.requireKeepable(secret);
+    if (keepPrevious) this.requireCurrentDecryptable(secret);
     const emergency = this.#toEmergency(secret, dto, context);
     const prepare = async (): Promise<DirectSecretWrite> => {
       const { state, now } = this.consensus;
@@ -108,7 +108,7 @@ export class SecretsService {
     return this.#store(emergency ? putSecretInEmergency : command, secret, prepare, context);
   }
 
-  requireKeepable({ projectId, name }: SecretName): void {
+  requireCurrentDecryptable({ projectId, name }: SecretName): void {
     const current = secretOf(this.consensus.state, projectId, name);
     if (current && this.values.tryDecrypt(current) === undefined)
       reject('validation-failed', 'The previous value cannot be decrypted. Rotate the secret without keeping it.');

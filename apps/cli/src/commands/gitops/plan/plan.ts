@@ -190,7 +190,7 @@ function mergeBothSides(base: JsonValue, local: LocalConfig, remote: StoredConfi
   if (mergedText?.conflicts.length === 0) return toMergedOutcome(base, local, remote, mergedText.content);
   // Line numbers are useless for a string inside a JSON or YAML file, so its conflict is reported by path below.
   if (mergedText && local.format === 'text') return { ...conflict, conflictingLines: mergedText.conflicts };
-  const { content, kept: conflicts } = mergeDocuments(base, remote.content, local.value, remote.permanentContent);
+  const { content, conflicts } = mergeDocuments(base, remote.content, local.value, remote.permanentContent);
   if (conflicts.length === 0) return toMergedOutcome(base, local, remote, content ?? null);
   const paths = conflicts.map(({ pointer, value, parentValue }) => ({
     pointer,

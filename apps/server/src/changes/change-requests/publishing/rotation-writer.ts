@@ -16,7 +16,7 @@ import type { PendingRotation } from '../rules/rotation.rules';
 import type { CreateRotationDto } from '../input/rotations.dto';
 
 /**
- * Opens and publishes rotations: change requests that give a secret a new value. The value waits in `pending`,
+ * Opens and publishes rotations: change requests that give a secret a new value. The value waits in `pendingSecrets`,
  * encrypted. `validateAndPropose` builds a command's payload and writes it to the log, and starts over if a schema
  * changes meanwhile.
  *
@@ -38,8 +38,7 @@ export class RotationWriter {
     const keepPrevious = dto.keepPrevious ?? true;
     const options = parseRolloutOptions(this.consensus.state, dto);
     const buildPayload = async (): Promise<OpenRotation> => {
-      // A value that cannot be decrypted would be useless for an undo.
-      if (keepPrevious) this.secrets.requireKeepable(secret);
+      if (keepPrevious) this.secrets.requireCurrentDecryptable(secret);
       const sealed = await this.secrets.preparePending(secret, requestId, dto.value);
       return { ...secret, requestId, sealed, note: dto.note || null, keepPrevious, ...options };
     };
@@ -51,29 +50,26 @@ export class RotationWriter {
     const buildPayload = (): Promise<PublishRotation> => {
       const pendingRotation = requirePublishableRotation(this.consensus.state, context, requestId);
       requireNoStages(pendingRotation.changeRequest);
-      return this.buildPayloadRejectingRepeat(pendingRotation);
+      return this.preparePublication(pendingRotation);
     };
     await validateAndPropose(this.consensus, publishRotation, buildPayload, context);
   }
 
-  /**
-   * Returns the payload that publishes the rotation. It compares the values, so call it only when nothing else prevents
-   * publication. Repeating the current value would overwrite the previous one that is kept for an undo.
-   */
-  async buildPayloadRejectingRepeat(pendingRotation: PendingRotation): Promise<PublishRotation> {
-    const { pending, rotation } = pendingRotation;
-    const write = await this.validateAndEncrypt(pendingRotation);
-    if (rotation.keepPrevious) this.secrets.requireNotRepeated(pending, { value: this.values.decrypt(pending) });
-    return write;
+  /** Returns the payload that publishes the rotation. It compares the values, so call it only as the last step. */
+  async preparePublication({ pending, rotation }: PendingRotation): Promise<PublishRotation> {
+    const { requestId, projectId, name } = pending;
+    const value = this.values.decrypt(pending);
+    // This validates the value again, because the configs that use the secret may have changed since it was proposed.
+    const write = await this.secrets.prepareWrite({ projectId, name }, value);
+    // Rotating from A to B twice would keep B for the undo, and so lose A. Without `keepPrevious`, a repeat is harmless.
+    if (rotation.keepPrevious) this.secrets.requireNotRepeated(pending, { value });
+    return { ...write, requestId };
   }
 
-  /**
-   * Encrypts the pending value as the secret's next version, without comparing it with the current one. It is validated
-   * again, because the configs that use the secret and their schemas may have changed since the rotation was opened.
-   */
-  async validateAndEncrypt({ pending }: PendingRotation): Promise<PublishRotation> {
-    const { requestId, projectId, name } = pending;
-    const write = await this.secrets.prepareWrite({ projectId, name }, this.values.decrypt(pending));
-    return { ...write, requestId };
+  /** Validates the value before a rollout starts, without comparing it. Returns the log index at which it was valid. */
+  async validate({ pending }: PendingRotation): Promise<number> {
+    const { projectId, name } = pending;
+    const { checkedIndex } = await this.secrets.prepareWrite({ projectId, name }, this.values.decrypt(pending));
+    return checkedIndex;
   }
 }

@@ -97,7 +97,11 @@ function mergeIncoming(request: MergeRequest, incoming: string | null): MergedTe
     return { content: jsonText(lineMerge.content), keptOverrides: [], removedOverrides: [] };
   // Otherwise merge field by field. A string with conflicting lines counts as one override.
   const permanent = temporary ? parseContent(permanentContentOf(temporary)) : currentValue;
-  const { content, kept, ended: removed } = mergeDocuments(ancestorValue, incomingValue, currentValue, permanent);
+  const {
+    content,
+    conflicts: kept,
+    agreed: removed,
+  } = mergeDocuments(ancestorValue, incomingValue, currentValue, permanent);
   return {
     content: content === undefined ? null : jsonText(content),
     keptOverrides: serializeOrCollapse(kept, incoming, request),

@@ -8,7 +8,7 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { EvidenceRecorder } from '../conductor/evidence-recorder';
 import { assessApps } from '../evidence/assessment.rules';
-import { isAlarming } from '../evidence/findings.rules';
+import { isHarmed } from '../evidence/findings.rules';
 import { isRecovering } from '../evidence/recovery-window.rules';
 import { describeRecovery, hasFailed, newWatch } from '../evidence/recovery.rules';
 import { noEvidence } from '../evidence/summary.rules';
@@ -41,7 +41,7 @@ export class EvidenceReader {
     const { rows, recovery } = stored ?? (await this.#askLeader(rollout));
     const progress = progressOf(rollout);
     const isHalted = rollout.state === 'halted';
-    const wasHarmSeen = rows.some(isAlarming) || progress.apps.some(hasFailedHolder);
+    const wasHarmSeen = rows.some(isHarmed) || progress.apps.some(hasFailedHolder);
     const canAssess = isActive(rollout) || rows.length > 0;
     return {
       evidence: rows.map((row) => toDto(row, withSeries)),

@@ -148,8 +148,8 @@ export class RolloutsService implements OnModuleInit {
   ): Promise<void> {
     const prepare = async (): Promise<StartRotation> => {
       const rotation = requirePublishableRotation(this.consensus.state, context, changeRequest.id);
-      const { requestId, checkedIndex } = await this.rotations.validateAndEncrypt(rotation);
-      const payload = { requestId, isDue, checkedIndex };
+      const checkedIndex = await this.rotations.validate(rotation);
+      const payload = { requestId: changeRequest.id, isDue, checkedIndex };
       this.#precheck(startRotation, { ...payload, apps: [] }, context);
       const keys = requireStageableConfigs(this.consensus.state, rotation.pending).map(({ key }) => key);
       return { ...payload, apps: await this.#cutFirstStage(changeRequest, keys, allowsUnstaged) };

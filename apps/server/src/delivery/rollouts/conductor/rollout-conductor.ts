@@ -104,9 +104,7 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
   }
 
   async #finishRotation({ requestId, modIndex }: RolloutEntity): Promise<void> {
-    const write = await this.rotations.buildPayloadRejectingRepeat(
-      requirePendingRotation(this.consensus.state, requestId),
-    );
+    const write = await this.rotations.preparePublication(requirePendingRotation(this.consensus.state, requestId));
     if (activeRolloutOf(this.consensus.state, requestId)?.modIndex !== modIndex) return;
     await this.consensus.executeAsSystem(finishRotation, { ...write, modIndex });
   }

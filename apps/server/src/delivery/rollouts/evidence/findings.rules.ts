@@ -50,7 +50,7 @@ const frequentFailureShare = 0.1;
 /** Other counts are similarly bad if their share of bad events is at least this fraction of the holders' share. */
 const minSimilarRatio = 0.5;
 
-export const isAlarming = ({ finding }: Row): boolean => finding === 'worse' || finding === 'failing-anyway';
+export const isHarmed = ({ finding }: Row): boolean => finding === 'worse' || finding === 'failing-anyway';
 
 /** Returns the share of bad events. For latency, `bad` is the total time, so this is the mean. */
 export const shareOf = ({ all, bad }: Count): number => (all > 0 ? bad / all : 0);

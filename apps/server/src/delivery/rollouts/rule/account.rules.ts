@@ -1,17 +1,16 @@
 // An account tracks one signal of one app or group. It is updated in steps, one for each report interval.
 //
-// The holders and the controls each have a debt, in seconds of lost work. It rises while they achieve less good work
-// than the signal requires, by one each second in a total outage, and falls otherwise. The stage waits from
-// `suspiciousDebt` on, and the holders are failing from `failingDebt` on. failures.rules.ts decides when that halts.
+// The holders and the controls each have a balance: their total counts, and a debt in seconds of lost work. Each step
+// gives them a rating, which compares the good work that they achieved with what the signal requires. A shortfall adds
+// to the debt, and a surplus repays it. For example, a total outage adds 5 in each step of 5 s:
+// - after one step, the debt is 5 (`suspiciousDebt`), and the stage cannot pass;
+// - after four, it is 20 (`failingDebt`), and failures.rules.ts starts the wait that ends in a halt.
 import type { AppBaseline } from './baseline.rules';
 import { addCounts, noCount } from './counters.rules';
 import type { Count } from './counters.rules';
 import { emptyBalance, failingDebt, maxDebt, scoreSamples, stepBalance, suspiciousDebt } from './debt.rules';
 import type { Balance, Rating, Sample } from './debt.rules';
 import { nothingRequired } from './signals.rules';
-
-/** An episode has an early onset if the account has at most this many `cleanSeconds` when it begins. */
-const earlySeconds = 30;
 
 export interface Account {
   readonly app: string;
@@ -94,7 +93,7 @@ export const openAccount = ({ app, group, signal }: AccountName): Account => ({
   episode: undefined,
 });
 
-/** Opens the account of holders that were failing under an earlier leader. */
+/** Opens the account of holders that were failing under an earlier leader. Their debt is unknown, so it assumes the worst. */
 export const inheritAccount = (name: AccountName, failingSince: number | undefined): Account => ({
   ...openAccount(name),
   holders: { ...emptyBalance, debt: maxDebt },
@@ -135,8 +134,12 @@ function rateHolders(signal: string, { holders, baseline, isRead }: AccountStep)
   return isRead ? rating : { ...rating, ...nothingRequired };
 }
 
+/** An episode has an early onset if the account has at most this many `cleanSeconds` when it begins. */
+const earlySeconds = 30;
+
 function onsetOf({ cleanSeconds }: Account, { hasMissedStart }: AccountStep): Episode['onset'] {
-  // A leader that missed the start of the stage does not know how long the holders have worked well.
+  // A leader that missed the start of the stage does not know how long the holders have worked well, so it
+  // assumes the onset with the longer wait.
   if (hasMissedStart) return 'later';
   return cleanSeconds <= earlySeconds ? 'early' : 'later';
 }

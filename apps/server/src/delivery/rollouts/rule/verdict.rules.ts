@@ -1,9 +1,9 @@
 // Decides whether a stage has passed, must wait, or halts the rollout. `judge` does this in four steps:
-// 1. It collects each app's findings: evidence against the change, such as holders that crash or fail their work.
+// 1. It updates each app's progress, and collects findings: evidence against the change, such as holders that crash.
 // 2. It halts on a rejection, an outage, a conclusive finding or a failed check.
 // 3. Otherwise, the stage passes if its time is up, nothing suggests harm, and the holders have proved healthy. Until
 //    then it waits, and it halts after an extra hour.
-// 4. It updates each app's progress, for example by picking instances to replace lost holders.
+// 4. It picks instances to replace lost holders.
 import type { Account } from './account.rules';
 import { takeBaseline } from './baseline.rules';
 import { requiredResults } from './check-results.rules';
@@ -41,7 +41,8 @@ export function judge(rollout: Progress, evidence: Evidence, accounts: readonly 
   const views = viewsOf(rollout, evidence);
   if (evidence.gap !== null) return judgeWithMissingReports(rollout, views, evidence);
   const accountsByApp = groupBy(accounts, ({ app }) => app);
-  const judged = views.map((view) => judgeApp(view, accountsByApp.get(view.app.app) ?? []));
+  const accountsOf = ({ app: appName }: AppProgress): readonly Account[] => accountsByApp.get(appName) ?? [];
+  const judged = views.map((view) => judgeApp(view, accountsOf(view.app)));
 
   const reason = findHaltReason(rollout, judged, evidence);
   if (reason) return { outcome: { kind: 'halt', reason }, apps: judged.map(({ app }) => app) };
@@ -57,8 +58,9 @@ export function judge(rollout: Progress, evidence: Evidence, accounts: readonly 
 function judgeWithMissingReports(rollout: Progress, views: readonly AppView[], evidence: Evidence): Verdict {
   const unjudged = views.map((view) => ({ ...view, accounts: [], findings: [] }));
   const reason = findHaltReason(rollout, unjudged, evidence);
+  // A halt stores the apps that have appeared meanwhile, so that its report lists them.
   if (reason) return { outcome: { kind: 'halt', reason }, apps: views.map(({ app }) => app) };
-  // A halt records any new apps for its report. Otherwise the stored progress stays as it is until reports are complete.
+  // The stored progress stays as it is until reports are complete.
   return { outcome: decideStageOutcome(rollout, unjudged, evidence), apps: rollout.apps };
 }
 
@@ -66,21 +68,21 @@ function judgeWithMissingReports(rollout: Progress, views: readonly AppView[], e
  * Replaces the holders that are gone. An app with one instance normally waits for the last stage, but if no holder
  * reads the change, one such app joins early.
  */
-function pickHolders(apps: readonly AppView[], outcome: Outcome): readonly AppProgress[] {
+function pickHolders(judged: readonly AppView[], outcome: Outcome): readonly AppProgress[] {
   const needsReader = outcome.kind === 'wait' && outcome.cause === 'no-reader';
-  const joining = needsReader ? nextWaitingApp(apps) : undefined;
-  const views = apps.map((view) => (view === joining ? { ...view, app: joinEarly(view.app) } : view));
+  const joining = needsReader ? nextWaitingApp(judged) : undefined;
+  const views = judged.map((view) => (view === joining ? { ...view, app: joinEarly(view.app) } : view));
   return views.map(pickSuccessors);
 }
 
-/** Includes the apps that have appeared since the stage began. */
+/** Returns a view of each app: its stored progress (`app`) with its processes. That includes apps that are new. */
 function viewsOf(rollout: Progress, { processes, now }: Evidence): readonly AppView[] {
   const byApp = groupBy(processes, ({ app }) => app);
   const known = new Set(rollout.apps.map(({ app }) => app));
   // Apps that are known only from shutdown reports are skipped, because those do not say which configs they used.
   const lateApps = [...byApp]
-    .filter(([app, appProcesses]) => !known.has(app) && appProcesses.some(({ hasLeft }) => !hasLeft))
-    .map(([app]) => newApp(app));
+    .filter(([name, appProcesses]) => !known.has(name) && appProcesses.some(({ hasLeft }) => !hasLeft))
+    .map(([name]) => newApp(name));
   return [...rollout.apps, ...lateApps]
     .slice(0, maxApps)
     .map((app) => ({ rollout, app, processes: withMissingHolders(app, byApp.get(app.app) ?? [], now), now }));
@@ -94,17 +96,24 @@ function judgeApp(view: AppView, accounts: readonly Account[]): JudgedApp {
   const { rollout, processes, now } = view;
   const losses = findLosses(view);
   const suspicious = accounts.filter((account) => isSuspicious(account, rollout));
+  const { earlierShares, earlierRates } = takeBaseline(view) ?? view.app;
+  const { measured, sendsCounts } = findMeasured(view);
+  const { failingSince, failingGroups } = summarizeFailures(suspicious);
   const app: AppProgress = {
     ...view.app,
+    // The instances that were made holders by name, with the times at which they were lost or left.
     picked: updatePicked(view, losses),
     // In a large app, only a sample of the controls reports. This threshold selects them.
     controlCut: limitControls(view),
     isRead: view.app.isRead || processes.some(hasReadChange),
+    // The one instance that fails for its own reasons, if any.
     outlier: findOutlier(view, suspicious),
-    // These store the app's baseline, which signals have enough data, and since when each signal has been failing.
-    ...takeBaseline(view),
-    ...findMeasured(view),
-    ...summarizeFailures(suspicious),
+    earlierShares,
+    earlierRates,
+    measured,
+    sendsCounts,
+    failingSince,
+    failingGroups,
   };
   const findings = [...judgeLosses(view, losses), ...judgeDebts(view, suspicious), ...judgeExits(view)];
   return { rollout, app, processes, now, accounts, findings };
