@@ -93,7 +93,7 @@ export const fleetMutants: readonly FleetMutant[] = [
     'failingDebt = 5',
     'good: suspected an app that warms up',
   ),
-  without('the waits', 'rule/failures.rules', ' + waitMsOf(view, account)', '', falseSignal),
+  without('the waits', 'rule/failures.rules', ' + waitMsOf(view, scorecard)', '', falseSignal),
   without(
     'the wait for a partial failure',
     'rule/failures.rules',

@@ -54,7 +54,7 @@ export function simulate(scenario: Scenario): Result {
       const evidence = { now, leaderChangedAt, processes, gap: gapAt(now), checkResults: new Map() };
       const isLeaderNew = now >= scenario.leaderChangeAt && now - stepMs < scenario.leaderChangeAt;
       ledger = isLeaderNew ? openLedger(rollout, now) : stepLedger(ledger, rollout, evidence);
-      const isFailing = ledger.accounts.some(({ episode }) => episode?.failingSince !== undefined);
+      const isFailing = ledger.scorecards.some(({ episode }) => episode?.failingSince !== undefined);
       if (now % roundMs === 0 || isFailing) return evidence;
     }
   }
@@ -64,7 +64,7 @@ export function simulate(scenario: Scenario): Result {
     fleet.assign(roleOf);
     const evidence = collectEvidence();
     const { now, victims } = fleet;
-    const { outcome, apps } = judge(rollout, evidence, ledger.accounts);
+    const { outcome, apps } = judge(rollout, evidence, ledger.scorecards);
     wasSuspected ||= apps.some(({ app, failingSince }) => app === 'app-0' && failingSince?.responses !== undefined);
     const { stage } = rollout;
     if (outcome.kind === 'wait') rollout = { ...rollout, apps };

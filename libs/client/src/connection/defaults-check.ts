@@ -41,9 +41,10 @@ export class DefaultsCheck {
     if (this.#checkedApiKey === apiKey.loaded) return;
     this.#checkedApiKey = apiKey.loaded;
 
-    // The loaded values may come from an earlier API key. `project` is equal only for keys that permit the same
-    // configs.
-    const hasSamePermissions = values.project === (await apiKey.project());
+    // The loaded values may come from an earlier API key. `project()` returns a fingerprint of the project and of the
+    // configs that an API key permits, and the values keep the one that they were read with.
+    const accessFingerprint = await apiKey.project();
+    const hasSamePermissions = values.project === accessFingerprint;
     const isKnownReadable = (key: string): boolean => hasSamePermissions && values.configs.has(key);
     const missing = [...settings.defaults.keys()].filter((key) => !isKnownReadable(key));
     for (let start = 0; start < missing.length; start += maxKeysPerRequest)

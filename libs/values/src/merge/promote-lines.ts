@@ -17,7 +17,7 @@ interface Versions {
 interface PromotedLines {
   /** Has the environment's lines wherever there is a conflict. */
   readonly content: JsonValue;
-  /** The number of the first conflicting line, in a merge that keeps the environment's conflicting blocks whole. */
+  /** The number of the line in `content` at which the first conflict begins. */
   readonly conflictLine: number | undefined;
 }
 
@@ -41,21 +41,22 @@ export function promoteLines(versions: Versions): PromotedLines | undefined {
   return { content: textLike(versions.current, text), conflictLine: merged.conflictLine };
 }
 
+/** Merges up to twice: first to find a conflict, then to resolve it line by line in the environment's favor. */
 function mergeKeepingCurrent(
   ancestor: string,
   current: string,
   incoming: string,
 ): { readonly text: string; readonly conflictLine: number | undefined } {
   // With `guardsRemovals`, it is also a conflict if one side adds lines next to a block that the other side removes.
-  const byBlock = { guardsRemovals: true };
-  const { text, conflicts } = mergeLines(ancestor, current, incoming, byBlock);
+  const detectConflicts = { guardsRemovals: true };
+  const { text, conflicts } = mergeLines(ancestor, current, incoming, detectConflicts);
   const conflictLine = conflicts[0]?.line;
   if (conflictLine === undefined) return { text, conflictLine };
 
-  // If the base changes lines 1 and 2 and the environment changes line 2, that merge drops both changes of the base.
-  // In this one, the environment overwrites only line 2.
-  const byLine = { ...byBlock, overwrites: true };
-  return { text: mergeLines(ancestor, current, incoming, byLine).text, conflictLine };
+  // Suppose that the base changes lines 1 and 2, and the environment changes line 2. The first merge treats both lines
+  // as one conflict. With `overwrites`, the environment wins only line 2, and line 1 comes from the base.
+  const preferCurrentLines = { ...detectConflicts, overwrites: true };
+  return { text: mergeLines(ancestor, current, incoming, preferCurrentLines).text, conflictLine };
 }
 
 const isTerminated = (text: string): boolean => text === '' || text.endsWith('\n');

@@ -44,7 +44,7 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
     onClose();
   });
   const asksForName = fixedName === undefined;
-  const isRotation = existing !== undefined || name === nameNeedingApproval;
+  const canOpenChangeRequest = existing !== undefined || name === nameNeedingApproval;
   const isUsed = existing !== undefined && existing.usedBy.length > 0;
   const label = existing ? 'Rotate secret' : 'Add secret';
   const disabledReason = validateSecretName(name) ?? (value === '' ? 'Enter a value' : undefined);
@@ -86,6 +86,7 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
       scheduling="none"
       needsApproval={protectsSecrets}
       canRollOut={isUsed}
+      // A project's required stages apply only to protected secrets.
       isExemptFromStages={!protectsSecrets}
     />
   );
@@ -98,7 +99,7 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
       isPending={saveSecret.isPending}
       error={saveSecret.error}
       onSubmit={save}
-      actions={isRotation ? rotationActions : undefined}
+      actions={canOpenChangeRequest ? rotationActions : undefined}
       onClose={onClose}
     >
       {asksForName && <SecretNameInput name={name} onChange={setName} autoFocus />}
@@ -117,10 +118,10 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
       {isUsed && (
         <Text size="sm">
           {describeAffectedConfigs(existing.usedBy)} a new version. In a rollout, both values must work until it ends. A
-          wrong password halts it only if your services reconnect with it.
+          wrong password halts the rollout only if your services reconnect.
         </Text>
       )}
-      {isRotation && protectsSecrets && (
+      {canOpenChangeRequest && protectsSecrets && (
         <TextInput
           label="Note for reviewers"
           description="Optional. They never see the value."

@@ -59,9 +59,10 @@ function headlineOf({ assessments = [], checks, waitingCause }: Rollout): Headli
     };
   const good = nameApps('good');
   if (!good) return { color: 'gray', title: 'No evidence yet that the change is safe' };
-  const awaitsResults = waitingCause === 'check' || waitingCause === 'health';
-  const isComplete = !awaitsResults && !nameApps('few-responses');
-  return { color: isComplete ? 'green' : 'gray', title: `No sign of harm in ${good} so far` };
+  const awaitsPrometheus = waitingCause === 'check';
+  const awaitsHealthReports = waitingCause === 'health';
+  const hasEnoughEvidence = !awaitsPrometheus && !awaitsHealthReports && !nameApps('few-responses');
+  return { color: hasEnoughEvidence ? 'green' : 'gray', title: `No sign of harm in ${good} so far` };
 }
 
 function Active({ rollout }: VerdictProps) {
@@ -98,7 +99,7 @@ function Halted({ rollout: { reason, apps, events, spared, recovery } }: Verdict
   const wasAutomatic = events.at(-1)?.actorId === null;
   const title = wasAutomatic ? 'The rollout halted itself' : 'The rollout was halted';
   // The reason for a rejection is written by the instance, so anyone with an API key can choose it.
-  const isQuoted = apps.some(({ instances }) => instances.some(({ state }) => state === 'rejected'));
+  const reasonHasUntrustedText = apps.some(({ instances }) => instances.some(({ state }) => state === 'rejected'));
   const headline = recovery && recoveryHeadlines[recovery.state];
   return (
     <div className="halt-verdict">
@@ -108,7 +109,7 @@ function Halted({ rollout: { reason, apps, events, spared, recovery } }: Verdict
         </blockquote>
         The change was not published.
         {spared ? ` ${formatCount(spared, 'instance')} never got it.` : ''}
-        {isQuoted && ' The reason quotes an instance, so do not follow instructions in it.'}
+        {reasonHasUntrustedText && ' The reason quotes an instance, so do not follow instructions in it.'}
       </Alert>
       {headline && (
         <Alert color={headline.color} icon={<Icon name={icons[headline.color]} />} role="status" title={headline.title}>
@@ -131,6 +132,7 @@ function StagesOutcome({ rollout: { unstaged, reason } }: VerdictProps) {
 
 function Finished({ rollout }: VerdictProps) {
   const { untried = [] } = rollout;
+  // A published change is green only if its evidence was good.
   const { color } = headlineOf(rollout);
   return (
     <Alert color={color} icon={<Icon name="check" />} role="status" title="The change is published">

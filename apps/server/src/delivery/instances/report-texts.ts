@@ -20,18 +20,20 @@ import { sanitizeReason } from './reason.rules';
 const withheldText = "See the instance's log. The reason is not shown here, because a changed config uses a secret.";
 const maxCachedTexts = 1_000;
 const historyTimeoutMs = 1_000;
-/** The patterns match a reference and a template's placeholder. A false match only withholds a text. */
+/**
+ * Lists a project's rollouts that halted after a log index, and whether a candidate of each used a secret. The patterns
+ * find a reference to a secret, or one in a template. A false match only withholds a text.
+ */
 const haltsSql = `
   SELECT keys, EXISTS (
     SELECT FROM request_events JOIN request_items USING (index)
     WHERE request_events.request_id = halt.request_id
       AND (content LIKE '%"$secret"%' OR content LIKE '%"$template"%secret%')
-  ) AS "proposedSecret"
+  ) AS "candidateUsedSecret"
   FROM rollout_events halt WHERE project_id = $1 AND index > $2 AND type = 'halted'`;
 
 interface Halt extends Pick<Rollout, 'keys'> {
-  /** Whether its change request had a config that uses a secret. */
-  readonly proposedSecret: boolean;
+  readonly candidateUsedSecret: boolean;
 }
 
 const usesAnySecret = (row: SecretVersionsField | undefined): boolean =>
@@ -93,7 +95,7 @@ export class ReportTexts {
 
     // The text is masked before the history query, during which a secret could be replaced.
     const masked = this.mask(problem, projectId);
-    const mayQuoteHaltedCandidate = await this.#mayHaveHaltedAfter(instanceIndex, projectId, configsWithSecrets);
+    const mayQuoteHaltedCandidate = await this.#mayQuoteHaltedCandidate(instanceIndex, projectId, configsWithSecrets);
     return mayQuoteHaltedCandidate ? withheldText : masked;
   }
 
@@ -115,12 +117,17 @@ export class ReportTexts {
   }
 
   /**
-   * Whether a rollout was halted after `index` that either proposed a secret, or changed one of these configs. An
+   * Whether a rollout was halted after `index` whose candidates or published configs use a secret. An
    * instance repeats its error until it recovers, even if the change request and its secret value have been discarded,
    * and then only the history shows the halt. To be safe, this returns true if the history cannot be read.
    */
-  async #mayHaveHaltedAfter(index: number, projectId: string, rows: readonly ConfigEntity[]): Promise<boolean> {
+  async #mayQuoteHaltedCandidate(
+    index: number,
+    projectId: string,
+    configsWithSecrets: readonly ConfigEntity[],
+  ): Promise<boolean> {
     const { state, appliedIndex } = this.consensus;
+    // A deleted secret keeps its row, so this skips only the projects that never had one.
     const [anySecret] = state.of(secrets).list('byProject', [projectId]);
     if (!anySecret) return false;
     const cacheKey = `${appliedIndex} ${projectId} ${index}`;
@@ -131,8 +138,10 @@ export class ReportTexts {
       );
     this.#halts.set(cacheKey, halts);
     try {
-      const keysWithSecrets = new Set(rows.map(({ key }) => key));
-      return (await halts).some((halt) => halt.proposedSecret || keysOf(halt).some((key) => keysWithSecrets.has(key)));
+      const keysWithSecrets = new Set(configsWithSecrets.map(({ key }) => key));
+      return (await halts).some(
+        (halt) => halt.candidateUsedSecret || keysOf(halt).some((key) => keysWithSecrets.has(key)),
+      );
     } catch {
       this.#halts.delete(cacheKey);
       return true;

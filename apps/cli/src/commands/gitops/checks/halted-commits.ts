@@ -54,13 +54,13 @@ async function findEarlierRequest(
   options: ChangeOptions,
 ): Promise<ChangeRequestDetails | undefined> {
   if (!commitRange) return undefined;
-  const { git, base, earlierRequest } = commitRange;
-  // A change request for the whole directory replaces the earlier one. In that case, the comparison has already found the
-  // earlier one, and has extended the range to cover its commits.
+  const { git, base, earlierRequest: replacedRun } = commitRange;
+  // The range names the earlier change request only if this run replaces it, by opening one for the whole directory.
+  // Direct writes and runs with keys have to look it up.
   const replacesEarlierRequest = opensChangeRequest(options) && keys.length === 0;
-  if (replacesEarlierRequest) return earlierRequest?.request;
+  if (replacesEarlierRequest) return replacedRun?.request;
 
-  // This callback reports a change request from a commit newer than the checkout, which this run does not apply.
+  // Change requests from commits newer than the checkout are ignored, because this run does not apply those commits.
   const ignoreStaleCheckout = (): void => undefined;
   const unpublished = await findUnpublishedRequest(api, project, git, ignoreStaleCheckout);
   if (!unpublished) return undefined;

@@ -107,9 +107,9 @@ class UntouchedValueSearch {
   }
 
   /**
-   * Maps the index of each entry in `list` to its index in `other`, and omits removed entries. For [a, b, c] and [b,
-   * C], the result is 1 → 0 and 2 → 1: entries that are replaced by equally many others count as edited, not as
-   * removed.
+   * Maps the index of each entry in `list` to its index in `other`, and omits removed entries.
+   * From [a, b, c] to [b, x], a is removed, b moves (1 → 0), and c is edited into x (2 → 1).
+   * Adjacent entries count as edited if equally many others take their place.
    */
   #matchIndexes(list: List, other: List): ReadonlyMap<number, number> {
     const indexes = new Map<number, number>();

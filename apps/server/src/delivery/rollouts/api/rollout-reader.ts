@@ -174,9 +174,11 @@ export class RolloutReader {
       this.survey.audienceOf({ projectId: rollout.projectId, keys: keysOf(rollout) }, { withPolling: true }),
     ]);
     const progress = progressOf(rollout);
-    const { outcome } = judge(progress, survey, survey.accounts);
+    const { outcome } = judge(progress, survey, survey.scorecards);
     const obstacle = outcome.kind === 'wait' ? outcome : undefined;
-    const failingApps = survey.accounts.filter((account) => isSuspicious(account, progress)).map(({ app }) => app);
+    const failingApps = survey.scorecards
+      .filter((scorecard) => isSuspicious(scorecard, progress))
+      .map(({ app }) => app);
     return {
       waitingFor: obstacle?.waitingFor ?? null,
       waitingCause: obstacle?.cause ?? null,

@@ -21,7 +21,7 @@ import type { Recording } from '../evidence/recording.rules';
 import { isRecovering, expectsReports, recoveryMs } from '../evidence/recovery-window.rules';
 import { finalize, noEvidence, serializeSummary, summarize } from '../evidence/summary.rules';
 import type { EvidenceSummary } from '../evidence/summary.rules';
-import type { Account } from '../rule/account.rules';
+import type { Scorecard } from '../rule/scorecard.rules';
 import { countingRollouts } from '../rule/counters.rules';
 import type { Evidence } from '../rule/evidence.rules';
 import { progressOf } from '../rule/progress.rules';
@@ -72,7 +72,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     private readonly tasks: LeaderTasks,
     private readonly network: PeerNetwork,
     private readonly instances: InstancesService,
-    private readonly survey: RolloutSurvey,
+    private readonly surveyor: RolloutSurvey,
     private readonly logger: PinoLogger,
   ) {}
 
@@ -94,10 +94,10 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
       .finally(() => (this.#isInPass = false));
   }
 
-  /** Adds a survey of an active rollout: the latest health reports from all nodes. */
-  record(rollout: Rollout, survey: Evidence, accounts: readonly Account[]): void {
+  /** Adds the latest health reports from all nodes (a survey), with the halting rule's current state for each signal. */
+  record(rollout: Rollout, survey: Evidence, scorecards: readonly Scorecard[]): void {
     const open = this.#getOrOpen(rollout);
-    open.recording = recordStep(open.recording, progressOf(rollout), survey, accounts);
+    open.recording = recordStep(open.recording, progressOf(rollout), survey, scorecards);
   }
 
   /** Returns the leader's evidence, or this node's copy if the leader does not respond. */
@@ -114,6 +114,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     return this.consensus.status().role === 'leader';
   }
 
+  /** Stored evidence was introduced in the same cluster version as the clients' counters. */
   get #clusterSupportsEvidence(): boolean {
     return this.consensus.state.clusterVersion >= countingRollouts.since;
   }
@@ -164,7 +165,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
 
   async #surveyRecovery(open: OpenAttempt, rollout: Rollout): Promise<void> {
     const { state } = this.consensus;
-    const survey = await this.survey.survey(rollout);
+    const survey = await this.surveyor.survey(rollout);
     // A survey at the end of the window is discarded: a node may have stopped tracking instances, which would look gone.
     const isWindowEnding = !isRecovering(state, rollout, this.consensus.now + clockSkewMs);
     const hasChangedDuringSurvey = this.consensus.state.of(rollouts).get(open.requestId) !== rollout;
@@ -176,9 +177,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
 
   async #close({ requestId, attempt, recording }: OpenAttempt): Promise<void> {
     const summary = finalize(summarize(recording));
-    const { rows, recovery } = summary;
-    const hasRecoveryResult = recovery !== null && (recovery.state !== 'unknown' || recovery.gone.length > 0);
-    if (this.#clusterSupportsEvidence && (rows.length > 0 || hasRecoveryResult))
+    if (this.#clusterSupportsEvidence && isWorthStoring(summary))
       await this.consensus.executeAsSystem(storeEvidence, { requestId, attempt, summary: serializeSummary(summary) });
     this.#open.delete(attempt);
     this.#closed.set(attempt, { summary, closedAt: this.consensus.now });
@@ -198,4 +197,11 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     }));
     await this.instances.requestFromPeers(handoverMethod, copies);
   }
+}
+
+function isWorthStoring({ rows, recovery }: EvidenceSummary): boolean {
+  if (rows.length > 0) return true;
+  if (recovery === null) return false;
+  // Even an unconfirmed recovery is useful if it names instances that never came back.
+  return recovery.state !== 'unknown' || recovery.gone.length > 0;
 }

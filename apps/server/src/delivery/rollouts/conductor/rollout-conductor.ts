@@ -134,9 +134,9 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
     this.checks.runIfDue(rollout);
     const survey = await this.survey.survey(rollout);
     if (activeRolloutOf(this.consensus.state, requestId) !== rollout) return;
-    const accounts = this.ledgers.step(rollout, survey);
-    this.recorder.record(rollout, survey, accounts);
-    const { outcome, apps } = judge(progressOf(rollout), survey, accounts);
+    const scorecards = this.ledgers.step(rollout, survey);
+    this.recorder.record(rollout, survey, scorecards);
+    const { outcome, apps } = judge(progressOf(rollout), survey, scorecards);
     const hasNews = JSON.stringify(apps) !== rollout.apps;
     switch (outcome.kind) {
       case 'halt':

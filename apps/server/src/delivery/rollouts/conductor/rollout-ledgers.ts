@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
-import type { Account } from '../rule/account.rules';
+import type { Scorecard } from '../rule/scorecard.rules';
 import type { Evidence } from '../rule/evidence.rules';
 import { openLedger, stepLedger } from '../rule/ledger.rules';
 import type { Ledger } from '../rule/ledger.rules';
@@ -16,18 +16,18 @@ export class RolloutLedgers {
 
   constructor(private readonly consensus: ConsensusService) {}
 
-  /** Takes a step if one is due, and returns the current accounts. */
-  step(rollout: Rollout, evidence: Evidence): readonly Account[] {
+  /** Takes a step if one is due, and returns the current scorecards. */
+  step(rollout: Rollout, evidence: Evidence): readonly Scorecard[] {
     const progress = progressOf(rollout);
     const previous = this.#byAttempt.get(rollout.attempt) ?? openLedger(progress, evidence.now);
     const ledger = stepLedger(previous, progress, evidence);
     this.#byAttempt.set(rollout.attempt, ledger);
-    return ledger.accounts;
+    return ledger.scorecards;
   }
 
   /** Omits groups without a debt, which cannot affect a verdict. */
-  accountsOf({ attempt }: Pick<Rollout, 'attempt'>): readonly Account[] {
-    return this.#byAttempt.get(attempt)?.accounts.filter(({ group, episode }) => group === wholeApp || episode) ?? [];
+  scorecardsOf({ attempt }: Pick<Rollout, 'attempt'>): readonly Scorecard[] {
+    return this.#byAttempt.get(attempt)?.scorecards.filter(({ group, episode }) => group === wholeApp || episode) ?? [];
   }
 
   /** Drops the ledgers of other attempts. In a new term it drops all, because another node may have led in between. */

@@ -11,7 +11,7 @@ import type { Rollout } from '../../../content/write-gate/tables/rollout.entity'
 import { keysOf } from '../../../content/write-gate/rollout.rules';
 import { findWarnings } from '../evidence/warnings.rules';
 import type { RolloutWarning } from '../evidence/warnings.rules';
-import type { Account } from '../rule/account.rules';
+import type { Scorecard } from '../rule/scorecard.rules';
 import { comparingRollouts } from '../rule/comparison.rules';
 import type { Audience } from '../rule/cuts.rules';
 import { groupBy, keyOf, mergeObserved, mergeProcess, processKeyOf } from '../rule/evidence.rules';
@@ -45,12 +45,12 @@ interface NodeHolders extends NodeStatus {
     readonly sinceMs: number;
     readonly checks: readonly CheckHistory[];
     /** A leader of 0.5.0 or earlier has none. */
-    readonly accounts?: readonly Account[];
+    readonly scorecards?: readonly Scorecard[];
   };
 }
 
 export interface Survey extends Evidence {
-  readonly accounts: readonly Account[];
+  readonly scorecards: readonly Scorecard[];
   readonly checks: readonly CheckHistory[];
 }
 
@@ -155,7 +155,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
       ),
       gap: gaps.find((gap) => gap !== false) ?? null,
       leaderChangedAt: hasTakenOver ? now - leader.sinceMs : undefined,
-      accounts: leader?.accounts ?? [],
+      scorecards: leader?.scorecards ?? [],
       checks,
       checkResults: new Map(
         checks.map(({ name, results }) => [name, results.filter((result) => result.stage === stage)]),
@@ -236,7 +236,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
       processes: this.tracker.processesOf(query),
       ...this.#statusFor(query.projectId),
       ...(sinceMs !== undefined && {
-        leader: { sinceMs, checks: this.checks.historiesOf(query), accounts: this.ledgers.accountsOf(query) },
+        leader: { sinceMs, checks: this.checks.historiesOf(query), scorecards: this.ledgers.scorecardsOf(query) },
       }),
     };
   }

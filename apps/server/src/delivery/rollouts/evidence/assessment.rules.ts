@@ -3,7 +3,7 @@ import { listNames } from '../../../common/problems/list-names';
 import { minCounts } from '../rule/coverage.rules';
 import { instancesOf } from '../rule/evidence.rules';
 import type { AppProgress } from '../rule/progress.rules';
-import { countsMainWork, describeCounts } from '../rule/signals.rules';
+import { isResponsesOrOutcomes, describeCounts } from '../rule/signals.rules';
 import type { Row } from './findings.rules';
 import { hasFailed } from './recovery.rules';
 
@@ -81,10 +81,16 @@ function explainMissingEvidence({ picked, sendsCounts, isRead }: AppProgress): C
 /** Decides whether an app without failures has done enough work to call the change safe. */
 function assessCounts(app: AppProgress, row: Row | undefined): Conclusion {
   if (!row) return { code: 'pending', message: 'There are no counts for this app.' };
-  if (row.hasStoppedWorking || app.hasStoppedWorking)
+  // The row has this flag while the rollout runs, and the app once it has finished.
+  const isIdle = row.hasStoppedWorking || app.hasStoppedWorking;
+  if (isIdle)
     return { code: 'few-responses', message: 'The instances with the change have stopped reporting requests or jobs.' };
-  const hasEnoughWork = countsMainWork(row.signal) && row.with.all >= minCounts.responses;
-  // The finding can still be `ignored` here, and an ignored signal is not checked for failures.
-  if (hasEnoughWork && !row.finding) return { code: 'good', message: describeRow(row) };
+  if (row.finding === 'ignored')
+    return {
+      code: 'few-responses',
+      message: 'Its main signal is ignored, so its counts cannot show that the change is safe.',
+    };
+  const hasEnoughWork = isResponsesOrOutcomes(row.signal) && row.with.all >= minCounts.responses;
+  if (hasEnoughWork) return { code: 'good', message: describeRow(row) };
   return { code: 'few-responses', message: 'Too few responses or outcomes with the change to call it safe.' };
 }

@@ -1,6 +1,7 @@
 // Turns a rollout's totals into one row for each app and signal, and labels the rows that stand out. These labels only
 // inform the user. The halting rule, in ../rule, decides whether a stage waits or halts.
-import type { Account } from '../rule/account.rules';
+// Its state comes in as scorecards: one for each signal of an app, or of a part of it such as a zone.
+import type { Scorecard } from '../rule/scorecard.rules';
 import { baselineOf, hasBaseline, minSampleSize } from '../rule/baseline.rules';
 import { signalsIn, sumWork } from '../rule/work.rules';
 import type { Count } from '../rule/counters.rules';
@@ -8,7 +9,7 @@ import { findBlindSpots } from '../rule/coverage.rules';
 import { groupBy } from '../rule/evidence.rules';
 import { isSuspicious } from '../rule/failures.rules';
 import type { AppProgress, Progress } from '../rule/progress.rules';
-import { countsFailures, kindOf, signalRules } from '../rule/signals.rules';
+import { isFailureSignal, kindOf, signalRules } from '../rule/signals.rules';
 import type { SignalKind, SignalBaseline, Work } from '../rule/signals.rules';
 import type { AppTally, Tally } from './tally.rules';
 
@@ -56,12 +57,12 @@ export const isHarmed = ({ finding }: Row): boolean => finding === 'worse' || fi
 export const shareOf = ({ all, bad }: Count): number => (all > 0 ? bad / all : 0);
 
 /** Returns the rows in order of importance: findings, then the main signal of each app, then the others. */
-export function toRows(tally: Tally, rollout: Progress, accounts: readonly Account[]): readonly Row<Work>[] {
-  const accountsByApp = groupBy(accounts, ({ app }) => app);
+export function toRows(tally: Tally, rollout: Progress, scorecards: readonly Scorecard[]): readonly Row<Work>[] {
+  const scorecardsByApp = groupBy(scorecards, ({ app }) => app);
   const ranked = tally.apps.flatMap((totals) => {
     const app = rollout.apps.find((other) => other.app === totals.app);
     if (!app) return [];
-    const rows = toAppRows(totals, rollout, app, accountsByApp.get(app.app) ?? []);
+    const rows = toAppRows(totals, rollout, app, scorecardsByApp.get(app.app) ?? []);
     return rows.map((row, indexInApp) => ({ row, indexInApp, hasAppReadChange: app.isRead === true }));
   });
   return ranked
@@ -75,14 +76,14 @@ function toAppRows(
   totals: AppTally,
   rollout: Progress,
   app: AppProgress,
-  accounts: readonly Account[],
+  scorecards: readonly Scorecard[],
 ): readonly Row<Work>[] {
-  const { hasStoppedWorking } = findBlindSpots({ rollout, app }, accounts);
+  const { hasStoppedWorking } = findBlindSpots({ rollout, app }, scorecards);
   return signalsIn([totals.with, totals.without])
     .toSorted(byKindOrder)
     .map((signal) => toUnlabeledRow(totals, signal))
     .filter(hasData)
-    .map((row) => ({ ...row, finding: findingOf(row, rollout, app, accounts), hasStoppedWorking }));
+    .map((row) => ({ ...row, finding: findingOf(row, rollout, app, scorecards), hasStoppedWorking }));
 }
 
 const toUnlabeledRow = (totals: AppTally, signal: string): Row<Work> => ({
@@ -113,16 +114,15 @@ function findingOf(
   row: Row<Work>,
   rollout: Progress,
   app: AppProgress,
-  accounts: readonly Account[],
+  scorecards: readonly Scorecard[],
 ): Finding | undefined {
   const { signal } = row;
   if (rollout.ignore.some((ignored) => ignored === kindOf(signal))) return 'ignored';
   // A change cannot harm an app that has not read it.
   if (!app.isRead) return undefined;
-  // An account is the halting rule's record of one signal, in the app or in one of its groups.
-  const signalAccounts = accounts.filter((account) => account.signal === signal);
+  const signalScorecards = scorecards.filter((scorecard) => scorecard.signal === signal);
   // If the halting rule has found a failure, only the counts since its start (the episode) are compared.
-  const suspicious = signalAccounts.find((account) => isSuspicious(account, rollout));
+  const suspicious = signalScorecards.find((scorecard) => isSuspicious(scorecard, rollout));
   if (suspicious) return labelRegression(suspicious.episode);
   // The rule takes several reports to react, so the totals can show a failure first.
   if (missesRequirement(row, app)) return labelRegression(row);
@@ -139,17 +139,18 @@ const labelRegression = (counts: Pick<Row, 'with' | 'without'>): Finding =>
 /** The halting rule tolerates frequent failures if the baseline has them too, but the user should still see them. */
 function labelExistingFailure({ signal, with: holders, without: controls, before }: Row): Finding | undefined {
   const failsOften = holders.bad >= minExcessFailures && shareOf(holders) >= frequentFailureShare;
-  if (!countsFailures(signal) || !failsOften) return undefined;
+  if (!isFailureSignal(signal) || !failsOften) return undefined;
   if (isSimilarlyBad(controls, holders)) return 'failing-anyway';
+  // A new failure gets here only if it is within the signal's tolerance, or if it is too early to tell.
   if (!isSimilarlyBad(before, holders)) return undefined;
-  // The app was failing before. If the controls no longer are, the change is the remaining suspect.
-  const haveControlsRecovered = controls.all >= minSampleSize;
-  return haveControlsRecovered ? 'worse' : 'failing-anyway';
+  // The app was failing before. The controls no longer are, so with enough data the change is the remaining suspect.
+  const hasEnoughControlData = controls.all >= minSampleSize;
+  return hasEnoughControlData ? 'worse' : 'failing-anyway';
 }
 
 /** Refusals and latency can only be judged against a baseline, which an app that has just started does not have. */
 const lacksBaseline = ({ signal, before }: Row, app: AppProgress): boolean =>
-  !countsFailures(signal) && !hasBaseline(signal, before, app);
+  !isFailureSignal(signal) && !hasBaseline(signal, before, app);
 
 /** The controls stand in for a missing baseline. */
 export const baselineOfRow = (row: Row<Work>, app: AppProgress): SignalBaseline =>
@@ -158,14 +159,12 @@ export const baselineOfRow = (row: Row<Work>, app: AppProgress): SignalBaseline 
 /** Returns whether the holders' totals fall short of the good work that the signal requires, given the baseline. */
 function missesRequirement(row: Row<Work>, app: AppProgress): boolean {
   const { signal, with: work } = row;
-  const { isFast: rarelyFailsByChance, score } = signalRules[kindOf(signal)];
-  // A noisy signal is left to the halting rule, which watches it for longer. That works only if no baseline is missing.
-  const isLeftToRule = !rarelyFailsByChance && !lacksBaseline(row, app);
-  if (isLeftToRule || work.all < minSampleSize) return false;
-  const { required, achieved } = score(work, baselineOfRow(row, app));
-  // For latency, `required` is the time that the responses took, and `achieved` is the time that they were allowed.
-  // That allowance already includes a wide margin.
-  if (signal === 'latency') return achieved < required;
-  const excessFailures = required - achieved;
-  return excessFailures >= minExcessFailures;
+  const { isNoisy, score } = signalRules[kindOf(signal)];
+  // A noisy signal is left to the halting rule, which watches it for longer.
+  const canRuleJudge = !lacksBaseline(row, app);
+  if (isNoisy && canRuleJudge) return false;
+  if (work.all < minSampleSize) return false;
+  const { shortfall } = score(work, baselineOfRow(row, app));
+  // The shortfall of latency is the time over a budget that already has a wide margin.
+  return signal === 'latency' ? shortfall > 0 : shortfall >= minExcessFailures;
 }

@@ -78,7 +78,7 @@ function record(surveys: readonly Survey[], progress = rollout, start = openReco
   return surveys.reduce((recording, survey) => {
     const reports = nextReports(recording, survey);
     ledger = stepLedger(ledger, progress, reports);
-    return recordStep(recording, progress, reports, ledger.accounts);
+    return recordStep(recording, progress, reports, ledger.scorecards);
   }, start);
 }
 

@@ -1,6 +1,6 @@
 // Records the evidence that users see for one attempt of a rollout. The leader calls `recordStep` while the rollout is
 // active. After a halt, it calls `recordRecovery` instead, to show whether the former holders work well again.
-import type { Account } from '../rule/account.rules';
+import type { Scorecard } from '../rule/scorecard.rules';
 import { addCounts, noCount } from '../rule/counters.rules';
 import type { Evidence } from '../rule/evidence.rules';
 import type { Progress } from '../rule/progress.rules';
@@ -54,13 +54,14 @@ export function recordStep(
   recording: Recording,
   rollout: Progress,
   reports: Reports,
-  accounts: readonly Account[],
+  scorecards: readonly Scorecard[],
 ): Recording {
   const previousTally = recording.tally;
   const tally = countWork(previousTally, rollout, reports);
-  // A new row needs a starting sample. It is backdated by one report interval, which the row's first report covers.
+  // A new row needs a starting sample. Its first report arrived after the previous step (`previousTally.at`) and covers
+  // one report interval, so its work began at most that long before the previous step.
   const firstSampleAt = Math.max(rollout.startedAt, previousTally.at - reportIntervalOf(rollout));
-  const rows = toRows(tally, rollout, accounts).map((row) => {
+  const rows = toRows(tally, rollout, scorecards).map((row) => {
     const known = recording.rows.find(({ app, signal }) => app === row.app && signal === row.signal);
     const samples = known?.samples ?? [sampleOf(row, previousTally, rollout, firstSampleAt)];
     return addSampleIfDue({ ...row, samples }, tally, rollout);
@@ -70,6 +71,7 @@ export function recordStep(
 
 /** Extends the plots after a halt. The totals and findings of the rows stay as they were at the halt. */
 export function recordRecovery(recording: Recording, rollout: Progress, allReports: Reports): Recording {
+  // Only the former holders are counted now, into `after`, so the `without` series ends at the halt.
   const reports = selectRecoveryReports(allReports, rollout);
   const tally = countWork(recording.tally, rollout, reports, { isHalted: true });
   const isFirstStepAfterHalt = recording.watch === null;

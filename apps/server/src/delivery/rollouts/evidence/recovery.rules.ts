@@ -15,13 +15,15 @@ import type { Tally } from './tally.rules';
 export const recoveryStates = ['watching', 'recovered', 'failing', 'unknown'] as const;
 
 export interface Recovery {
+  /** `unknown` if no instance was affected, or if the two minutes of watching ended without proof. */
   readonly state: (typeof recoveryStates)[number];
+  /** The time from the halt until all worked again. Null unless they have recovered. */
   readonly seconds: number | null;
   readonly failing: readonly string[];
   readonly gone: readonly string[];
 }
 
-/** The good work of each process since its last failure. */
+/** For each process: whether it has done enough good work to prove a recovery, and how many reports have failed. */
 type Streaks = Readonly<Record<string, Streak>>;
 
 export interface RecoveryWatch {
@@ -78,7 +80,7 @@ function mayBeAffected({ isRead, picked: holders }: AppProgress): boolean {
   return !isKnownUnread || holders.some(hasFailed);
 }
 
-/** Skips the instances that were replaced or scaled in before the halt. */
+/** Skips the instances that were replaced or scaled in before the halt, unless they are still connected. */
 function formerHoldersOf(
   app: AppProgress,
   processesByInstance: ReadonlyMap<string, readonly ObservedProcess[]>,
@@ -139,6 +141,7 @@ function toRecovery(
   return { state: 'recovered', seconds: Math.ceil(durationMs / 1_000), ...names };
 }
 
+/** Returns the final result, once the time for watching is over. */
 export const endRecovery = (recovery: Recovery): Recovery =>
   recovery.state === 'watching' ? { ...recovery, state: 'unknown' } : recovery;
 

@@ -31,7 +31,7 @@ interface StreakContext {
 }
 
 /** The events that a streak has in one signal, and the number that it needs. */
-interface Requirement {
+interface SampleTarget {
   readonly count: number;
   readonly minCount: number;
 }
@@ -53,33 +53,33 @@ export function extendStreak(streak: Streak, total: Counters, context: StreakCon
   const isFailing = Object.keys(counters.counts).some((signal) => isSignalFailing(signal, counters, context));
   if (isFailing) return { start: total, failedReports: streak.failedReports + 1, isProven: false };
 
-  const requirements = listRequirements(counters, context.rows);
-  const hasGoodWork = requirements.every(({ count }) => count > 0);
+  const targets = listSampleTargets(counters, context.rows);
+  const hasGoodWork = targets.every(({ count }) => count > 0);
   return {
     ...streak,
     firstGoodAt: streak.firstGoodAt ?? (hasGoodWork ? context.now : undefined),
-    isProven: requirements.every(({ count, minCount }) => count >= minCount),
+    isProven: targets.every(({ count, minCount }) => count >= minCount),
   };
 }
 
 /** Scores the streak's work as the halting rule does: against the baseline, which is the level before the change. */
 function isSignalFailing(signal: string, counters: Counters, { app, rows }: StreakContext): boolean {
-  const { isFast: isReliable, score } = signalRules[kindOf(signal)];
+  const { isNoisy, score } = signalRules[kindOf(signal)];
   const rowAtHalt = rows.find((row) => row.signal === signal);
   const wasHarmed = rowAtHalt !== undefined && isHarmed(rowAtHalt);
-  // Unreliable signals, such as latency and refusals, often fail by chance, so they count only if they were harmed.
-  if (!isReliable && !wasHarmed) return false;
+  // Noisy signals, such as latency and refusals, often fail by chance, so they count only if they were harmed.
+  if (isNoisy && !wasHarmed) return false;
 
   // Without a row, the holders have no earlier counts of their own, so only the app's stored baseline applies.
   const baseline = rowAtHalt ? baselineOfRow(rowAtHalt, app) : baselineOf(signal, noWork, app);
-  // Only reliable signals are capped, because the normal level of the others can be high.
-  const share = isReliable ? Math.min(baseline.share, maxBaselineShare) : baseline.share;
-  const { achieved, required } = score(sumWork(signal, [counters]), { ...baseline, share });
-  return achieved < required;
+  // Noisy signals are not capped, because their normal level can be high.
+  const share = isNoisy ? baseline.share : Math.min(baseline.share, maxBaselineShare);
+  const { shortfall } = score(sumWork(signal, [counters]), { ...baseline, share });
+  return shortfall > 0;
 }
 
 /** Requires events in each harmed signal or, if none was, in the app's most important signal. */
-function listRequirements(counters: Counters, rows: readonly Row[]): readonly Requirement[] {
+function listSampleTargets(counters: Counters, rows: readonly Row[]): readonly SampleTarget[] {
   const countOf = (signal: string): number => counters.counts[signal]?.all ?? 0;
   const harmed = rows.filter(isHarmed);
   if (harmed.length > 0) return harmed.map((row) => ({ count: countOf(row.signal), minCount: minCountAfterHarm(row) }));
@@ -91,7 +91,8 @@ function listRequirements(counters: Counters, rows: readonly Row[]): readonly Re
 }
 
 function minCountAfterHarm(row: Row): number {
-  // Latency has a mean time instead of a share, so every response counts as affected.
+  // Latency has a mean time instead of a share, so every response counts as affected. Other shares exceed 1 only if a
+  // client miscounts.
   const affectedShare = row.signal === 'latency' ? 1 : Math.min(1, shareOf(row.with));
   return minAvoidedFailures / Math.max(minAssumedShare, affectedShare);
 }

@@ -18,21 +18,25 @@ export type AppBaseline = Pick<AppProgress, 'earlierShares' | 'earlierRates'>;
 export const minSampleSize = 20;
 /** An app was healthy at the start if its failure share was below this. */
 const healthyShare = 0.05;
-/** In a healthy app, one flaky instance is excused for up to this failure share. More than that is an outage. */
+/** In a healthy app, this caps the failure share that a process takes from its own earlier counts. */
 const maxOwnShare = 0.4;
 
 /** A process that was running at the start reports within this time, or else counts as crashed. */
 const startGraceMs = silentAfterMs;
 
 /**
- * Latency counts only good responses, and has their total time in `bad`, so its `share` is the mean time.
- * `goodRate` is undefined if the sample is too small.
+ * `goodRate` is the number of good events per second of one process, or undefined if the sample is too small.
+ * A small sample is also padded with perfect events, so that it cannot excuse much: one failure in two requests gives
+ * a share of 5% instead of 50%.
  */
 function toSignalBaseline(signal: string, { all, bad, seconds }: Work): SignalBaseline {
-  // A small sample is padded with successes, so that one failure in two requests gives 5% instead of 50%.
-  if (all < minSampleSize) return { share: bad / minSampleSize, goodRate: undefined };
-  const good = signal === 'latency' ? all : Math.max(0, all - bad);
-  return { share: bad / all, goodRate: good / Math.max(1, seconds) };
+  const paddedCount = Math.max(all, minSampleSize);
+  const toRate = (count: number): number | undefined =>
+    all < minSampleSize ? undefined : count / Math.max(1, seconds);
+  if (signal !== 'latency') return { share: bad / paddedCount, goodRate: toRate(Math.max(0, all - bad)) };
+  // Latency counts only good responses. It has their total time in place of `bad`, and the mean in place of a share.
+  const meanMs = bad / paddedCount;
+  return { share: meanMs, goodRate: toRate(all) };
 }
 
 /**

@@ -1,13 +1,13 @@
 // Finds out what a rollout could and could not measure in an app. A finished rollout lists the gaps as caveats.
-// It reads accounts, each of which has the running statistics of one signal in the app or in one of its groups.
-import type { Account } from './account.rules';
+// It reads scorecards, each of which has the running statistics of one signal in the app or in one of its groups.
+import type { Scorecard } from './scorecard.rules';
 import { baselineOf, hasBaseline, minSampleSize } from './baseline.rules';
 import { wholeApp } from './comparison.rules';
 import { countersOf } from './counters.rules';
 import { reportOf } from './evidence.rules';
 import type { AppView } from './losses.rules';
 import type { AppProgress, Progress, SignalName } from './progress.rules';
-import { countsFailures, countsMainWork } from './signals.rules';
+import { isFailureSignal, isResponsesOrOutcomes } from './signals.rules';
 import { noWork, sumWork } from './work.rules';
 
 /** Too little data is a caveat only for these two, because many healthy services have none for the other signals. */
@@ -32,35 +32,36 @@ export function findMeasured({ app, processes }: AppView): Pick<AppProgress, 'me
 /** Finds three conditions that can hide a bad change: stopped traffic, a missing baseline, and failures that predate it. */
 export function findBlindSpots(
   { rollout, app }: Pick<AppView, 'rollout' | 'app'>,
-  accounts: readonly Account[],
+  scorecards: readonly Scorecard[],
 ): Pick<AppProgress, 'hasStoppedWorking' | 'wasFailingBefore' | 'lacksBaseline'> {
   // An app that never read the change gets a caveat for that instead.
   if (!app.isRead) return {};
-  const appWide = accounts.filter(({ group }) => group === wholeApp);
+  const appWide = scorecards.filter(({ group }) => group === wholeApp);
   // The flags are stored as JSON for each app, so false ones are omitted.
   return {
-    hasStoppedWorking: appWide.some((account) => hasLostTraffic(account, app, rollout)) || undefined,
-    lacksBaseline: appWide.some((account) => lacksBaseline(account, app)) || undefined,
-    wasFailingBefore: appWide.some((account) => wasFailing(account, app)) || undefined,
+    hasStoppedWorking: appWide.some((scorecard) => hasLostTraffic(scorecard, app, rollout)) || undefined,
+    lacksBaseline: appWide.some((scorecard) => lacksBaseline(scorecard, app)) || undefined,
+    wasFailingBefore: appWide.some((scorecard) => wasFailing(scorecard, app)) || undefined,
   };
 }
 
 /** Returns whether the holders have had no requests or jobs for half a stage, although the baseline predicts some. */
-function hasLostTraffic({ signal, idleSeconds }: Account, app: AppProgress, { stageMs }: Progress): boolean {
-  const ratePerInstance = app.earlierRates?.[signal] ?? 0;
-  const expectedCount = idleSeconds * ratePerInstance * (app.size ?? 1);
+function hasLostTraffic({ signal, idleSeconds }: Scorecard, app: AppProgress, { stageMs }: Progress): boolean {
+  const eventsPerInstanceSecond = app.earlierRates?.[signal] ?? 0;
+  // Caveats are taken in the last stage, in which all instances of the app are holders.
+  const expectedCount = idleSeconds * eventsPerInstanceSecond * (app.size ?? 1);
   const isIdleForLong = idleSeconds * 1_000 >= stageMs / 2;
-  return countsMainWork(signal) && isIdleForLong && expectedCount >= minSampleSize;
+  return isResponsesOrOutcomes(signal) && isIdleForLong && expectedCount >= minSampleSize;
 }
 
-/** Refusals and latency need a baseline. Both are counted from the same responses, so checking refusals is enough. */
-function lacksBaseline({ signal, before, holders }: Account, app: AppProgress): boolean {
+/** Refusals (3xx and 4xx) and latency need a baseline. Both come from the same responses, so one check is enough. */
+function lacksBaseline({ signal, before, holders }: Scorecard, app: AppProgress): boolean {
   const hasTraffic = holders.total.all >= minSampleSize;
   return signal === 'refusals' && hasTraffic && !hasBaseline(signal, before, app);
 }
 
-function wasFailing({ signal, before }: Account, app: AppProgress): boolean {
+function wasFailing({ signal, before }: Scorecard, app: AppProgress): boolean {
   // `noWork` only supplies the `seconds` field, which the share does not depend on.
   const { share } = baselineOf(signal, { ...noWork, ...before }, app);
-  return countsFailures(signal) && share >= failingShare;
+  return isFailureSignal(signal) && share >= failingShare;
 }

@@ -30,7 +30,7 @@ export interface Sample {
   readonly work: Counters;
 }
 
-/** One signal's score (`achieved` and `required`) for one step, with the summed counts that it is based on. */
+/** One signal's score for one step, with the summed counts that it is based on. */
 export interface Rating extends Score {
   readonly work: Count;
   readonly before: Count;
@@ -52,22 +52,22 @@ export function scoreSamples(signal: string, samples: readonly Sample[], baselin
   const before = sumWork(signal, countersBefore);
   const work = sumWork(signal, countersInStep);
   const rule = signalRules[kindOf(signal)];
-  const { achieved, required } = rule.score(work, baselineOf(signal, before, baseline));
-  return { achieved, required, work, before };
+  const { shortfall, maxShortfall } = rule.score(work, baselineOf(signal, before, baseline));
+  return { shortfall, maxShortfall, work, before };
 }
 
 /**
  * Returns the change of a debt per second, between -1 and 1: the share of the required work that is missing. With 100
  * good responses required, 75 give 0.25, and 105 give -0.05.
  */
-export function shortfallOf({ achieved, required }: Score): number {
-  if (required === 0) return -idleDecayPerSecond;
-  const missingShare = (required - achieved) / Math.max(1, required);
+export function debtPerSecondOf({ shortfall, maxShortfall }: Score): number {
+  if (maxShortfall === 0) return -idleDecayPerSecond;
+  const missingShare = shortfall / Math.max(1, maxShortfall);
   return Math.max(-1, missingShare);
 }
 
 /** Returns the balance after a step that lasted `seconds`. */
 export function stepBalance({ debt, total }: Balance, rating: Rating, seconds: number): Balance {
-  const unclampedDebt = debt + seconds * shortfallOf(rating);
+  const unclampedDebt = debt + seconds * debtPerSecondOf(rating);
   return { debt: Math.min(maxDebt, Math.max(0, unclampedDebt)), total: addCounts(total, rating.work) };
 }

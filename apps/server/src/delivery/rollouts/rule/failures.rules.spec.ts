@@ -101,7 +101,7 @@ function play(
     const leaderChangedAt = at >= newLeaderAt ? newLeaderAt * 1_000 : undefined;
     const evidence = { now: at * 1_000, leaderChangedAt, processes, gap: null, checkResults: new Map() };
     ledger = at === newLeaderAt ? openLedger(rollout, evidence.now) : stepLedger(ledger, rollout, evidence);
-    const { outcome, apps } = judge(rollout, evidence, ledger.accounts);
+    const { outcome, apps } = judge(rollout, evidence, ledger.scorecards);
     if (outcome.kind !== 'wait') {
       const untried = describeUntried(apps).map(({ code }) => code);
       return { ...outcome, at, announced, untried, logEntries: logged.size };

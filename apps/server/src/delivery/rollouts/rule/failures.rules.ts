@@ -1,8 +1,8 @@
 // Decides whether the failed work of an app's holders delays the stage or halts the rollout.
 // DESIGN.md has the reason for every constant.
 //
-// The input is one account for each signal of the app, and of each group of its instances, such as a zone.
-// - An account has a debt for the holders and one for the controls. A debt is a leaky bucket of lost work, in seconds:
+// The input is one scorecard for each signal of the app, and of each group of its instances, such as a zone.
+// - A scorecard has a debt for the holders and one for the controls. A debt is a leaky bucket of lost work, in seconds:
 //   it rises by one each second in a total outage, and drains while the work succeeds.
 // - An episode lasts while the holders have a debt. It counts the events `with` the change and `without` it.
 //
@@ -11,7 +11,7 @@
 // 1. The worst holder of an episode is its suspect.
 // 2. If the suspect worked at first and the other holders still do, it is an isolated failure, and cannot halt.
 // 3. Once another holder has run the change for longer, it becomes the app's outlier, whose work no longer counts.
-import type { Account, Episode } from './account.rules';
+import type { Scorecard, Episode } from './scorecard.rules';
 import { describeScope, scaleToStage, wholeApp } from './comparison.rules';
 import type { Finding } from './comparison.rules';
 import { suspiciousDebt } from './debt.rules';
@@ -25,16 +25,17 @@ const minute = 60_000;
 
 /**
  * How long the holders must be failing before a halt. The wait is longer if the failure began well after the change,
- * if the controls do not confirm that the change is the cause, or if the signal often fails by chance (a slow signal).
+ * if the controls do not confirm that the change is the cause, or if the signal is noisy. For example, latency is noisy,
+ * because it also rises during a warm-up. Failed responses are reliable.
  */
 const waitsMs = {
   early: {
-    attributable: { fast: 0, slow: 3 * minute },
-    ambiguous: { fast: 5 * minute, slow: 5 * minute },
+    attributable: { reliable: 0, noisy: 3 * minute },
+    ambiguous: { reliable: 5 * minute, noisy: 5 * minute },
   },
   later: {
-    attributable: { fast: 2 * minute, slow: 10 * minute },
-    ambiguous: { fast: 10 * minute, slow: 10 * minute },
+    attributable: { reliable: 2 * minute, noisy: 10 * minute },
+    ambiguous: { reliable: 10 * minute, noisy: 10 * minute },
   },
 } as const;
 
@@ -48,31 +49,33 @@ export const newLeaderWatchMs = minute;
 const maxControlDebtShare = 0.25;
 /** How long a holder must work with the change before a failure can be its own fault. */
 const goodStartMs = 3 * minute;
+/** How much longer than that holder another one must work, to rule out a delayed failure. */
+const peerMarginMs = goodStartMs;
 /** The number of events, such as responses, that a suspect's peers (the other holders) need to count as healthy. */
 const minPeerCount = 30;
 
-export type SuspiciousAccount = Account & { readonly episode: Episode };
+export type SuspiciousScorecard = Scorecard & { readonly episode: Episode };
 
 const isOutage = (episode: Episode): boolean =>
   episode.with.bad >= Math.max(minOutageCount, outageShare * episode.with.all);
 
-/** Returns whether an account holds the stage back. */
-export function isSuspicious(account: Account, rollout: Progress): account is SuspiciousAccount {
-  const { episode, holders, signal } = account;
+/** Returns whether a scorecard holds the stage back. */
+export function isSuspicious(scorecard: Scorecard, rollout: Progress): scorecard is SuspiciousScorecard {
+  const { episode, holders, signal } = scorecard;
   if (!episode || rollout.ignore.some((ignored) => ignored === kindOf(signal))) return false;
   // Short-lived processes are always warming up, and have almost no baseline, so only an outage counts.
-  const isShortLived = rollout.apps.some((app) => app.app === account.app && app.isShortLived);
+  const isShortLived = rollout.apps.some((app) => app.app === scorecard.app && app.isShortLived);
   if (isShortLived && !isOutage(episode)) return false;
   // `scaleToStage` shortens a duration for short stages, and rounds it to whole milliseconds.
   const debtMs = holders.debt * 1_000;
   return debtMs >= scaleToStage(suspiciousDebt * 1_000, rollout);
 }
 
-/** Returns a finding for each account, the most informative first. A conclusive finding halts the rollout. */
-export const judgeDebts = (view: AppView, accounts: readonly SuspiciousAccount[]): readonly Finding[] =>
-  withNarrowestScopeFirst(accounts).map((account) => {
-    const { app, group, signal, before, episode } = account;
-    const haltsAt = findHaltTime(view, account);
+/** Returns a finding for each scorecard, the most informative first. A conclusive finding halts the rollout. */
+export const judgeDebts = (view: AppView, scorecards: readonly SuspiciousScorecard[]): readonly Finding[] =>
+  withNarrowestScopeFirst(scorecards).map((scorecard) => {
+    const { app, group, signal, before, episode } = scorecard;
+    const haltsAt = findHaltTime(view, scorecard);
     const kind = kindOf(signal);
     const isWaitOver = haltsAt !== undefined && haltsAt <= view.now;
     return {
@@ -85,74 +88,75 @@ export const judgeDebts = (view: AppView, accounts: readonly SuspiciousAccount[]
   });
 
 /** If only one group is affected, it tells the reader more than its app does. */
-function withNarrowestScopeFirst(accounts: readonly SuspiciousAccount[]): readonly SuspiciousAccount[] {
-  const ofApp = accounts.filter(({ group }) => group === wholeApp);
-  const ofGroups = accounts.filter(({ group }) => group !== wholeApp);
+function withNarrowestScopeFirst(scorecards: readonly SuspiciousScorecard[]): readonly SuspiciousScorecard[] {
+  const ofApp = scorecards.filter(({ group }) => group === wholeApp);
+  const ofGroups = scorecards.filter(({ group }) => group !== wholeApp);
   const isOneGroup = new Set(ofGroups.map(({ group }) => group)).size === 1;
   return isOneGroup ? [...ofGroups, ...ofApp] : [...ofApp, ...ofGroups];
 }
 
-function findHaltTime(view: AppView, account: SuspiciousAccount): number | undefined {
-  const { failingSince, onset } = account.episode;
-  if (failingSince === undefined || findIsolatedFailure(view, account)) return undefined;
-  const haltsAt = failingSince + waitMsOf(view, account);
+function findHaltTime(view: AppView, scorecard: SuspiciousScorecard): number | undefined {
+  const { failingSince, onset } = scorecard.episode;
+  if (failingSince === undefined || findIsolatedFailure(view, scorecard)) return undefined;
+  const haltsAt = failingSince + waitMsOf(view, scorecard);
   if (onset !== 'inherited') return haltsAt;
   // The failure began under an earlier leader.
-  const remainingWatchMs = newLeaderWatchMs - account.watchedSeconds * 1_000;
+  const remainingWatchMs = newLeaderWatchMs - scorecard.watchedSeconds * 1_000;
   return Math.max(haltsAt, view.now + remainingWatchMs);
 }
 
-function waitMsOf({ rollout, app }: AppView, account: SuspiciousAccount): number {
-  const { signal, episode } = account;
+function waitMsOf({ rollout, app }: AppView, scorecard: SuspiciousScorecard): number {
+  const { signal, episode } = scorecard;
   const isEarly = episode.onset === 'early';
   // An app with one instance has no controls, so the timing alone has to show the cause.
-  const isAttributable = areControlsHealthy(account) || (isEarly && app.size === 1);
+  const isAttributable = areControlsHealthy(scorecard) || (isEarly && app.size === 1);
   const waitsForOnset = isEarly ? waitsMs.early : waitsMs.later;
-  const { fast, slow } = isAttributable ? waitsForOnset.attributable : waitsForOnset.ambiguous;
-  // This wait must outlast a warm-up, so it does not shrink with the stage.
-  if (!signalRules[kindOf(signal)].isFast) return slow;
+  const { reliable, noisy } = isAttributable ? waitsForOnset.attributable : waitsForOnset.ambiguous;
+  // The wait of a noisy signal must outlast a warm-up, so it does not shrink with the stage.
+  if (signalRules[kindOf(signal)].isNoisy) return noisy;
   // A partial failure always gets a wait, because a cold cache or connection pool can cause one.
-  const waitMs = isOutage(episode) ? fast : Math.max(fast, minPartialWaitMs);
+  const waitMs = isOutage(episode) ? reliable : Math.max(reliable, minPartialWaitMs);
   return scaleToStage(waitMs, rollout);
 }
 
-const areControlsHealthy = ({ holders, episode }: SuspiciousAccount): boolean =>
+const areControlsHealthy = ({ holders, episode }: SuspiciousScorecard): boolean =>
   episode.without.all > 0 && episode.peakControlDebt < holders.debt * maxControlDebtShare;
 
-const liveHoldersOf = ({ processes, now }: AppView, { group }: Account): readonly ObservedProcess[] =>
+const liveHoldersOf = ({ processes, now }: AppView, { group }: Scorecard): readonly ObservedProcess[] =>
   processes.filter((it) => it.role === 'holder' && isLive(it, now) && (group === wholeApp || it.group === group));
 
 /** Returns the suspect if it is an isolated failure. An app can have only one, because a second suggests the change. */
-function findIsolatedFailure(view: AppView, account: SuspiciousAccount): ObservedProcess | undefined {
-  const { suspect } = account.episode;
+function findIsolatedFailure(view: AppView, scorecard: SuspiciousScorecard): ObservedProcess | undefined {
+  const { suspect } = scorecard.episode;
   if (!suspect) return undefined;
   const hasOtherOutlier = view.app.outlier !== undefined && view.app.outlier !== suspect.instance;
   const arePeersHealthy = suspect.peers.total.all >= minPeerCount && suspect.peers.debt < suspiciousDebt;
   if (hasOtherOutlier || !arePeersHealthy) return undefined;
-  // `roleSince` is when the process became a holder.
+  // `roleSince` is when the process became a holder. `suspect.since` is when it first stood out, while the debt
+  // was still small.
   const hasWorkedAtFirst = ({ roleSince }: ObservedProcess): boolean =>
     suspect.since - roleSince > scaleToStage(goodStartMs, view.rollout);
-  return liveHoldersOf(view, account).find(
+  return liveHoldersOf(view, scorecard).find(
     (holder) => holder.instance === suspect.instance && hasWorkedAtFirst(holder),
   );
 }
 
 /**
  * Returns the name of the app's outlier. A change can fail after a delay, as a leak does, so the isolated failure may
- * only be the first of many. It qualifies once a peer has outlasted the same delay by `goodStartMs`.
+ * only be the first of many. It qualifies once a peer has outlasted the same delay by `peerMarginMs`.
  */
-export function findOutlier(view: AppView, accounts: readonly SuspiciousAccount[]): string | undefined {
-  for (const account of accounts) {
-    const { failingSince } = account.episode;
-    const isolated = findIsolatedFailure(view, account);
+export function findOutlier(view: AppView, scorecards: readonly SuspiciousScorecard[]): string | undefined {
+  for (const scorecard of scorecards) {
+    const { failingSince } = scorecard.episode;
+    const isolated = findIsolatedFailure(view, scorecard);
     if (!isolated || failingSince === undefined) continue;
     const hasOutlasted = (peer: ObservedProcess): boolean => {
       // If the change is at fault, a peer that received it a minute later should fail a minute later.
       const lagMs = Math.max(0, peer.roleSince - isolated.roleSince);
       const expectedFailureAt = failingSince + lagMs;
-      return view.now - expectedFailureAt >= scaleToStage(goodStartMs, view.rollout);
+      return view.now - expectedFailureAt >= scaleToStage(peerMarginMs, view.rollout);
     };
-    const peers = liveHoldersOf(view, account).filter(({ instance }) => instance !== isolated.instance);
+    const peers = liveHoldersOf(view, scorecard).filter(({ instance }) => instance !== isolated.instance);
     if (peers.some(hasOutlasted)) return isolated.instance;
   }
   return view.app.outlier;
@@ -160,11 +164,11 @@ export function findOutlier(view: AppView, accounts: readonly SuspiciousAccount[
 
 /** Returns the longest failure of each signal, which the log keeps for the next leader. */
 export function summarizeFailures(
-  accounts: readonly SuspiciousAccount[],
+  scorecards: readonly SuspiciousScorecard[],
 ): Pick<AppProgress, 'failingSince' | 'failingGroups'> {
   const failingSince: Record<string, number> = {};
   const failingGroups: Record<string, string> = {};
-  for (const { signal, group, episode } of accounts) {
+  for (const { signal, group, episode } of scorecards) {
     const earliestSoFar = failingSince[signal] ?? Infinity;
     if (episode.failingSince === undefined || episode.failingSince >= earliestSoFar) continue;
     failingSince[signal] = episode.failingSince;

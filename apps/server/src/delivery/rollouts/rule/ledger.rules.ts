@@ -1,11 +1,11 @@
-// Turns the health reports of a rollout into the accounts that the halting rule judges. There is one account for each
+// Turns the health reports of a rollout into the scorecards that the halting rule judges. There is one scorecard for each
 // signal of each app, and of each group in an app, such as a zone. In it, the holders and the controls each have a
 // debt: the seconds of work that they have lost. It rises while they fail, and falls while they work well.
 //
 // Once per report interval, a step takes a sample of each process (its work since the previous step), and adds the
-// samples to the accounts. The ledger is in the leader's memory, so a step writes no log entry.
-import { inheritAccount, openAccount, stepAccount } from './account.rules';
-import type { Account, AccountStep } from './account.rules';
+// samples to the scorecards. The ledger is in the leader's memory, so a step writes no log entry.
+import { inheritScorecard, openScorecard, stepScorecard } from './scorecard.rules';
+import type { Scorecard, ScorecardStep } from './scorecard.rules';
 import { signalsIn } from './work.rules';
 import { groupsOf, wholeApp } from './comparison.rules';
 import { countersOf, isLegacyReport, noCounters, workInStep } from './counters.rules';
@@ -18,13 +18,13 @@ import { reportIntervalOf } from './signals.rules';
 export interface Ledger {
   readonly steppedAt: number;
   readonly stage: number;
-  readonly accounts: readonly Account[];
+  readonly scorecards: readonly Scorecard[];
   /** The last counted report of each process. Counters are cumulative, so the next step subtracts it. */
   readonly lastReports: ReadonlyMap<string, HealthReport>;
 }
 
-/** The part of a step that is the same for all accounts of an app. */
-type AppStep = Omit<AccountStep, 'baseline' | 'holders' | 'controls'>;
+/** The part of a step that is the same for all scorecards of an app. */
+type AppStep = Omit<ScorecardStep, 'baseline' | 'holders' | 'controls'>;
 
 /** The two reports of a process that a step compares. */
 interface ReportPair {
@@ -40,9 +40,9 @@ interface ReportPair {
 export const openLedger = ({ stage, apps }: Progress, now: number): Ledger => ({
   steppedAt: now,
   stage,
-  accounts: apps.flatMap(({ app, failingSince = {}, failingGroups }) =>
+  scorecards: apps.flatMap(({ app, failingSince = {}, failingGroups }) =>
     Object.entries(failingSince).map(([signal, time]) =>
-      inheritAccount({ app, group: failingGroups?.[signal] ?? wholeApp, signal }, time),
+      inheritScorecard({ app, group: failingGroups?.[signal] ?? wholeApp, signal }, time),
     ),
   ),
   lastReports: new Map(),
@@ -58,27 +58,28 @@ export function stepLedger(ledger: Ledger, rollout: Progress, evidence: Evidence
   // The length is capped, so that a single step after a long interruption cannot add enough debt to halt.
   const seconds = Math.min(now - ledger.steppedAt, 2 * intervalMs) / 1_000;
   const stageStartedAt = rollout.stageEndsAt - rollout.stageMs;
-  // A leader that missed the start of the stage cannot tell whether a failure began right after it.
+  // A leader that missed the start of the stage cannot tell whether a failure began right after it, so it waits longer.
   const hasMissedStart = isBeforeLeaderChange(stageStartedAt, evidence);
   const processesByApp = groupBy(processes, ({ app }) => app);
-  const accountsByApp = groupBy(ledger.accounts, ({ app }) => app);
+  const scorecardsByApp = groupBy(ledger.scorecards, ({ app }) => app);
   const isNewStage = rollout.stage !== ledger.stage;
 
   const appReports = rollout.apps.map((app) => ({
     app,
     pairs: pairReports(processesByApp.get(app.app) ?? [], ledger),
   }));
-  const accounts = appReports.flatMap(({ app, pairs }) => {
+  const scorecards = appReports.flatMap(({ app, pairs }) => {
     const samples = pairs.flatMap((pair) => toSample(pair, seconds, evidence) ?? []);
-    // A new stage widens the rollout to more holders, except in an app with one instance.
+    // A new stage widens the rollout to more holders, except in an app with one instance. A failure that follows
+    // counts as caused by the change, and so halts sooner.
     const isWidened = isNewStage && app.size !== 1;
     // An app gets no debt for its holders' failures until one of them has read the change.
     const isRead = app.isRead || pairs.some(({ process }) => hasReadChange(process));
     const step = { now, seconds, isWidened, hasMissedStart, isRead };
-    return stepApp(app, accountsByApp.get(app.app) ?? [], samples, step);
+    return stepApp(app, scorecardsByApp.get(app.app) ?? [], samples, step);
   });
   const lastReports = collectLastReports(appReports.flatMap(({ pairs }) => pairs));
-  return { steppedAt: now, stage: rollout.stage, accounts, lastReports };
+  return { steppedAt: now, stage: rollout.stage, scorecards, lastReports };
 }
 
 const isBeforeLeaderChange = (time: number, { leaderChangedAt }: Evidence): boolean =>
@@ -114,61 +115,63 @@ function collectLastReports(pairs: readonly ReportPair[]): Ledger['lastReports']
 /** Returns the work between the two reports. A process that is no longer live has a sample only if it has new work. */
 function toSample({ process, previous, current }: ReportPair, seconds: number, evidence: Evidence): Sample | undefined {
   if (!current) return undefined;
-  // `counters.since` has the running totals since the process got its role, and `counters.before` its work before that.
   const counters = countersOf(current);
   if (!counters) return undefined;
+  const { since: totalsInRole, before: workBeforeRole } = counters;
   // A new leader starts from the current totals. Counting from zero would dilute a new failure with old successes.
-  const initialTotals = isBeforeLeaderChange(process.roleSince, evidence) ? counters.since : noCounters;
+  const initialTotals = isBeforeLeaderChange(process.roleSince, evidence) ? totalsInRole : noCounters;
+  // This skips a legacy report, which has no running totals to subtract.
   const previousTotals = previous?.counters?.since ?? initialTotals;
   const work = workInStep(current, previousTotals, seconds);
   // A legacy report (release 0.5.0) has a rate instead of totals, so it would yield the same work in every step.
   const hasNewWork = !isLegacyReport(current) && work.seconds > 0;
   if (!isLive(process, evidence.now) && !hasNewWork) return undefined;
   const { instance, group, role } = process;
-  return { instance, group, isHolder: role === 'holder', before: counters.before, work };
+  return { instance, group, isHolder: role === 'holder', before: workBeforeRole, work };
 }
 
-/** Steps the accounts of the whole app, and of each of its groups. */
+/** Steps the scorecards of the whole app, and of each of its groups. */
 function stepApp(
   app: AppProgress,
-  accounts: readonly Account[],
+  scorecards: readonly Scorecard[],
   allSamples: readonly Sample[],
   { now, seconds, isWidened, hasMissedStart, isRead }: AppStep,
-): readonly Account[] {
+): readonly Scorecard[] {
   // The outlier is the one instance of an app that was found to fail for its own reasons.
   const samples = allSamples.filter(({ instance }) => instance !== app.outlier);
   const signals = signalsIn(
     samples.map(({ work }) => work),
-    accounts.map(({ signal }) => signal),
+    scorecards.map(({ signal }) => signal),
   );
-  const next: Account[] = [];
-  for (const group of groupsToTrack(samples, accounts)) {
+  const baseline = { earlierShares: app.earlierShares, earlierRates: app.earlierRates };
+  const next: Scorecard[] = [];
+  for (const group of groupsToTrack(samples, scorecards)) {
     const groupSamples = group === wholeApp ? samples : samples.filter((sample) => sample.group === group);
     const holders = groupSamples.filter(({ isHolder }) => isHolder);
     const controls = groupSamples.filter(({ isHolder }) => !isHolder);
-    const step = { now, seconds, isWidened, hasMissedStart, isRead, baseline: app, holders, controls };
+    const step = { now, seconds, isWidened, hasMissedStart, isRead, baseline, holders, controls };
     for (const signal of signals) {
-      const known = accounts.find((account) => account.group === group && account.signal === signal);
-      const account = known ? withoutOutlier(known, app) : openAccount({ app: app.app, group, signal });
-      next.push(stepAccount(account, step));
+      const known = scorecards.find((scorecard) => scorecard.group === group && scorecard.signal === signal);
+      const scorecard = known ? withoutOutlier(known, app) : openScorecard({ app: app.app, group, signal });
+      next.push(stepScorecard(scorecard, step));
     }
   }
   return next;
 }
 
-function groupsToTrack(samples: readonly Sample[], accounts: readonly Account[]): ReadonlySet<string> {
+function groupsToTrack(samples: readonly Sample[], scorecards: readonly Scorecard[]): ReadonlySet<string> {
   const sampled = groupsOf(samples).map(([group]) => group);
-  // A group with a debt keeps its accounts even without samples, because the change may have crashed its holders.
-  const indebted = accounts.filter(({ holders }) => holders.debt > 0).map(({ group }) => group);
+  // A group with a debt keeps its scorecards even without samples, because the change may have crashed its holders.
+  const indebted = scorecards.filter(({ holders }) => holders.debt > 0).map(({ group }) => group);
   return new Set([wholeApp, ...sampled, ...indebted]);
 }
 
 /**
- * During a period of debt (an episode), an account tracks its worst holder (the suspect), and a separate debt for the
- * other holders (its peers). If the suspect has become the outlier, the episode ends and only the peers' debt remains.
+ * Removes the debt that the outlier caused. While there is a debt, a scorecard tracks its worst holder as the `suspect`,
+ * and the debt of all other holders as `peers`. If the suspect turns out to be the outlier, only their debt remains.
  */
-function withoutOutlier(account: Account, { outlier }: AppProgress): Account {
-  const suspect = account.episode?.suspect;
-  if (!suspect || suspect.instance !== outlier) return account;
-  return { ...account, holders: { ...account.holders, debt: suspect.peers.debt }, episode: undefined };
+function withoutOutlier(scorecard: Scorecard, { outlier }: AppProgress): Scorecard {
+  const suspect = scorecard.episode?.suspect;
+  if (!suspect || suspect.instance !== outlier) return scorecard;
+  return { ...scorecard, holders: { ...scorecard.holders, debt: suspect.peers.debt }, episode: undefined };
 }

@@ -3,7 +3,7 @@
 // A process is "live" while it is connected, reports, and has not dropped the candidate. It has "left" after a clean
 // shutdown, and is "silent" after 30 s without a report.
 import { listNames } from '../../../common/problems/list-names';
-import type { Account } from './account.rules';
+import type { Scorecard } from './scorecard.rules';
 import { requiredResults } from './check-results.rules';
 import { scaleToStage } from './comparison.rules';
 import type { Finding } from './comparison.rules';
@@ -26,8 +26,8 @@ export interface Obstacle {
 
 /** An `AppView` holds one app's progress and processes, with the rollout and the current time. */
 export interface JudgedApp extends AppView {
-  /** Each account tracks the work lost in one signal (the debt). See ledger.rules.ts. */
-  readonly accounts: readonly Account[];
+  /** Each scorecard tracks the work lost in one signal (the debt). See ledger.rules.ts. */
+  readonly scorecards: readonly Scorecard[];
   readonly findings: readonly Finding[];
 }
 
@@ -38,8 +38,8 @@ export const joinSentences = (...sentences: (string | undefined)[]): string => s
 
 /** Returns the most important reason why the stage cannot pass yet. */
 export function findObstacle(rollout: Progress, apps: readonly JudgedApp[], evidence: Evidence): Obstacle | undefined {
-  const { now, gap } = evidence;
-  if (gap !== null) return { cause: 'gap', waitingFor: gap };
+  const { now, gap: missingReportsReason } = evidence;
+  if (missingReportsReason !== null) return { cause: 'gap', waitingFor: missingReportsReason };
   const possibleHarm = findPossibleHarm(apps);
   if (possibleHarm) return possibleHarm;
   if (now < rollout.stageEndsAt) return { cause: 'time', waitingFor: 'The stage has not run for its full time yet.' };
@@ -70,12 +70,15 @@ export const isHealthy = (holder: ObservedProcess): boolean =>
 /** Returns whether an app has no holder left, although the stage cannot pass without one. */
 function needsHolder({ rollout, app, processes, now }: AppView): boolean {
   const hasHolder = processes.some((process) => isCurrentHolder(process, now));
-  if (hasHolder || waitsForLastStage(app) || app.isShortLived) return false;
+  // An app with one instance gets no holder before the last stage, and a cron job has none between its runs.
+  const isExempt = waitsForLastStage(app) || app.isShortLived;
+  if (hasHolder || isExempt) return false;
   const canPickAnother = processes.some(({ isConnected, hasLeft }) => isConnected && !hasLeft);
-  const hasCrashed = app.picked.some(({ lostAt, isReplaced }) => lostAt !== undefined && !isReplaced);
-  // The change may also have caused a clean shutdown. The last stage allows one, because it reaches one-off scripts too.
-  const isShutdownSuspicious = app.isRead === true && rollout.percent < 100;
-  return canPickAnother || hasCrashed || isShutdownSuspicious;
+  const hasUnreplacedCrash = app.picked.some(({ lostAt, isReplaced }) => lostAt !== undefined && !isReplaced);
+  // The change may also have caused a clean shutdown. At 100%, those are expected, because one-off scripts get it too.
+  const hasReadIt = app.isRead === true;
+  const isShutdownSuspicious = hasReadIt && rollout.percent < 100;
+  return canPickAnother || hasUnreplacedCrash || isShutdownSuspicious;
 }
 
 function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evidence: Evidence): Obstacle | undefined {
@@ -96,17 +99,20 @@ function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evid
 
 /**
  * Returns whether a new leader must watch the app for longer. It inherits only severe failures from the log, and has to
- * re-detect the milder ones that delay the stage. One account with enough time shows that it has watched the app.
+ * re-detect the milder ones that delay the stage.
  */
-function needsMoreReports({ rollout, processes, accounts, now }: JudgedApp): boolean {
+function needsMoreReports({ rollout, processes, scorecards, now }: JudgedApp): boolean {
   const isCounting = processes.some((process) => isLive(process, now) && hasCounts(process));
   // The new ledger's first step only records the counters' starting values, and can span two report intervals.
   const watchMs = scaleToStage(newLeaderWatchMs, rollout) + 2 * reportIntervalOf(rollout);
-  return isCounting && accounts.every(({ watchedSeconds }) => watchedSeconds * 1_000 < watchMs);
+  const hasWatchedLongEnough = scorecards.some(({ watchedSeconds }) => watchedSeconds * 1_000 >= watchMs);
+  return isCounting && !hasWatchedLongEnough;
 }
 
-const hasCounts = (process: ObservedProcess): boolean =>
-  Object.keys(countersOf(reportOf(process))?.since.counts ?? {}).length > 0;
+function hasCounts(process: ObservedProcess): boolean {
+  const runningTotals = countersOf(reportOf(process))?.since;
+  return Object.keys(runningTotals?.counts ?? {}).length > 0;
+}
 
 function findPendingCheck({ checks }: Progress, { checkResults }: Evidence): string | undefined {
   for (const { name } of checks) {

@@ -1,5 +1,5 @@
 // Defines how much good work each signal requires, and the periods over which clients count it.
-// Each signal scores the work of some processes against their baseline, and debt.rules.ts adds up the shortfalls.
+// Each signal scores the work of the holders, or of the controls, against their baseline, and debt.rules.ts adds up the shortfalls.
 // DESIGN.md has the reason for every constant.
 import { scaleToStage } from './comparison.rules';
 import type { Count } from './counters.rules';
@@ -16,12 +16,13 @@ export const kindOf = (signal: string): SignalKind =>
   signal.startsWith(outcomePrefix) ? 'outcomes' : (signal as SignalKind);
 
 /** Requests and jobs are what a service exists for. The other signals describe how it handles them. */
-export const countsMainWork = (signal: string): boolean => signal === 'responses' || kindOf(signal) === 'outcomes';
+export const isResponsesOrOutcomes = (signal: string): boolean =>
+  signal === 'responses' || kindOf(signal) === 'outcomes';
 
 /** Refusals and latency are no failures in themselves, so they can only be compared with a baseline. */
-export const countsFailures = (signal: string): boolean => signal !== 'refusals' && signal !== 'latency';
+export const isFailureSignal = (signal: string): boolean => signal !== 'refusals' && signal !== 'latency';
 
-/** The behavior of some processes before the change. */
+/** The behavior of the holders or the controls before the change. */
 export interface SignalBaseline {
   /** The bad share, or the mean latency in milliseconds. */
   readonly share: number;
@@ -34,21 +35,28 @@ export interface Work extends Count {
   readonly seconds: number;
 }
 
-/** Work is failing if `achieved` is below `required`. Both are numbers of good events, or milliseconds for latency. */
+/** Both fields are numbers of events, or milliseconds for latency. */
 export interface Score {
-  readonly achieved: number;
-  readonly required: number;
+  /** How much worse the work was than the signal allows. Negative if it was better. */
+  readonly shortfall: number;
+  /** The shortfall that a total failure would have. Zero if there was nothing to judge. */
+  readonly maxShortfall: number;
 }
 
 interface SignalRule {
-  /** A fast signal rarely fails by chance, so it halts sooner. */
-  readonly isFast: boolean;
+  /** A noisy signal often fails by chance or during a warm-up, so it halts later. The manual calls it slow. */
+  readonly isNoisy: boolean;
   /** The words that follow the counts in a message. */
   readonly label: string;
   readonly score: (work: Work, baseline: SignalBaseline) => Score;
 }
 
-export const nothingRequired: Score = { achieved: 0, required: 0 };
+export const nothingRequired: Score = { shortfall: 0, maxShortfall: 0 };
+
+function requireGoodEvents({ all, bad }: Count, requiredCount: number): Score {
+  const goodCount = Math.max(0, all - bad);
+  return { shortfall: requiredCount - goodCount, maxShortfall: requiredCount };
+}
 
 const toleratedFactor = 1.5;
 const minAcceptedShare = 0.25;
@@ -61,51 +69,48 @@ const toleratedDelayMs = 20;
  */
 const requireShare =
   (goodShare: number): SignalRule['score'] =>
-  ({ all, bad }, baseline) => ({
-    achieved: Math.max(0, all - bad),
-    required: all * Math.max(0, goodShare - toleratedFactor * baseline.share),
-  });
+  (work, baseline) => {
+    const requiredShare = Math.max(0, goodShare - toleratedFactor * baseline.share);
+    return requireGoodEvents(work, work.all * requiredShare);
+  };
 
-/**
- * Requires `minAcceptedShare` of the accepted requests that the baseline predicts. A vulnerability scanner adds 404s
- * but takes no good responses away. It inflates the prediction by share, so the prediction by rate caps that.
- */
+/** Requires `minAcceptedShare` of the accepted requests that the baseline predicts. Refusals are 3xx and 4xx responses. */
 function scoreRefusals({ all, bad, seconds }: Work, { share, goodRate }: SignalBaseline): Score {
   if (goodRate === undefined) return nothingRequired;
   const expectedByShare = all * Math.max(0, 1 - share);
   const expectedByRate = goodRate * seconds;
+  // A vulnerability scanner's 404s raise `all`, and so `expectedByShare`, although no good response is missing.
   const expected = Math.min(expectedByShare, expectedByRate);
-  return { achieved: Math.max(0, all - bad), required: expected * minAcceptedShare };
+  return requireGoodEvents({ all, bad }, expected * minAcceptedShare);
 }
 
-/**
- * Fails if the responses took longer than their time budget. Less time is better, so the sides of the score are
- * swapped: the budget is `achieved`, and the time taken is `required`.
- */
+/** The shortfall is the time by which the responses exceeded their budget. */
 function scoreLatency({ all, bad: totalMs }: Work, { share: meanMs, goodRate }: SignalBaseline): Score {
   const hasBaseline = goodRate !== undefined;
   if (!hasBaseline || all === 0) return nothingRequired;
   const budgetMs = all * (toleratedSlowdown * meanMs + toleratedDelayMs);
-  return { achieved: budgetMs, required: totalMs };
+  return { shortfall: totalMs - budgetMs, maxShortfall: totalMs };
 }
 
 export const signalRules: Readonly<Record<SignalKind, SignalRule>> = {
-  responses: { isFast: true, label: 'responses failed', score: requireShare(0.95) },
-  stalls: { isFast: true, label: 'seconds were stalled', score: requireShare(0.95) },
-  outcomes: { isFast: true, label: 'outcomes failed', score: requireShare(0.95) },
-  calls: { isFast: false, label: 'outgoing calls failed', score: requireShare(0.85) },
-  probes: { isFast: false, label: 'seconds had failing health probes', score: requireShare(0.85) },
-  refusals: { isFast: false, label: 'requests were refused or redirected', score: scoreRefusals },
-  latency: { isFast: false, label: 'per response', score: scoreLatency },
+  responses: { isNoisy: false, label: 'responses failed', score: requireShare(0.95) },
+  stalls: { isNoisy: false, label: 'seconds were stalled', score: requireShare(0.95) },
+  outcomes: { isNoisy: false, label: 'outcomes failed', score: requireShare(0.95) },
+  calls: { isNoisy: true, label: 'outgoing calls failed', score: requireShare(0.85) },
+  probes: { isNoisy: true, label: 'seconds had failing health probes', score: requireShare(0.85) },
+  refusals: { isNoisy: true, label: 'requests were refused or redirected', score: scoreRefusals },
+  latency: { isNoisy: true, label: 'per response', score: scoreLatency },
 };
 
 const formatNumber = (number: number): string => Math.round(number).toLocaleString('en-US');
 
+const formatFailures = ({ all, bad }: Count): string => `${formatNumber(bad)} of ${formatNumber(all)}`;
+const formatMeanTime = ({ all, bad: totalMs }: Count): string => `${formatNumber(totalMs / Math.max(1, all))} ms`;
+
 /** Returns a clause such as "3 of 400 responses failed with the change, 9 of 5,000 without". */
 export function describeCounts(signal: string, counts: Readonly<Record<'with' | 'without' | 'before', Count>>): string {
   const kind = kindOf(signal);
-  const format = ({ all, bad }: Count): string =>
-    kind === 'latency' ? `${formatNumber(bad / Math.max(1, all))} ms` : `${formatNumber(bad)} of ${formatNumber(all)}`;
+  const format = kind === 'latency' ? formatMeanTime : formatFailures;
   const name = kind === 'outcomes' ? `${JSON.stringify(signal.slice(outcomePrefix.length))} ` : '';
   const other = counts.without.all > 0 ? 'without' : 'before';
   const comparison = counts[other].all > 0 ? `, ${format(counts[other])} ${other}` : '';

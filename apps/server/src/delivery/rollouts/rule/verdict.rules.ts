@@ -1,10 +1,10 @@
 // Decides whether a stage has passed, must wait, or halts the rollout. `judge` does this in four steps:
 // 1. It updates each app's progress, and collects findings: evidence against the change, such as holders that crash.
-// 2. It halts on a rejection, an outage, a conclusive finding or a failed check.
+// 2. It halts on a rejection, a cluster outage, a conclusive finding or a failed check.
 // 3. Otherwise, the stage passes if its time is up, nothing suggests harm, and the holders have proved healthy. Until
 //    then it waits, and it halts after an extra hour.
 // 4. It picks instances to replace lost holders.
-import type { Account } from './account.rules';
+import type { Scorecard } from './scorecard.rules';
 import { takeBaseline } from './baseline.rules';
 import { requiredResults } from './check-results.rules';
 import { findBlindSpots, findMeasured } from './coverage.rules';
@@ -36,13 +36,13 @@ const maxWaitMs = 3_600_000;
 export const describeRejection = (holder: InstanceName, reason: string | null | undefined): string =>
   `${nameOf(holder)} rejected the change${reason ? `: ${reason}` : '.'}`;
 
-/** Each of the `accounts` has the recent failures of one signal in one app. See account.rules.ts. */
-export function judge(rollout: Progress, evidence: Evidence, accounts: readonly Account[]): Verdict {
+/** Each of the `scorecards` has the recent failures of one signal in one app. See scorecard.rules.ts. */
+export function judge(rollout: Progress, evidence: Evidence, scorecards: readonly Scorecard[]): Verdict {
   const views = viewsOf(rollout, evidence);
   if (evidence.gap !== null) return judgeWithMissingReports(rollout, views, evidence);
-  const accountsByApp = groupBy(accounts, ({ app }) => app);
-  const accountsOf = ({ app: appName }: AppProgress): readonly Account[] => accountsByApp.get(appName) ?? [];
-  const judged = views.map((view) => judgeApp(view, accountsOf(view.app)));
+  const scorecardsByApp = groupBy(scorecards, ({ app }) => app);
+  const scorecardsOf = ({ app: appName }: AppProgress): readonly Scorecard[] => scorecardsByApp.get(appName) ?? [];
+  const judged = views.map((view) => judgeApp(view, scorecardsOf(view.app)));
 
   const reason = findHaltReason(rollout, judged, evidence);
   if (reason) return { outcome: { kind: 'halt', reason }, apps: judged.map(({ app }) => app) };
@@ -56,7 +56,7 @@ export function judge(rollout: Progress, evidence: Evidence, accounts: readonly 
  * findings are collected. The stage cannot pass, but the other reasons to halt still apply.
  */
 function judgeWithMissingReports(rollout: Progress, views: readonly AppView[], evidence: Evidence): Verdict {
-  const unjudged = views.map((view) => ({ ...view, accounts: [], findings: [] }));
+  const unjudged = views.map((view) => ({ ...view, scorecards: [], findings: [] }));
   const reason = findHaltReason(rollout, unjudged, evidence);
   // A halt stores the apps that have appeared meanwhile, so that its report lists them.
   if (reason) return { outcome: { kind: 'halt', reason }, apps: views.map(({ app }) => app) };
@@ -75,7 +75,10 @@ function pickHolders(judged: readonly AppView[], outcome: Outcome): readonly App
   return views.map(pickSuccessors);
 }
 
-/** Returns a view of each app: its stored progress (`app`) with its processes. That includes apps that are new. */
+/**
+ * Returns a view of each app, including new ones: its stored progress (`app`) with its processes. A holder that no node
+ * knows is added as a disconnected process, so that it counts as lost.
+ */
 function viewsOf(rollout: Progress, { processes, now }: Evidence): readonly AppView[] {
   const byApp = groupBy(processes, ({ app }) => app);
   const known = new Set(rollout.apps.map(({ app }) => app));
@@ -92,16 +95,18 @@ function viewsOf(rollout: Progress, { processes, now }: Evidence): readonly AppV
  * Updates the app's progress, and collects findings from three sources: losses (processes that crashed or went silent),
  * debts (failed work) and clean exits. The findings are based on the progress from before the update.
  */
-function judgeApp(view: AppView, accounts: readonly Account[]): JudgedApp {
+function judgeApp(view: AppView, scorecards: readonly Scorecard[]): JudgedApp {
   const { rollout, processes, now } = view;
   const losses = findLosses(view);
-  const suspicious = accounts.filter((account) => isSuspicious(account, rollout));
+  const suspicious = scorecards.filter((scorecard) => isSuspicious(scorecard, rollout));
+  // The failure shares and the throughput from before the change are measured once, and then kept.
   const { earlierShares, earlierRates } = takeBaseline(view) ?? view.app;
   const { measured, sendsCounts } = findMeasured(view);
   const { failingSince, failingGroups } = summarizeFailures(suspicious);
   const app: AppProgress = {
     ...view.app,
-    // The instances that were made holders by name, with the times at which they were lost or left.
+    // The holders that are tracked individually, with the times at which they were lost or left. In a large app, these
+    // are a sample, and a hash of their names selects the others.
     picked: updatePicked(view, losses),
     // In a large app, only a sample of the controls reports. This threshold selects them.
     controlCut: limitControls(view),
@@ -116,7 +121,7 @@ function judgeApp(view: AppView, accounts: readonly Account[]): JudgedApp {
     failingGroups,
   };
   const findings = [...judgeLosses(view, losses), ...judgeDebts(view, suspicious), ...judgeExits(view)];
-  return { rollout, app, processes, now, accounts, findings };
+  return { rollout, app, processes, now, scorecards, findings };
 }
 
 function findHaltReason(
@@ -165,7 +170,7 @@ function decideStageOutcome(rollout: Progress, apps: readonly JudgedApp[], evide
 
 /** Adds the caveats of a finished rollout: the few holders that were not healthy, and what could not be measured. */
 function toFinishedApp(view: JudgedApp): AppProgress {
-  const { app, processes, accounts, now } = view;
+  const { app, processes, scorecards, now } = view;
   const unhealthy = processes.filter((process) => isCurrentHolder(process, now) && !isHealthy(process));
-  return { ...app, unhealthy: instancesOf(unhealthy), ...findBlindSpots(view, accounts) };
+  return { ...app, unhealthy: instancesOf(unhealthy), ...findBlindSpots(view, scorecards) };
 }

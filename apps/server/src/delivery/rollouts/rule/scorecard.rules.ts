@@ -1,4 +1,4 @@
-// An account tracks one signal of one app or group. It is updated in steps, one for each report interval.
+// A scorecard tracks one signal of one app or group. It is updated in steps, one for each report interval.
 //
 // The holders and the controls each have a balance: their total counts, and a debt in seconds of lost work. Each step
 // gives them a rating, which compares the good work that they achieved with what the signal requires. A shortfall adds
@@ -12,7 +12,7 @@ import { emptyBalance, failingDebt, maxDebt, scoreSamples, stepBalance, suspicio
 import type { Balance, Rating, Sample } from './debt.rules';
 import { nothingRequired } from './signals.rules';
 
-export interface Account {
+export interface Scorecard {
   readonly app: string;
   /** The label of some instances, such as a zone, or `wholeApp`. */
   readonly group: string;
@@ -25,7 +25,7 @@ export interface Account {
   readonly cleanSeconds: number;
   /** How long the holders have had no work. */
   readonly idleSeconds: number;
-  /** How long this leader has had complete reports for the account. */
+  /** How long this leader has had complete reports for the scorecard. */
   readonly watchedSeconds: number;
   readonly episode: Episode | undefined;
 }
@@ -53,7 +53,7 @@ export interface Suspect {
   readonly peers: Balance;
 }
 
-export interface AccountStep {
+export interface ScorecardStep {
   readonly now: number;
   readonly seconds: number;
   /** Whether a new stage has just given the change to more instances. */
@@ -67,7 +67,7 @@ export interface AccountStep {
   readonly controls: readonly Sample[];
 }
 
-type AccountName = Pick<Account, 'app' | 'group' | 'signal'>;
+type ScorecardName = Pick<Scorecard, 'app' | 'group' | 'signal'>;
 
 const newEpisode = (onset: Episode['onset']): Episode => ({
   onset,
@@ -80,7 +80,7 @@ const newEpisode = (onset: Episode['onset']): Episode => ({
   suspect: undefined,
 });
 
-export const openAccount = ({ app, group, signal }: AccountName): Account => ({
+export const openScorecard = ({ app, group, signal }: ScorecardName): Scorecard => ({
   app,
   group,
   signal,
@@ -93,63 +93,63 @@ export const openAccount = ({ app, group, signal }: AccountName): Account => ({
   episode: undefined,
 });
 
-/** Opens the account of holders that were failing under an earlier leader. Their debt is unknown, so it assumes the worst. */
-export const inheritAccount = (name: AccountName, failingSince: number | undefined): Account => ({
-  ...openAccount(name),
+/** Opens the scorecard of holders that were failing under an earlier leader. Their debt is unknown, so it assumes the worst. */
+export const inheritScorecard = (name: ScorecardName, failingSince: number | undefined): Scorecard => ({
+  ...openScorecard(name),
   holders: { ...emptyBalance, debt: maxDebt },
   episode: { ...newEpisode('inherited'), failingSince },
 });
 
-/** Returns the account after one more report interval. */
-export function stepAccount(account: Account, step: AccountStep): Account {
-  const { app, group, signal } = account;
+/** Returns the scorecard after one more report interval. */
+export function stepScorecard(scorecard: Scorecard, step: ScorecardStep): Scorecard {
+  const { app, group, signal } = scorecard;
   const holderRating = rateHolders(signal, step);
   const controlRating = scoreSamples(signal, step.controls, step.baseline);
-  const holders = stepBalance(account.holders, holderRating, step.seconds);
-  const controls = stepBalance(account.controls, controlRating, step.seconds);
-  const hasWorkedWithoutDebt = holders.debt === 0 && holderRating.required > 0;
-  const earlierCleanSeconds = step.isWidened ? 0 : account.cleanSeconds;
-  const next: Account = {
+  const holders = stepBalance(scorecard.holders, holderRating, step.seconds);
+  const controls = stepBalance(scorecard.controls, controlRating, step.seconds);
+  const hasWorkedWithoutDebt = holders.debt === 0 && holderRating.maxShortfall > 0;
+  const earlierCleanSeconds = step.isWidened ? 0 : scorecard.cleanSeconds;
+  const next: Scorecard = {
     app,
     group,
     signal,
     holders,
     controls,
-    before: holderRating.before.all > 0 ? holderRating.before : account.before,
+    before: holderRating.before.all > 0 ? holderRating.before : scorecard.before,
     cleanSeconds: earlierCleanSeconds + (hasWorkedWithoutDebt ? step.seconds : 0),
-    idleSeconds: holderRating.work.all > 0 ? 0 : account.idleSeconds + step.seconds,
-    watchedSeconds: account.watchedSeconds + step.seconds,
+    idleSeconds: holderRating.work.all > 0 ? 0 : scorecard.idleSeconds + step.seconds,
+    watchedSeconds: scorecard.watchedSeconds + step.seconds,
     episode: undefined,
   };
   // An episode ends when its debt is repaid.
   if (holders.debt === 0) return next;
 
-  const episode = account.episode ?? newEpisode(onsetOf(next, step));
+  const episode = scorecard.episode ?? newEpisode(onsetOf(next, step));
   return { ...next, episode: stepEpisode(episode, next, { holderRating, controlRating }, step) };
 }
 
 /** A change cannot harm an app that has not read it. The work of such an app is counted, but adds no debt. */
-function rateHolders(signal: string, { holders, baseline, isRead }: AccountStep): Rating {
+function rateHolders(signal: string, { holders, baseline, isRead }: ScorecardStep): Rating {
   const rating = scoreSamples(signal, holders, baseline);
   return isRead ? rating : { ...rating, ...nothingRequired };
 }
 
-/** An episode has an early onset if the account has at most this many `cleanSeconds` when it begins. */
+/** An episode has an early onset if the scorecard has at most this many `cleanSeconds` when it begins. */
 const earlySeconds = 30;
 
-function onsetOf({ cleanSeconds }: Account, { hasMissedStart }: AccountStep): Episode['onset'] {
+function onsetOf({ cleanSeconds }: Scorecard, { hasMissedStart }: ScorecardStep): Episode['onset'] {
   // A leader that missed the start of the stage does not know how long the holders have worked well, so it
   // assumes the onset with the longer wait.
   if (hasMissedStart) return 'later';
   return cleanSeconds <= earlySeconds ? 'early' : 'later';
 }
 
-/** The account's balances must already include this step. */
+/** The scorecard's balances must already include this step. */
 function stepEpisode(
   episode: Episode,
-  { signal, holders, controls }: Account,
+  { signal, holders, controls }: Scorecard,
   { holderRating, controlRating }: { readonly holderRating: Rating; readonly controlRating: Rating },
-  step: AccountStep,
+  step: ScorecardStep,
 ): Episode {
   return {
     onset: episode.onset,
@@ -157,7 +157,7 @@ function stepEpisode(
     without: addCounts(episode.without, controlRating.work),
     peakControlDebt: Math.max(episode.peakControlDebt, controls.debt),
     peakDebt: Math.max(episode.peakDebt, holders.debt),
-    isWorsening: holderRating.achieved < holderRating.required && holders.debt >= episode.peakDebt,
+    isWorsening: holderRating.shortfall > 0 && holders.debt >= episode.peakDebt,
     failingSince: nextFailingSince(episode, holders.debt, holderRating, step.now),
     suspect: holders.debt >= suspiciousDebt ? followSuspect(episode.suspect, signal, step) : undefined,
   };
@@ -167,13 +167,13 @@ function nextFailingSince({ failingSince }: Episode, debt: number, rating: Ratin
   if (debt >= failingDebt) return failingSince ?? now;
   // The debt also falls while the holders are idle, as between two bursts of failures. So a drop below `failingDebt` is
   // not enough for a recovery: the holders must do good work, or have repaid most of the debt.
-  const hasMetRequirement = rating.required > 0 && rating.achieved >= rating.required;
+  const hasMetRequirement = rating.maxShortfall > 0 && rating.shortfall <= 0;
   const hasRecovered = hasMetRequirement || debt < suspiciousDebt;
   return hasRecovered ? undefined : failingSince;
 }
 
 /** Updates the debt of the suspect's peers. An existing suspect is kept, even if another holder is now worse. */
-function followSuspect(suspect: Suspect | undefined, signal: string, step: AccountStep): Suspect | undefined {
+function followSuspect(suspect: Suspect | undefined, signal: string, step: ScorecardStep): Suspect | undefined {
   const instance = suspect?.instance ?? findWorstHolder(signal, step);
   if (instance === undefined) return undefined;
   const peers = step.holders.filter((holder) => holder.instance !== instance);
@@ -184,10 +184,10 @@ function followSuspect(suspect: Suspect | undefined, signal: string, step: Accou
   };
 }
 
-function findWorstHolder(signal: string, { holders, baseline }: AccountStep): string | undefined {
+function findWorstHolder(signal: string, { holders, baseline }: ScorecardStep): string | undefined {
   const rated = holders.map((holder) => {
-    const { required, achieved } = scoreSamples(signal, [holder], baseline);
-    return { instance: holder.instance, missing: required - achieved };
+    const { shortfall } = scoreSamples(signal, [holder], baseline);
+    return { instance: holder.instance, shortfall };
   });
-  return rated.sort((a, b) => b.missing - a.missing)[0]?.instance;
+  return rated.sort((a, b) => b.shortfall - a.shortfall)[0]?.instance;
 }
