@@ -32,9 +32,15 @@ const routeLabels = [
 ];
 const grpcServerErrors = /^(unknown|deadline_?exceeded|unimplemented|internal|unavailable|data_?loss)$/i;
 
-/** Matches paths, Django's view names, and gRPC's `grpc.health.v1.Health`. */
-const healthRoute =
-  /(^|[/.:])(healthz?|health[-_]?check|readyz?|readiness|livez|liveness|ping)\/?$|^\/live$|^(\/actuator|\/q)?\/health\//i;
+const healthRoutes = [
+  // The last part of a path (`/api/ready`), a Django view name (`ops:health`) or a gRPC service (`grpc.health.v1.Health`)
+  /(^|[/.:])(healthz?|health[-_]?check|readyz?|readiness|livez|liveness|ping)\/?$/i,
+  // Only at the root, because a path such as `/events/live` is real work
+  /^\/live$/i,
+  // Any path below `/health/`, also with the prefix of Spring (`/actuator`) or Quarkus (`/q`)
+  /^(\/actuator|\/q)?\/health\//i,
+];
+/** Matches Spring's `/actuator/…`, `/metrics`, and view names such as `prometheus-django-metrics`. */
 const managementRoute = /^\/actuator(\/|$)|^(\/|prometheus[-_](django-)?)?metrics$/;
 
 function findLabel(labels: Labels, names: readonly string[]): string {
@@ -127,7 +133,7 @@ export function purposeOf({ subject }: Family, labels: Labels, paths: AgentPaths
   // Even if the agent requests the root, users do too, and many routers report it for every path.
   if (route === '/') return 'work';
   if (route === paths.metrics) return 'management';
-  if (route === paths.health || healthRoute.test(route)) return 'probe';
+  if (route === paths.health || healthRoutes.some((pattern) => pattern.test(route))) return 'probe';
   return managementRoute.test(route) ? 'management' : 'work';
 }
 

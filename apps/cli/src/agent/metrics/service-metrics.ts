@@ -16,7 +16,7 @@ const intervalMs = 4_000;
 const pauseFactor = 4;
 const oversizedPauseMs = 60_000;
 /** A missing or empty page is tolerated for this long, because a new process has no series until its first request. */
-const startupMs = 60_000;
+const missingPageGraceMs = 60_000;
 /**
  * A counter should decrease only at a restart. If it keeps decreasing, each scrape probably reaches another worker
  * process with its own counts. A counter is therefore not used while it has this many unexplained decreases within the
@@ -47,7 +47,7 @@ export class ServiceMetrics implements SignalSource {
   readonly #families: readonly Family[];
   readonly #paths: AgentPaths;
   readonly #totals = new RunningTotals();
-  readonly #loggedFamilies = new Set<Family>();
+  readonly #seenFamilies = new Set<Family>();
   readonly #decreaseTimes = new Map<Family, readonly number[]>();
   #previous: Reading | undefined;
   #latestProcessStart = 0;
@@ -149,12 +149,10 @@ export class ServiceMetrics implements SignalSource {
 
   #logChoice(chosen: readonly Family[]): void {
     for (const family of chosen) {
-      if (!this.#loggedFamilies.has(family)) this.log.info(`Measuring ${family.subject} with ${family.counter}.`);
-      this.#loggedFamilies.add(family);
+      if (!this.#seenFamilies.has(family)) this.log.info(`Measuring ${family.subject} with ${family.counter}.`);
+      this.#seenFamilies.add(family);
     }
-    const missing = this.#families.filter(
-      (family) => family.subject === 'outcomes' && !this.#loggedFamilies.has(family),
-    );
+    const missing = this.#families.filter((family) => family.subject === 'outcomes' && !this.#seenFamilies.has(family));
     this.log.warnIfNew(
       'outcomes',
       missing.map(
@@ -165,7 +163,7 @@ export class ServiceMetrics implements SignalSource {
 
   #stopMeasuringIfPersistent(problem: string): void {
     this.#problemSince ??= performance.now();
-    if (performance.now() - this.#problemSince >= startupMs) this.#stopMeasuring(problem);
+    if (performance.now() - this.#problemSince >= missingPageGraceMs) this.#stopMeasuring(problem);
   }
 
   /** The message omits the URL, which may contain a password. */

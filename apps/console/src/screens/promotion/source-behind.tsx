@@ -27,6 +27,7 @@ export function SourceBehind({ scope, differences, onChooseBase }: SourceBehindP
     queryFn: () => previewPromotion(target.id, { keepConflicts: true, ...(configKey && { keys: [configKey] }) }),
   });
   const sourceVersions = new Map(differences.map((difference) => [difference.key, baseVersionInSource(difference)]));
+  // A config that is missing here is equal in both environments. If base would change it, the source is behind too.
   const outdatedKeys = (fromBase?.items ?? [])
     .filter(({ key, baseVersion, changes }) => changes.length > 0 && baseVersion !== sourceVersions.get(key))
     .map(({ key }) => key);
@@ -46,5 +47,6 @@ export function SourceBehind({ scope, differences, onChooseBase }: SourceBehindP
 
 /** Returns the version of the base project's config that the source environment has received. */
 function baseVersionInSource({ item: promotionPreview, right: sourceConfig }: Difference): number | undefined {
+  // There is no preview for a config that a promotion would leave alone.
   return promotionPreview?.baseVersion ?? sourceConfig?.baseVersion;
 }

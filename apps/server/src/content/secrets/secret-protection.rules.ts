@@ -97,7 +97,10 @@ export function enforceSecretProtection(
   recordEmergency(state, { ...authorization.emergency, title, rotation, projectIds: [projectId] }, context);
 }
 
-/** Returns a rejection if the secret is protected and in use, and these stages are less cautious than the project requires. */
+/**
+ * Returns a rejection if the secret is protected and in use, and these stages are less cautious than the project
+ * requires.
+ */
 export function findStagesRejection(
   state: StateView,
   { projectId, stages }: Pick<ChangeRequestEntity, 'projectId' | 'stages'>,

@@ -30,7 +30,7 @@ const haltsSql = `
     WHERE request_events.request_id = halt.request_id
       AND (content LIKE '%"$secret"%' OR content LIKE '%"$template"%secret%')
   ) AS "candidateUsedSecret"
-  FROM rollout_events halt WHERE project_id = $1 AND index > $2 AND type = 'halted'`;
+  FROM rollout_events halt WHERE halt.project_id = $1 AND halt.index > $2 AND halt.type = 'halted'`;
 
 interface Halt extends Pick<Rollout, 'keys'> {
   readonly candidateUsedSecret: boolean;
@@ -95,8 +95,8 @@ export class ReportTexts {
 
     // The text is masked before the history query, during which a secret could be replaced.
     const masked = this.mask(problem, projectId);
-    const mayQuoteHaltedCandidate = await this.#mayQuoteHaltedCandidate(instanceIndex, projectId, configsWithSecrets);
-    return mayQuoteHaltedCandidate ? withheldText : masked;
+    const mayQuoteHaltedRollout = await this.#mayQuoteHaltedRollout(instanceIndex, projectId, configsWithSecrets);
+    return mayQuoteHaltedRollout ? withheldText : masked;
   }
 
   mask(text: string, projectId: string): string {
@@ -109,6 +109,7 @@ export class ReportTexts {
   /**
    * Lists the configs in which a rollout has tried a secret's new, still unpublished value. That includes halted
    * rollouts, whose candidates are gone, but whose former holders may still report errors about the value.
+   * Unlike the history check below, this also covers an instance that has applied changes since the halt.
    */
   #listKeysInRotations(projectId: string): readonly string[] {
     const { state } = this.consensus;
@@ -117,11 +118,11 @@ export class ReportTexts {
   }
 
   /**
-   * Whether a rollout was halted after `index` whose candidates or published configs use a secret. An
+   * Whether a rollout that involved a secret, in a candidate or a published config, was halted after `index`. An
    * instance repeats its error until it recovers, even if the change request and its secret value have been discarded,
    * and then only the history shows the halt. To be safe, this returns true if the history cannot be read.
    */
-  async #mayQuoteHaltedCandidate(
+  async #mayQuoteHaltedRollout(
     index: number,
     projectId: string,
     configsWithSecrets: readonly ConfigEntity[],

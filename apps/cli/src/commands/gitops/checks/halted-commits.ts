@@ -55,12 +55,12 @@ async function findEarlierRequest(
 ): Promise<ChangeRequestDetails | undefined> {
   if (!commitRange) return undefined;
   const { git, base, earlierRequest: replacedRun } = commitRange;
-  // The range names the earlier change request only if this run replaces it, by opening one for the whole directory.
-  // Direct writes and runs with keys have to look it up.
+  // A change request for the whole directory replaces that of the previous run, which `commitRange` has already loaded.
+  // Direct writes and runs with keys replace nothing, so they have to look it up.
   const replacesEarlierRequest = opensChangeRequest(options) && keys.length === 0;
   if (replacesEarlierRequest) return replacedRun?.request;
 
-  // Change requests from commits newer than the checkout are ignored, because this run does not apply those commits.
+  // The lookup skips change requests from commits newer than the checkout, and reports each to this callback.
   const ignoreStaleCheckout = (): void => undefined;
   const unpublished = await findUnpublishedRequest(api, project, git, ignoreStaleCheckout);
   if (!unpublished) return undefined;

@@ -11,17 +11,17 @@ const rootPointer = '';
 const expireFirstAdvice = 'To keep it, end the temporary change with cg requests expire ID, and apply again.';
 
 /**
- * With --prune, `prunedKeys` are the configs that a temporary change has deleted on the server. Without it, `cg apply`
+ * With --prune, `temporarilyDeletedKeys` are the configs that a temporary change has deleted on the server. Without it, `cg apply`
  * does not apply committed deletions at all, so they need no warning, and the caller passes an empty set.
  */
 export async function describeTemporaryCommits(
   { commitRange, plan, files, serverConfigs, mergeBase, targetFlags }: Comparison,
-  prunedKeys: ReadonlySet<string>,
+  temporarilyDeletedKeys: ReadonlySet<string>,
 ): Promise<readonly string[]> {
   const isApplyingCommits = commitRange !== undefined;
   if (!isApplyingCommits) return [];
   const warnings = plan.keysDeletedOnBothSides
-    .filter((key) => prunedKeys.has(key))
+    .filter((key) => temporarilyDeletedKeys.has(key))
     .map(
       (key) => `Warning: The deletion of ${key} is temporary on the server, and still expires. ${expireFirstAdvice}`,
     );
@@ -40,7 +40,7 @@ export async function describeTemporaryCommits(
     for (const edit of edits)
       if (!reportedPointers.has(edit.pointer)) warnings.push(describeEdit(key, edit, targetFlags));
   }
-  // Several edits of one text have the same warning.
+  // Several edits of one multiline string have the same warning.
   return [...new Set(warnings)];
 }
 
@@ -54,7 +54,7 @@ function findTemporaryEditsIn(fileContent: MaybeJson, serverConfig: StoredConfig
 }
 
 /**
- * Advises `cg set` where possible, because writing a value again cancels its expiry. It cannot address lines of a text.
+ * Advises `cg set` where possible, because writing a value again cancels its expiry. It cannot address lines of a multiline string.
  */
 function describeEdit(key: string, edit: Edit, targetFlags: string): string {
   const isField = edit.kind !== 'lines' && edit.pointer !== rootPointer;

@@ -49,12 +49,11 @@ export const setProtectionV2 = defineCommand<SetProtectionV2, ProtectionEntity>(
   // Until every node is upgraded, the cluster runs version 1 instead.
   before: { command: setProtection, payload: toVersion1 },
   apply(state, { secrets, approvers, ...settings }, context) {
-    // A cleared setting is stored as null.
-    const requested = {
-      ...settings,
-      ...(secrets !== undefined && { secrets: secrets || null }),
-      ...(approvers && { approvers: approvers.length > 0 ? JSON.stringify(approvers) : null }),
-    };
+    // An omitted setting gets no field, so it keeps its value. A cleared one is stored as null.
+    const changed: { secrets?: true | null; approvers?: string | null } = {};
+    if (secrets !== undefined) changed.secrets = secrets ? true : null;
+    if (approvers !== undefined) changed.approvers = approvers.length > 0 ? JSON.stringify(approvers) : null;
+    const requested = { ...settings, ...changed };
     return saveProtection(state, requested, context);
   },
   audit(payload, result) {

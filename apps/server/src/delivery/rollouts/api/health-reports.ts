@@ -65,7 +65,9 @@ export class HealthReports {
       reject('not-ready', { detail: 'This node has lost contact with the cluster.', retryAfterSeconds: 1 });
   }
 
-  /** Removes secrets from the texts that the instance has chosen: the reason for a rejection, and the names of outcomes. */
+  /**
+   * Removes secrets from the texts that the instance has chosen: the reason for a rejection, and the names of outcomes.
+   */
   #toReport(dto: HealthReportDto, role: Role, rollout: Rollout): HealthReport {
     const { status, used = false, healthyMs = 0, counters } = dto;
     const maskSecrets = (text: string): string => this.texts.mask(text, rollout.projectId);

@@ -31,9 +31,9 @@ import { RolloutSurvey } from './rollout-survey';
  * One run of a rollout. Starting a halted rollout again begins a new attempt. `attempt` is the log index of the start,
  * so it is unique across rollouts.
  */
-type Attempt = Pick<Rollout, 'requestId' | 'attempt'>;
+type AttemptId = Pick<Rollout, 'requestId' | 'attempt'>;
 
-interface OpenAttempt extends Attempt {
+interface OpenAttempt extends AttemptId {
   recording: Recording;
 }
 
@@ -61,9 +61,9 @@ const clockSkewMs = 2_000;
 @Injectable()
 export class EvidenceRecorder implements LeaderTask, OnModuleInit {
   readonly name = 'record rollout evidence';
-  #open = new Map<number, OpenAttempt>();
+  #openAttempts = new Map<number, OpenAttempt>();
   /** Serves the nodes that have not applied the stored summary yet, and keeps a halted attempt from being reopened. */
-  readonly #closed = new Map<number, ClosedAttempt>();
+  readonly #closedAttempts = new Map<number, ClosedAttempt>();
   #lastHandover = { at: -Infinity, count: 0 };
   #isInPass = false;
 
@@ -78,9 +78,9 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
 
   onModuleInit(): void {
     this.tasks.register(this);
-    this.network.on(summaryMethod, (body) => this.#localSummary(body as Attempt));
+    this.network.on(summaryMethod, (body) => this.#localSummary(body as AttemptId));
     this.network.on(handoverMethod, (body) => {
-      if (!this.#isLeader) this.#open = new Map((body as OpenAttempt[]).map((open) => [open.attempt, open]));
+      if (!this.#isLeader) this.#openAttempts = new Map((body as OpenAttempt[]).map((open) => [open.attempt, open]));
       return {};
     });
   }
@@ -101,7 +101,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
   }
 
   /** Returns the leader's evidence, or this node's copy if the leader does not respond. */
-  async summaryOf({ requestId, attempt }: Attempt): Promise<EvidenceSummary> {
+  async summaryOf({ requestId, attempt }: AttemptId): Promise<EvidenceSummary> {
     const { leaderId } = this.consensus.status();
     const query = { requestId, attempt };
     if (this.#isLeader || leaderId === null) return this.#localSummary(query);
@@ -119,14 +119,18 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     return this.consensus.state.clusterVersion >= countingRollouts.since;
   }
 
-  #localSummary({ attempt }: Attempt): EvidenceSummary {
-    const open = this.#open.get(attempt);
-    return open ? summarize(open.recording) : (this.#closed.get(attempt)?.summary ?? noEvidence);
+  #localSummary({ attempt }: AttemptId): EvidenceSummary {
+    const open = this.#openAttempts.get(attempt);
+    return open ? summarize(open.recording) : (this.#closedAttempts.get(attempt)?.summary ?? noEvidence);
   }
 
   #getOrOpen({ requestId, attempt, startedAt }: Rollout): OpenAttempt {
-    const open = this.#open.get(attempt) ?? { requestId, attempt, recording: openRecording(Date.parse(startedAt)) };
-    this.#open.set(attempt, open);
+    const open = this.#openAttempts.get(attempt) ?? {
+      requestId,
+      attempt,
+      recording: openRecording(Date.parse(startedAt)),
+    };
+    this.#openAttempts.set(attempt, open);
     return open;
   }
 
@@ -134,12 +138,15 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     const { now } = this.consensus;
     this.#evictClosedAttempts(now);
     this.#openHaltedAttempts(now);
-    await Promise.all([this.#handOverIfDue(), ...Array.from(this.#open.values(), (open) => this.#watchOrClose(open))]);
+    await Promise.all([
+      this.#handOverIfDue(),
+      ...Array.from(this.#openAttempts.values(), (open) => this.#watchOrClose(open)),
+    ]);
   }
 
   #evictClosedAttempts(now: number): void {
-    for (const [attempt, { closedAt }] of this.#closed) {
-      if (now - closedAt > recoveryMs) this.#closed.delete(attempt);
+    for (const [attempt, { closedAt }] of this.#closedAttempts) {
+      if (now - closedAt > recoveryMs) this.#closedAttempts.delete(attempt);
     }
   }
 
@@ -147,7 +154,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
   #openHaltedAttempts(now: number): void {
     const { state } = this.consensus;
     for (const rollout of state.of(rollouts).all()) {
-      if (isRecovering(state, rollout, now) && !this.#closed.has(rollout.attempt)) this.#getOrOpen(rollout);
+      if (isRecovering(state, rollout, now) && !this.#closedAttempts.has(rollout.attempt)) this.#getOrOpen(rollout);
     }
   }
 
@@ -179,19 +186,20 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     const summary = finalize(summarize(recording));
     if (this.#clusterSupportsEvidence && isWorthStoring(summary))
       await this.consensus.executeAsSystem(storeEvidence, { requestId, attempt, summary: serializeSummary(summary) });
-    this.#open.delete(attempt);
-    this.#closed.set(attempt, { summary, closedAt: this.consensus.now });
+    this.#openAttempts.delete(attempt);
+    this.#closedAttempts.set(attempt, { summary, closedAt: this.consensus.now });
   }
 
   async #handOverIfDue(): Promise<void> {
     const at = performance.now();
-    const count = this.#open.size;
+    const count = this.#openAttempts.size;
     // After the last attempt has closed, one empty handover clears the other nodes' copies.
     const hasNews = count > 0 || this.#lastHandover.count > 0;
     const isDue = at - this.#lastHandover.at >= handoverIntervalMs;
     if (!this.#clusterSupportsEvidence || !hasNews || !isDue) return;
     this.#lastHandover = { at, count };
-    const copies = Array.from(this.#open.values(), (open) => ({
+    // The plots are too large to copy, so a new leader keeps the totals but starts the plots again.
+    const copies = Array.from(this.#openAttempts.values(), (open) => ({
       ...open,
       recording: withLastSamplesOnly(open.recording),
     }));

@@ -15,7 +15,8 @@ import type { AppTally, Tally } from './tally.rules';
 
 /**
  * - `worse`: the holders do badly, and the controls do not.
- * - `failing-anyway`: the holders do badly, but so do the controls, or so did the app before the rollout.
+ * - `failing-anyway`: the holders do badly, but so do the controls. Without enough controls, it means that the app did
+ *   badly before the rollout too.
  * - `ignored`: the change request ignores the signal.
  */
 export const findings = ['worse', 'failing-anyway', 'ignored'] as const;
@@ -125,7 +126,7 @@ function findingOf(
   const suspicious = signalScorecards.find((scorecard) => isSuspicious(scorecard, rollout));
   if (suspicious) return labelRegression(suspicious.episode);
   // The rule takes several reports to react, so the totals can show a failure first.
-  if (missesRequirement(row, app)) return labelRegression(row);
+  if (isClearlyFailing(row, app)) return labelRegression(row);
   return labelExistingFailure(row);
 }
 
@@ -156,11 +157,11 @@ const lacksBaseline = ({ signal, before }: Row, app: AppProgress): boolean =>
 export const baselineOfRow = (row: Row<Work>, app: AppProgress): SignalBaseline =>
   baselineOf(row.signal, lacksBaseline(row, app) ? row.without : row.before, app);
 
-/** Returns whether the holders' totals fall short of the good work that the signal requires, given the baseline. */
-function missesRequirement(row: Row<Work>, app: AppProgress): boolean {
+/** Returns whether the holders' totals show a failure that need not wait for the halting rule to confirm it. */
+function isClearlyFailing(row: Row<Work>, app: AppProgress): boolean {
   const { signal, with: work } = row;
   const { isNoisy, score } = signalRules[kindOf(signal)];
-  // A noisy signal is left to the halting rule, which watches it for longer.
+  // A noisy signal (calls, probes, refusals or latency) is left to the halting rule, which watches it for longer.
   const canRuleJudge = !lacksBaseline(row, app);
   if (isNoisy && canRuleJudge) return false;
   if (work.all < minSampleSize) return false;

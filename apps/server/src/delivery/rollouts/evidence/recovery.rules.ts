@@ -23,7 +23,10 @@ export interface Recovery {
   readonly gone: readonly string[];
 }
 
-/** For each process: whether it has done enough good work to prove a recovery, and how many reports have failed. */
+/**
+ * For each process: whether it has done enough good work to prove a recovery, and how many reports have failed in
+ * total. A relapse cancels the proof.
+ */
 type Streaks = Readonly<Record<string, Streak>>;
 
 export interface RecoveryWatch {
@@ -31,7 +34,9 @@ export interface RecoveryWatch {
   readonly streaks: Streaks;
 }
 
+/** `gap` is set if reports may be missing, as when a node is unreachable. */
 interface Observations extends Pick<Evidence, 'now' | 'processes' | 'gap'> {
+  /** The counts that each process has reported so far. */
   readonly tally: Tally;
   /** The counts of each app and signal at the time of the halt. */
   readonly rows: readonly Row<Work>[];
@@ -67,6 +72,7 @@ export function watchRecovery(watch: RecoveryWatch, rollout: Progress, observati
   const results: Record<InstanceResult, string[]> = { recovered: [], failing: [], gone: [], unproven: [] };
   for (const holder of holders) results[classifyInstance(holder, streaks, observations)].push(holder.name);
 
+  // The duration is used only if all have recovered, in which case every streak has a `firstGoodAt`.
   const haltedAt = rollout.stateChangedAt;
   const recoveryTimes = holders
     .flatMap(({ processes }) => processes)

@@ -2,6 +2,7 @@
 // rule's requirements. It proves a recovery once the same amount of work would have had 8 failures with the change. For
 // example, if a fifth of the responses failed with the change, it takes 40 responses.
 //
+// For responses, the requirement is about 95% successes, so a single failure need not end a streak.
 // A signal is "harmed" if its counts stood out as bad at the halt.
 import { baselineOf } from '../rule/baseline.rules';
 import { noCounters, subtract } from '../rule/counters.rules';
@@ -40,7 +41,7 @@ export const newStreak: Streak = { start: noCounters, failedReports: 0, isProven
 
 /** A streak must be long enough that this many of its events would have failed with the change. */
 const minAvoidedFailures = 8;
-/** If no signal was harmed, there is no failure share to go by, so the shortest possible streak is enough. */
+/** If no signal was harmed, there is no failure share to go by, so every event is assumed to have failed. */
 const minCountWithoutHarm = minAvoidedFailures;
 /** A failure that began late has a low share in the totals. This floor keeps the required streak within reach. */
 const minAssumedShare = 0.1;
@@ -72,7 +73,7 @@ function isSignalFailing(signal: string, counters: Counters, { app, rows }: Stre
 
   // Without a row, the holders have no earlier counts of their own, so only the app's stored baseline applies.
   const baseline = rowAtHalt ? baselineOfRow(rowAtHalt, app) : baselineOf(signal, noWork, app);
-  // Noisy signals are not capped, because their normal level can be high.
+  // Noisy signals are not capped, because their normal level can be high. For latency, it is even in milliseconds.
   const share = isNoisy ? baseline.share : Math.min(baseline.share, maxBaselineShare);
   const { shortfall } = score(sumWork(signal, [counters]), { ...baseline, share });
   return shortfall > 0;

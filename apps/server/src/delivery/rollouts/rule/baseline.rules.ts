@@ -66,7 +66,7 @@ export const wasPresentAtStart = ({ roleSince }: ObservedProcess, rollout: Pick<
   roleSince - rollout.startedAt < startGraceMs;
 
 /** Computes the app's baseline from the first reports. Returns undefined if it is already stored, or cannot be yet. */
-export function takeBaseline({ rollout, app, processes, now }: AppView): AppBaseline | undefined {
+export function takeBaselineIfMissing({ rollout, app, processes, now }: AppView): AppBaseline | undefined {
   const isStored = app.earlierRates !== undefined;
   // Processes report as soon as they get a role, so half an interval is enough to hear from all of them.
   const isAwaitingReports = now - rollout.startedAt < reportIntervalOf(rollout) / 2;

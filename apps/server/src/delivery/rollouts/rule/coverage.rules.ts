@@ -17,6 +17,7 @@ export const minCounts: Readonly<Record<SignalName, number>> = { responses: 200,
 /** If this share failed before the rollout, the rule tolerates so many failures that passing shows little. */
 const failingShare = 0.5;
 
+/** A signal is measured once the holders' counters `since` their pick reach `minCounts`, and then stays measured. */
 export function findMeasured({ app, processes }: AppView): Pick<AppProgress, 'measured' | 'sendsCounts'> {
   const reports = processes.map(reportOf).filter((report) => report?.role === 'holder');
   const countersWithChange = reports.flatMap((report) => countersOf(report)?.since ?? []);
@@ -29,7 +30,9 @@ export function findMeasured({ app, processes }: AppView): Pick<AppProgress, 'me
   };
 }
 
-/** Finds three conditions that can hide a bad change: stopped traffic, a missing baseline, and failures that predate it. */
+/**
+ * Finds three conditions that can hide a bad change: stopped traffic, a missing baseline, and failures that predate it.
+ */
 export function findBlindSpots(
   { rollout, app }: Pick<AppView, 'rollout' | 'app'>,
   scorecards: readonly Scorecard[],

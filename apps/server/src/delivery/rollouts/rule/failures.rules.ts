@@ -6,7 +6,8 @@
 //   it rises by one each second in a total outage, and drains while the work succeeds.
 // - An episode lasts while the holders have a debt. It counts the events `with` the change and `without` it.
 //
-// A small debt only delays the stage. A large one sets `failingSince`, and halts the rollout after a wait.
+// A small debt makes a scorecard suspicious, which only delays the stage.
+// A large one sets `failingSince`, and halts the rollout after a wait.
 // One exception covers an instance that fails for its own reasons, such as a broken machine:
 // 1. The worst holder of an episode is its suspect.
 // 2. If the suspect worked at first and the other holders still do, it is an isolated failure, and cannot halt.
@@ -27,6 +28,7 @@ const minute = 60_000;
  * How long the holders must be failing before a halt. The wait is longer if the failure began well after the change,
  * if the controls do not confirm that the change is the cause, or if the signal is noisy. For example, latency is noisy,
  * because it also rises during a warm-up. Failed responses are reliable.
+ * A failure that began under an earlier leader (`inherited`) counts as `later`, because its onset is unknown.
  */
 const waitsMs = {
   early: {
@@ -125,7 +127,10 @@ const areControlsHealthy = ({ holders, episode }: SuspiciousScorecard): boolean 
 const liveHoldersOf = ({ processes, now }: AppView, { group }: Scorecard): readonly ObservedProcess[] =>
   processes.filter((it) => it.role === 'holder' && isLive(it, now) && (group === wholeApp || it.group === group));
 
-/** Returns the suspect if it is an isolated failure. An app can have only one, because a second suggests the change. */
+/**
+ * Returns the suspect if it is an isolated failure. An app can have only one, because a second suggests that the change
+ * is at fault.
+ */
 function findIsolatedFailure(view: AppView, scorecard: SuspiciousScorecard): ObservedProcess | undefined {
   const { suspect } = scorecard.episode;
   if (!suspect) return undefined;

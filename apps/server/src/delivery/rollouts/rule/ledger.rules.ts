@@ -58,7 +58,7 @@ export function stepLedger(ledger: Ledger, rollout: Progress, evidence: Evidence
   // The length is capped, so that a single step after a long interruption cannot add enough debt to halt.
   const seconds = Math.min(now - ledger.steppedAt, 2 * intervalMs) / 1_000;
   const stageStartedAt = rollout.stageEndsAt - rollout.stageMs;
-  // A leader that missed the start of the stage cannot tell whether a failure began right after it, so it waits longer.
+  // A leader that missed the start of the stage cannot tell whether a failure began right after it, so it halts later.
   const hasMissedStart = isBeforeLeaderChange(stageStartedAt, evidence);
   const processesByApp = groupBy(processes, ({ app }) => app);
   const scorecardsByApp = groupBy(ledger.scorecards, ({ app }) => app);
@@ -120,7 +120,7 @@ function toSample({ process, previous, current }: ReportPair, seconds: number, e
   const { since: totalsInRole, before: workBeforeRole } = counters;
   // A new leader starts from the current totals. Counting from zero would dilute a new failure with old successes.
   const initialTotals = isBeforeLeaderChange(process.roleSince, evidence) ? totalsInRole : noCounters;
-  // This skips a legacy report, which has no running totals to subtract.
+  // A legacy report has no totals. `workInStep` then estimates its work, and ignores `previousTotals`.
   const previousTotals = previous?.counters?.since ?? initialTotals;
   const work = workInStep(current, previousTotals, seconds);
   // A legacy report (release 0.5.0) has a rate instead of totals, so it would yield the same work in every step.
@@ -168,7 +168,7 @@ function groupsToTrack(samples: readonly Sample[], scorecards: readonly Scorecar
 
 /**
  * Removes the debt that the outlier caused. While there is a debt, a scorecard tracks its worst holder as the `suspect`,
- * and the debt of all other holders as `peers`. If the suspect turns out to be the outlier, only their debt remains.
+ * and the debt of all other holders as `peers`. If the suspect turns out to be the outlier, only the peers' debt remains.
  */
 function withoutOutlier(scorecard: Scorecard, { outlier }: AppProgress): Scorecard {
   const suspect = scorecard.episode?.suspect;

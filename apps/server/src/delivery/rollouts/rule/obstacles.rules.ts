@@ -1,7 +1,8 @@
 // Finds the reason why a stage cannot pass yet. Time alone passes nothing: the holders must also prove healthy.
 //
 // A process is "live" while it is connected, reports, and has not dropped the candidate. It has "left" after a clean
-// shutdown, and is "silent" after 30 s without a report.
+// shutdown, and is "silent" after 30 s without a report. It is "lost" if it crashed or went silent. An instance is one
+// or more processes with the same name.
 import { listNames } from '../../../common/problems/list-names';
 import type { Scorecard } from './scorecard.rules';
 import { requiredResults } from './check-results.rules';
@@ -26,7 +27,7 @@ export interface Obstacle {
 
 /** An `AppView` holds one app's progress and processes, with the rollout and the current time. */
 export interface JudgedApp extends AppView {
-  /** Each scorecard tracks the work lost in one signal (the debt). See ledger.rules.ts. */
+  /** Each scorecard tracks the recent failures of one signal. See ledger.rules.ts. */
   readonly scorecards: readonly Scorecard[];
   readonly findings: readonly Finding[];
 }
@@ -60,7 +61,7 @@ function findPossibleHarm(apps: readonly JudgedApp[]): Obstacle | undefined {
   return { cause: 'no-holder', waitingFor };
 }
 
-/** Includes a holder whose stream has just closed, until it returns or counts as lost. */
+/** Unlike `isLive`, this includes a holder whose stream has just closed, until it returns or counts as lost. */
 export const isCurrentHolder = (process: ObservedProcess, now: number): boolean =>
   process.role === 'holder' && !process.hasLeft && !isSilent(process, now);
 
@@ -75,9 +76,10 @@ function needsHolder({ rollout, app, processes, now }: AppView): boolean {
   if (hasHolder || isExempt) return false;
   const canPickAnother = processes.some(({ isConnected, hasLeft }) => isConnected && !hasLeft);
   const hasUnreplacedCrash = app.picked.some(({ lostAt, isReplaced }) => lostAt !== undefined && !isReplaced);
-  // The change may also have caused a clean shutdown. At 100%, those are expected, because one-off scripts get it too.
-  const hasReadIt = app.isRead === true;
-  const isShutdownSuspicious = hasReadIt && rollout.percent < 100;
+  // If no holder crashed, all shut down cleanly. That is suspicious if the app read the change, except at 100%, where
+  // one-off scripts receive the change too.
+  const hasAppReadChange = app.isRead === true;
+  const isShutdownSuspicious = hasAppReadChange && rollout.percent < 100;
   return canPickAnother || hasUnreplacedCrash || isShutdownSuspicious;
 }
 
@@ -103,7 +105,7 @@ function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evid
  */
 function needsMoreReports({ rollout, processes, scorecards, now }: JudgedApp): boolean {
   const isCounting = processes.some((process) => isLive(process, now) && hasCounts(process));
-  // The new ledger's first step only records the counters' starting values, and can span two report intervals.
+  // A new leader needs up to two report intervals to record the counters' starting values.
   const watchMs = scaleToStage(newLeaderWatchMs, rollout) + 2 * reportIntervalOf(rollout);
   const hasWatchedLongEnough = scorecards.some(({ watchedSeconds }) => watchedSeconds * 1_000 >= watchMs);
   return isCounting && !hasWatchedLongEnough;
@@ -132,12 +134,12 @@ function findMissingHealth({ rollout, app, processes, now }: AppView): string | 
   const holders = processes.filter((process) => isCurrentHolder(process, now));
   if (holders.length === 0 || app.isShortLived) return undefined;
   const isOverdue = (holder: ObservedProcess): boolean => heardAtOf(holder) < rollout.stageEndsAt;
-  const missing = instancesOf(holders.filter((holder) => isOverdue(holder) || !isHealthy(holder)));
+  const unproven = instancesOf(holders.filter((holder) => isOverdue(holder) || !isHealthy(holder)));
   const total = instancesOf(holders).length;
-  const areTooManyMissing = missing.length * 100 > total * maxUnprovenPercent;
+  const areTooManyUnproven = unproven.length * 100 > total * maxUnprovenPercent;
   // Waiting for every overdue holder is cheap: it soon either reports or counts as lost.
-  if (areTooManyMissing || holders.some(isOverdue))
-    return `${missing.length} of ${total} picked instances of ${app.app} have not proved healthy yet: ${listNames(missing)}.`;
+  if (areTooManyUnproven || holders.some(isOverdue))
+    return `${unproven.length} of ${total} picked instances of ${app.app} have not proved healthy yet: ${listNames(unproven)}.`;
   const wasHealthyForWholeStage = ({ report }: ObservedProcess): boolean =>
     report !== null && report.at - report.healthySince >= rollout.stageMs;
   if (app.isRead && !holders.filter(isHealthy).some(wasHealthyForWholeStage))

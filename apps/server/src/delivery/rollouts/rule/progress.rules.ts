@@ -22,7 +22,10 @@ type BySignal<Value> = Readonly<Partial<Record<string, Value>>>;
 /** Release 0.4.0 wrote none of the optional fields except `raisedInStage`. */
 export interface AppProgress {
   readonly app: string;
-  /** Instances whose rank (a hash of their name) is at most this are holders. Null while the app waits for the last stage. */
+  /**
+   * Instances whose rank (a hash of their name) is at most this are holders. Null while the app waits for the last
+   * stage.
+   */
   readonly cut: number | null;
   /** Holders above this rank report only rejections, unless they are picked. Null if all holders report. */
   readonly reportCut: number | null;

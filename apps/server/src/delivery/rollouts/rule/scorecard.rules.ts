@@ -2,7 +2,7 @@
 //
 // The holders and the controls each have a balance: their total counts, and a debt in seconds of lost work. Each step
 // gives them a rating, which compares the good work that they achieved with what the signal requires. A shortfall adds
-// to the debt, and a surplus repays it. For example, a total outage adds 5 in each step of 5 s:
+// to the debt, and a surplus or idle time repays it. For example, a total outage adds 5 in each step of 5 s:
 // - after one step, the debt is 5 (`suspiciousDebt`), and the stage cannot pass;
 // - after four, it is 20 (`failingDebt`), and failures.rules.ts starts the wait that ends in a halt.
 import type { AppBaseline } from './baseline.rules';
@@ -46,7 +46,9 @@ export interface Episode {
   readonly suspect: Suspect | undefined;
 }
 
-/** The worst holder of an episode. The other holders (`peers`) get a separate debt, which shows whether it fails alone. */
+/**
+ * The worst holder of an episode. The other holders (`peers`) get a separate debt, which shows whether it fails alone.
+ */
 export interface Suspect {
   readonly instance: string;
   readonly since: number;
@@ -93,7 +95,10 @@ export const openScorecard = ({ app, group, signal }: ScorecardName): Scorecard 
   episode: undefined,
 });
 
-/** Opens the scorecard of holders that were failing under an earlier leader. Their debt is unknown, so it assumes the worst. */
+/**
+ * Opens the scorecard of holders that were failing under an earlier leader. Their debt is unknown, so it assumes the
+ * worst.
+ */
 export const inheritScorecard = (name: ScorecardName, failingSince: number | undefined): Scorecard => ({
   ...openScorecard(name),
   holders: { ...emptyBalance, debt: maxDebt },
@@ -107,7 +112,7 @@ export function stepScorecard(scorecard: Scorecard, step: ScorecardStep): Scorec
   const controlRating = scoreSamples(signal, step.controls, step.baseline);
   const holders = stepBalance(scorecard.holders, holderRating, step.seconds);
   const controls = stepBalance(scorecard.controls, controlRating, step.seconds);
-  const hasWorkedWithoutDebt = holders.debt === 0 && holderRating.maxShortfall > 0;
+  const hasWorkedWithoutDebt = holders.debt === 0 && holderRating.requiredWork > 0;
   const earlierCleanSeconds = step.isWidened ? 0 : scorecard.cleanSeconds;
   const next: Scorecard = {
     app,
@@ -167,7 +172,7 @@ function nextFailingSince({ failingSince }: Episode, debt: number, rating: Ratin
   if (debt >= failingDebt) return failingSince ?? now;
   // The debt also falls while the holders are idle, as between two bursts of failures. So a drop below `failingDebt` is
   // not enough for a recovery: the holders must do good work, or have repaid most of the debt.
-  const hasMetRequirement = rating.maxShortfall > 0 && rating.shortfall <= 0;
+  const hasMetRequirement = rating.requiredWork > 0 && rating.shortfall <= 0;
   const hasRecovered = hasMetRequirement || debt < suspiciousDebt;
   return hasRecovered ? undefined : failingSince;
 }

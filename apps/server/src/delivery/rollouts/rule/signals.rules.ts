@@ -19,7 +19,7 @@ export const kindOf = (signal: string): SignalKind =>
 export const isResponsesOrOutcomes = (signal: string): boolean =>
   signal === 'responses' || kindOf(signal) === 'outcomes';
 
-/** Refusals and latency are no failures in themselves, so they can only be compared with a baseline. */
+/** Refusals and latency are not failures in themselves, so they have no fixed limit to apply without a baseline. */
 export const isFailureSignal = (signal: string): boolean => signal !== 'refusals' && signal !== 'latency';
 
 /** The behavior of the holders or the controls before the change. */
@@ -39,8 +39,8 @@ export interface Work extends Count {
 export interface Score {
   /** How much worse the work was than the signal allows. Negative if it was better. */
   readonly shortfall: number;
-  /** The shortfall that a total failure would have. Zero if there was nothing to judge. */
-  readonly maxShortfall: number;
+  /** The amount that the shortfall is relative to: the required good events, or the total time. Zero without work. */
+  readonly requiredWork: number;
 }
 
 interface SignalRule {
@@ -51,15 +51,18 @@ interface SignalRule {
   readonly score: (work: Work, baseline: SignalBaseline) => Score;
 }
 
-export const nothingRequired: Score = { shortfall: 0, maxShortfall: 0 };
+export const nothingRequired: Score = { shortfall: 0, requiredWork: 0 };
 
 function requireGoodEvents({ all, bad }: Count, requiredCount: number): Score {
   const goodCount = Math.max(0, all - bad);
-  return { shortfall: requiredCount - goodCount, maxShortfall: requiredCount };
+  return { shortfall: requiredCount - goodCount, requiredWork: requiredCount };
 }
 
+/** The baseline's failure share may grow by this factor. */
 const toleratedFactor = 1.5;
+/** If the baseline predicts 100 requests that are not refused, 25 are enough. */
 const minAcceptedShare = 0.25;
+/** If a response took 10 ms before, it may now take 3 * 10 ms + 20 ms. */
 const toleratedSlowdown = 3;
 const toleratedDelayMs = 20;
 
@@ -74,7 +77,9 @@ const requireShare =
     return requireGoodEvents(work, work.all * requiredShare);
   };
 
-/** Requires `minAcceptedShare` of the accepted requests that the baseline predicts. Refusals are 3xx and 4xx responses. */
+/**
+ * Requires `minAcceptedShare` of the accepted requests that the baseline predicts. Refusals are 3xx and 4xx responses.
+ */
 function scoreRefusals({ all, bad, seconds }: Work, { share, goodRate }: SignalBaseline): Score {
   if (goodRate === undefined) return nothingRequired;
   const expectedByShare = all * Math.max(0, 1 - share);
@@ -89,7 +94,7 @@ function scoreLatency({ all, bad: totalMs }: Work, { share: meanMs, goodRate }: 
   const hasBaseline = goodRate !== undefined;
   if (!hasBaseline || all === 0) return nothingRequired;
   const budgetMs = all * (toleratedSlowdown * meanMs + toleratedDelayMs);
-  return { shortfall: totalMs - budgetMs, maxShortfall: totalMs };
+  return { shortfall: totalMs - budgetMs, requiredWork: totalMs };
 }
 
 export const signalRules: Readonly<Record<SignalKind, SignalRule>> = {

@@ -5,7 +5,7 @@
 //    then it waits, and it halts after an extra hour.
 // 4. It picks instances to replace lost holders.
 import type { Scorecard } from './scorecard.rules';
-import { takeBaseline } from './baseline.rules';
+import { takeBaselineIfMissing } from './baseline.rules';
 import { requiredResults } from './check-results.rules';
 import { findBlindSpots, findMeasured } from './coverage.rules';
 import { joinEarly, maxApps, newApp } from './cuts.rules';
@@ -100,13 +100,13 @@ function judgeApp(view: AppView, scorecards: readonly Scorecard[]): JudgedApp {
   const losses = findLosses(view);
   const suspicious = scorecards.filter((scorecard) => isSuspicious(scorecard, rollout));
   // The failure shares and the throughput from before the change are measured once, and then kept.
-  const { earlierShares, earlierRates } = takeBaseline(view) ?? view.app;
+  const { earlierShares, earlierRates } = takeBaselineIfMissing(view) ?? view.app;
   const { measured, sendsCounts } = findMeasured(view);
   const { failingSince, failingGroups } = summarizeFailures(suspicious);
   const app: AppProgress = {
     ...view.app,
     // The holders that are tracked individually, with the times at which they were lost or left. In a large app, these
-    // are a sample, and a hash of their names selects the others.
+    // are a sample, and the remaining holders are selected by hashing each instance's name.
     picked: updatePicked(view, losses),
     // In a large app, only a sample of the controls reports. This threshold selects them.
     controlCut: limitControls(view),

@@ -18,7 +18,9 @@ export function sumWork(signal: string, periods: readonly Counters[]): Work {
   return sum;
 }
 
-/** Lists the `known` signals and those in the counters. Outcomes are capped, because each process can add its own names. */
+/**
+ * Lists the `known` signals and those in the counters. Outcomes are capped, because each process can add its own names.
+ */
 export function signalsIn(periods: readonly Counters[], known: readonly string[] = []): readonly string[] {
   const signals = new Set(known);
   for (const { counts } of periods) for (const signal in counts) signals.add(signal);
