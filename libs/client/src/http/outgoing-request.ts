@@ -85,7 +85,9 @@ function addressOf({ protocol, hostname, port }: URL): Pick<URL, 'protocol' | 'h
   return { protocol, hostname: hostname.replace(/^\[(.*)\]$/, '$1'), port };
 }
 
-/** Without `servername`, Node would check an HTTPS proxy's certificate against the Host header, which names the target. */
+/**
+ * Without `servername`, Node would check an HTTPS proxy's certificate against the Host header, which names the target.
+ */
 function proxyAddressOf(proxy: URL): RequestOptions {
   const address = addressOf(proxy);
   return { ...address, servername: serverNameOf(address.hostname) };
