@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { NodeProcess } from '../support/node/node-process';
 import { findWorkerPids } from '../support/delivery/read-worker-processes';
 import { EtcdCluster } from './etcd-cluster';
-import { sampleConfig, json, password, prepareTarget } from './http-target';
+import { call, sampleConfig, json, password, prepareTarget } from './http-target';
 import { BenchCluster } from './bench-cluster';
 import { captureResponse, startRawServer, withMinimalHeaders } from './raw-baseline';
 import type { ReadLoad } from './read-load';
@@ -22,6 +22,7 @@ export const loadNames = {
   bare: 'raw node:http, same body, two headers',
   linearizable: 'one node, linearizable',
   secret: 'one node, linearizable, with a secret',
+  patterns: 'one node, linearizable, all configs of a limited API key',
   local: 'one node, local',
   limited: 'one node with a read rate limit, linearizable',
   page: 'one node, linearizable, cross-origin',
@@ -71,7 +72,17 @@ async function startOneNode(directory: string): Promise<ReadServers> {
   const variables = { ADMIN_PASSWORD: password, LOG_LEVEL: 'info', SECRETS_KEYS: `a:${'k'.repeat(32)}` };
   const node = await NodeProcess.on(join(directory, 'node'), variables);
   await node.start();
-  const { apiKey } = await prepareTarget(node, 0, { ...documents, ...documentsWithSecrets }, fillers);
+  const { apiKey, configs, authorization } = await prepareTarget(
+    node,
+    0,
+    { ...documents, ...documentsWithSecrets },
+    fillers,
+  );
+  const createLimitedKey = (size: Size): Promise<{ apiKey: string }> => {
+    const body = { name: keyOf(size), configs: [keyOf(size)] };
+    return call(node.url + configs.replace(/configs$/, 'api-keys'), 'POST', body, authorization);
+  };
+  const limitedKeys = { '400 B': await createLimitedKey('400 B'), '16 kB': await createLimitedKey('16 kB') };
   const linearizable = readLoads(node.url, apiKey, [node.pid], false);
   const responses = {
     '400 B': await captureResponse(linearizable['400 B'].url),
@@ -89,6 +100,10 @@ async function startOneNode(directory: string): Promise<ReadServers> {
       [loadNames.linearizable]: linearizable,
       [loadNames.secret]: bySize((size) => ({
         url: `${node.url}/v1/read/${apiKey}/${keyWithSecret(size)}`,
+        pids: [node.pid],
+      })),
+      [loadNames.patterns]: bySize((size) => ({
+        url: `${node.url}/v1/read/${limitedKeys[size].apiKey}`,
         pids: [node.pid],
       })),
       [loadNames.local]: readLoads(node.url, apiKey, [node.pid], true),
@@ -211,7 +226,15 @@ export const serverGroups: readonly {
   readonly start: (directory: string) => Promise<ReadServers>;
 }[] = [
   {
-    names: [loadNames.raw, loadNames.bare, loadNames.linearizable, loadNames.secret, loadNames.local, 'open loop'],
+    names: [
+      loadNames.raw,
+      loadNames.bare,
+      loadNames.linearizable,
+      loadNames.secret,
+      loadNames.patterns,
+      loadNames.local,
+      'open loop',
+    ],
     start: startOneNode,
   },
   { names: [loadNames.limited], start: startWithRateLimit },

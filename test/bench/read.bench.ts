@@ -116,6 +116,7 @@ function reportTargets(rows: readonly Row[]) {
     ...reportRatio(rows, loadNames.linearizable, loadNames.bare, '0.75 and above'),
     ...reportRatio(rows, loadNames.linearizable, loadNames.etcd, 'above 3'),
     ...reportRatio(rows, loadNames.secret, loadNames.linearizable, '0.95 and above'),
+    ...reportRatio(rows, loadNames.patterns, loadNames.linearizable, 'none'),
     ...reportRatio(rows, loadNames.limited, loadNames.linearizable, 'none'),
     ...reportRatio(rows, loadNames.page, loadNames.linearizable, '0.90 and above'),
     ...reportRatio(rows, loadNames.workers, loadNames.linearizable, '1.20 and above on four cores'),
