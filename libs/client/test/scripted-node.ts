@@ -40,7 +40,7 @@ export class ScriptedNode {
   readonly configs = new Map<string, { version: number; content: string }>();
   /** The configs whose secrets this node cannot decrypt. */
   readonly undecryptable = new Set<string>();
-  /** The configs that a request may not name in `keys`. */
+  /** The configs that a request may not name in `keys`. Snapshots omit them. */
   readonly forbidden = new Set<string>();
   /** Nodes before 0.4.0 ignore X-Config-Partial. */
   servesPartially = true;
@@ -213,7 +213,9 @@ export class ScriptedNode {
   }
 
   #snapshot(): string {
-    const items = [...this.configs].map(([key, config]) => this.#configJson(key, config));
+    const items = [...this.configs]
+      .filter(([key]) => !this.forbidden.has(key))
+      .map(([key, config]) => this.#configJson(key, config));
     return `{"index":${this.index},"items":[${items.join()}]}`;
   }
 
