@@ -2,7 +2,7 @@ import { lineEdits, splitLines } from '../diff/line-diff';
 import type { JsonValue } from '../json/json-value';
 import { textOf } from '../json/templates';
 import type { MaybeJson } from './merge-documents';
-import { mergeLines } from './merge-lines';
+import { mergeTextContents } from './merge-lines';
 import { mergesByLines, textLike } from './text-values';
 
 interface Versions {
@@ -17,7 +17,7 @@ interface Versions {
 interface PromotedLines {
   /** Has the environment's lines wherever there is a conflict. */
   readonly content: JsonValue;
-  /** The number of the line in `content` at which the first conflict begins. */
+  /** The number of the first conflicting line. */
   readonly conflictLine: number | undefined;
 }
 
@@ -41,22 +41,19 @@ export function promoteLines(versions: Versions): PromotedLines | undefined {
   return { content: textLike(versions.current, text), conflictLine: merged.conflictLine };
 }
 
-/** Merges up to twice: first to find a conflict, then to resolve it line by line in the environment's favor. */
 function mergeKeepingCurrent(
   ancestor: string,
   current: string,
   incoming: string,
 ): { readonly text: string; readonly conflictLine: number | undefined } {
   // With `guardsRemovals`, it is also a conflict if one side adds lines next to a block that the other side removes.
-  const detectConflicts = { guardsRemovals: true };
-  const { text, conflicts } = mergeLines(ancestor, current, incoming, detectConflicts);
-  const conflictLine = conflicts[0]?.line;
-  if (conflictLine === undefined) return { text, conflictLine };
+  const strictMerge = mergeTextContents(ancestor, current, incoming, { guardsRemovals: true });
+  const conflictLine = strictMerge?.conflicts[0]?.line;
+  if (conflictLine === undefined) return { text: textOf(strictMerge?.content) ?? '', conflictLine };
 
-  // Suppose that the base changes lines 1 and 2, and the environment changes line 2. The first merge treats both lines
-  // as one conflict. With `overwrites`, the environment wins only line 2, and line 1 comes from the base.
-  const preferCurrentLines = { ...detectConflicts, overwrites: true };
-  return { text: mergeLines(ancestor, current, incoming, preferCurrentLines).text, conflictLine };
+  // A conflict discards a whole block of incoming lines. `overwrites` decides line by line instead, so fewer are lost.
+  const finerMerge = mergeTextContents(ancestor, current, incoming, { guardsRemovals: true, overwrites: true });
+  return { text: textOf(finerMerge?.content) ?? '', conflictLine };
 }
 
 const isTerminated = (text: string): boolean => text === '' || text.endsWith('\n');
