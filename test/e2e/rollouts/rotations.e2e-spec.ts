@@ -44,6 +44,19 @@ it("withholds a problem after the halt of a change that added a config's first s
   expect(await shownAfterHaltOf({ $secret: 'db' })).toMatch(/^See the instance's log/);
 });
 
+it("withholds a problem while a rollout removes a config's last secret", async () => {
+  const { world, rollouts, shop, menu } = suite;
+  await world.asAdmin('put', `/v1/projects/${shop.id}/secrets/db`).send({ value: 'hunter2-password' }).expect(200);
+  await menu.put({ $secret: 'db' });
+  const holder = await rollouts.connect({ instance: 'only' });
+  const index = world.app.get(ConsensusService).appliedIndex;
+  await suite.roll(20);
+
+  const report = { ...holder.identity, index, problem: 'Unexpected token "hunter2"' };
+  await world.http('post', '/v1/watch/applied').set('X-API-Key', shop.apiKey).send(report).expect(204);
+  expect((await get(`/v1/projects/${shop.id}/instances`)).items[0].problem).toMatch(/^See the instance's log/);
+});
+
 describe('a protected secret', () => {
   beforeEach(async () => {
     const { world, shop, menu, requests } = suite;

@@ -60,22 +60,20 @@ export class ReportTexts {
     private readonly history: History,
   ) {}
 
-  /**
-   * Sanitizes an instance's reason for rejecting a rollout's candidates. The reason can also quote the published config,
-   * because the service's change listener receives both the old and the new value.
-   */
+  /** Sanitizes an instance's reason for rejecting a rollout's candidates. */
   sanitizeRejection(reason: string, { projectId, requestId }: Pick<Rollout, 'projectId' | 'requestId'>): string {
-    const { state } = this.consensus;
-    const mayQuoteSecret = [...state.of(candidates).list('byRequest', [requestId])].some(
-      (candidate) => usesAnySecret(candidate) || usesAnySecret(state.of(configs).get(projectId, candidate.key)),
-    );
+    const rejected = [...this.consensus.state.of(candidates).list('byRequest', [requestId])];
+    const mayQuoteSecret = rejected.some((candidate) => this.#involvesSecret(candidate));
     return mayQuoteSecret ? withheldText : this.mask(reason, projectId);
   }
 
   /**
-   * Sanitizes an instance's reason for failing to apply an update. The report does not name a config, so it can be
-   * about any candidate, or any config that changed after `instanceIndex`, the last log index that the instance has
-   * applied.
+   * Sanitizes an instance's reason for failing to apply an update. `instanceIndex` is the last log index that it has
+   * applied. The report does not name a config, so the text is withheld in each of these cases:
+   * 1. A running rollout changes a config that has a secret.
+   * 2. A rollout, even a halted one, has tried a secret's new value, which is still unpublished.
+   * 3. A config with a secret has changed after `instanceIndex`.
+   * 4. A rollout that involved a secret has halted after `instanceIndex`.
    */
   async sanitizeProblem(
     problem: string,
@@ -86,7 +84,9 @@ export class ReportTexts {
     const configsWithSecrets = this.#listConfigsWithSecrets(projectId).filter(({ key }) => canRead(key));
     const currentCandidates = [...this.consensus.state.of(candidates).list('byProject', [projectId])];
 
-    const mayQuoteCandidate = currentCandidates.some((candidate) => canRead(candidate.key) && usesAnySecret(candidate));
+    const mayQuoteCandidate = currentCandidates.some(
+      (candidate) => canRead(candidate.key) && this.#involvesSecret(candidate),
+    );
     const mayQuotePendingSecret = this.#listKeysInRotations(projectId).some(canRead);
     const mayQuoteChangedConfig = configsWithSecrets.some(
       ({ modIndex: changedAtIndex }) => changedAtIndex > instanceIndex,
@@ -106,15 +106,20 @@ export class ReportTexts {
     return masked;
   }
 
-  /**
-   * Lists the configs in which a rollout has tried a secret's new, still unpublished value. That includes halted
-   * rollouts, whose candidates are gone, but whose former holders may still report errors about the value.
-   * Unlike the history check below, this also covers an instance that has applied changes since the halt.
-   */
+  /** The published config counts too, because a service's change listener receives both the old and the new value. */
+  #involvesSecret(candidate: SecretVersionsField & Pick<ConfigEntity, 'projectId' | 'key'>): boolean {
+    const published = this.consensus.state.of(configs).get(candidate.projectId, candidate.key);
+    return usesAnySecret(candidate) || usesAnySecret(published);
+  }
+
+  /** Lists the configs in which a running or halted rollout has tried a secret's unpublished value. */
   #listKeysInRotations(projectId: string): readonly string[] {
     const { state } = this.consensus;
     const pending = [...state.of(pendingSecrets).list('byProject', [projectId])];
-    return pending.flatMap(({ requestId }) => state.of(rollouts).get(requestId) ?? []).flatMap(keysOf);
+    return pending.flatMap(({ requestId }) => {
+      const rollout = state.of(rollouts).get(requestId);
+      return rollout ? keysOf(rollout) : [];
+    });
   }
 
   /**
@@ -140,6 +145,7 @@ export class ReportTexts {
     this.#halts.set(cacheKey, halts);
     try {
       const keysWithSecrets = new Set(configsWithSecrets.map(({ key }) => key));
+      // The query does not say which candidate used a secret, so that counts whichever configs the API key can read.
       return (await halts).some(
         (halt) => halt.candidateUsedSecret || keysOf(halt).some((key) => keysWithSecrets.has(key)),
       );
