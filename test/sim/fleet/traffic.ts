@@ -4,7 +4,10 @@ import type {
   Measurements,
   SignalCounts,
 } from '../../../apps/server/src/delivery/rollouts/rule/counters.rules';
-import { counterPeriodsOf, signalWindowsOf } from '../../../apps/server/src/delivery/rollouts/rule/signals.rules';
+import {
+  counterPeriodsOf,
+  signalWindowsOf,
+} from '../../../apps/server/src/delivery/rollouts/rule/report-periods.rules';
 import type { Random } from '../random';
 import type { AppPlan } from './scenario';
 

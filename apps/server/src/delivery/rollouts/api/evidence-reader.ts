@@ -9,7 +9,7 @@ import { History } from '../../../storage/consensus/history';
 import { EvidenceRecorder } from '../conductor/evidence-recorder';
 import { assessApps } from '../evidence/assessment.rules';
 import { isHarmed } from '../evidence/findings.rules';
-import { isRecovering } from '../evidence/recovery-window.rules';
+import { isInRecoveryWindow } from '../evidence/recovery-window.rules';
 import { describeRecovery, hasFailed, newWatch } from '../evidence/recovery.rules';
 import { noEvidence } from '../evidence/summary.rules';
 import type { EvidenceSummary, SummaryRow } from '../evidence/summary.rules';
@@ -68,8 +68,8 @@ export class EvidenceReader {
     const { state, now } = this.consensus;
     const current = state.of(rollouts).get(rollout.requestId);
     // Right after a halt, the leader has not begun to watch the former holders. Report the initial state, `watching`.
-    const isInRecoveryWindow = current !== undefined && isRecovering(state, current, now);
-    const initialRecovery = isInRecoveryWindow ? newWatch.recovery : null;
+    const isRecentlyHalted = current !== undefined && isInRecoveryWindow(state, current, now);
+    const initialRecovery = isRecentlyHalted ? newWatch.recovery : null;
     return { rows, recovery: recovery ?? initialRecovery };
   }
 }

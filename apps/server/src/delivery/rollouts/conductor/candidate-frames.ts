@@ -7,13 +7,13 @@ import { keysOf } from '../../../content/write-gate/rollout.rules';
 import { candidates } from '../../../content/write-gate/tables/rollouts.table';
 import { recoveryRolesOf, reportedRolloutsIn } from '../evidence/recovery-window.rules';
 import { comparingRollouts } from '../rule/comparison.rules';
-import { countingRollouts } from '../rule/counters.rules';
+import { rolloutCountersFeature } from '../rule/counters.rules';
 import { maxRank, rolesOf, selectionOf } from '../rule/cuts.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
 import type { InstanceName, Role } from '../rule/evidence.rules';
 import { progressOf } from '../rule/progress.rules';
 import type { Progress } from '../rule/progress.rules';
-import { counterPeriodsOf, reportIntervalOf, signalWindowsOf } from '../rule/signals.rules';
+import { counterPeriodsOf, reportIntervalOf, signalWindowsOf } from '../rule/report-periods.rules';
 
 interface Offer {
   readonly rollout: Progress;
@@ -152,7 +152,9 @@ export class CandidateFrames {
       reportMs: reportIntervalOf(rollout),
       // Older nodes reject a report with counts.
       ...(this.consensus.state.clusterVersion >= comparingRollouts.since && { signals: signalWindowsOf(rollout) }),
-      ...(this.consensus.state.clusterVersion >= countingRollouts.since && { counters: counterPeriodsOf(rollout) }),
+      ...(this.consensus.state.clusterVersion >= rolloutCountersFeature.since && {
+        counters: counterPeriodsOf(rollout),
+      }),
       ...(isHalted && recoveryFieldsOf(rollout)),
     };
   }

@@ -18,11 +18,11 @@ import {
   withLastSamplesOnly,
 } from '../evidence/recording.rules';
 import type { Recording } from '../evidence/recording.rules';
-import { isRecovering, expectsReports, recoveryMs } from '../evidence/recovery-window.rules';
+import { isInRecoveryWindow, expectsReports, recoveryMs } from '../evidence/recovery-window.rules';
 import { finalize, noEvidence, serializeSummary, summarize } from '../evidence/summary.rules';
 import type { EvidenceSummary } from '../evidence/summary.rules';
 import type { Scorecard } from '../rule/scorecard.rules';
-import { countingRollouts } from '../rule/counters.rules';
+import { rolloutCountersFeature } from '../rule/counters.rules';
 import type { Evidence } from '../rule/evidence.rules';
 import { progressOf } from '../rule/progress.rules';
 import { RolloutSurvey } from './rollout-survey';
@@ -62,7 +62,10 @@ const clockSkewMs = 2_000;
 export class EvidenceRecorder implements LeaderTask, OnModuleInit {
   readonly name = 'record rollout evidence';
   #openAttempts = new Map<number, OpenAttempt>();
-  /** Serves the nodes that have not applied the stored summary yet, and keeps a halted attempt from being reopened. */
+  /**
+   * Closed attempts are kept briefly, because a lagging follower may still ask for their summaries. An attempt also
+   * closes early if its instances recover, and `#openHaltedAttempts` must then not open it again.
+   */
   readonly #closedAttempts = new Map<number, ClosedAttempt>();
   #lastHandover = { at: -Infinity, count: 0 };
   #isInPass = false;
@@ -116,7 +119,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
 
   /** Stored evidence was introduced in the same cluster version as the clients' counters. */
   get #clusterSupportsEvidence(): boolean {
-    return this.consensus.state.clusterVersion >= countingRollouts.since;
+    return this.consensus.state.clusterVersion >= rolloutCountersFeature.since;
   }
 
   #localSummary({ attempt }: AttemptId): EvidenceSummary {
@@ -154,7 +157,8 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
   #openHaltedAttempts(now: number): void {
     const { state } = this.consensus;
     for (const rollout of state.of(rollouts).all()) {
-      if (isRecovering(state, rollout, now) && !this.#closedAttempts.has(rollout.attempt)) this.#getOrOpen(rollout);
+      if (isInRecoveryWindow(state, rollout, now) && !this.#closedAttempts.has(rollout.attempt))
+        this.#getOrOpen(rollout);
     }
   }
 
@@ -165,7 +169,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     // The rollout has finished, or was withdrawn, edited or started again.
     if (rollout?.attempt !== open.attempt) return this.#close(open);
     if (isActive(rollout)) return;
-    if (!isRecovering(state, rollout, now)) return this.#close(open);
+    if (!isInRecoveryWindow(state, rollout, now)) return this.#close(open);
     // For a moment after the halt, the former holders have not been asked to report yet.
     if (expectsReports(state, rollout, now)) await this.#surveyRecovery(open, rollout);
   }
@@ -174,7 +178,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     const { state } = this.consensus;
     const survey = await this.surveyor.survey(rollout);
     // A survey at the end of the window is discarded: a node may have stopped tracking instances, which would look gone.
-    const isWindowEnding = !isRecovering(state, rollout, this.consensus.now + clockSkewMs);
+    const isWindowEnding = !isInRecoveryWindow(state, rollout, this.consensus.now + clockSkewMs);
     const hasChangedDuringSurvey = this.consensus.state.of(rollouts).get(open.requestId) !== rollout;
     if (isWindowEnding || hasChangedDuringSurvey) return;
     const progress = progressOf(rollout);

@@ -127,7 +127,7 @@ function findingOf(
   if (suspicious) return labelRegression(suspicious.episode);
   // The rule takes several reports to react, so the totals can show a failure first.
   if (isClearlyFailing(row, app)) return labelRegression(row);
-  return labelExistingFailure(row);
+  return labelToleratedFailure(row);
 }
 
 const isSimilarlyBad = (other: Count, holders: Count): boolean =>
@@ -137,21 +137,27 @@ const isSimilarlyBad = (other: Count, holders: Count): boolean =>
 const labelRegression = (counts: Pick<Row, 'with' | 'without'>): Finding =>
   isSimilarlyBad(counts.without, counts.with) ? 'failing-anyway' : 'worse';
 
-/** The halting rule tolerates frequent failures if the baseline has them too, but the user should still see them. */
-function labelExistingFailure({ signal, with: holders, without: controls, before }: Row): Finding | undefined {
+/** Refusals (3xx and 4xx) and latency are normal at some level, so only a comparison can show that they are bad. */
+const needsBaseline = (signal: string): boolean => !isFailureSignal(signal);
+
+/** Labels frequent failures that the halting rule tolerates, because the user should still see them. */
+function labelToleratedFailure({ signal, with: holders, without: controls, before }: Row): Finding | undefined {
   const failsOften = holders.bad >= minExcessFailures && shareOf(holders) >= frequentFailureShare;
-  if (!isFailureSignal(signal) || !failsOften) return undefined;
-  if (isSimilarlyBad(controls, holders)) return 'failing-anyway';
-  // A new failure gets here only if it is within the signal's tolerance, or if it is too early to tell.
-  if (!isSimilarlyBad(before, holders)) return undefined;
-  // The app was failing before. The controls no longer are, so with enough data the change is the remaining suspect.
-  const hasEnoughControlData = controls.all >= minSampleSize;
-  return hasEnoughControlData ? 'worse' : 'failing-anyway';
+  if (needsBaseline(signal) || !failsOften) return undefined;
+  const controlsFailToo = isSimilarlyBad(controls, holders);
+  if (controlsFailToo) return 'failing-anyway';
+  // If nothing failed before, no baseline hides the failure, and the rule will report it once it is large enough.
+  const failedBefore = isSimilarlyBad(before, holders);
+  if (!failedBefore) return undefined;
+  // Suppose that 30% failed before, so the rule accepts 30% from the holders. If the controls have recovered meanwhile,
+  // the change is what keeps the holders failing.
+  const haveControlsRecovered = controls.all >= minSampleSize;
+  return haveControlsRecovered ? 'worse' : 'failing-anyway';
 }
 
-/** Refusals and latency can only be judged against a baseline, which an app that has just started does not have. */
+/** An app that has just started has no baseline. */
 const lacksBaseline = ({ signal, before }: Row, app: AppProgress): boolean =>
-  !isFailureSignal(signal) && !hasBaseline(signal, before, app);
+  needsBaseline(signal) && !hasBaseline(signal, before, app);
 
 /** The controls stand in for a missing baseline. */
 export const baselineOfRow = (row: Row<Work>, app: AppProgress): SignalBaseline =>
@@ -161,7 +167,8 @@ export const baselineOfRow = (row: Row<Work>, app: AppProgress): SignalBaseline 
 function isClearlyFailing(row: Row<Work>, app: AppProgress): boolean {
   const { signal, with: work } = row;
   const { isNoisy, score } = signalRules[kindOf(signal)];
-  // A noisy signal (calls, probes, refusals or latency) is left to the halting rule, which watches it for longer.
+  // A noisy signal often fails by chance, so it is left to the halting rule, which watches it for longer. But the rule
+  // skips a signal that lacks its baseline, so that one is compared with the controls here.
   const canRuleJudge = !lacksBaseline(row, app);
   if (isNoisy && canRuleJudge) return false;
   if (work.all < minSampleSize) return false;

@@ -238,7 +238,7 @@ describe.each([
       const survey = [aNewProcess('a', 'control', bad, reports)];
       recording = recordRecovery(recording, rollout, nextReports(recording, survey));
     }
-    expect(recording.watch?.recovery.state).toBe(state);
+    expect(recording.recoveryWatch?.recovery.state).toBe(state);
   });
 });
 

@@ -4,7 +4,7 @@ import type { Scorecard } from '../rule/scorecard.rules';
 import { addCounts, noCount } from '../rule/counters.rules';
 import type { Evidence } from '../rule/evidence.rules';
 import type { Progress } from '../rule/progress.rules';
-import { reportIntervalOf } from '../rule/signals.rules';
+import { reportIntervalOf } from '../rule/report-periods.rules';
 import type { Work } from '../rule/signals.rules';
 import { toRows } from './findings.rules';
 import type { Row } from './findings.rules';
@@ -27,12 +27,16 @@ export interface Recording {
   /** One row for each app and signal. */
   readonly rows: readonly RecordedRow[];
   /** Tracks whether the former holders have recovered. Null until the first step after a halt. */
-  readonly watch: RecoveryWatch | null;
+  readonly recoveryWatch: RecoveryWatch | null;
 }
 
 type Reports = Pick<Evidence, 'now' | 'processes' | 'gap'>;
 
-export const openRecording = (startedAt: number): Recording => ({ tally: openTally(startedAt), rows: [], watch: null });
+export const openRecording = (startedAt: number): Recording => ({
+  tally: openTally(startedAt),
+  rows: [],
+  recoveryWatch: null,
+});
 
 /** After a halt, the `with` series continues with the former holders' counts, so that it shows their recovery. */
 function sampleOf({ app, signal }: Row, tally: Tally, rollout: Progress, at = tally.at): Sample {
@@ -66,7 +70,7 @@ export function recordStep(
     const samples = known?.samples ?? [sampleOf(row, previousTally, rollout, firstSampleAt)];
     return addSampleIfDue({ ...row, samples }, tally, rollout);
   });
-  return { tally, rows, watch: null };
+  return { tally, rows, recoveryWatch: null };
 }
 
 /** Extends the plots after a halt. The totals and findings of the rows stay as they were at the halt. */
@@ -74,12 +78,12 @@ export function recordRecovery(recording: Recording, rollout: Progress, allRepor
   // Only the former holders are counted now, into `after`, so the `without` series ends at the halt.
   const reports = selectRecoveryReports(allReports, rollout);
   const tally = countWork(recording.tally, rollout, reports, { isHalted: true });
-  const isFirstStepAfterHalt = recording.watch === null;
+  const isFirstStepAfterHalt = recording.recoveryWatch === null;
   const rows = isFirstStepAfterHalt ? endSamplesAtHalt(recording, rollout) : recording.rows;
   return {
     tally,
     rows: rows.map((row) => addSampleIfDue(row, tally, rollout)),
-    watch: watchRecovery(recording.watch ?? newWatch, rollout, { ...reports, tally, rows }),
+    recoveryWatch: watchRecovery(recording.recoveryWatch ?? newWatch, rollout, { ...reports, tally, rows }),
   };
 }
 
@@ -98,8 +102,8 @@ function endSamplesAtHalt({ rows, tally }: Recording, rollout: Progress): readon
 }
 
 /** Returns whether the recording can end. It continues for two reports after a recovery, so that a relapse shows. */
-export function hasSettled({ watch, tally }: Recording, rollout: Progress): boolean {
-  const secondsToRecover = watch?.recovery.seconds ?? null;
+export function hasSettled({ recoveryWatch, tally }: Recording, rollout: Progress): boolean {
+  const secondsToRecover = recoveryWatch?.recovery.seconds ?? null;
   if (secondsToRecover === null) return false;
   const haltedAt = rollout.stateChangedAt;
   const recoveredAt = haltedAt + secondsToRecover * 1_000;

@@ -4,7 +4,7 @@ import { isActive } from '../../../content/write-gate/rollout.rules';
 import type { Rollout, RolloutEntity } from '../../../content/write-gate/tables/rollout.entity';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import type { StateView } from '../../../storage/consensus/state/state';
-import { countingRollouts } from '../rule/counters.rules';
+import { rolloutCountersFeature } from '../rule/counters.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
 import type { InstanceName } from '../rule/evidence.rules';
 import type { Progress } from '../rule/progress.rules';
@@ -15,12 +15,14 @@ const offerDelayMs = 500;
 
 const ageOf = ({ stateChangedAt }: Rollout, now: number): number => now - Date.parse(stateChangedAt);
 
-export const isRecovering = (state: StateView, rollout: Rollout, now: number): boolean =>
-  rollout.state === 'halted' && ageOf(rollout, now) < recoveryMs && state.clusterVersion >= countingRollouts.since;
+export const isInRecoveryWindow = (state: StateView, rollout: Rollout, now: number): boolean =>
+  rollout.state === 'halted' &&
+  ageOf(rollout, now) < recoveryMs &&
+  state.clusterVersion >= rolloutCountersFeature.since;
 
 /** Returns whether instances are asked to report for the rollout. */
 export const expectsReports = (state: StateView, rollout: Rollout, now: number): boolean =>
-  isActive(rollout) || (isRecovering(state, rollout, now) && ageOf(rollout, now) >= offerDelayMs);
+  isActive(rollout) || (isInRecoveryWindow(state, rollout, now) && ageOf(rollout, now) >= offerDelayMs);
 
 export const reportedRolloutsIn = (state: StateView, projectId: string, now: number): readonly RolloutEntity[] =>
   [...state.of(rollouts).list('byProject', [projectId])].filter((rollout) => expectsReports(state, rollout, now));
@@ -28,7 +30,7 @@ export const reportedRolloutsIn = (state: StateView, projectId: string, now: num
 /** Returns the time until `reportedRolloutsIn` changes without a log entry, or Infinity. */
 export function nextRecoveryChangeMs(state: StateView, projectId: string, now: number): number {
   const delays = [...state.of(rollouts).list('byProject', [projectId])]
-    .filter((rollout) => isRecovering(state, rollout, now))
+    .filter((rollout) => isInRecoveryWindow(state, rollout, now))
     .map((rollout) => ageOf(rollout, now))
     .map((ageMs) => (ageMs < offerDelayMs ? offerDelayMs : recoveryMs) - ageMs);
   return Math.min(...delays);

@@ -74,8 +74,8 @@ function isSignalFailing(signal: string, counters: Counters, { app, rows }: Stre
   // Without a row, the holders have no earlier counts of their own, so only the app's stored baseline applies.
   const baseline = rowAtHalt ? baselineOfRow(rowAtHalt, app) : baselineOf(signal, noWork, app);
   // Noisy signals are not capped, because their normal level can be high. For latency, it is even in milliseconds.
-  const share = isNoisy ? baseline.share : Math.min(baseline.share, maxBaselineShare);
-  const { shortfall } = score(sumWork(signal, [counters]), { ...baseline, share });
+  const badPerEvent = isNoisy ? baseline.badPerEvent : Math.min(baseline.badPerEvent, maxBaselineShare);
+  const { shortfall } = score(sumWork(signal, [counters]), { ...baseline, badPerEvent });
   return shortfall > 0;
 }
 

@@ -1,4 +1,5 @@
-// The part of a recording that the API shows and the history keeps. The stored format must stay backward compatible.
+// Reduces the evidence that the leader records during a rollout to a summary, which the API returns and the history
+// stores. The stored format must stay backward compatible.
 import type { Count } from '../rule/counters.rules';
 import type { Row } from './findings.rules';
 import type { Recording } from './recording.rules';
@@ -7,12 +8,15 @@ import type { Recovery } from './recovery.rules';
 import { toPoints } from './series.rules';
 import type { Point } from './series.rules';
 
+/** The counts of one signal in one app: `with` the change, `without` it, and `before` the rollout. */
 export interface SummaryRow extends Row {
+  /** The points of the row's plot. */
   readonly series?: readonly Point[] | undefined;
 }
 
 export interface EvidenceSummary {
   readonly rows: readonly SummaryRow[];
+  /** Whether the former holders work again after a halt. Null if there was no halt. */
   readonly recovery: Recovery | null;
 }
 
@@ -26,7 +30,7 @@ const maxStoredBytes = 63_000;
 /** The counts of 0.5.0 clients are estimated from rates, so they have fractions. */
 const round = ({ all, bad }: Count): Count => ({ all: Math.round(all), bad: Math.round(bad) });
 
-export const summarize = ({ rows, watch }: Recording): EvidenceSummary => ({
+export const summarize = ({ rows, recoveryWatch }: Recording): EvidenceSummary => ({
   rows: rows.map(({ samples, ...row }, position) => ({
     ...row,
     with: round(row.with),
@@ -34,9 +38,10 @@ export const summarize = ({ rows, watch }: Recording): EvidenceSummary => ({
     before: round(row.before),
     series: position < maxSeries ? toPoints(samples) : undefined,
   })),
-  recovery: watch?.recovery ?? null,
+  recovery: recoveryWatch?.recovery ?? null,
 });
 
+/** Call this before storing a summary. A recovery that is still being watched becomes `unknown`. */
 export const finalize = ({ rows, recovery }: EvidenceSummary): EvidenceSummary => ({
   rows,
   recovery: recovery && endRecovery(recovery),

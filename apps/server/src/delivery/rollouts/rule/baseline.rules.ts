@@ -7,7 +7,7 @@ import { reportOf, silentAfterMs } from './evidence.rules';
 import type { ObservedProcess } from './evidence.rules';
 import type { AppView } from './losses.rules';
 import type { AppProgress, Progress } from './progress.rules';
-import { reportIntervalOf } from './signals.rules';
+import { reportIntervalOf } from './report-periods.rules';
 import type { SignalBaseline, Work } from './signals.rules';
 import { signalsIn, sumWork } from './work.rules';
 
@@ -33,10 +33,10 @@ function toSignalBaseline(signal: string, { all, bad, seconds }: Work): SignalBa
   const paddedCount = Math.max(all, minSampleSize);
   const toRate = (count: number): number | undefined =>
     all < minSampleSize ? undefined : count / Math.max(1, seconds);
-  if (signal !== 'latency') return { share: bad / paddedCount, goodRate: toRate(Math.max(0, all - bad)) };
-  // Latency counts only good responses. It has their total time in place of `bad`, and the mean in place of a share.
+  if (signal !== 'latency') return { badPerEvent: bad / paddedCount, goodRate: toRate(Math.max(0, all - bad)) };
+  // Latency counts only good responses. It has their total time in place of `bad`.
   const meanMs = bad / paddedCount;
-  return { share: meanMs, goodRate: toRate(all) };
+  return { badPerEvent: meanMs, goodRate: toRate(all) };
 }
 
 /**
@@ -50,9 +50,9 @@ export function baselineOf(signal: string, before: Work, app: AppBaseline): Sign
   // The holders of an earlier stage can make other instances fail, for example by overloading a shared database.
   // The cap keeps such an outage from becoming the baseline of those instances.
   const wasAppHealthy = signal !== 'latency' && appShare !== undefined && appShare < healthyShare;
-  const ownShare = wasAppHealthy ? Math.min(own.share, maxOwnShare) : own.share;
+  const ownShare = wasAppHealthy ? Math.min(own.badPerEvent, maxOwnShare) : own.badPerEvent;
   return {
-    share: Math.max(ownShare, appShare ?? 0),
+    badPerEvent: Math.max(ownShare, appShare ?? 0),
     goodRate: own.goodRate === undefined ? appRate : Math.min(own.goodRate, appRate ?? Infinity),
   };
 }
@@ -81,9 +81,9 @@ export function takeBaselineIfMissing({ rollout, app, processes, now }: AppView)
   const earlierShares = { ...app.earlierShares };
   const earlierRates: Record<string, number> = {};
   for (const signal of signalsIn(countersBefore)) {
-    const { share, goodRate } = toSignalBaseline(signal, sumWork(signal, countersBefore));
+    const { badPerEvent, goodRate } = toSignalBaseline(signal, sumWork(signal, countersBefore));
     if (goodRate === undefined) continue;
-    earlierShares[signal] ??= share;
+    earlierShares[signal] ??= badPerEvent;
     earlierRates[signal] = goodRate;
   }
   return { earlierShares, earlierRates };

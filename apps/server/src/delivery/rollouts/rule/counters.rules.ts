@@ -4,7 +4,7 @@
 import type { VersionChain } from '../../../storage/consensus/command';
 
 /** The cluster version from which clients are asked for counters. Older nodes reject a report that has them. */
-export const countingRollouts = { since: 6 } as const satisfies VersionChain;
+export const rolloutCountersFeature = { since: 6 } as const satisfies VersionChain;
 
 export interface Count {
   readonly all: number;

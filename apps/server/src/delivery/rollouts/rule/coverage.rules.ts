@@ -2,26 +2,28 @@
 // It reads scorecards, each of which has the running statistics of one signal in the app or in one of its groups.
 import type { Scorecard } from './scorecard.rules';
 import { baselineOf, hasBaseline, minSampleSize } from './baseline.rules';
+import type { AppBaseline } from './baseline.rules';
 import { wholeApp } from './comparison.rules';
 import { countersOf } from './counters.rules';
 import { reportOf } from './evidence.rules';
 import type { AppView } from './losses.rules';
-import type { AppProgress, Progress, SignalName } from './progress.rules';
+import type { AppProgress, Progress, ExpectedSignal } from './progress.rules';
 import { isFailureSignal, isResponsesOrOutcomes } from './signals.rules';
-import { noWork, sumWork } from './work.rules';
+import { sumWork } from './work.rules';
 
 /** Too little data is a caveat only for these two, because many healthy services have none for the other signals. */
-const expectedSignals: readonly SignalName[] = ['responses', 'stalls'];
+const expectedSignals: readonly ExpectedSignal[] = ['responses', 'stalls'];
 /** The data that counts as enough: responses, and seconds that were watched for stalls. */
-export const minCounts: Readonly<Record<SignalName, number>> = { responses: 200, stalls: 60 };
+export const minCounts: Readonly<Record<ExpectedSignal, number>> = { responses: 200, stalls: 60 };
 /** If this share failed before the rollout, the rule tolerates so many failures that passing shows little. */
 const failingShare = 0.5;
 
-/** A signal is measured once the holders' counters `since` their pick reach `minCounts`, and then stays measured. */
+/** A signal is measured once the holders have counted `minCounts` events with the change. It then stays measured. */
 export function findMeasured({ app, processes }: AppView): Pick<AppProgress, 'measured' | 'sendsCounts'> {
   const reports = processes.map(reportOf).filter((report) => report?.role === 'holder');
+  // `since` has the counters since the process became a holder.
   const countersWithChange = reports.flatMap((report) => countersOf(report)?.since ?? []);
-  const isMeasured = (signal: SignalName): boolean =>
+  const isMeasured = (signal: ExpectedSignal): boolean =>
     app.measured?.includes(signal) || sumWork(signal, countersWithChange).all >= minCounts[signal];
   return {
     measured: expectedSignals.filter(isMeasured),
@@ -58,13 +60,14 @@ function hasLostTraffic({ signal, idleSeconds }: Scorecard, app: AppProgress, { 
 }
 
 /** Refusals (3xx and 4xx) and latency need a baseline. Both come from the same responses, so one check is enough. */
-function lacksBaseline({ signal, before, holders }: Scorecard, app: AppProgress): boolean {
+function lacksBaseline({ signal, before, holders }: Scorecard, appBaseline: AppBaseline): boolean {
   const hasTraffic = holders.total.all >= minSampleSize;
-  return signal === 'refusals' && hasTraffic && !hasBaseline(signal, before, app);
+  return signal === 'refusals' && hasTraffic && !hasBaseline(signal, before, appBaseline);
 }
 
-function wasFailing({ signal, before }: Scorecard, app: AppProgress): boolean {
-  // `noWork` only supplies the `seconds` field, which the share does not depend on.
-  const { share } = baselineOf(signal, { ...noWork, ...before }, app);
-  return isFailureSignal(signal) && share >= failingShare;
+function wasFailing({ signal, before }: Scorecard, appBaseline: AppBaseline): boolean {
+  if (!isFailureSignal(signal)) return false;
+  // The duration affects only the baseline's throughput, which is not needed here.
+  const { badPerEvent: failureShare } = baselineOf(signal, { ...before, seconds: 0 }, appBaseline);
+  return failureShare >= failingShare;
 }

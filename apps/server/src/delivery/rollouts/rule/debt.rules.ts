@@ -52,19 +52,19 @@ export function scoreSamples(signal: string, samples: readonly Sample[], baselin
   const before = sumWork(signal, countersBefore);
   const work = sumWork(signal, countersInStep);
   const rule = signalRules[kindOf(signal)];
-  const { shortfall, requiredWork } = rule.score(work, baselineOf(signal, before, baseline));
-  return { shortfall, requiredWork, work, before };
+  const { shortfall, scale } = rule.score(work, baselineOf(signal, before, baseline));
+  return { shortfall, scale, work, before };
 }
 
 /**
  * Returns the change of a debt per second, between -1 and 1: the share of the required work that is missing. With 100
  * good responses required, 75 give 0.25, and 105 give -0.05.
  */
-export function debtPerSecondOf({ shortfall, requiredWork }: Score): number {
-  const isIdle = requiredWork === 0;
+export function debtPerSecondOf({ shortfall, scale }: Score): number {
+  const isIdle = scale === 0;
   if (isIdle) return -idleDecayPerSecond;
   // The floor of 1 damps a step that requires only a fraction of an event.
-  const missingShare = shortfall / Math.max(1, requiredWork);
+  const missingShare = shortfall / Math.max(1, scale);
   return Math.max(-1, missingShare);
 }
 

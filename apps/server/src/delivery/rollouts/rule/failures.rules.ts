@@ -8,17 +8,13 @@
 //
 // A small debt makes a scorecard suspicious, which only delays the stage.
 // A large one sets `failingSince`, and halts the rollout after a wait.
-// One exception covers an instance that fails for its own reasons, such as a broken machine:
-// 1. The worst holder of an episode is its suspect.
-// 2. If the suspect worked at first and the other holders still do, it is an isolated failure, and cannot halt.
-// 3. Once another holder has run the change for longer, it becomes the app's outlier, whose work no longer counts.
-import type { Scorecard, Episode } from './scorecard.rules';
+// A single broken machine is an exception, which outlier.rules.ts decides.
+import type { Episode, Scorecard, SuspiciousScorecard } from './scorecard.rules';
 import { describeScope, scaleToStage, wholeApp } from './comparison.rules';
 import type { Finding } from './comparison.rules';
 import { suspiciousDebt } from './debt.rules';
-import { isLive } from './evidence.rules';
-import type { ObservedProcess } from './evidence.rules';
 import type { AppView } from './losses.rules';
+import { findIsolatedFailure } from './outlier.rules';
 import type { AppProgress, Progress } from './progress.rules';
 import { describeCounts, kindOf, signalRules } from './signals.rules';
 
@@ -49,14 +45,6 @@ const minPartialWaitMs = 30_000;
 export const newLeaderWatchMs = minute;
 /** The controls are healthy if their debt has stayed below this share of the holders' debt. */
 const maxControlDebtShare = 0.25;
-/** How long a holder must work with the change before a failure can be its own fault. */
-const goodStartMs = 3 * minute;
-/** How much longer than that holder another one must work, to rule out a delayed failure. */
-const peerMarginMs = goodStartMs;
-/** The number of events, such as responses, that a suspect's peers (the other holders) need to count as healthy. */
-const minPeerCount = 30;
-
-export type SuspiciousScorecard = Scorecard & { readonly episode: Episode };
 
 const isOutage = (episode: Episode): boolean =>
   episode.with.bad >= Math.max(minOutageCount, outageShare * episode.with.all);
@@ -68,13 +56,13 @@ export function isSuspicious(scorecard: Scorecard, rollout: Progress): scorecard
   // Short-lived processes are always warming up, and have almost no baseline, so only an outage counts.
   const isShortLived = rollout.apps.some((app) => app.app === scorecard.app && app.isShortLived);
   if (isShortLived && !isOutage(episode)) return false;
-  // `scaleToStage` shortens a duration for short stages, and rounds it to whole milliseconds.
-  const debtMs = holders.debt * 1_000;
-  return debtMs >= scaleToStage(suspiciousDebt * 1_000, rollout);
+  // A short stage has a lower threshold. Debts are in seconds, but `scaleToStage` takes milliseconds.
+  const thresholdMs = scaleToStage(suspiciousDebt * 1_000, rollout);
+  return holders.debt * 1_000 >= thresholdMs;
 }
 
 /** Returns a finding for each scorecard, the most informative first. A conclusive finding halts the rollout. */
-export const judgeDebts = (view: AppView, scorecards: readonly SuspiciousScorecard[]): readonly Finding[] =>
+export const judgeFailedWork = (view: AppView, scorecards: readonly SuspiciousScorecard[]): readonly Finding[] =>
   withNarrowestScopeFirst(scorecards).map((scorecard) => {
     const { app, group, signal, before, episode } = scorecard;
     const haltsAt = findHaltTime(view, scorecard);
@@ -123,49 +111,6 @@ function waitMsOf({ rollout, app }: AppView, scorecard: SuspiciousScorecard): nu
 
 const areControlsHealthy = ({ holders, episode }: SuspiciousScorecard): boolean =>
   episode.without.all > 0 && episode.peakControlDebt < holders.debt * maxControlDebtShare;
-
-const liveHoldersOf = ({ processes, now }: AppView, { group }: Scorecard): readonly ObservedProcess[] =>
-  processes.filter((it) => it.role === 'holder' && isLive(it, now) && (group === wholeApp || it.group === group));
-
-/**
- * Returns the suspect if it is an isolated failure. An app can have only one, because a second suggests that the change
- * is at fault.
- */
-function findIsolatedFailure(view: AppView, scorecard: SuspiciousScorecard): ObservedProcess | undefined {
-  const { suspect } = scorecard.episode;
-  if (!suspect) return undefined;
-  const hasOtherOutlier = view.app.outlier !== undefined && view.app.outlier !== suspect.instance;
-  const arePeersHealthy = suspect.peers.total.all >= minPeerCount && suspect.peers.debt < suspiciousDebt;
-  if (hasOtherOutlier || !arePeersHealthy) return undefined;
-  // `roleSince` is when the process became a holder. `suspect.since` is when it first stood out, while the debt
-  // was still small.
-  const hasWorkedAtFirst = ({ roleSince }: ObservedProcess): boolean =>
-    suspect.since - roleSince > scaleToStage(goodStartMs, view.rollout);
-  return liveHoldersOf(view, scorecard).find(
-    (holder) => holder.instance === suspect.instance && hasWorkedAtFirst(holder),
-  );
-}
-
-/**
- * Returns the name of the app's outlier. A change can fail after a delay, as a leak does, so the isolated failure may
- * only be the first of many. It qualifies once a peer has outlasted the same delay by `peerMarginMs`.
- */
-export function findOutlier(view: AppView, scorecards: readonly SuspiciousScorecard[]): string | undefined {
-  for (const scorecard of scorecards) {
-    const { failingSince } = scorecard.episode;
-    const isolated = findIsolatedFailure(view, scorecard);
-    if (!isolated || failingSince === undefined) continue;
-    const hasOutlasted = (peer: ObservedProcess): boolean => {
-      // If the change is at fault, a peer that received it a minute later should fail a minute later.
-      const lagMs = Math.max(0, peer.roleSince - isolated.roleSince);
-      const expectedFailureAt = failingSince + lagMs;
-      return view.now - expectedFailureAt >= scaleToStage(peerMarginMs, view.rollout);
-    };
-    const peers = liveHoldersOf(view, scorecard).filter(({ instance }) => instance !== isolated.instance);
-    if (peers.some(hasOutlasted)) return isolated.instance;
-  }
-  return view.app.outlier;
-}
 
 /** Returns the longest failure of each signal, which the log keeps for the next leader. */
 export function summarizeFailures(

@@ -4,16 +4,20 @@
 //
 // Once per report interval, a step takes a sample of each process (its work since the previous step), and adds the
 // samples to the scorecards. The ledger is in the leader's memory, so a step writes no log entry.
+//
+// A failure that begins right after a stage adds holders is probably caused by the change, so it halts after a shorter
+// wait. The scorecards therefore also need to know when a stage begins.
 import { inheritScorecard, openScorecard, stepScorecard } from './scorecard.rules';
 import type { Scorecard, ScorecardStep } from './scorecard.rules';
 import { signalsIn } from './work.rules';
 import { groupsOf, wholeApp } from './comparison.rules';
-import { countersOf, isLegacyReport, noCounters, workInStep } from './counters.rules';
+import { countersOf, noCounters, subtract, workInStep } from './counters.rules';
+import type { Counters } from './counters.rules';
 import type { Sample } from './debt.rules';
 import { groupBy, hasDropped, hasReadChange, isLive, processKeyOf, reportOf } from './evidence.rules';
 import type { Evidence, HealthReport, ObservedProcess } from './evidence.rules';
 import type { AppProgress, Progress } from './progress.rules';
-import { reportIntervalOf } from './signals.rules';
+import { reportIntervalOf } from './report-periods.rules';
 
 export interface Ledger {
   readonly steppedAt: number;
@@ -58,7 +62,7 @@ export function stepLedger(ledger: Ledger, rollout: Progress, evidence: Evidence
   // The length is capped, so that a single step after a long interruption cannot add enough debt to halt.
   const seconds = Math.min(now - ledger.steppedAt, 2 * intervalMs) / 1_000;
   const stageStartedAt = rollout.stageEndsAt - rollout.stageMs;
-  // A leader that missed the start of the stage cannot tell whether a failure began right after it, so it halts later.
+  // A leader that missed the start of the stage cannot tell whether a failure began right after it.
   const hasMissedStart = isBeforeLeaderChange(stageStartedAt, evidence);
   const processesByApp = groupBy(processes, ({ app }) => app);
   const scorecardsByApp = groupBy(ledger.scorecards, ({ app }) => app);
@@ -70,8 +74,7 @@ export function stepLedger(ledger: Ledger, rollout: Progress, evidence: Evidence
   }));
   const scorecards = appReports.flatMap(({ app, pairs }) => {
     const samples = pairs.flatMap((pair) => toSample(pair, seconds, evidence) ?? []);
-    // A new stage widens the rollout to more holders, except in an app with one instance. A failure that follows
-    // counts as caused by the change, and so halts sooner.
+    // A new stage widens the rollout to more holders, except in an app with one instance.
     const isWidened = isNewStage && app.size !== 1;
     // An app gets no debt for its holders' failures until one of them has read the change.
     const isRead = app.isRead || pairs.some(({ process }) => hasReadChange(process));
@@ -112,22 +115,31 @@ function collectLastReports(pairs: readonly ReportPair[]): Ledger['lastReports']
   return lastReports;
 }
 
-/** Returns the work between the two reports. A process that is no longer live has a sample only if it has new work. */
-function toSample({ process, previous, current }: ReportPair, seconds: number, evidence: Evidence): Sample | undefined {
+function toSample(pair: ReportPair, seconds: number, evidence: Evidence): Sample | undefined {
+  const before = countersOf(pair.current)?.before;
+  const work = findNewWork(pair, seconds, evidence);
+  if (!before || !work) return undefined;
+  const { instance, group, role } = pair.process;
+  return { instance, group, isHolder: role === 'holder', before, work };
+}
+
+/** Returns the work between the two reports, or undefined if the process takes no part in this step. */
+function findNewWork(
+  { process, previous, current }: ReportPair,
+  seconds: number,
+  evidence: Evidence,
+): Counters | undefined {
   if (!current) return undefined;
-  const counters = countersOf(current);
-  if (!counters) return undefined;
-  const { since: totalsInRole, before: workBeforeRole } = counters;
+  const isProcessLive = isLive(process, evidence.now);
+  // A client of release 0.5.0 reports a rate instead of counters. The rate holds only while the process is live.
+  if (!current.counters) return isProcessLive ? workInStep(current, noCounters, seconds) : undefined;
+
+  const totals = current.counters.since;
   // A new leader starts from the current totals. Counting from zero would dilute a new failure with old successes.
-  const initialTotals = isBeforeLeaderChange(process.roleSince, evidence) ? totalsInRole : noCounters;
-  // A legacy report has no totals. `workInStep` then estimates its work, and ignores `previousTotals`.
-  const previousTotals = previous?.counters?.since ?? initialTotals;
-  const work = workInStep(current, previousTotals, seconds);
-  // A legacy report (release 0.5.0) has a rate instead of totals, so it would yield the same work in every step.
-  const hasNewWork = !isLegacyReport(current) && work.seconds > 0;
-  if (!isLive(process, evidence.now) && !hasNewWork) return undefined;
-  const { instance, group, role } = process;
-  return { instance, group, isHolder: role === 'holder', before: workBeforeRole, work };
+  const initialTotals = isBeforeLeaderChange(process.roleSince, evidence) ? totals : noCounters;
+  const work = subtract(totals, previous?.counters?.since ?? initialTotals);
+  // The last report of a process that has gone still counts, once.
+  return isProcessLive || work.seconds > 0 ? work : undefined;
 }
 
 /** Steps the scorecards of the whole app, and of each of its groups. */

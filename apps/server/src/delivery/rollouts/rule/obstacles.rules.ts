@@ -1,8 +1,7 @@
 // Finds the reason why a stage cannot pass yet. Time alone passes nothing: the holders must also prove healthy.
 //
-// A process is "live" while it is connected, reports, and has not dropped the candidate. It has "left" after a clean
-// shutdown, and is "silent" after 30 s without a report. It is "lost" if it crashed or went silent. An instance is one
-// or more processes with the same name.
+// An instance is one or more processes with the same name. A process is "live" while it is connected, reports regularly,
+// and has not given up the candidate during an outage of the cluster.
 import { listNames } from '../../../common/problems/list-names';
 import type { Scorecard } from './scorecard.rules';
 import { requiredResults } from './check-results.rules';
@@ -15,7 +14,7 @@ import type { Evidence, ObservedProcess } from './evidence.rules';
 import { newLeaderWatchMs } from './failures.rules';
 import type { AppView } from './losses.rules';
 import type { Progress } from './progress.rules';
-import { reportIntervalOf } from './signals.rules';
+import { reportIntervalOf } from './report-periods.rules';
 
 /** The reason why a stage has not passed. */
 export interface Obstacle {
@@ -27,8 +26,9 @@ export interface Obstacle {
 
 /** An `AppView` holds one app's progress and processes, with the rollout and the current time. */
 export interface JudgedApp extends AppView {
-  /** Each scorecard tracks the recent failures of one signal. See ledger.rules.ts. */
+  /** Each scorecard tracks the recent failures of one signal. */
   readonly scorecards: readonly Scorecard[];
+  /** The evidence against the change, such as a crash, that is not yet enough to halt the rollout. */
   readonly findings: readonly Finding[];
 }
 
@@ -61,7 +61,7 @@ function findPossibleHarm(apps: readonly JudgedApp[]): Obstacle | undefined {
   return { cause: 'no-holder', waitingFor };
 }
 
-/** Unlike `isLive`, this includes a holder whose stream has just closed, until it returns or counts as lost. */
+/** A current holder has neither shut down nor gone 30 s without a report. It need not be live: it may be reconnecting. */
 export const isCurrentHolder = (process: ObservedProcess, now: number): boolean =>
   process.role === 'holder' && !process.hasLeft && !isSilent(process, now);
 
@@ -74,13 +74,17 @@ function needsHolder({ rollout, app, processes, now }: AppView): boolean {
   // An app with one instance gets no holder before the last stage, and a cron job has none between its runs.
   const isExempt = waitsForLastStage(app) || app.isShortLived;
   if (hasHolder || isExempt) return false;
+
+  // The stage waits until a remaining instance is picked, and tries the change.
   const canPickAnother = processes.some(({ isConnected, hasLeft }) => isConnected && !hasLeft);
+  if (canPickAnother) return true;
+  // Only a replacement can show whether a crash repeats.
   const hasUnreplacedCrash = app.picked.some(({ lostAt, isReplaced }) => lostAt !== undefined && !isReplaced);
-  // If no holder crashed, all shut down cleanly. That is suspicious if the app read the change, except at 100%, where
-  // one-off scripts receive the change too.
+  if (hasUnreplacedCrash) return true;
+  // The whole app has shut down cleanly. If it read the change, that may be why. At 100%, such exits are normal,
+  // because one-off scripts receive the change too.
   const hasAppReadChange = app.isRead === true;
-  const isShutdownSuspicious = hasAppReadChange && rollout.percent < 100;
-  return canPickAnother || hasUnreplacedCrash || isShutdownSuspicious;
+  return hasAppReadChange && rollout.percent < 100;
 }
 
 function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evidence: Evidence): Obstacle | undefined {

@@ -15,7 +15,7 @@ export interface PickedInstance {
   readonly hasRejected?: true | undefined;
 }
 
-export type SignalName = 'responses' | 'stalls';
+export type ExpectedSignal = 'responses' | 'stalls';
 
 type BySignal<Value> = Readonly<Partial<Record<string, Value>>>;
 
@@ -48,7 +48,7 @@ export interface AppProgress {
   /** The one instance whose failures are not blamed on the change. */
   readonly outlier?: string | undefined;
   /** The signals for which the holders have reported enough data. */
-  readonly measured?: readonly SignalName[];
+  readonly measured?: readonly ExpectedSignal[];
   /** Whether the latest report of any holder has counts. Undefined until one has reported. */
   readonly sendsCounts?: boolean | undefined;
   /** The bad share of each signal before the change. Holders that started with it have no past of their own. */

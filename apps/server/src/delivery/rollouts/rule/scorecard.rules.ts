@@ -30,6 +30,9 @@ export interface Scorecard {
   readonly episode: Episode | undefined;
 }
 
+/** A scorecard whose holders have enough debt to delay the stage. */
+export type SuspiciousScorecard = Scorecard & { readonly episode: Episode };
+
 /** A period in which the holders have a debt. */
 export interface Episode {
   /** An early onset points to the change as the cause. `inherited` means that it began under an earlier leader. */
@@ -112,7 +115,7 @@ export function stepScorecard(scorecard: Scorecard, step: ScorecardStep): Scorec
   const controlRating = scoreSamples(signal, step.controls, step.baseline);
   const holders = stepBalance(scorecard.holders, holderRating, step.seconds);
   const controls = stepBalance(scorecard.controls, controlRating, step.seconds);
-  const hasWorkedWithoutDebt = holders.debt === 0 && holderRating.requiredWork > 0;
+  const hasWorkedWithoutDebt = holders.debt === 0 && holderRating.scale > 0;
   const earlierCleanSeconds = step.isWidened ? 0 : scorecard.cleanSeconds;
   const next: Scorecard = {
     app,
@@ -172,7 +175,7 @@ function nextFailingSince({ failingSince }: Episode, debt: number, rating: Ratin
   if (debt >= failingDebt) return failingSince ?? now;
   // The debt also falls while the holders are idle, as between two bursts of failures. So a drop below `failingDebt` is
   // not enough for a recovery: the holders must do good work, or have repaid most of the debt.
-  const hasMetRequirement = rating.requiredWork > 0 && rating.shortfall <= 0;
+  const hasMetRequirement = rating.scale > 0 && rating.shortfall <= 0;
   const hasRecovered = hasMetRequirement || debt < suspiciousDebt;
   return hasRecovered ? undefined : failingSince;
 }

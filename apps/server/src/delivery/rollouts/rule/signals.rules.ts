@@ -1,9 +1,7 @@
-// Defines how much good work each signal requires, and the periods over which clients count it.
-// Each signal scores the work of the holders, or of the controls, against their baseline, and debt.rules.ts adds up the shortfalls.
+// Defines the signals, and how much good work each of them requires. A signal scores the work of the holders, or of the
+// controls, against their behavior before the change (the baseline). debt.rules.ts adds up the shortfalls over time.
 // DESIGN.md has the reason for every constant.
-import { scaleToStage } from './comparison.rules';
 import type { Count } from './counters.rules';
-import type { Progress } from './progress.rules';
 
 export const builtInSignals = ['responses', 'stalls', 'calls', 'probes', 'refusals', 'latency'] as const;
 export type SignalKind = (typeof builtInSignals)[number] | 'outcomes';
@@ -24,12 +22,13 @@ export const isFailureSignal = (signal: string): boolean => signal !== 'refusals
 
 /** The behavior of the holders or the controls before the change. */
 export interface SignalBaseline {
-  /** The bad share, or the mean latency in milliseconds. */
-  readonly share: number;
+  /** `bad / all`: the share of events that failed or, for latency, the mean time in milliseconds. */
+  readonly badPerEvent: number;
   /** The good events per second of one process. Undefined if there were too few events to tell. */
   readonly goodRate: number | undefined;
 }
 
+/** `all` counts events, and `bad` the failed ones. For latency, `bad` is the events' total time in milliseconds. */
 export interface Work extends Count {
   /** The time that the counts cover, summed over the processes. */
   readonly seconds: number;
@@ -39,23 +38,23 @@ export interface Work extends Count {
 export interface Score {
   /** How much worse the work was than the signal allows. Negative if it was better. */
   readonly shortfall: number;
-  /** The amount that the shortfall is relative to: the required good events, or the total time. Zero without work. */
-  readonly requiredWork: number;
+  /** The upper bound of the shortfall, so that `shortfall / scale` is 1 in a total outage. Zero without work. */
+  readonly scale: number;
 }
 
 interface SignalRule {
-  /** A noisy signal often fails by chance or during a warm-up, so it halts later. The manual calls it slow. */
+  /** A noisy signal often fails by chance or during a warm-up, so it must fail for longer to halt a rollout. */
   readonly isNoisy: boolean;
   /** The words that follow the counts in a message. */
   readonly label: string;
   readonly score: (work: Work, baseline: SignalBaseline) => Score;
 }
 
-export const nothingRequired: Score = { shortfall: 0, requiredWork: 0 };
+export const nothingRequired: Score = { shortfall: 0, scale: 0 };
 
 function requireGoodEvents({ all, bad }: Count, requiredCount: number): Score {
   const goodCount = Math.max(0, all - bad);
-  return { shortfall: requiredCount - goodCount, requiredWork: requiredCount };
+  return { shortfall: requiredCount - goodCount, scale: requiredCount };
 }
 
 /** The baseline's failure share may grow by this factor. */
@@ -73,28 +72,28 @@ const toleratedDelayMs = 20;
 const requireShare =
   (goodShare: number): SignalRule['score'] =>
   (work, baseline) => {
-    const requiredShare = Math.max(0, goodShare - toleratedFactor * baseline.share);
+    const requiredShare = Math.max(0, goodShare - toleratedFactor * baseline.badPerEvent);
     return requireGoodEvents(work, work.all * requiredShare);
   };
 
 /**
  * Requires `minAcceptedShare` of the accepted requests that the baseline predicts. Refusals are 3xx and 4xx responses.
  */
-function scoreRefusals({ all, bad, seconds }: Work, { share, goodRate }: SignalBaseline): Score {
+function scoreRefusals({ all, bad, seconds }: Work, { badPerEvent: refusedShare, goodRate }: SignalBaseline): Score {
   if (goodRate === undefined) return nothingRequired;
-  const expectedByShare = all * Math.max(0, 1 - share);
+  const expectedByShare = all * Math.max(0, 1 - refusedShare);
   const expectedByRate = goodRate * seconds;
   // A vulnerability scanner's 404s raise `all`, and so `expectedByShare`, although no good response is missing.
   const expected = Math.min(expectedByShare, expectedByRate);
   return requireGoodEvents({ all, bad }, expected * minAcceptedShare);
 }
 
-/** The shortfall is the time by which the responses exceeded their budget. */
-function scoreLatency({ all, bad: totalMs }: Work, { share: meanMs, goodRate }: SignalBaseline): Score {
+/** The shortfall is the time over budget. If responses take 200 ms against a budget of 50 ms, it is 150 of 200. */
+function scoreLatency({ all, bad: totalMs }: Work, { badPerEvent: meanMs, goodRate }: SignalBaseline): Score {
   const hasBaseline = goodRate !== undefined;
   if (!hasBaseline || all === 0) return nothingRequired;
   const budgetMs = all * (toleratedSlowdown * meanMs + toleratedDelayMs);
-  return { shortfall: totalMs - budgetMs, requiredWork: totalMs };
+  return { shortfall: totalMs - budgetMs, scale: totalMs };
 }
 
 export const signalRules: Readonly<Record<SignalKind, SignalRule>> = {
@@ -121,26 +120,3 @@ export function describeCounts(signal: string, counts: Readonly<Record<'with' | 
   const comparison = counts[other].all > 0 ? `, ${format(counts[other])} ${other}` : '';
   return `${format(counts.with)} ${name}${signalRules[kind].label} with the change${comparison}`;
 }
-
-type StageLength = Pick<Progress, 'stageMs'>;
-
-/** A short stage would otherwise spend most of its time waiting for the next report. */
-export const reportIntervalOf = ({ stageMs }: StageLength): number => Math.min(5_000, stageMs / 2);
-
-/**
- * Returns the periods for clients' counters. `warmUpMs` is the grace period of a starting process, and `beforeMs` is
- * how far back its counts from before the change reach.
- */
-export const counterPeriodsOf = (rollout: StageLength): Readonly<Record<'warmUpMs' | 'beforeMs', number>> => ({
-  warmUpMs: scaleToStage(30_000, rollout),
-  beforeMs: 600_000,
-});
-
-/** Clients of 0.5.0 count in two sliding windows instead, of the lengths `recentMs` and `totalMs`. */
-export const signalWindowsOf = (
-  rollout: StageLength,
-): Readonly<Record<'warmUpMs' | 'recentMs' | 'totalMs', number>> => ({
-  warmUpMs: scaleToStage(30_000, rollout),
-  recentMs: scaleToStage(60_000, rollout),
-  totalMs: scaleToStage(600_000, rollout),
-});

@@ -1,7 +1,7 @@
 // Names what a finished rollout has not shown to be safe. The API and webhooks both return these sentences.
 import { listNames } from '../../../common/problems/list-names';
 import { nameOf } from './evidence.rules';
-import type { AppProgress, SignalName } from './progress.rules';
+import type { AppProgress, ExpectedSignal } from './progress.rules';
 
 export const untriedCodes = [
   'lost',
@@ -23,7 +23,7 @@ export interface Untried {
   readonly message: string;
 }
 
-const lacks = ({ isRead, sendsCounts, measured }: AppProgress, signal: SignalName): boolean =>
+const lacks = ({ isRead, sendsCounts, measured }: AppProgress, signal: ExpectedSignal): boolean =>
   isRead === true && sendsCounts !== false && !measured?.includes(signal);
 
 const kinds: Record<Untried['code'], readonly [label: string, namesIn: (app: AppProgress) => readonly string[]]> = {

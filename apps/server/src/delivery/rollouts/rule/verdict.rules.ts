@@ -4,7 +4,7 @@
 // 3. Otherwise, the stage passes if its time is up, nothing suggests harm, and the holders have proved healthy. Until
 //    then it waits, and it halts after an extra hour.
 // 4. It picks instances to replace lost holders.
-import type { Scorecard } from './scorecard.rules';
+import type { Scorecard, SuspiciousScorecard } from './scorecard.rules';
 import { takeBaselineIfMissing } from './baseline.rules';
 import { requiredResults } from './check-results.rules';
 import { findBlindSpots, findMeasured } from './coverage.rules';
@@ -12,12 +12,13 @@ import { joinEarly, maxApps, newApp } from './cuts.rules';
 import { groupBy, hasDropped, hasReadChange, instancesOf, isLive, nameOf } from './evidence.rules';
 import type { Evidence, InstanceName, ObservedProcess } from './evidence.rules';
 import { judgeExits } from './exits.rules';
-import { findOutlier, isSuspicious, judgeDebts, summarizeFailures } from './failures.rules';
+import { isSuspicious, judgeFailedWork, summarizeFailures } from './failures.rules';
 import { limitControls, nextWaitingApp, pickSuccessors, updatePicked, withMissingHolders } from './holders.rules';
 import { findLosses, judgeLosses } from './losses.rules';
-import type { AppView } from './losses.rules';
+import type { AppView, Loss } from './losses.rules';
 import { findObstacle, isCurrentHolder, isHealthy, joinSentences } from './obstacles.rules';
 import type { JudgedApp, Obstacle } from './obstacles.rules';
+import { findOutlier } from './outlier.rules';
 import type { AppProgress, Progress } from './progress.rules';
 
 export type Outcome =
@@ -80,37 +81,46 @@ function pickHolders(judged: readonly AppView[], outcome: Outcome): readonly App
  * knows is added as a disconnected process, so that it counts as lost.
  */
 function viewsOf(rollout: Progress, { processes, now }: Evidence): readonly AppView[] {
-  const byApp = groupBy(processes, ({ app }) => app);
-  const known = new Set(rollout.apps.map(({ app }) => app));
+  const processesByApp = groupBy(processes, ({ app: appName }) => appName);
+  const knownNames = new Set(rollout.apps.map(({ app: appName }) => appName));
   // Apps that are known only from shutdown reports are skipped, because those do not say which configs they used.
-  const lateApps = [...byApp]
-    .filter(([name, appProcesses]) => !known.has(name) && appProcesses.some(({ hasLeft }) => !hasLeft))
+  const lateApps = [...processesByApp]
+    .filter(([name, appProcesses]) => !knownNames.has(name) && appProcesses.some(({ hasLeft }) => !hasLeft))
     .map(([name]) => newApp(name));
-  return [...rollout.apps, ...lateApps]
-    .slice(0, maxApps)
-    .map((app) => ({ rollout, app, processes: withMissingHolders(app, byApp.get(app.app) ?? [], now), now }));
+  return [...rollout.apps, ...lateApps].slice(0, maxApps).map((progress) => {
+    const appProcesses = processesByApp.get(progress.app) ?? [];
+    return { rollout, app: progress, processes: withMissingHolders(progress, appProcesses, now), now };
+  });
 }
 
-/**
- * Updates the app's progress, and collects findings from three sources: losses (processes that crashed or went silent),
- * debts (failed work) and clean exits. The findings are based on the progress from before the update.
- */
+/** Collects findings from three sources: losses (processes that crashed or went silent), failed work and clean exits. */
 function judgeApp(view: AppView, scorecards: readonly Scorecard[]): JudgedApp {
   const { rollout, processes, now } = view;
   const losses = findLosses(view);
   const suspicious = scorecards.filter((scorecard) => isSuspicious(scorecard, rollout));
+  const findings = [...judgeLosses(view, losses), ...judgeFailedWork(view, suspicious), ...judgeExits(view)];
+  return { rollout, app: updateProgress(view, losses, suspicious), processes, now, scorecards, findings };
+}
+
+/** Returns the app's next state for the log. The fields are independent, and `AppProgress` describes each of them. */
+function updateProgress(
+  view: AppView,
+  losses: readonly Loss[],
+  suspicious: readonly SuspiciousScorecard[],
+): AppProgress {
   // The failure shares and the throughput from before the change are measured once, and then kept.
   const { earlierShares, earlierRates } = takeBaselineIfMissing(view) ?? view.app;
+  // These let a finished rollout name the signals that had too little data.
   const { measured, sendsCounts } = findMeasured(view);
+  // These let a new leader continue with the failures that have already begun.
   const { failingSince, failingGroups } = summarizeFailures(suspicious);
-  const app: AppProgress = {
+  return {
     ...view.app,
-    // The holders that are tracked individually, with the times at which they were lost or left. In a large app, these
-    // are a sample, and the remaining holders are selected by hashing each instance's name.
+    // Records which holders have joined, crashed or shut down.
     picked: updatePicked(view, losses),
     // In a large app, only a sample of the controls reports. This threshold selects them.
     controlCut: limitControls(view),
-    isRead: view.app.isRead || processes.some(hasReadChange),
+    isRead: view.app.isRead || view.processes.some(hasReadChange),
     // The one instance that fails for its own reasons, if any.
     outlier: findOutlier(view, suspicious),
     earlierShares,
@@ -120,8 +130,6 @@ function judgeApp(view: AppView, scorecards: readonly Scorecard[]): JudgedApp {
     failingSince,
     failingGroups,
   };
-  const findings = [...judgeLosses(view, losses), ...judgeDebts(view, suspicious), ...judgeExits(view)];
-  return { rollout, app, processes, now, scorecards, findings };
 }
 
 function findHaltReason(

@@ -1,14 +1,15 @@
-// Adds up the counters of several processes or periods.
+// Combines several sets of counters. Each set has the counts of all signals over some time, usually in one process:
+//   { seconds: 5, counts: { responses: { all: 100, bad: 2 }, 'outcomes:send-mail': { all: 3, bad: 0 } } }
 import type { Counters } from './counters.rules';
 import { builtInSignals, kindOf, maxOutcomes } from './signals.rules';
 import type { Work } from './signals.rules';
 
 export const noWork: Work = { all: 0, bad: 0, seconds: 0 };
 
-/** Adds up one signal over the processes that measure it. */
-export function sumWork(signal: string, periods: readonly Counters[]): Work {
+/** Adds up one signal. Two processes that measured it for 5 s give 10 `seconds`, so rates stay per process. */
+export function sumWork(signal: string, counterSets: readonly Counters[]): Work {
   const sum = { all: 0, bad: 0, seconds: 0 };
-  for (const { counts, seconds } of periods) {
+  for (const { counts, seconds } of counterSets) {
     const count = counts[signal];
     if (!count) continue;
     sum.all += count.all;
@@ -19,11 +20,12 @@ export function sumWork(signal: string, periods: readonly Counters[]): Work {
 }
 
 /**
- * Lists the `known` signals and those in the counters. Outcomes are capped, because each process can add its own names.
+ * Lists the signals that are already tracked or appear in the counters. Services name their own outcomes, so those are
+ * capped. Tracked ones come first, so that a new name never displaces them.
  */
-export function signalsIn(periods: readonly Counters[], known: readonly string[] = []): readonly string[] {
-  const signals = new Set(known);
-  for (const { counts } of periods) for (const signal in counts) signals.add(signal);
+export function signalsIn(counterSets: readonly Counters[], tracked: readonly string[] = []): readonly string[] {
+  const signals = new Set(tracked);
+  for (const { counts } of counterSets) for (const signal in counts) signals.add(signal);
   const outcomes = [...signals].filter((signal) => kindOf(signal) === 'outcomes');
   return [...builtInSignals.filter((signal) => signals.has(signal)), ...outcomes.slice(0, maxOutcomes)];
 }

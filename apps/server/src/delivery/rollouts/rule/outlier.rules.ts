@@ -1,0 +1,62 @@
+// Recognizes one instance that fails for its own reasons, such as a broken machine, so that it does not halt a good
+// change. A bad change can also fail after a delay, as a leak does, so the instance is excused in three steps:
+//
+//   0:00  A gets the change, and works well.
+//   1:00  B gets the change.
+//   4:00  A begins to fail. As the worst holder, it is the scorecard's `suspect`, and B is its peer.
+//   4:20  A has failed enough to count as failing. But it worked at first, and B still does, so this is an isolated
+//         failure: the stage waits instead of halting. If the change were the cause, B would be failing by 5:20.
+//   8:20  B still works. A becomes the app's outlier, and its work no longer counts.
+import { scaleToStage, wholeApp } from './comparison.rules';
+import { suspiciousDebt } from './debt.rules';
+import { isLive } from './evidence.rules';
+import type { ObservedProcess } from './evidence.rules';
+import type { AppView } from './losses.rules';
+import type { Scorecard, SuspiciousScorecard } from './scorecard.rules';
+
+/** How long a holder must work with the change before a failure can be its own fault. */
+const goodStartMs = 180_000;
+/** How much longer than that holder another one must work, to rule out a delayed failure. */
+const peerMarginMs = goodStartMs;
+/** The number of events, such as responses, that a suspect's peers (the other holders) need to count as healthy. */
+const minPeerCount = 30;
+
+const liveHoldersOf = ({ processes, now }: AppView, { group }: Scorecard): readonly ObservedProcess[] =>
+  processes.filter((it) => it.role === 'holder' && isLive(it, now) && (group === wholeApp || it.group === group));
+
+/**
+ * Returns the suspect if it is an isolated failure. An app can have only one, because a second suggests that the change
+ * is at fault.
+ */
+export function findIsolatedFailure(view: AppView, scorecard: SuspiciousScorecard): ObservedProcess | undefined {
+  const { suspect } = scorecard.episode;
+  if (!suspect) return undefined;
+  const hasOtherOutlier = view.app.outlier !== undefined && view.app.outlier !== suspect.instance;
+  const arePeersHealthy = suspect.peers.total.all >= minPeerCount && suspect.peers.debt < suspiciousDebt;
+  if (hasOtherOutlier || !arePeersHealthy) return undefined;
+  // `roleSince` is when the process became a holder. `suspect.since` is when it first stood out, while the debt
+  // was still small.
+  const hasWorkedAtFirst = ({ roleSince }: ObservedProcess): boolean =>
+    suspect.since - roleSince > scaleToStage(goodStartMs, view.rollout);
+  return liveHoldersOf(view, scorecard).find(
+    (holder) => holder.instance === suspect.instance && hasWorkedAtFirst(holder),
+  );
+}
+
+/** Returns the name of the app's outlier: an isolated failure that a peer has outlasted by `peerMarginMs`. */
+export function findOutlier(view: AppView, scorecards: readonly SuspiciousScorecard[]): string | undefined {
+  for (const scorecard of scorecards) {
+    const { failingSince } = scorecard.episode;
+    const isolated = findIsolatedFailure(view, scorecard);
+    if (!isolated || failingSince === undefined) continue;
+    const hasOutlasted = (peer: ObservedProcess): boolean => {
+      // If the change is at fault, a peer that received it a minute later should fail a minute later.
+      const lagMs = Math.max(0, peer.roleSince - isolated.roleSince);
+      const expectedFailureAt = failingSince + lagMs;
+      return view.now - expectedFailureAt >= scaleToStage(peerMarginMs, view.rollout);
+    };
+    const peers = liveHoldersOf(view, scorecard).filter(({ instance }) => instance !== isolated.instance);
+    if (peers.some(hasOutlasted)) return isolated.instance;
+  }
+  return view.app.outlier;
+}
