@@ -4,6 +4,7 @@ import type { AgentLog } from '../agent-log';
 import { sleep } from '../delays';
 import type { HealthCheck } from '../health-check';
 import type { MetricsSettings } from '../settings/agent-settings';
+import { CounterResets } from './counter-resets';
 import { downloadPage, PageError } from './download-page';
 import { type AgentPaths, type Family, knownFamilies, outcomeFamily } from './families';
 import { PageSummary } from './page-summary';
@@ -17,13 +18,6 @@ const pauseFactor = 4;
 const oversizedPauseMs = 60_000;
 /** A missing or empty page is tolerated for this long, because a new process has no series until its first request. */
 const missingPageGraceMs = 60_000;
-/**
- * A counter should decrease only at a restart. If it keeps decreasing, each scrape probably reaches another worker
- * process with its own counts. A counter is therefore not used while it has this many unexplained decreases within the
- * window.
- */
-const maxDecreases = 3;
-const decreaseWindowMs = 300_000;
 
 const noFamilyProblem =
   'The page has no known request metrics. Check the URL, or name a counter and its bad series, as in ' +
@@ -48,10 +42,8 @@ export class ServiceMetrics implements SignalSource {
   readonly #paths: AgentPaths;
   readonly #totals = new RunningTotals();
   readonly #seenFamilies = new Set<Family>();
-  readonly #decreaseTimes = new Map<Family, readonly number[]>();
+  readonly #resets = new CounterResets();
   #previous: Reading | undefined;
-  #latestProcessStart = 0;
-  #mayHaveRestarted = false;
   #isMeasured = false;
   #problemSince: number | undefined;
 
@@ -68,11 +60,9 @@ export class ServiceMetrics implements SignalSource {
     return this.#isMeasured ? this.#totals.snapshot : {};
   }
 
-  /**
-   * Announces that the service may restart, so that the next decrease of its counters does not count as unexplained.
-   */
+  /** Announces that the service may restart, which resets its counters. */
   expectRestart(): void {
-    this.#mayHaveRestarted = true;
+    this.#resets.expectRestart();
   }
 
   async run(signal: AbortSignal): Promise<void> {
@@ -92,8 +82,8 @@ export class ServiceMetrics implements SignalSource {
       if (!(error instanceof PageError)) throw error;
       if (error.kind === 'unreachable') {
         this.expectRestart();
-        this.#stopMeasuringIfPersistent(error.message);
-      } else this.#stopMeasuring(error.message);
+        this.#markUnmeasuredAfterGrace(error.message);
+      } else this.#markUnmeasured(error.message);
       if (error.kind === 'too-large') return oversizedPauseMs;
     }
     return Math.max(intervalMs, pauseFactor * (performance.now() - startedAt));
@@ -102,14 +92,14 @@ export class ServiceMetrics implements SignalSource {
   #record(current: Reading): void {
     const previous = this.#previous ?? current;
     this.#previous = current;
-    this.#recordUnexplainedDecreases(previous, current);
+    this.#resets.observe(previous.page, current.page, current.at);
 
     const chosen = chooseFamilies(current.page);
     this.#logChoice(chosen);
-    const usable = chosen.filter((family) => this.#recentDecreasesOf(family, current.at).length < maxDecreases);
+    const usable = chosen.filter((family) => this.#resets.isStable(family, current.at));
     const problems = chosen.filter((family) => !usable.includes(family)).map(describeJumps);
-    if (chosen.length === 0) return this.#stopMeasuringIfPersistent(noFamilyProblem);
-    if (usable.length === 0) return this.#stopMeasuring(problems.join(' '));
+    if (chosen.length === 0) return this.#markUnmeasuredAfterGrace(noFamilyProblem);
+    if (usable.length === 0) return this.#markUnmeasured(problems.join(' '));
 
     this.log.warnIfNew('metrics', problems);
     this.#isMeasured = true;
@@ -120,6 +110,7 @@ export class ServiceMetrics implements SignalSource {
     this.#addIncreases(usable, periodStart, current);
   }
 
+  /** Even an increase of zero creates the family's signals, so that an idle service is reported as measured. */
   #addIncreases(families: readonly Family[], previous: Reading, current: Reading): void {
     for (const family of families) {
       // After a decrease, the increase is undefined and nothing is added. The new count need not have started from
@@ -128,23 +119,6 @@ export class ServiceMetrics implements SignalSource {
       this.#totals.add(family, increase ?? emptyTally(), current.at);
     }
     this.#totals.addProbeSeconds(current.at - previous.at, current.at);
-  }
-
-  #recordUnexplainedDecreases(previous: Reading, { page, at }: Reading): void {
-    const isNewProcess = page.processStart > this.#latestProcessStart;
-    if (isNewProcess) this.#latestProcessStart = page.processStart;
-    const hasDecreased = (family: Family): boolean =>
-      increaseOf(previous.page.tallyOf(family), page.tallyOf(family)) === undefined;
-    const decreased = this.#families.filter(hasDecreased);
-    if (decreased.length === 0) return;
-    const isExplainedByRestart = isNewProcess || this.#mayHaveRestarted;
-    if (!isExplainedByRestart)
-      for (const family of decreased) this.#decreaseTimes.set(family, [...this.#recentDecreasesOf(family, at), at]);
-    this.#mayHaveRestarted = false;
-  }
-
-  #recentDecreasesOf(family: Family, now: number): readonly number[] {
-    return this.#decreaseTimes.get(family)?.filter((at) => now - at < decreaseWindowMs) ?? [];
   }
 
   #logChoice(chosen: readonly Family[]): void {
@@ -161,13 +135,13 @@ export class ServiceMetrics implements SignalSource {
     );
   }
 
-  #stopMeasuringIfPersistent(problem: string): void {
+  #markUnmeasuredAfterGrace(problem: string): void {
     this.#problemSince ??= performance.now();
-    if (performance.now() - this.#problemSince >= missingPageGraceMs) this.#stopMeasuring(problem);
+    if (performance.now() - this.#problemSince >= missingPageGraceMs) this.#markUnmeasured(problem);
   }
 
-  /** The message omits the URL, which may contain a password. */
-  #stopMeasuring(problem: string): void {
+  /** This lasts until the next usable page. The message omits the URL, which may contain a password. */
+  #markUnmeasured(problem: string): void {
     this.#isMeasured = false;
     this.log.warnIfNew('metrics', [`--metrics: the service is not measured. ${problem}`]);
   }
