@@ -167,7 +167,7 @@ async function applyPlan(context: Context, plan: ApplyPlan, options: Options): P
 function mayReplace({ keys, comparison }: ApplyPlan, requestId: string): boolean {
   const { pulledVersions, branch, commitRange } = comparison;
   if (pulledVersions) return pulledVersions.requestIdsOf(branch).has(requestId);
-  return keys.length > 0 || commitRange?.earlierRequest?.request.id === requestId;
+  return keys.length > 0 || commitRange?.earlierRun?.request.id === requestId;
 }
 
 async function applyInPhases(

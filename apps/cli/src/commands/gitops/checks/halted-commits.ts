@@ -45,8 +45,9 @@ function isRerunOfRollout({ comparison, differences }: Apply, options: ChangeOpt
 }
 
 /**
- * Returns the unpublished change request of an earlier run, if this run applies its commits again. `confirmRepeats` cannot
- * find it once it is withdrawn, because the server then no longer lists its halted rollout.
+ * Returns the unpublished change request of an earlier run, if this run applies its commits again. `confirmRepeats`
+ * checks whether its rollout was halted. The server's list of halted rollouts is not enough: a user may have withdrawn
+ * the change request, which removes it from that list, but leaves its commits in git.
  */
 async function findEarlierRequest(
   { api }: Context,
@@ -54,11 +55,10 @@ async function findEarlierRequest(
   options: ChangeOptions,
 ): Promise<ChangeRequestDetails | undefined> {
   if (!commitRange) return undefined;
-  const { git, base, earlierRequest: replacedRun } = commitRange;
-  // A change request for the whole directory replaces that of the previous run, which `commitRange` has already loaded.
-  // Direct writes and runs with keys replace nothing, so they have to look it up.
-  const replacesEarlierRequest = opensChangeRequest(options) && keys.length === 0;
-  if (replacesEarlierRequest) return replacedRun?.request;
+  const { git, base, earlierRun } = commitRange;
+  // `earlierRun` is loaded only if this run opens a change request for the whole directory. Other runs fetch it below.
+  const isEarlierRunLoaded = opensChangeRequest(options) && keys.length === 0;
+  if (isEarlierRunLoaded) return earlierRun?.request;
 
   // The lookup skips change requests from commits newer than the checkout, and reports each to this callback.
   const ignoreStaleCheckout = (): void => undefined;

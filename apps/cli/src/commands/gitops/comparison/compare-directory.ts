@@ -91,13 +91,13 @@ export async function compareDirectory(
     const onStaleCheckout = (reason: string): void =>
       isDryRun ? out.message(reason) : abortCommand('differs', `Nothing was changed. ${reason}`);
     // A change request for all keys replaces an earlier unpublished request, so it must cover those commits too.
-    const earlierRequest =
+    const earlierRun =
       isRequest && keys.length === 0 ? await findUnpublishedRequest(api, project, git, onStaleCheckout) : undefined;
     const appliedCommits = new AppliedCommits(api, project, git, onStaleCheckout);
-    const commit = await resolveBaseCommit(git, earlierRequest?.base ?? base);
+    const commit = await resolveBaseCommit(git, earlierRun?.base ?? base);
     const workingCopy = commit === git.head ? await readRecord() : undefined;
     const mergeBase = await CommitMergeBase.read(git, commit, appliedCommits, new Map(workingCopy?.listAppliedEdits()));
-    baseline = { mergeBase, workingCopy, commitRange: { git, base: commit, earlierRequest } };
+    baseline = { mergeBase, workingCopy, commitRange: { git, base: commit, earlierRun } };
   }
 
   const query = { include: 'content', at: asOf };

@@ -18,12 +18,12 @@ import { awaitsPublication, wasPublished } from './published-requests';
 export interface CommitRange {
   readonly git: GitFolder;
   readonly base: string;
-  /** An unpublished change request from an earlier run. Set only if this run also opens a change request. */
-  readonly earlierRequest: EarlierRequest | undefined;
+  /** An earlier run whose change request is still unpublished. Set only if this run also opens a change request. */
+  readonly earlierRun: EarlierRun | undefined;
 }
 
-/** A change request opened by an earlier run, with the commit range that it covers. */
-interface EarlierRequest {
+/** The change request that an earlier run opened, and the commit range that it covers. */
+interface EarlierRun {
   readonly request: ChangeRequestDetails;
   readonly base: string;
   readonly head: string;
@@ -37,7 +37,7 @@ export async function findUnpublishedRequest(
   { id: projectId }: Project,
   git: GitFolder,
   onStaleCheckout: (reason: string) => void,
-): Promise<EarlierRequest | undefined> {
+): Promise<EarlierRun | undefined> {
   const query = { projectId, limit: maxRequests };
   const { items } = await api.get<ApiSchemas['PageOfRequestDto']>('/v1/requests', query);
   for (const { id, title } of items) {
@@ -68,8 +68,8 @@ export function findCommitRequest(
   commitRange: CommitRange | undefined,
   options: ChangeOptions,
 ): ChangeRequestDetails | undefined {
-  if (!commitRange?.earlierRequest || hasTime(options)) return undefined;
-  const { request, base, head } = commitRange.earlierRequest;
+  if (!commitRange?.earlierRun || hasTime(options)) return undefined;
+  const { request, base, head } = commitRange.earlierRun;
   // With --base HEAD, the commit does not identify the edits.
   if (base === head) return undefined;
   // `isBehind` means that one of its configs has changed since it was opened.
@@ -82,7 +82,7 @@ export async function withdrawEarlierRequest(
   { api, out }: Context,
   commitRange: CommitRange | undefined,
 ): Promise<void> {
-  const request = commitRange?.earlierRequest?.request;
+  const request = commitRange?.earlierRun?.request;
   if (!request || request.state === 'withdrawn') return;
   await api.change('POST', `/v1/requests/${request.id}/withdraw`, {
     note: 'Superseded by a later merge that leaves nothing to change.',
