@@ -123,7 +123,7 @@ function combineLines(
   return theirs.every((line, n) => line === base[n] || line === merged[n]) ? merged : undefined;
 }
 
-/** The replacement of a whole text, whose last line is the empty one that `mergeTextContents` adds, stays one edit. */
+/** The replacement of a whole text, whose last line is the empty one that `mergePreferringOurs` adds, stays one edit. */
 function toSingleLines(edit: LineEdit, lineCount: number): readonly LineEdit[] {
   const { start, end, newStart, newEnd } = edit;
   if (end - start !== newEnd - newStart || (start === 0 && end >= lineCount - 1)) return [edit];
@@ -135,6 +135,18 @@ function toSingleLines(edit: LineEdit, lineCount: number): readonly LineEdit[] {
   }));
 }
 
+/** Merges texts despite conflicts. Our side wins each conflicting line, and their other lines are still applied. */
+export function mergePreferringOurs(
+  base: string,
+  ours: string,
+  theirs: string,
+  options: MergeOptions = {},
+): MergedLines {
+  // Without a last line feed, a line that one side appends could be joined to the other side's last line.
+  const merged = mergeLines(`${base}\n`, `${ours}\n`, `${theirs}\n`, { ...options, overwrites: true });
+  return { ...merged, text: merged.text.slice(0, -1) };
+}
+
 /** Merges whole contents by lines. Returns undefined unless they are all strings or all templates, with a line feed. */
 export function mergeTextContents(
   base: MaybeJson,
@@ -143,9 +155,7 @@ export function mergeTextContents(
   options: MergeOptions = {},
 ): ({ readonly content: JsonValue } & Omit<MergedLines, 'text'>) | undefined {
   if (!mergesByLines(base, ours, theirs)) return undefined;
-  // Without a last line feed, a line that one side appends could be joined to the other side's last line.
-  const end = options.overwrites ? '\n' : '';
-  const terminated = (content: MaybeJson): string => (textOf(content) ?? '') + end;
-  const { text, ...merged } = mergeLines(terminated(base), terminated(ours), terminated(theirs), options);
-  return { content: textLike(base, text.slice(0, text.length - end.length)), ...merged };
+  const merge = options.overwrites ? mergePreferringOurs : mergeLines;
+  const { text, ...merged } = merge(textOf(base) ?? '', textOf(ours) ?? '', textOf(theirs) ?? '', options);
+  return { content: textLike(base, text), ...merged };
 }

@@ -2,7 +2,7 @@ import { lineEdits, splitLines } from '../diff/line-diff';
 import type { JsonValue } from '../json/json-value';
 import { textOf } from '../json/templates';
 import type { MaybeJson } from './merge-documents';
-import { mergeTextContents } from './merge-lines';
+import { mergeLines, mergePreferringOurs } from './merge-lines';
 import { mergesByLines, textLike } from './text-values';
 
 interface Versions {
@@ -41,19 +41,21 @@ export function promoteLines(versions: Versions): PromotedLines | undefined {
   return { content: textLike(versions.current, text), conflictLine: merged.conflictLine };
 }
 
+/** Merges up to twice: first to find a conflict to report, and then to resolve it in the environment's favor. */
 function mergeKeepingCurrent(
   ancestor: string,
   current: string,
   incoming: string,
 ): { readonly text: string; readonly conflictLine: number | undefined } {
   // With `guardsRemovals`, it is also a conflict if one side adds lines next to a block that the other side removes.
-  const strictMerge = mergeTextContents(ancestor, current, incoming, { guardsRemovals: true });
-  const conflictLine = strictMerge?.conflicts[0]?.line;
-  if (conflictLine === undefined) return { text: textOf(strictMerge?.content) ?? '', conflictLine };
+  const options = { guardsRemovals: true };
+  const { text, conflicts } = mergeLines(ancestor, current, incoming, options);
+  const conflictLine = conflicts[0]?.line;
+  if (conflictLine === undefined) return { text, conflictLine };
 
-  // A conflict discards a whole block of incoming lines. `overwrites` decides line by line instead, so fewer are lost.
-  const finerMerge = mergeTextContents(ancestor, current, incoming, { guardsRemovals: true, overwrites: true });
-  return { text: textOf(finerMerge?.content) ?? '', conflictLine };
+  // Suppose that the base changes lines 1 and 2, and the environment changes line 2. The first merge treats both lines
+  // as one conflict. In the second, the environment wins only line 2, and line 1 comes from the base.
+  return { text: mergePreferringOurs(ancestor, current, incoming, options).text, conflictLine };
 }
 
 const isTerminated = (text: string): boolean => text === '' || text.endsWith('\n');

@@ -18,7 +18,8 @@ interface SourceBehindProps {
 export function SourceBehind({ scope, differences, onChooseBase }: SourceBehindProps) {
   const { source, target, configKey, canReadBase } = scope;
   const isSourceAnEnvironment = source.parentId !== null;
-  // This previews a promotion directly from base, to compare it with the one that the user chose.
+  // This previews a promotion directly from base, to compare it with the one that the user chose. With
+  // `keepConflicts`, the preview also has the changes to texts that conflict with the target's own edits.
   const { data: fromBase } = useQuery({
     queryKey: ['promotion', target.id, 'from base', source.id, configKey],
     enabled: canReadBase && isSourceAnEnvironment,
@@ -26,10 +27,16 @@ export function SourceBehind({ scope, differences, onChooseBase }: SourceBehindP
     gcTime: 0,
     queryFn: () => previewPromotion(target.id, { keepConflicts: true, ...(configKey && { keys: [configKey] }) }),
   });
-  const sourceVersions = new Map(differences.map((difference) => [difference.key, baseVersionInSource(difference)]));
-  // A config that is missing here is equal in both environments. If base would change it, the source is behind too.
-  const outdatedKeys = (fromBase?.items ?? [])
-    .filter(({ key, baseVersion, changes }) => changes.length > 0 && baseVersion !== sourceVersions.get(key))
+  const differencesByKey = new Map(differences.map((difference) => [difference.key, difference]));
+  const doesSourceLack = (key: string, latestBaseVersion: number | null | undefined): boolean => {
+    const difference = differencesByKey.get(key);
+    // Without a difference, the source equals the target, so it lacks the same changes.
+    if (!difference) return true;
+    return baseVersionInSource(difference) !== latestBaseVersion;
+  };
+  const outdatedInTarget = (fromBase?.items ?? []).filter(({ changes }) => changes.length > 0);
+  const outdatedKeys = outdatedInTarget
+    .filter(({ key, baseVersion }) => doesSourceLack(key, baseVersion))
     .map(({ key }) => key);
   if (outdatedKeys.length === 0) return null;
   return (

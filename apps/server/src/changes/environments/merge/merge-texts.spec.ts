@@ -43,6 +43,10 @@ describe('promoting an edited text', () => {
     expect(promote(lines('AaBbCc'), lines(target), lines(base))).toEqual({ text: lines(merged), hasConflict: true });
   });
 
+  it("applies the base's edit of a line next to a conflict", () => {
+    expect(promote(lines('abc'), lines('axc'), lines('ABc'))).toEqual({ text: lines('Axc'), hasConflict: true });
+  });
+
   it.each([
     ['both append without a final newline', 'a\n', 'a\nx', 'a\ny', 'a\ny\nx'],
     ['only the target has a final newline', 'a\nb', 'a\nb\nx\n', 'a\nb\ny', 'a\nb\ny\nx\n'],
