@@ -47,7 +47,7 @@ it("withholds a problem after the halt of a change that added a config's first s
 it("withholds a problem while a rollout removes a config's last secret", async () => {
   const { world, rollouts, shop, menu } = suite;
   await world.asAdmin('put', `/v1/projects/${shop.id}/secrets/db`).send({ value: 'hunter2-password' }).expect(200);
-  await menu.put({ $secret: 'db' });
+  await menu.put({ discount: { $secret: 'db' } });
   const holder = await rollouts.connect({ instance: 'only' });
   const index = world.app.get(ConsensusService).appliedIndex;
   await suite.roll(20);
