@@ -6,7 +6,7 @@ import type {
 } from '../../../apps/server/src/delivery/rollouts/rule/counters.rules';
 import {
   counterPeriodsOf,
-  signalWindowsOf,
+  legacyWindowsOf,
 } from '../../../apps/server/src/delivery/rollouts/rule/report-periods.rules';
 import type { Random } from '../random';
 import type { AppPlan } from './scenario';
@@ -46,7 +46,7 @@ const emptySample = {
 type Sample = Readonly<typeof emptySample>;
 
 const maxLatencyMs = 10_000;
-const windows = signalWindowsOf({ stageMs: 600_000 });
+const windows = legacyWindowsOf({ stageMs: 600_000 });
 const periods = counterPeriodsOf({ stageMs: 600_000 });
 
 const toCount = (good: number, bad: number): Count => ({ all: good + bad, bad });

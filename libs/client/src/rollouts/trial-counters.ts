@@ -2,8 +2,8 @@
 // its signals for two periods, which the server compares: `before` the offer, and `since` the offer. The client's first
 // moments (the warm-up) belong to neither, because a service that has just started is often slow or failing.
 //
-// The offer gives the durations in `counters`. A cluster of release 0.5.0 sends `signals` instead, and gets a legacy
-// report.
+// The offer gives the lengths of these periods. A cluster of release 0.5.0 asks for other periods, and gets a legacy
+// report. An older one asks for none.
 import type { RolloutOffer } from './rollout-offer';
 import { countBetween } from '../signals/signal-history';
 import type { Counters, Sample, SignalHistory } from '../signals/signal-history';
@@ -16,22 +16,22 @@ export interface LastHeld {
   readonly before: Counters;
 }
 
-/** Counts the work before and since one offer. Create it when the offer arrives. */
+/** Counts the work in one trial, which is this client's part in a rollout. Create it when the offer arrives. */
 export class TrialCounters {
   readonly before: Counters;
   readonly #sampleAtOffer: Sample;
   /** The sample at which `since` starts. It is kept here, because the history drops samples after ten minutes. */
-  #sinceStart: Sample | undefined;
+  #firstCountedSample: Sample | undefined;
 
   constructor(
     private readonly history: SignalHistory,
     private readonly clientStartedAt: number,
-    { counters, signals }: RolloutOffer,
+    { counters: periods, signals: legacyPeriods }: RolloutOffer,
     lastHeld: LastHeld | undefined,
   ) {
     this.#sampleAtOffer = history.sampleNow();
-    const warmUpMs = (counters ?? signals)?.warmUpMs ?? 0;
-    const beforeMs = counters?.beforeMs ?? signals?.totalMs ?? Infinity;
+    const warmUpMs = (periods ?? legacyPeriods)?.warmUpMs ?? 0;
+    const beforeMs = periods?.beforeMs ?? legacyPeriods?.totalMs ?? Infinity;
     const beforeStartsAt = Math.max(clientStartedAt + warmUpMs, this.#sampleAtOffer.at - beforeMs);
     // Failures that an earlier candidate caused must not look normal now, so the counts from before it are reused.
     const overlapsEarlierCandidate = lastHeld !== undefined && lastHeld.at > beforeStartsAt;
@@ -42,24 +42,27 @@ export class TrialCounters {
    * Returns the counts for a health report. Pass the latest offer, because a cluster upgrade changes the format
    * mid-rollout.
    */
-  describe({ counters, signals }: RolloutOffer): { readonly counters?: object; readonly signals?: object } {
+  describe({ counters: periods, signals: legacyPeriods }: RolloutOffer): {
+    readonly counters?: object;
+    readonly signals?: object;
+  } {
     const now = this.history.sampleNow();
     const isMeasured = Object.keys(now.measured).length > 0;
     if (!isMeasured) return {};
-    if (counters) {
-      const since = this.#countSinceOffer(counters.warmUpMs, now);
+    if (periods) {
+      const since = this.#countSinceOffer(periods.warmUpMs, now);
       return { counters: { before: this.before, since } };
     }
-    return signals ? { signals: this.#describeLegacy(signals, now) } : {};
+    return legacyPeriods ? { signals: this.#describeLegacy(legacyPeriods, now) } : {};
   }
 
   /** Counts from the offer or from the end of the warm-up, whichever is later. */
   #countSinceOffer(warmUpMs: number, now: Sample): Counters {
     const warmAt = this.clientStartedAt + warmUpMs;
     const wasWarmAtOffer = this.#sampleAtOffer.at >= warmAt;
-    this.#sinceStart ??= wasWarmAtOffer ? this.#sampleAtOffer : this.history.findSample(warmAt);
+    this.#firstCountedSample ??= wasWarmAtOffer ? this.#sampleAtOffer : this.history.findSample(warmAt);
     // During the warm-up, there is no such sample yet, and the period is empty.
-    return countBetween(this.#sinceStart ?? now, now);
+    return countBetween(this.#firstCountedSample ?? now, now);
   }
 
   /** A legacy report has a long and a short sliding window instead of `since`. Their warm-up starts at the offer. */

@@ -18,8 +18,8 @@ interface SourceBehindProps {
 export function SourceBehind({ scope, differences, onChooseBase }: SourceBehindProps) {
   const { source, target, configKey, canReadBase } = scope;
   const isSourceAnEnvironment = source.parentId !== null;
-  // This previews a promotion directly from base, to compare it with the one that the user chose. With
-  // `keepConflicts`, the preview also has the changes to texts that conflict with the target's own edits.
+  // This previews a promotion directly from base, to compare it with the one that the user chose. Without
+  // `keepConflicts`, it would omit base's edits to a multiline string that the target has edited too.
   const { data: fromBase } = useQuery({
     queryKey: ['promotion', target.id, 'from base', source.id, configKey],
     enabled: canReadBase && isSourceAnEnvironment,
@@ -27,17 +27,15 @@ export function SourceBehind({ scope, differences, onChooseBase }: SourceBehindP
     gcTime: 0,
     queryFn: () => previewPromotion(target.id, { keepConflicts: true, ...(configKey && { keys: [configKey] }) }),
   });
-  const differencesByKey = new Map(differences.map((difference) => [difference.key, difference]));
-  const doesSourceLack = (key: string, latestBaseVersion: number | null | undefined): boolean => {
-    const difference = differencesByKey.get(key);
-    // Without a difference, the source equals the target, so it lacks the same changes.
-    if (!difference) return true;
-    return baseVersionInSource(difference) !== latestBaseVersion;
-  };
+  // Start with the configs in which the target is behind base, and keep those in which the source is behind too.
   const outdatedInTarget = (fromBase?.items ?? []).filter(({ changes }) => changes.length > 0);
-  const outdatedKeys = outdatedInTarget
-    .filter(({ key, baseVersion }) => doesSourceLack(key, baseVersion))
-    .map(({ key }) => key);
+  const differencesByKey = new Map(differences.map((difference) => [difference.key, difference]));
+  const outdatedInBoth = outdatedInTarget.filter(({ key, baseVersion: latestBaseVersion }) => {
+    const difference = differencesByKey.get(key);
+    const isSourceSameAsTarget = difference === undefined;
+    return isSourceSameAsTarget || baseVersionInSource(difference) !== latestBaseVersion;
+  });
+  const outdatedKeys = outdatedInBoth.map(({ key }) => key);
   if (outdatedKeys.length === 0) return null;
   return (
     <Alert role="status" title={`${source.environment} is behind base`}>
@@ -53,7 +51,7 @@ export function SourceBehind({ scope, differences, onChooseBase }: SourceBehindP
 }
 
 /** Returns the version of the base project's config that the source environment has received. */
-function baseVersionInSource({ item: promotionPreview, right: sourceConfig }: Difference): number | undefined {
+function baseVersionInSource({ item: previewFromSource, right: sourceConfig }: Difference): number | undefined {
   // There is no preview for a config that a promotion would leave alone.
-  return promotionPreview?.baseVersion ?? sourceConfig?.baseVersion;
+  return previewFromSource?.baseVersion ?? sourceConfig?.baseVersion;
 }

@@ -145,7 +145,7 @@ export class ReportTexts {
     this.#halts.set(cacheKey, halts);
     try {
       const keysWithSecrets = new Set(configsWithSecrets.map(({ key }) => key));
-      // The query does not say which candidate used a secret, so that counts whichever configs the API key can read.
+      // The query does not say which candidate used a secret, so this ignores the API key's permitted configs.
       return (await halts).some(
         (halt) => halt.candidateUsedSecret || keysOf(halt).some((key) => keysWithSecrets.has(key)),
       );

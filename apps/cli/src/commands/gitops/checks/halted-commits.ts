@@ -37,11 +37,11 @@ export async function confirmHaltedCommits(context: Context, apply: Apply, optio
 
 /** Whether the checked-out commit already has a change request with the same stages, as when a CI job is retried. */
 function isRerunOfRollout({ comparison, differences }: Apply, options: ChangeOptions): boolean {
-  const existingRequest = findCommitRequest(comparison.commitRange, options);
-  if (!existingRequest || !options.stages) return false;
+  const requestForHead = findCommitRequest(comparison.commitRange, options);
+  if (!requestForHead || !options.stages) return false;
   // New configs are created first, by a separate change request, so such a run does more than follow the rollout.
   const createsConfigs = differences.some(({ state }) => state === 'new');
-  return hasRequestedStages(existingRequest, options) && !createsConfigs;
+  return hasRequestedStages(requestForHead, options) && !createsConfigs;
 }
 
 /**
@@ -56,11 +56,13 @@ async function findEarlierRequest(
 ): Promise<ChangeRequestDetails | undefined> {
   if (!commitRange) return undefined;
   const { git, base, earlierRun } = commitRange;
-  // `earlierRun` is loaded only if this run opens a change request for the whole directory. Other runs fetch it below.
+  // `earlierRun` is loaded only if this run opens a change request for the whole directory. The range is then
+  // extended to include the earlier run's commits. Any other run must fetch it, and check whether the ranges overlap.
   const isEarlierRunLoaded = opensChangeRequest(options) && keys.length === 0;
   if (isEarlierRunLoaded) return earlierRun?.request;
 
-  // The lookup skips change requests from commits newer than the checkout, and reports each to this callback.
+  // The lookup skips change requests from commits newer than the checkout, and reports each to this callback. This
+  // run does not apply those commits, so it cannot repeat them.
   const ignoreStaleCheckout = (): void => undefined;
   const unpublished = await findUnpublishedRequest(api, project, git, ignoreStaleCheckout);
   if (!unpublished) return undefined;

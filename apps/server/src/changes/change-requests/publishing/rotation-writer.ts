@@ -55,14 +55,17 @@ export class RotationWriter {
     await validateAndPropose(this.consensus, publishRotation, buildPayload, context);
   }
 
-  /** Returns the payload that publishes the rotation. It compares the values, so call it only as the last step. */
-  async preparePublication({ pending, rotation }: PendingRotation): Promise<PublishRotation> {
-    const { requestId, projectId, name } = pending;
-    const value = this.values.decrypt(pending);
+  /**
+   * Returns the payload that publishes the rotation. Call it after all permission and approval checks, and propose its
+   * result immediately. Otherwise, its rejection would let an editor test guesses without changing the secret.
+   */
+  async preparePublication({ pending: pendingSecret, rotation }: PendingRotation): Promise<PublishRotation> {
+    const { requestId, projectId, name } = pendingSecret;
+    const value = this.values.decrypt(pendingSecret);
     // This validates the value again, because the configs that use the secret may have changed since it was proposed.
     const write = await this.secrets.prepareWrite({ projectId, name }, value);
-    // Rotating from A to B twice would keep B for the undo, and so lose A. Without `keepPrevious`, a repeat is harmless.
-    if (rotation.keepPrevious) this.secrets.requireNotRepeated(pending, { value });
+    // If the secret already has this value, keeping it would overwrite the older one that is saved for an undo.
+    if (rotation.keepPrevious) this.secrets.requireNotRepeated(pendingSecret, { value });
     return { ...write, requestId };
   }
 

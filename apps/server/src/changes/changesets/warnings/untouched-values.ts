@@ -25,8 +25,11 @@ import type { TakeoverInput } from '../temporary-paths';
 
 /** Three versions of the value at one path. Undefined means that there is no value. */
 interface Versions<Value = MaybeJson> {
-  /** The value that the expiry would have restored. It equals `before` wherever the write takes nothing over. */
-  readonly original: Value;
+  /**
+   * The value that the expiry would have restored, or `before` wherever the write takes nothing over. In the example,
+   * it has no `limits`, so /limits/b differs from `before`, which shows that it loses its expiry.
+   */
+  readonly restored: Value;
   /** The value before the write, with the temporary change in effect. */
   readonly before: Value;
   readonly after: Value;
@@ -46,9 +49,9 @@ export function findUntouchedPath({ inverse, writtenPaths, ...contents }: Takeov
   const after = parseContent(contents.after);
   // The write cancels the undo edits of the units that it takes over. Applying only those shows what no longer expires.
   const { overwritten: canceledUndoEdits } = rebaseInverse(parseInverse(inverse), before, after, writtenPaths);
-  const original = applyInverse(canceledUndoEdits, before);
+  const restored = applyInverse(canceledUndoEdits, before);
   const search = new UntouchedValueSearch(new Set(writtenPaths));
-  const [firstPath] = search.find({ original, before, after }, rootPointer);
+  const [firstPath] = search.find({ restored, before, after }, rootPointer);
   return firstPath === undefined ? null : shorten(firstPath, maxQuotedLength);
 }
 
@@ -59,49 +62,49 @@ class UntouchedValueSearch {
   constructor(private readonly writtenPaths: ReadonlySet<string>) {}
 
   /** Yields the paths of the untouched values at or below `pointer` that lose their expiry. */
-  *find({ original, before, after }: Versions, pointer: string): Generator<string, void> {
+  *find({ restored, before, after }: Versions, pointer: string): Generator<string, void> {
     if (this.writtenPaths.has(pointer)) return;
-    const losesExpiry = !this.#ids.isSame(original, before);
+    const losesExpiry = !this.#ids.isSame(restored, before);
     if (!losesExpiry) return;
 
     if (hasFields(before) && hasFields(after)) {
-      yield* this.#findInObject({ original, before, after }, pointer);
+      yield* this.#findInObject({ restored, before, after }, pointer);
     } else if (isJsonArray(before) && isJsonArray(after)) {
-      yield* this.#findInList({ original: isJsonArray(original) ? original : [], before, after }, pointer);
+      yield* this.#findInList({ restored: isJsonArray(restored) ? restored : [], before, after }, pointer);
     } else if (this.#ids.isSame(before, after)) {
       // This is a result: a single value that loses its expiry, although the write leaves it as it is.
       yield pointer;
-    } else if (pointer === rootPointer && this.#isTextWithUntouchedLine({ original, before, after })) {
+    } else if (pointer === rootPointer && this.#isTextWithUntouchedLine({ restored, before, after })) {
       // A line has no JSON Pointer, so the whole config is reported.
       yield rootPointer;
     }
   }
 
-  *#findInObject({ original, before, after }: Versions, pointer: string): Generator<string, void> {
-    // A field that only `original` has was removed temporarily, and that removal can lose its expiry too.
-    const names = new Set([...fieldNamesOf(before), ...fieldNamesOf(original)]);
+  *#findInObject({ restored, before, after }: Versions, pointer: string): Generator<string, void> {
+    // A field that only `restored` has was removed temporarily, and that removal can lose its expiry too.
+    const names = new Set([...fieldNamesOf(before), ...fieldNamesOf(restored)]);
     for (const name of names) {
-      const field = { original: fieldOf(original, name), before: fieldOf(before, name), after: fieldOf(after, name) };
+      const field = { restored: fieldOf(restored, name), before: fieldOf(before, name), after: fieldOf(after, name) };
       yield* this.find(field, appendToken(pointer, name));
     }
   }
 
   /** Insertions and removals shift entries, so one entry can have a different index in each version. */
-  *#findInList({ original, before, after }: Versions<List>, pointer: string): Generator<string, void> {
+  *#findInList({ restored, before, after }: Versions<List>, pointer: string): Generator<string, void> {
     const afterIndexes = this.#matchIndexes(before, after);
-    const originalIndexes = this.#matchIndexes(before, original);
+    const restoredIndexes = this.#matchIndexes(before, restored);
     for (const [beforeIndex, afterIndex] of afterIndexes) {
-      const originalIndex = originalIndexes.get(beforeIndex);
-      const originalEntry = originalIndex === undefined ? undefined : original[originalIndex];
-      const entry = { original: originalEntry, before: before[beforeIndex], after: after[afterIndex] };
+      const restoredIndex = restoredIndexes.get(beforeIndex);
+      const restoredEntry = restoredIndex === undefined ? undefined : restored[restoredIndex];
+      const entry = { restored: restoredEntry, before: before[beforeIndex], after: after[afterIndex] };
       yield* this.find(entry, appendToken(pointer, afterIndex));
     }
   }
 
   /** A config that is a text with several lines is searched as a list of lines. */
-  #isTextWithUntouchedLine({ original, before, after }: Versions): boolean {
+  #isTextWithUntouchedLine({ restored, before, after }: Versions): boolean {
     if (!mergesByLines(before, after)) return false;
-    const lines = { original: linesOf(original), before: linesOf(before), after: linesOf(after) };
+    const lines = { restored: linesOf(restored), before: linesOf(before), after: linesOf(after) };
     const [firstPath] = this.#findInList(lines, rootPointer);
     return firstPath !== undefined;
   }
@@ -109,7 +112,7 @@ class UntouchedValueSearch {
   /**
    * Maps the index of each entry in `list` to its index in `other`, and omits removed entries.
    * From [a, b, c] to [b, x], a is removed, b moves (1 → 0), and c is edited into x (2 → 1).
-   * Adjacent entries count as edited if equally many others take their place.
+   * A block that is replaced by one of the same length is matched by position. Otherwise, it counts as removed.
    */
   #matchIndexes(list: List, other: List): ReadonlyMap<number, number> {
     const indexes = new Map<number, number>();

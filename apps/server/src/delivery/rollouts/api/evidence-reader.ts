@@ -10,7 +10,7 @@ import { EvidenceRecorder } from '../conductor/evidence-recorder';
 import { assessApps } from '../evidence/assessment.rules';
 import { isHarmed } from '../evidence/findings.rules';
 import { isInRecoveryWindow } from '../evidence/recovery-window.rules';
-import { describeRecovery, hasFailed, newWatch } from '../evidence/recovery.rules';
+import { describeRecovery, hasRejectedOrCrashed, newWatch } from '../evidence/recovery.rules';
 import { noEvidence } from '../evidence/summary.rules';
 import type { EvidenceSummary, SummaryRow } from '../evidence/summary.rules';
 import type { Count } from '../rule/counters.rules';
@@ -75,7 +75,7 @@ export class EvidenceReader {
 }
 
 /** Whether a holder rejected the change, crashed or went silent. */
-const hasFailedHolder = ({ picked: holders }: AppProgress): boolean => holders.some(hasFailed);
+const hasFailedHolder = ({ picked: holders }: AppProgress): boolean => holders.some(hasRejectedOrCrashed);
 
 function toCountsDto(signal: string, { all, bad }: Count): EvidenceCountsDto | null {
   if (all === 0) return null;

@@ -13,7 +13,7 @@ import type { RoleLookup } from '../rule/cuts.rules';
 import type { InstanceName, Role } from '../rule/evidence.rules';
 import { progressOf } from '../rule/progress.rules';
 import type { Progress } from '../rule/progress.rules';
-import { counterPeriodsOf, reportIntervalOf, signalWindowsOf } from '../rule/report-periods.rules';
+import { counterPeriodsOf, reportIntervalOf, legacyWindowsOf } from '../rule/report-periods.rules';
 
 interface Offer {
   readonly rollout: Progress;
@@ -151,7 +151,7 @@ export class CandidateFrames {
       cuts: [{ app, cut: maxRank, reportCut: role === 'unjudged-holder' ? -1 : null }],
       reportMs: reportIntervalOf(rollout),
       // Older nodes reject a report with counts.
-      ...(this.consensus.state.clusterVersion >= comparingRollouts.since && { signals: signalWindowsOf(rollout) }),
+      ...(this.consensus.state.clusterVersion >= comparingRollouts.since && { signals: legacyWindowsOf(rollout) }),
       ...(this.consensus.state.clusterVersion >= rolloutCountersFeature.since && {
         counters: counterPeriodsOf(rollout),
       }),
@@ -163,6 +163,6 @@ export class CandidateFrames {
 /** A recovery has no warm-up. Clients of 0.5.0 get a short window, so that they soon forget their first failures. */
 const recoveryFieldsOf = (rollout: Progress): object => ({
   halted: true,
-  signals: { ...signalWindowsOf(rollout), warmUpMs: 0, recentMs: 5_000 },
+  signals: { ...legacyWindowsOf(rollout), warmUpMs: 0, recentMs: 5_000 },
   counters: { ...counterPeriodsOf(rollout), warmUpMs: 0 },
 });

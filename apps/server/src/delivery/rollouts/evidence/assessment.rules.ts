@@ -5,7 +5,7 @@ import { instancesOf } from '../rule/evidence.rules';
 import type { AppProgress } from '../rule/progress.rules';
 import { isResponsesOrOutcomes, describeCounts } from '../rule/signals.rules';
 import type { Row } from './findings.rules';
-import { hasFailed } from './recovery.rules';
+import { hasRejectedOrCrashed } from './recovery.rules';
 
 /** The most urgent first. */
 export const assessmentCodes = [
@@ -64,7 +64,7 @@ function findFailure(app: AppProgress, row: Row | undefined, isHalted: boolean):
 
 /** A failed holder that has been replaced is listed only after a halt, which it may have caused. */
 function listLostHolders({ picked }: AppProgress, isHalted: boolean): readonly string[] {
-  const failed = picked.filter(hasFailed);
+  const failed = picked.filter(hasRejectedOrCrashed);
   return instancesOf(isHalted ? failed : failed.filter(({ isReplaced }) => !isReplaced));
 }
 

@@ -111,6 +111,12 @@ function urgencyOf({ finding }: Row): number {
   return finding === 'failing-anyway' ? 1 : 0;
 }
 
+/**
+ * Labels a row in one of three cases:
+ * 1. The halting rule suspects the signal.
+ * 2. The totals are clearly worse than the baseline, but the rule, which takes several reports, has not reacted yet.
+ * 3. Failures are frequent, but the baseline allows them.
+ */
 function findingOf(
   row: Row<Work>,
   rollout: Progress,
@@ -122,10 +128,9 @@ function findingOf(
   // A change cannot harm an app that has not read it.
   if (!app.isRead) return undefined;
   const signalScorecards = scorecards.filter((scorecard) => scorecard.signal === signal);
-  // If the halting rule has found a failure, only the counts since its start (the episode) are compared.
+  // The episode has the counts since the suspected failure began.
   const suspicious = signalScorecards.find((scorecard) => isSuspicious(scorecard, rollout));
   if (suspicious) return labelRegression(suspicious.episode);
-  // The rule takes several reports to react, so the totals can show a failure first.
   if (isClearlyFailing(row, app)) return labelRegression(row);
   return labelToleratedFailure(row);
 }
@@ -151,8 +156,8 @@ function labelToleratedFailure({ signal, with: holders, without: controls, befor
   if (!failedBefore) return undefined;
   // Suppose that 30% failed before, so the rule accepts 30% from the holders. If the controls have recovered meanwhile,
   // the change is what keeps the holders failing.
-  const haveControlsRecovered = controls.all >= minSampleSize;
-  return haveControlsRecovered ? 'worse' : 'failing-anyway';
+  const hasEnoughControlData = controls.all >= minSampleSize;
+  return hasEnoughControlData ? 'worse' : 'failing-anyway';
 }
 
 /** An app that has just started has no baseline. */
@@ -168,11 +173,12 @@ function isClearlyFailing(row: Row<Work>, app: AppProgress): boolean {
   const { signal, with: work } = row;
   const { isNoisy, score } = signalRules[kindOf(signal)];
   // A noisy signal often fails by chance, so it is left to the halting rule, which watches it for longer. But the rule
-  // skips a signal that lacks its baseline, so that one is compared with the controls here.
+  // skips a signal that lacks its baseline, so that one is scored here, with the controls as its baseline.
   const canRuleJudge = !lacksBaseline(row, app);
   if (isNoisy && canRuleJudge) return false;
   if (work.all < minSampleSize) return false;
   const { shortfall } = score(work, baselineOfRow(row, app));
-  // The shortfall of latency is the time over a budget that already has a wide margin.
+  // The shortfall is the number of failures beyond what the baseline allows.
+  // For latency, it is the time over a budget that already has a wide margin.
   return signal === 'latency' ? shortfall > 0 : shortfall >= minExcessFailures;
 }

@@ -42,6 +42,7 @@ interface Observations extends Pick<Evidence, 'now' | 'processes' | 'gap'> {
   readonly rows: readonly Row<Work>[];
 }
 
+/** `gone` means not connected, for any reason. `unproven` means that there is too little evidence either way. */
 type InstanceResult = 'recovered' | 'failing' | 'gone' | 'unproven';
 
 export const newWatch: RecoveryWatch = {
@@ -53,7 +54,8 @@ const maxNames = 50;
 /** The first report may include requests that began before the halt. */
 const toleratedFailedReports = 1;
 
-export const hasFailed = ({ hasRejected, lostAt }: PickedInstance): boolean =>
+/** `lostAt` marks a process that crashed or went silent, whereas `leftAt` marks a clean shutdown. */
+export const hasRejectedOrCrashed = ({ hasRejected, lostAt }: PickedInstance): boolean =>
   hasRejected === true || lostAt !== undefined;
 
 /** An instance that had the change, with its connected processes. */
@@ -83,7 +85,7 @@ export function watchRecovery(watch: RecoveryWatch, rollout: Progress, observati
 /** An app that never read the change has nothing to recover from. A holder can crash before it reports a read, though. */
 function mayBeAffected({ isRead, picked: holders }: AppProgress): boolean {
   const isKnownUnread = isRead === false;
-  return !isKnownUnread || holders.some(hasFailed);
+  return !isKnownUnread || holders.some(hasRejectedOrCrashed);
 }
 
 /** Skips the instances that were replaced or scaled in before the halt, unless they are still connected. */
@@ -154,7 +156,7 @@ export const endRecovery = (recovery: Recovery): Recovery =>
 /** Spring merges new values into its old ones, so a map entry that the change added survives the halt. */
 const restartAdvice = 'Restart any that read the value only at startup, or that keep removed map entries (Spring).';
 
-/** If the rollout saw no harm, good work does not show that an instance has dropped the change. */
+/** An instance that worked well with the change would also work well if it kept it, so that case gets a caveat. */
 export function describeRecovery({ state, seconds, failing, gone }: Recovery, wasHarmSeen: boolean): string {
   const list = (names: readonly string[]): string => {
     const mayBeTruncated = names.length >= maxNames;

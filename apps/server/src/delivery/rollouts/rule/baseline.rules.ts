@@ -11,14 +11,20 @@ import { reportIntervalOf } from './report-periods.rules';
 import type { SignalBaseline, Work } from './signals.rules';
 import { signalsIn, sumWork } from './work.rules';
 
-/** As stored with the rollout: `earlierShares` has each signal's failure share, and `earlierRates` its throughput. */
+/**
+ * As stored with the rollout. `earlierShares` has each signal's failure share or, for latency, its mean in milliseconds.
+ * `earlierRates` has its throughput.
+ */
 export type AppBaseline = Pick<AppProgress, 'earlierShares' | 'earlierRates'>;
 
 /** Fewer events give no usable mean or rate. */
 export const minSampleSize = 20;
 /** An app was healthy at the start if its failure share was below this. */
 const healthyShare = 0.05;
-/** In a healthy app, this caps the failure share that a process takes from its own earlier counts. */
+/**
+ * In a healthy app, this caps the failure share that a process takes from its own earlier counts. It is high enough to
+ * excuse one faulty machine, and low enough that an outage still exceeds it.
+ */
 const maxOwnShare = 0.4;
 
 /** A process that was running at the start reports within this time, or else counts as crashed. */
@@ -35,8 +41,9 @@ function toSignalBaseline(signal: string, { all, bad, seconds }: Work): SignalBa
     all < minSampleSize ? undefined : count / Math.max(1, seconds);
   if (signal !== 'latency') return { badPerEvent: bad / paddedCount, goodRate: toRate(Math.max(0, all - bad)) };
   // Latency counts only good responses. It has their total time in place of `bad`.
-  const meanMs = bad / paddedCount;
-  return { badPerEvent: meanMs, goodRate: toRate(all) };
+  // Padding lowers the mean of a small sample, which is harmless: latency is not scored without a `goodRate`.
+  const paddedMeanMs = bad / paddedCount;
+  return { badPerEvent: paddedMeanMs, goodRate: toRate(all) };
 }
 
 /**
@@ -45,14 +52,15 @@ function toSignalBaseline(signal: string, { all, bad, seconds }: Work): SignalBa
  */
 export function baselineOf(signal: string, before: Work, app: AppBaseline): SignalBaseline {
   const own = toSignalBaseline(signal, before);
-  const appShare = app.earlierShares?.[signal];
+  const appBadPerEvent = app.earlierShares?.[signal];
   const appRate = app.earlierRates?.[signal];
   // The holders of an earlier stage can make other instances fail, for example by overloading a shared database.
   // The cap keeps such an outage from becoming the baseline of those instances.
-  const wasAppHealthy = signal !== 'latency' && appShare !== undefined && appShare < healthyShare;
-  const ownShare = wasAppHealthy ? Math.min(own.badPerEvent, maxOwnShare) : own.badPerEvent;
+  const isShare = signal !== 'latency';
+  const wasAppHealthy = appBadPerEvent !== undefined && appBadPerEvent < healthyShare;
+  const ownBadPerEvent = isShare && wasAppHealthy ? Math.min(own.badPerEvent, maxOwnShare) : own.badPerEvent;
   return {
-    badPerEvent: Math.max(ownShare, appShare ?? 0),
+    badPerEvent: Math.max(ownBadPerEvent, appBadPerEvent ?? 0),
     goodRate: own.goodRate === undefined ? appRate : Math.min(own.goodRate, appRate ?? Infinity),
   };
 }

@@ -27,6 +27,7 @@ export function findMeasured({ app, processes }: AppView): Pick<AppProgress, 'me
     app.measured?.includes(signal) || sumWork(signal, countersWithChange).all >= minCounts[signal];
   return {
     measured: expectedSignals.filter(isMeasured),
+    // This is false if holders report without counters, as an agent without --metrics does.
     // The last result stays while no holder reports.
     sendsCounts: reports.length === 0 ? app.sendsCounts : countersWithChange.length > 0,
   };
@@ -53,13 +54,16 @@ export function findBlindSpots(
 /** Returns whether the holders have had no requests or jobs for half a stage, although the baseline predicts some. */
 function hasLostTraffic({ signal, idleSeconds }: Scorecard, app: AppProgress, { stageMs }: Progress): boolean {
   const eventsPerInstanceSecond = app.earlierRates?.[signal] ?? 0;
-  // Caveats are taken in the last stage, in which all instances of the app are holders.
+  // A caveat describes the last stage. By then every instance is a holder, so `app.size` is the number of holders.
   const expectedCount = idleSeconds * eventsPerInstanceSecond * (app.size ?? 1);
   const isIdleForLong = idleSeconds * 1_000 >= stageMs / 2;
   return isResponsesOrOutcomes(signal) && isIdleForLong && expectedCount >= minSampleSize;
 }
 
-/** Refusals (3xx and 4xx) and latency need a baseline. Both come from the same responses, so one check is enough. */
+/**
+ * A baseline comes from the holders' own earlier counts (`before`), or from the whole app's at the start of the rollout.
+ * Only refusals (3xx and 4xx) and latency need one. They count the same responses, so checking refusals covers both.
+ */
 function lacksBaseline({ signal, before, holders }: Scorecard, appBaseline: AppBaseline): boolean {
   const hasTraffic = holders.total.all >= minSampleSize;
   return signal === 'refusals' && hasTraffic && !hasBaseline(signal, before, appBaseline);

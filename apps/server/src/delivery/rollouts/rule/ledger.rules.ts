@@ -11,7 +11,7 @@ import { inheritScorecard, openScorecard, stepScorecard } from './scorecard.rule
 import type { Scorecard, ScorecardStep } from './scorecard.rules';
 import { signalsIn } from './work.rules';
 import { groupsOf, wholeApp } from './comparison.rules';
-import { countersOf, noCounters, subtract, workInStep } from './counters.rules';
+import { countersOf, isLegacyReport, noCounters, subtract, workInStep } from './counters.rules';
 import type { Counters } from './counters.rules';
 import type { Sample } from './debt.rules';
 import { groupBy, hasDropped, hasReadChange, isLive, processKeyOf, reportOf } from './evidence.rules';
@@ -30,7 +30,10 @@ export interface Ledger {
 /** The part of a step that is the same for all scorecards of an app. */
 type AppStep = Omit<ScorecardStep, 'baseline' | 'holders' | 'controls'>;
 
-/** The two reports of a process that a step compares. */
+/**
+ * The two reports of a process that a step compares. Each has two sets of counters: those from `before` the process
+ * became a holder or control, and its running totals `since` then.
+ */
 interface ReportPair {
   readonly process: ObservedProcess;
   /** The key of the process in `lastReports`. */
@@ -97,7 +100,7 @@ function pairReports(processes: readonly ObservedProcess[], { lastReports }: Led
   });
 }
 
-/** Returns the report to count, or undefined if the process sends no counters or has dropped the candidate. */
+/** Returns the report to count, or undefined if the process measures nothing or has dropped the candidate. */
 function chooseReport(process: ObservedProcess, previous: HealthReport | undefined): HealthReport | undefined {
   const report = reportOf(process);
   if (!report || !countersOf(report) || hasDropped(process)) return undefined;
@@ -132,9 +135,9 @@ function findNewWork(
   if (!current) return undefined;
   const isProcessLive = isLive(process, evidence.now);
   // A client of release 0.5.0 reports a rate instead of counters. The rate holds only while the process is live.
-  if (!current.counters) return isProcessLive ? workInStep(current, noCounters, seconds) : undefined;
+  if (isLegacyReport(current)) return isProcessLive ? workInStep(current, noCounters, seconds) : undefined;
 
-  const totals = current.counters.since;
+  const totals = current.counters?.since ?? noCounters;
   // A new leader starts from the current totals. Counting from zero would dilute a new failure with old successes.
   const initialTotals = isBeforeLeaderChange(process.roleSince, evidence) ? totals : noCounters;
   const work = subtract(totals, previous?.counters?.since ?? initialTotals);
@@ -155,6 +158,7 @@ function stepApp(
     samples.map(({ work }) => work),
     scorecards.map(({ signal }) => signal),
   );
+  // The app's failure share and throughput before the rollout. They supplement each process's own earlier counts.
   const baseline = { earlierShares: app.earlierShares, earlierRates: app.earlierRates };
   const next: Scorecard[] = [];
   for (const group of groupsToTrack(samples, scorecards)) {
@@ -179,8 +183,8 @@ function groupsToTrack(samples: readonly Sample[], scorecards: readonly Scorecar
 }
 
 /**
- * Removes the debt that the outlier caused. While there is a debt, a scorecard tracks its worst holder as the `suspect`,
- * and the debt of all other holders as `peers`. If the suspect turns out to be the outlier, only the peers' debt remains.
+ * Removes the debt that the outlier caused. An episode lasts while the holders have a debt. It tracks the worst holder as
+ * the `suspect`, and the debt of all others as `peers`. If the suspect is the outlier, only the peers' debt remains.
  */
 function withoutOutlier(scorecard: Scorecard, { outlier }: AppProgress): Scorecard {
   const suspect = scorecard.episode?.suspect;

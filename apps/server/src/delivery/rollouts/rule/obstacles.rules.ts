@@ -1,7 +1,9 @@
 // Finds the reason why a stage cannot pass yet. Time alone passes nothing: the holders must also prove healthy.
 //
-// An instance is one or more processes with the same name. A process is "live" while it is connected, reports regularly,
-// and has not given up the candidate during an outage of the cluster.
+// An instance is one or more processes with the same name. The checks use three conditions:
+// - current: a holder that the stage waits for. It has neither shut down nor gone 30 s without a report.
+// - live: a holder or control that is connected and reports. A holder must also still have the candidate.
+// - healthy: connected, and its last report has that status.
 import { listNames } from '../../../common/problems/list-names';
 import type { Scorecard } from './scorecard.rules';
 import { requiredResults } from './check-results.rules';
@@ -55,13 +57,13 @@ function findPossibleHarm(apps: readonly JudgedApp[]): Obstacle | undefined {
     const waitingFor = joinSentences(finding.text, 'That is not conclusive yet.', finding.advice);
     return { cause: 'finding', waitingFor, haltsAt: finding.haltsAt };
   }
-  const appWithoutHolder = apps.find(needsHolder)?.app;
+  const appWithoutHolder = apps.find(mustWaitForHolder)?.app;
   if (!appWithoutHolder) return undefined;
   const waitingFor = `Every instance of ${appWithoutHolder.app} that had the change is gone. If the change is the cause, halt the rollout.`;
   return { cause: 'no-holder', waitingFor };
 }
 
-/** A current holder has neither shut down nor gone 30 s without a report. It need not be live: it may be reconnecting. */
+/** A current holder need not be live, because it may be reconnecting. */
 export const isCurrentHolder = (process: ObservedProcess, now: number): boolean =>
   process.role === 'holder' && !process.hasLeft && !isSilent(process, now);
 
@@ -69,7 +71,7 @@ export const isHealthy = (holder: ObservedProcess): boolean =>
   holder.isConnected && reportOf(holder)?.status === 'healthy';
 
 /** Returns whether an app has no holder left, although the stage cannot pass without one. */
-function needsHolder({ rollout, app, processes, now }: AppView): boolean {
+function mustWaitForHolder({ rollout, app, processes, now }: AppView): boolean {
   const hasHolder = processes.some((process) => isCurrentHolder(process, now));
   // An app with one instance gets no holder before the last stage, and a cron job has none between its runs.
   const isExempt = waitsForLastStage(app) || app.isShortLived;
@@ -81,8 +83,8 @@ function needsHolder({ rollout, app, processes, now }: AppView): boolean {
   // Only a replacement can show whether a crash repeats.
   const hasUnreplacedCrash = app.picked.some(({ lostAt, isReplaced }) => lostAt !== undefined && !isReplaced);
   if (hasUnreplacedCrash) return true;
-  // The whole app has shut down cleanly. If it read the change, that may be why. At 100%, such exits are normal,
-  // because one-off scripts receive the change too.
+  // The whole app has shut down cleanly. The change may be the cause, so the stage waits if the app read it. It does
+  // not wait at 100%, where one-off scripts receive the change too, and exit normally.
   const hasAppReadChange = app.isRead === true;
   return hasAppReadChange && rollout.percent < 100;
 }
@@ -92,6 +94,7 @@ function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evid
     return { cause: 'gap', waitingFor: 'The leader is new, and is collecting reports.' };
   const unproven = apps.map(findMissingHealth).find((text) => text !== undefined);
   if (unproven) return { cause: 'health', waitingFor: unproven };
+  // A live control is enough here, because it can still be picked.
   const live = evidence.processes.filter((process) => isLive(process, evidence.now));
   if (live.length === 0) return { cause: 'no-holder', waitingFor: 'No connected instance can try the change.' };
   const hasReader = live.some((process) => isHealthy(process) && hasReadChange(process));

@@ -1,12 +1,15 @@
 // Recognizes one instance that fails for its own reasons, such as a broken machine, so that it does not halt a good
-// change. A bad change can also fail after a delay, as a leak does, so the instance is excused in three steps:
+// change. A bad change can also fail after a delay, as a leak does, so the instance is first a suspect, then an
+// isolated failure, and only then an outlier:
 //
 //   0:00  A gets the change, and works well.
 //   1:00  B gets the change.
-//   4:00  A begins to fail. As the worst holder, it is the scorecard's `suspect`, and B is its peer.
-//   4:20  A has failed enough to count as failing. But it worked at first, and B still does, so this is an isolated
-//         failure: the stage waits instead of halting. If the change were the cause, B would be failing by 5:20.
-//   8:20  B still works. A becomes the app's outlier, and its work no longer counts.
+//   4:00  A begins to fail (`suspect.since`). As the worst holder, it is the suspect, and B is its peer.
+//   4:20  A has lost enough work to count as failing (`failingSince`). But it worked at first, and B still does, so this
+//         is an isolated failure: the stage waits instead of halting. If the change were the cause, B would follow at 5:20.
+//   8:20  B still works, `peerMarginMs` later. A becomes the app's outlier, and its work no longer counts.
+//
+// In stages of under ten minutes, `scaleToStage` shortens these periods.
 import { scaleToStage, wholeApp } from './comparison.rules';
 import { suspiciousDebt } from './debt.rules';
 import { isLive } from './evidence.rules';
@@ -32,6 +35,7 @@ export function findIsolatedFailure(view: AppView, scorecard: SuspiciousScorecar
   const { suspect } = scorecard.episode;
   if (!suspect) return undefined;
   const hasOtherOutlier = view.app.outlier !== undefined && view.app.outlier !== suspect.instance;
+  // A debt is the recently lost work, in seconds. Below `suspiciousDebt`, it counts as noise.
   const arePeersHealthy = suspect.peers.total.all >= minPeerCount && suspect.peers.debt < suspiciousDebt;
   if (hasOtherOutlier || !arePeersHealthy) return undefined;
   // `roleSince` is when the process became a holder. `suspect.since` is when it first stood out, while the debt

@@ -4,8 +4,12 @@
 // 3. Otherwise, the stage passes if its time is up, nothing suggests harm, and the holders have proved healthy. Until
 //    then it waits, and it halts after an extra hour.
 // 4. It picks instances to replace lost holders.
+//
+// `Progress` is the stored state of the rollout, and `AppProgress` that of one app. An `AppView` has an app's progress as
+// `app`, together with its processes, and a `JudgedApp` adds the findings.
 import type { Scorecard, SuspiciousScorecard } from './scorecard.rules';
 import { takeBaselineIfMissing } from './baseline.rules';
+import type { AppBaseline } from './baseline.rules';
 import { requiredResults } from './check-results.rules';
 import { findBlindSpots, findMeasured } from './coverage.rules';
 import { joinEarly, maxApps, newApp } from './cuts.rules';
@@ -28,7 +32,7 @@ export type Outcome =
 
 export interface Verdict {
   readonly outcome: Outcome;
-  /** The apps, brought up to date. */
+  /** The progress to store: with new holders while the rollout continues, and with caveats once it has finished. */
   readonly apps: readonly AppProgress[];
 }
 
@@ -109,7 +113,8 @@ function updateProgress(
   suspicious: readonly SuspiciousScorecard[],
 ): AppProgress {
   // The failure shares and the throughput from before the change are measured once, and then kept.
-  const { earlierShares, earlierRates } = takeBaselineIfMissing(view) ?? view.app;
+  const storedBaseline: AppBaseline = view.app;
+  const { earlierShares, earlierRates } = takeBaselineIfMissing(view) ?? storedBaseline;
   // These let a finished rollout name the signals that had too little data.
   const { measured, sendsCounts } = findMeasured(view);
   // These let a new leader continue with the failures that have already begun.
@@ -134,14 +139,14 @@ function updateProgress(
 
 function findHaltReason(
   { checks }: Progress,
-  apps: readonly JudgedApp[],
+  judged: readonly JudgedApp[],
   { processes, checkResults, now }: Evidence,
 ): string | undefined {
   const rejecting = processes.find(({ report }) => report?.status === 'rejected');
   if (rejecting) return describeRejection(rejecting, rejecting.report?.reason);
   if (haveMostHoldersDropped(processes, now))
     return 'An outage interrupted the rollout: its instances reached no working node for a minute, and returned to the published values. Check the nodes and the network, then start it again.';
-  const finding = apps.flatMap(({ findings }) => findings).find(({ isConclusive }) => isConclusive);
+  const finding = judged.flatMap(({ findings }) => findings).find(({ isConclusive }) => isConclusive);
   if (finding) return joinSentences(finding.text, finding.advice);
   return findFailedCheck(checks, checkResults);
 }
@@ -164,10 +169,10 @@ function findFailedCheck(checks: Progress['checks'], checkResults: Evidence['che
   return undefined;
 }
 
-function decideStageOutcome(rollout: Progress, apps: readonly JudgedApp[], evidence: Evidence): Outcome {
+function decideStageOutcome(rollout: Progress, judged: readonly JudgedApp[], evidence: Evidence): Outcome {
   const { now } = evidence;
   if (rollout.isPaused) return { kind: 'wait', cause: 'pause', waitingFor: 'The rollout is paused.' };
-  const obstacle = findObstacle(rollout, apps, evidence);
+  const obstacle = findObstacle(rollout, judged, evidence);
   if (!obstacle) return { kind: 'pass' };
   if (now < rollout.stageEndsAt) return { kind: 'wait', ...obstacle };
   // Resuming a paused rollout changes its state, and so restarts the timeout.
