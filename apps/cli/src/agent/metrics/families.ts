@@ -40,6 +40,8 @@ const healthRoutes = [
   // Any path below `/health/`, also with the prefix of Spring (`/actuator`) or Quarkus (`/q`)
   /^(\/actuator|\/q)?\/health\//i,
 ];
+/** Every series is tested, and one combined pattern is faster than three. */
+const healthRoute = new RegExp(healthRoutes.map(({ source }) => source).join('|'), 'i');
 /** Matches Spring's `/actuator/…`, `/metrics`, and view names such as `prometheus-django-metrics`. */
 const managementRoute = /^\/actuator(\/|$)|^(\/|prometheus[-_](django-)?)?metrics$/;
 
@@ -133,7 +135,7 @@ export function purposeOf({ subject }: Family, labels: Labels, paths: AgentPaths
   // Even if the agent requests the root, users do too, and many routers report it for every path.
   if (route === '/') return 'work';
   if (route === paths.metrics) return 'management';
-  if (route === paths.health || healthRoutes.some((pattern) => pattern.test(route))) return 'probe';
+  if (route === paths.health || healthRoute.test(route)) return 'probe';
   return managementRoute.test(route) ? 'management' : 'work';
 }
 

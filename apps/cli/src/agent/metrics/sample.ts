@@ -34,7 +34,8 @@ export class SampleParser {
     const labels = scanner.skip(openingPattern) ? this.#parseLabels(line, scanner) : noLabels;
     const value = scanner.take(valuePattern);
     if (!labels || !value) return undefined;
-    const [, sign, digits] = value;
+    const sign = value[1];
+    const digits = value[2];
     const magnitude = digits === undefined ? Infinity : Number(digits);
     return { labels, value: sign === '-' ? -magnitude : magnitude };
   }
