@@ -32222,7 +32222,8 @@ info:
        (`POST /v1/projects/{projectId}/configs`). Read it as a service would, with the project's `apiKey`
        (`GET /v1/read/{apiKey}/{key}`).
 
-    Errors are RFC 9457 problem documents whose `type` links to a page that says what to do ([full list](/problems)).
+    Errors are RFC 9457 problem documents whose `type` links to a page that says what to do ([full list](./problems)).
+    To generate a client, use [openapi.json](./openapi.json).
   version: 0.6.0
   contact: {}
   license:

@@ -19,15 +19,6 @@ const findOperations = browserFunction(
     .filter((group) => group.get('operations').size > 0);`,
 );
 
-/** Prefixes requests with the page's base path, in case a proxy serves the API under a subpath. */
-const requestInterceptor = browserFunction(
-  'request',
-  `
-  const { origin, pathname } = location;
-  request.url = request.url.replace(origin, origin + pathname.replace(/\\/docs$/, ''));
-  return request;`,
-);
-
 /**
  * Keeps the access token across reloads until the tab is closed. API keys are never stored, because they are
  * long-lived.
@@ -90,7 +81,6 @@ export function pageOptions(): Readonly<Record<string, unknown>> {
     filter: true,
     plugins: [{ fn: { opsFilter: findOperations } }],
     onComplete,
-    requestInterceptor,
     tagsSorter: browserFunction(
       'a, b',
       `

@@ -20,7 +20,8 @@ const description = `A configuration service in which every change is validated 
    (\`POST /v1/projects/{projectId}/configs\`). Read it as a service would, with the project's \`apiKey\`
    (\`GET /v1/read/{apiKey}/{key}\`).
 
-Errors are RFC 9457 problem documents whose \`type\` links to a page that says what to do ([full list](/problems)).`;
+Errors are RFC 9457 problem documents whose \`type\` links to a page that says what to do ([full list](./problems)).
+To generate a client, use [openapi.json](./openapi.json).`;
 
 const tags: Readonly<Record<string, string>> = {
   ...featureTags,
@@ -116,7 +117,8 @@ export const openApiYaml = (document: OpenAPIObject): string =>
  */
 export function serveOpenApi(app: NestExpressApplication): void {
   let document: OpenAPIObject | undefined;
-  const getDocument = (): OpenAPIObject => (document ??= openApiDocument(app));
+  // The server URL is relative to the document's own URL, so that it keeps a proxy's subpath.
+  const getDocument = (): OpenAPIObject => (document ??= { ...openApiDocument(app), servers: [{ url: '.' }] });
   const isForUi = (path: string): boolean => path.endsWith('/swagger-ui-init.js');
   const http = app.getHttpAdapter().getInstance() as Express;
   // Redirect /docs/ to /docs: the page loads its assets from the relative path `./docs/...`, so that it works under a
