@@ -43,7 +43,7 @@ describe('ProblemsController', () => {
     const { text } = await get('/problems', browser)
       .expect(200)
       .expect('Content-Type', /^text\/html/);
-    for (const code of problemCodes) expect(text).toContain(`href="/problems/${code}"`);
+    for (const code of problemCodes) expect(text).toContain(`href="problems/${code}"`);
   });
 
   it('serves a problem as HTML by default and as JSON on request', async () => {
@@ -53,6 +53,19 @@ describe('ProblemsController', () => {
     expect(text).toContain('<h1>Config not found</h1>');
     const { body } = await get('/problems/config-not-found', 'application/json').expect(200);
     expect(body).toMatchObject({ type: '/problems/config-not-found', status: 404 });
+  });
+
+  it.each([
+    ['/problems', '/cfg/problems/timeout'],
+    ['/problems/', '/cfg/problems/timeout'],
+    ['/problems/timeout', '/cfg/problems'],
+    ['/problems/timeout/', '/cfg/docs'],
+  ])("keeps a proxy's prefix in the links of %s", async (path, target) => {
+    const { text } = await get(path, browser).expect(200);
+    const links = [...text.matchAll(/href="(.*?)"/g)].map(
+      ([, href = '']) => new URL(href, `http://cg.test/cfg${path}`),
+    );
+    expect(links.map(({ pathname }) => pathname)).toContain(target);
   });
 
   it('escapes HTML in explanations', async () => {

@@ -54,9 +54,12 @@ export class ProblemsController {
   @ApiJsonOrHtml(ProblemCatalogueDto)
   @Problems('internal-error', 'rate-limited')
   list(@Req() request: Request, @Res() response: Response) {
-    respond(response, request.accepts(['json', 'html']) === 'html', cataloguePage, () => ({
-      items: problemCodes.map(problemType),
-    }));
+    respond(
+      response,
+      request.accepts(['json', 'html']) === 'html',
+      () => cataloguePage(request.path),
+      () => ({ items: problemCodes.map(problemType) }),
+    );
   }
 
   @Get(':code')
@@ -72,7 +75,7 @@ export class ProblemsController {
     respond(
       response,
       request.accepts(['html', 'json']) !== 'json',
-      () => problemPage(code),
+      () => problemPage(code, request.path),
       () => problemType(code),
     );
   }

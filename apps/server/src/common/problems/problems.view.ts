@@ -25,20 +25,25 @@ const page = (title: string, body: string): string =>
   `<!doctype html>\n<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">` +
   `<title>${escapeHtml(title)}</title><style>${style}</style></head><body>\n${body}\n</body></html>\n`;
 
-export function problemPage(code: ProblemCode): string {
+/** Links are relative, because a proxy may serve the node under a prefix that the node does not know. */
+const relativeRootOf = (requestPath: string): string => '../'.repeat(requestPath.split('/').length - 2);
+
+export function problemPage(code: ProblemCode, requestPath: string): string {
+  const root = relativeRootOf(requestPath);
   const { status, title, explanation } = problems[code];
   const extraStatus = code === 'version-conflict' ? ' or 412' : '';
   return page(
     title,
     `<h1>${escapeHtml(title)}</h1>\n<p><code>${code}</code>, HTTP status ${status}${extraStatus}</p>\n<p>${escapeHtml(explanation)}</p>\n` +
-      '<p><a href="/problems">All problems</a> · <a href="/docs">API documentation</a></p>',
+      `<p><a href="${root}problems">All problems</a> · <a href="${root}docs">API documentation</a></p>`,
   );
 }
 
-export function cataloguePage(): string {
+export function cataloguePage(requestPath: string): string {
+  const root = relativeRootOf(requestPath);
   const entries = problemCodes.map((code) => {
     const { status, title, explanation } = problems[code];
-    return `<dt><a href="/problems/${code}"><code>${code}</code></a> (${status}) ${escapeHtml(title)}</dt>\n<dd>${escapeHtml(explanation)}</dd>`;
+    return `<dt><a href="${root}problems/${code}"><code>${code}</code></a> (${status}) ${escapeHtml(title)}</dt>\n<dd>${escapeHtml(explanation)}</dd>`;
   });
   return page(
     'Problems',

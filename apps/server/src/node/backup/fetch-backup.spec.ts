@@ -68,3 +68,10 @@ it('does not repeat a wrong password on other nodes', async () => {
   await expect(fetchInto(join(tmpdir(), 'never-written.gz'), { urls })).rejects.toThrow('password is current');
   expect(requestedPaths).toEqual(['/v1/auth/login']);
 });
+
+it.each(['/cfg', '/cfg/'])('sends the password and the token only below the path %s', async (prefix) => {
+  const [file, urls] = [join(tmpdir(), 'never-written.gz'), [serverUrl() + prefix]];
+  await expect(fetchInto(file, { urls })).rejects.toThrow(prefix);
+  await expect(fetchInto(file, { urls, credentials: { token: 'token' } })).rejects.toThrow(prefix);
+  expect(requestedPaths).toEqual(['/cfg/v1/auth/login', '/cfg/v1/cluster/backup']);
+});

@@ -129,10 +129,12 @@ async function logIn(url: string, { email, password, from }: Login): Promise<str
 }
 
 async function send(url: string, path: string, init: RequestInit): Promise<Response> {
+  // A proxy may serve the node under a path, and other applications on the rest of the host.
+  const target = new URL(`.${path}`, withTrailingSlash(url));
   let response: Response;
   try {
     // Following a redirect could send the credentials to another host.
-    response = await fetch(new URL(path, url), { ...init, redirect: 'error' });
+    response = await fetch(target, { ...init, redirect: 'error' });
   } catch (error) {
     const { cause } = error as Error;
     if (url.startsWith('https:') && cause instanceof Error && /wrong version number|packet length/.test(cause.message))
@@ -147,6 +149,12 @@ async function send(url: string, path: string, init: RequestInit): Promise<Respo
     `The node returned ${response.status} ${code ?? ''} for ${path}: ${detail ?? ''}`,
     response.status,
   );
+}
+
+function withTrailingSlash(text: string): URL {
+  const url = new URL(text);
+  url.pathname = url.pathname.replace(/\/*$/, '/');
+  return url;
 }
 
 async function saveToFile(body: ReadableStream<Uint8Array>, path: string): Promise<void> {
