@@ -37814,6 +37814,10 @@ components:
           type: boolean
           example: false
           description: Whether changes require approval. Present only in lists.
+        hasEnvironments:
+          type: boolean
+          example: false
+          description: Whether the project has environments, even if you have no role in them. Present only in lists.
       required:
         - modIndex
         - createdAt
@@ -37944,6 +37948,10 @@ components:
           type: boolean
           example: false
           description: Whether changes require approval. Present only in lists.
+        hasEnvironments:
+          type: boolean
+          example: false
+          description: Whether the project has environments, even if you have no role in them. Present only in lists.
         apiKey:
           type: string
           pattern: ^cfg_[A-Za-z0-9_-]{43}$

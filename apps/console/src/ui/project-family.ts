@@ -36,8 +36,9 @@ function useFamilyQueries(projectId: string | undefined) {
     ? []
     : (currentUser?.roles ?? []).filter((role) => role.parentId === parentId && parentId);
   const parentResult = useQuery({ ...projectQuery(parentId ?? ''), enabled: canReadParent });
-  // Only the project list names the base project to a user who cannot read it.
-  const { data: listed } = useQuery(projectsByIdQuery(current && currentUser && !canReadParent ? [current.id] : []));
+  // Only the project list names a base project that the user cannot read, and reports environments that they cannot list.
+  const needsListing = current && currentUser && (current.parentId === null ? !canListEnvironments : !canReadParent);
+  const { data: listed } = useQuery(projectsByIdQuery(needsListing ? [current.id] : []));
   const listResult = useQuery({
     ...environmentsQuery(parentId ?? ''),
     enabled: canListEnvironments,
@@ -58,7 +59,8 @@ function useFamilyQueries(projectId: string | undefined) {
     ...(canListEnvironments ? allEnvironments.filter(canOpen) : memberEnvironments),
   ].toSorted(byStage);
   const inaccessible = allEnvironments.filter((each) => !canOpen(each));
-  const hasEnvironments = current.parentId !== null || accessible.length + inaccessible.length > 1;
+  const hasEnvironments =
+    current.parentId !== null || accessible.length + inaccessible.length > 1 || listed?.[0]?.hasEnvironments === true;
   const family: ProjectFamily = {
     name: parent?.name ?? listed?.[0]?.parentName ?? current.name,
     current,

@@ -23,6 +23,16 @@ const success = { code: 0, err: '' };
 const createConfig = (key: string, content: unknown): Promise<unknown> =>
   shell.cg('set', key, JSON.stringify(content), '--schema', schema);
 
+it('tells an editor without a role in any environment that only the base changed', async () => {
+  await createConfig('app', { port: 1 });
+  await shell.cg('env', 'create', 'production');
+  const editor = { CG_TOKEN: (await world.aMember(project, 'editor')).accessToken };
+  expect(await shell.with(editor, '', 'set', 'app#/port', '2')).toMatchObject({
+    code: 0,
+    err: like(/changed only the base/),
+  });
+});
+
 it('suggests the next command for unpromoted, untested and deleted configs', async () => {
   await createConfig('app', { port: 1 });
   for (const name of ['production', 'staging']) await shell.cg('env', 'create', name);

@@ -25,6 +25,21 @@ describeConsole('publishing from the console', () => {
     (await world.asAdmin('get', `/v1/projects/${project.id}/configs/${name}`).expect(200)).body;
   const history = async () => (await world.asAdmin('get', `/v1${path}/revisions`).expect(200)).body.items;
 
+  it('tells an editor without a role in any environment that only the base changes', async () => {
+    await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name: 'production' }).expect(201);
+    const editor = await ConsoleUser.with(browser, world.url);
+    try {
+      await editor.signIn(await world.aMember(project, 'editor'), `/projects/${project.id}`);
+      await editor.page.getByText('Your changes apply only to the base').waitFor();
+      await editor.navigate(path);
+      await field(editor.page, 'port').fill('8081');
+      await publish(editor.page);
+      await editor.page.getByText('published in base. Not promoted to any environment yet.').waitFor();
+    } finally {
+      await editor.close();
+    }
+  });
+
   it('publishes two drafts as one changeset, and undoes it atomically', async () => {
     const { schemaId } = await readConfig();
     const body = { key: 'cart', schemaId, content: { port: 8080 } };

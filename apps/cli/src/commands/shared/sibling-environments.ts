@@ -4,7 +4,7 @@ import { ApiError } from '../../api/api-error';
 import type { Context } from './command';
 import { abortCommand } from '../../terminal/command-error';
 import { quoteForShell } from '../../terminal/shell-quoting';
-import type { Project } from '../../api/find-project';
+import { type Project, listVisibleProjects } from '../../api/find-project';
 
 /** Environments have no stored order, so hints assume the order of creation, with production last. */
 export const inPromotionOrder = (environments: readonly Project[]): readonly Project[] =>
@@ -78,9 +78,16 @@ export async function remindToPromote(
   project: Project,
   keys: readonly string[],
 ): Promise<void> {
-  const [first, ...others] =
-    project.parentId === null ? inPromotionOrder(await listEnvironments(context, project)) : [];
-  if (!first) return;
+  if (project.parentId !== null) return;
+  const projects = await listVisibleProjects(context.api);
+  const [first, ...others] = inPromotionOrder(projects.filter(({ parentId }) => parentId === project.id));
+  if (!first) {
+    if (projects.find(({ id }) => id === project.id)?.hasEnvironments)
+      context.out.message(
+        `This changed only the base of ${project.name}. You have no role in its environments, so ask an editor there to promote it.`,
+      );
+    return;
+  }
   const names = [first, ...others].map(({ name }) => name).join(', ');
   const keyArguments = keys.length > maxListedKeys ? '' : ` ${keys.join(' ')}`;
   context.out.message(

@@ -66,6 +66,10 @@ function ProjectConfigs({ projectId }: { projectId: string }) {
   }, [hasNewColumn, baseId]);
   const description = (family?.parent ?? family?.current)?.description;
   const inaccessibleNames = family?.inaccessible.map(({ environment }) => environment).join(', ');
+  const seesOnlyBase =
+    access?.role === 'editor' &&
+    family?.hasEnvironments &&
+    columns.data?.every(({ environment }) => environment === null);
   return (
     <Screen
       title="Configs"
@@ -113,6 +117,12 @@ function ProjectConfigs({ projectId }: { projectId: string }) {
           You have no role in <UserText>{inaccessibleNames}</UserText>. Ask an admin there to add you.
         </p>
       )}
+      {seesOnlyBase && (
+        <p className="hint">
+          Your changes apply only to the base. You have no role in this project’s environments, so ask an editor there
+          to promote them.
+        </p>
+      )}
       <Suspense>
         {family && dialog && <TableDialogs family={family} dialog={dialog} onClose={() => setDialog(undefined)} />}
       </Suspense>
@@ -153,13 +163,14 @@ function FilteredTable({ projectId, readable, openDialog }: Pick<TableScope, 'pr
     event.preventDefault();
     if (!hasDialog) void waitForEdits().then(() => openDialog({ type: 'drafts' }));
   });
-  const targets = usePromotionTargets(useProjectFamily(projectId));
+  const family = useProjectFamily(projectId);
+  const targets = usePromotionTargets(family);
   // Later results render in the background, so that they do not delay typing in the filter.
   const data = useDeferredValue(list.data) ?? list.data;
   const pages = (list.data && data?.pages) ?? [];
   const [firstPage] = pages;
   const rows = pages.flatMap(({ items }) => items);
-  const hasEnvironments = readable.some(({ environment }) => environment !== null);
+  const hasEnvironments = family?.hasEnvironments === true || readable.some(({ environment }) => environment !== null);
   const markTypes = new Set(rows.flatMap(({ cells }) => cells.flatMap(({ marks }) => marks.map(({ type }) => type))));
   return (
     <>

@@ -11,7 +11,7 @@ import type { ProjectIdentity } from './environment.rules';
 import { parseProjectName } from './environment.rules';
 import type { NamedApiKeyEntity } from './named-api-key.entity';
 import type { ProjectEntity } from './project.entity';
-import { apiKeys, namedApiKeys, projects, protections } from './projects.table';
+import { apiKeys, environments, namedApiKeys, projects, protections } from './projects.table';
 
 /** A project row. It contains no API key, so it is safe to return, store and publish. */
 export type ProjectRow = Pick<ProjectEntity, keyof ProjectEntity>;
@@ -47,11 +47,21 @@ export const toProjectView = (state: StateView, caller: Caller, project: Project
 });
 
 /** Only lists have these fields, because they change without changing the project's ETag. */
-export type ListedProject = ProjectView & { readonly parentName: string | null; readonly isProtected: boolean };
+export type ListedProject = ProjectView & {
+  readonly parentName: string | null;
+  readonly isProtected: boolean;
+  readonly hasEnvironments: boolean;
+};
 
 export function toListedProject(state: StateView, caller: Caller, project: ProjectRow): ListedProject {
   const isProtected = state.of(protections).get(project.id) !== undefined;
-  return { ...toProjectView(state, caller, project), parentName: parentNameOf(state, project), isProtected };
+  const hasEnvironments = [...state.of(environments).list('byParent', [project.id])].length > 0;
+  return {
+    ...toProjectView(state, caller, project),
+    parentName: parentNameOf(state, project),
+    isProtected,
+    hasEnvironments,
+  };
 }
 
 export function parentNameOf(state: StateView, project: ProjectRow): string | null {

@@ -133,6 +133,12 @@ export class ProjectDto extends RestorableDto {
 
   @ApiPropertyOptional({ example: false, description: 'Whether changes require approval. Present only in lists.' })
   readonly isProtected?: boolean;
+
+  @ApiPropertyOptional({
+    example: false,
+    description: 'Whether the project has environments, even if you have no role in them. Present only in lists.',
+  })
+  readonly hasEnvironments?: boolean;
 }
 
 export class CreatedProjectDto extends ProjectDto {
