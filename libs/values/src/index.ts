@@ -51,6 +51,7 @@ export { spellingDistance } from './text/spelling-distance';
 export { isProductionName } from './product/production-name';
 export { specialSpaceInName, specialSpaceInValue } from './text/special-spaces';
 export { chatEventTypes, isChatFormat } from './product/chat-events';
+export { chooseSchemaName, isNameOrNumbered } from './product/schema-name';
 export { webhookLabel } from './product/webhook-label';
 export {
   dayMs,

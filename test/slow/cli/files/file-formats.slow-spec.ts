@@ -227,9 +227,15 @@ describe('--infer-schema', () => {
     expect(await ownedSchemas()).toEqual([`${project.name}.app`]);
   });
 
-  it('does not use a schema of that name that the project does not own', async () => {
-    await world.aSchema({}, `${project.name}.app`);
-    expect(await shell.cg('set', 'app', '1', '--infer-schema')).toMatchObject({ code: 2, err: like(/does not own/) });
+  it('chooses free names if a renamed project has left its schemas behind', async () => {
+    const { id, name } = project;
+    for (const key of ['app', 'web']) await cg('set', key, '1', '--infer-schema');
+    await cg('project', 'rename', id, `${name}-old`);
+    project = (await world.asAdmin('post', '/v1/projects').send({ name }).expect(201)).body as TestProject;
+    await cg('set', 'app', 'true', '--infer-schema', '-p', project.id);
+    shell.write('web.json', 'true');
+    await cg('apply', '.', 'web', '--infer-schema', '-p', project.id);
+    expect((await ownedSchemas()).toSorted()).toEqual([`${name}.app~2`, `${name}.web~2`]);
   });
 
   it('leaves no schema if a protected project rejects the config, and keeps it for a change request', async () => {

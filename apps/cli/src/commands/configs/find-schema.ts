@@ -14,9 +14,6 @@ export async function findSchema(api: Api, nameOrId: string): Promise<string> {
   return abortCommand('failed', `Schema "${nameOrId}" was not found. ${await describeSchemas(api, similarSchemas)}`);
 }
 
-export const findSchemaByName = async (api: Api, name: string): Promise<Schema | undefined> =>
-  (await api.list<Schema>('/v1/schemas', { q: name })).find((schema) => schema.name === name);
-
 /** Lists the available schemas for an error message. */
 export const describeAvailableSchemas = (api: Api): Promise<string> => describeSchemas(api, []);
 

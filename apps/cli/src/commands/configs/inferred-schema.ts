@@ -1,12 +1,10 @@
-import type { JsonValue } from '@config-guardian/values';
+import { type JsonValue, chooseSchemaName, isNameOrNumbered } from '@config-guardian/values';
 import { inferSchema } from '@config-guardian/values/formats';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { hasActiveRequests } from '../change-requests/affected-requests';
 import type { Context } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
-import { quoteForShell } from '../../terminal/shell-quoting';
-import { findSchemaByName } from './find-schema';
 import type { StoredConfig } from '../shared/stored-config';
 import type { Project } from '../../api/find-project';
 
@@ -26,7 +24,8 @@ export interface InferredSchemaTarget {
 export const inferredSchemaOf = (
   { name, parentName }: Project,
   { key, schemaName }: StoredConfig,
-): string | undefined => (schemaName === `${parentName ?? name}.${key}` ? schemaName : undefined);
+): string | undefined =>
+  schemaName && isNameOrNumbered(schemaName, `${parentName ?? name}.${key}`) ? schemaName : undefined;
 
 /** Schemas belong to base projects, not to environments. */
 export async function findSchemaOwner(api: Context['api'], project: Project): Promise<Pick<Project, 'id' | 'name'>> {
@@ -35,7 +34,6 @@ export async function findSchemaOwner(api: Context['api'], project: Project): Pr
   return { id: parentId, name: parentName ?? (await api.get<Project>(`/v1/projects/${parentId}`)).name };
 }
 
-/** Fails if the name is taken by a schema of another owner, who would otherwise control which values are valid. */
 export async function findInferredSchema(
   { api }: Context,
   project: Project,
@@ -48,14 +46,8 @@ export async function findInferredSchema(
       'failed',
       `The schema name PROJECT.KEY would exceed ${maxNameLength} characters. Create a schema with cg schema create, and use --schema NAME.`,
     );
-  const existing = await findSchemaByName(api, name);
-  if (existing && existing.projectId !== owner.id)
-    abortCommand(
-      'failed',
-      `Nothing was changed: the schema ${name} already exists, but ${owner.name} does not own it. To use it anyway, ` +
-        `replace --infer-schema with --schema ${quoteForShell(name)}`,
-    );
-  return { name, owner, existingId: existing?.id };
+  const similarSchemas = await api.list<Schema>('/v1/schemas', { q: name });
+  return { owner, ...chooseSchemaName(name, similarSchemas, ({ projectId }) => projectId === owner.id) };
 }
 
 /**

@@ -1,7 +1,7 @@
 import { Checkbox, CloseButton, Modal, NativeSelect, TextInput } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
-import { useProjectFamily } from '../../ui/project-family';
+import { type ProjectFamily, useProjectFamily } from '../../ui/project-family';
 import { DialogForm } from '../../ui/form-dialog';
 import { UserText } from '../../ui/user-text';
 import { EnvironmentSelect } from './environment-select';
@@ -20,9 +20,9 @@ export function ImportConfigsDialog({ projectId, onClose }: { projectId: string;
   const [replaces, setReplaces] = useState(true);
   const family = useProjectFamily(projectId);
   const preview = useMutation({
-    mutationFn: async (projectName: string) =>
+    mutationFn: async (targetFamily: ProjectFamily) =>
       planImport({
-        ...(await toProjectFile(files, targetId, projectName)),
+        ...(await toProjectFile(files, targetId, targetFamily)),
         projectId: targetId,
         onConflict: replaces ? 'replace' : 'skip',
       }),
@@ -47,7 +47,7 @@ export function ImportConfigsDialog({ projectId, onClose }: { projectId: string;
           submitLabel="Preview"
           canSubmit={files.length > 0 && !add.isPending && family !== undefined}
           mutation={preview}
-          onSubmit={() => family && preview.mutate(family.name)}
+          onSubmit={() => family && preview.mutate(family)}
         >
           <EnvironmentSelect projectId={projectId} value={targetId} onChange={setTargetId} />
           <label className="import-drop">

@@ -1,10 +1,21 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { mockApi, renderPage } from '../../../test/render-page';
+import { queryClient } from '../../api/queries';
+import type { Project, ProjectFamily } from '../../ui/project-family';
 import { inspectFile, suggestKey, toProjectFile } from './project-file';
 
+const base = { id: 'shop', parentId: null } as Project;
+const family: ProjectFamily = {
+  name: 'shop',
+  current: base,
+  parent: base,
+  accessible: [base, { ...base, id: 'staging' }],
+  inaccessible: [],
+  hasEnvironments: true,
+};
 const inspect = (name: string, text: string) => inspectFile(new File([text], name));
 const convert = async (...files: readonly ReturnType<typeof inspect>[]) =>
-  toProjectFile(await Promise.all(files), 'shop', 'shop');
+  toProjectFile(await Promise.all(files), 'shop', family);
 
 describe('the files of an import', () => {
   beforeEach(() => {
@@ -32,6 +43,25 @@ describe('the files of an import', () => {
   ])('recognize %j as an export: %s', async (text, isExport) =>
     expect(await inspect('a.yaml', text)).toMatchObject({ isExport }),
   );
+
+  it.each([
+    ["get a new schema instead of a deleted project's", 'other', 'shop.web~2'],
+    ['share a schema without an owner with another environment', 'unowned', 'shop.web'],
+  ])('%s', async (_behavior, stagingSchemaId, schema) => {
+    mockApi({
+      'GET /v1/projects/shop/configs?prefix=web&limit=1': { items: [] },
+      'GET /v1/projects/staging/configs?prefix=web&limit=1': { items: [{ key: 'web' }] },
+      'GET /v1/projects/staging/configs/web': { schemaId: stagingSchemaId, content: 1 },
+      'GET /v1/schemas?q=shop.web&limit=200': {
+        items: [{ id: 'unowned', name: 'shop.web', projectId: null }],
+        nextCursor: null,
+      },
+      'GET /v1/schemas/unowned': { name: 'shop.web' },
+    });
+    queryClient.clear();
+    const { json } = await convert(inspect('web.json', '1'));
+    expect(JSON.parse(json).configs).toEqual({ web: { schema, content: 1 } });
+  });
 
   it('keep a template a template', async () => {
     const { json } = await convert(inspect('app.conf', 'password {{secret db}}'));

@@ -1,11 +1,12 @@
 // Converts the chosen files to one file in the export format, which the server validates and imports as a whole.
-import { isJsonObject, jsonText, parseStored } from '@config-guardian/values';
-import { api, dataOf } from '../../api/client';
+import { chooseSchemaName, isJsonObject, jsonText, parseStored } from '@config-guardian/values';
 import { checkAgainstSchema } from '../../api/content-check';
 import { findConfig } from '../../api/find-config';
-import { fetchAllPages, queryClient, schemaQuery } from '../../api/queries';
+import { queryClient, schemaQuery } from '../../api/queries';
+import { searchSchemas } from '../../api/search-schemas';
 import { JsonText, writeJson } from '../../json/json-text';
 import { parseTextValue } from '../../json/text-values';
+import type { ProjectFamily } from '../../ui/project-family';
 import { impliedFormat, readChosenFile } from './file-formats';
 import type { ImportedFile, ImportFormat } from './read-file';
 
@@ -41,24 +42,37 @@ export async function inspectFile(file: File): Promise<ChosenFile> {
 }
 
 export const findSchemaId = async (name: string): Promise<string | undefined> =>
-  (
-    await fetchAllPages((cursor) =>
-      dataOf(api.GET('/v1/schemas', { params: { query: { q: name, limit: 200, cursor } } })),
-    )
-  ).find((schema) => schema.name === name)?.id;
+  (await searchSchemas(name)).find((schema) => schema.name === name)?.id;
 
 export const mentionsTemplate = (json: string): boolean => json.includes('{"$template":') && json.includes('{{secret');
 
-/** An existing config keeps its schema. A new one uses the schema `defaultSchema`, which is inferred if it is missing. */
-async function toEntry(file: ImportedFile, projectId: string, key: string, defaultSchema: string) {
+async function chooseDefaultSchema({ name, current, accessible }: ProjectFamily, key: string) {
+  const preferredName = `${name}.${key}`;
+  const schemas = await searchSchemas(preferredName);
+  // A system administrator's import creates schemas without an owner, which the environments must still share.
+  const siblings = schemas.length === 0 ? [] : await Promise.all(accessible.map(({ id }) => findConfig(id, key)));
+  const baseProjectId = current.parentId ?? current.id;
+  return chooseSchemaName(
+    preferredName,
+    schemas,
+    ({ id, projectId }) => projectId === baseProjectId || siblings.some((config) => config?.schemaId === id),
+  );
+}
+
+/** An existing config keeps its schema. A new one uses the schema PROJECT.KEY, which is inferred if it is missing. */
+async function toEntry(file: ImportedFile, projectId: string, key: string, family: ProjectFamily) {
   const { inferSchemaOf, inferValuesOf, typeValues } = await import('./read-file');
   const current = await findConfig(projectId, key);
   const currentJson = current?.content.text ?? '{}';
-  const schemaId = current?.schemaId ?? (await findSchemaId(defaultSchema));
   const templateFlag = mentionsTemplate(file.json) && !mentionsTemplate(currentJson) && { hasTemplates: true };
   const entryOf = (schema: string, json: string) => ({ schema, content: new JsonText(json), ...templateFlag });
-  if (schemaId === undefined)
-    return { entry: entryOf(defaultSchema, inferValuesOf(file)), newSchema: new JsonText(inferSchemaOf(file)) };
+  let schemaId = current?.schemaId;
+  if (schemaId === undefined) {
+    const schema = await chooseDefaultSchema(family, key);
+    if (schema.existingId === undefined)
+      return { entry: entryOf(schema.name, inferValuesOf(file)), newSchema: new JsonText(inferSchemaOf(file)) };
+    schemaId = schema.existingId;
+  }
   const { name } = await queryClient.fetchQuery(schemaQuery(schemaId));
   if (file.isUntyped)
     return { entry: entryOf(name, await typeValues(file.json, checkAgainstSchema(schemaId), currentJson)) };
@@ -70,7 +84,7 @@ async function toEntry(file: ImportedFile, projectId: string, key: string, defau
 export async function toProjectFile(
   files: readonly ChosenFile[],
   projectId: string,
-  projectName: string,
+  family: ProjectFamily,
 ): Promise<ProjectFile> {
   const schemas = new Map<string, JsonText>();
   const configs = new Map<string, object>();
@@ -81,7 +95,7 @@ export async function toProjectFile(
     if (configs.has(key)) throw new Error(`Several files have the key ${key}. Give ${file.name} another key.`);
     const content = await readChosenFile({ file, format });
     if (isExport) return content;
-    const { entry, newSchema } = await toEntry(content, projectId, key, `${projectName}.${key}`);
+    const { entry, newSchema } = await toEntry(content, projectId, key, family);
     configs.set(key, entry);
     if (newSchema) schemas.set(entry.schema, newSchema);
     warnings.push(...content.warnings);

@@ -1,5 +1,7 @@
+import { chooseSchemaName } from '@config-guardian/values';
 import { Button, Group, Text } from '@mantine/core';
 import { api, dataOf } from '../../api/client';
+import { searchSchemas } from '../../api/search-schemas';
 import { useChange } from '../../ui/use-change';
 import type { ImportedFile } from '../import/read-file';
 import { JsonText } from '../../json/json-text';
@@ -20,10 +22,13 @@ export function InferSchema({ file, configKey, baseProjectId, onCreated }: Infer
   const projectName = useOwnerName(baseProjectId);
   const name = projectName && configKey && `${projectName}.${configKey}`;
   const create = useChange(
-    async (schemaName: string, header) => {
+    async (preferredName: string, header): Promise<{ readonly id: string }> => {
+      const schemas = await searchSchemas(preferredName);
+      const schema = chooseSchemaName(preferredName, schemas, ({ projectId }) => projectId === baseProjectId);
+      if (schema.existingId !== undefined) return { id: schema.existingId };
       const { inferSchemaOf } = await import('../import/read-file');
       const content = new JsonText(inferSchemaOf(file));
-      const body = { name: schemaName, ...toOwnerField(baseProjectId), content, note: `Inferred from ${configKey}` };
+      const body = { name: schema.name, ...toOwnerField(baseProjectId), content, note: `Inferred from ${configKey}` };
       return await dataOf(api.POST('/v1/schemas', { params: { header }, body }));
     },
     { invalidates: [['schemas']], onDone: ({ id }) => onCreated(id), showsErrorsInline: true },
@@ -35,8 +40,8 @@ export function InferSchema({ file, configKey, baseProjectId, onCreated }: Infer
           Infer a schema
         </Button>
         <Text size="sm" c="dimmed" className="grow">
-          Creates the schema {name && <UserText isCode>{name}</UserText>} with the types in the file. No field is
-          required.
+          Creates the schema {name && <UserText isCode>{name}</UserText>} with the types in the file, unless the project
+          has it. No field is required.
         </Text>
       </Group>
       {create.error && <ErrorAlert error={create.error} />}

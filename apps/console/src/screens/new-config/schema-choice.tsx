@@ -1,3 +1,4 @@
+import { chooseSchemaName } from '@config-guardian/values';
 import { Anchor, Group, Select } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { useInfiniteQuery, useMutation } from '@tanstack/react-query';
@@ -5,6 +6,7 @@ import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
 import { schemasQuery, queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
+import { searchSchemas } from '../../api/search-schemas';
 import { JsonText } from '../../json/json-text';
 import { TextLink } from '../../ui/links';
 import { notifyError } from '../../ui/notices';
@@ -27,12 +29,22 @@ function usePermissiveSchema(projectId: string, onChoose: (schemaId: string) => 
     permissiveSchemas.find((schema) => schema.projectId === null) ??
     permissiveSchemas.find((schema) => schema.projectId === baseProjectId);
   const create = useMutation({
-    mutationFn: () => {
-      const nameAndOwner = isAdmin
-        ? { name: permissiveSchemaName }
-        : { name: `${permissiveSchemaName} in ${baseProjectName}`, ...toOwnerField(baseProjectId) };
-      const body = { ...nameAndOwner, description: permissiveSchemaDescription, content: new JsonText('true') };
-      return retryWrite((header) => dataOf(api.POST('/v1/schemas', { params: { header }, body })));
+    mutationFn: async () => {
+      const preferredName = isAdmin ? permissiveSchemaName : `${permissiveSchemaName} in ${baseProjectName}`;
+      const owner = isAdmin ? null : baseProjectId;
+      const { name, existingId } = chooseSchemaName(
+        preferredName,
+        await searchSchemas(preferredName),
+        (schema) => schema.projectId === owner && schema.content.text === 'true',
+      );
+      if (existingId !== undefined) return { id: existingId };
+      const body = {
+        name,
+        ...toOwnerField(owner),
+        description: permissiveSchemaDescription,
+        content: new JsonText('true'),
+      };
+      return await retryWrite((header) => dataOf(api.POST('/v1/schemas', { params: { header }, body })));
     },
     onSuccess: ({ id }) => {
       void queryClient.invalidateQueries({ queryKey: ['schemas'] });

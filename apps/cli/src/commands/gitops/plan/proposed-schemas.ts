@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type JsonValue, formatCount, isSameJsonValue } from '@config-guardian/values';
+import { type JsonValue, chooseSchemaName, formatCount, isSameJsonValue } from '@config-guardian/values';
 import { guessTypes, inferSchema } from '@config-guardian/values/formats';
 import { ApiError } from '../../../api/api-error';
 import type { ApiSchemas } from '../../../api/api-schemas';
@@ -33,7 +33,7 @@ interface Target {
 
 /**
  * Creates the schemas of new configs, from the proposals of `cg import` or with --infer-schema from their content. Each is
- * named `PROJECT.KEY`, and an existing schema with that name is reused. Their IDs go into `target.schemas`, in memory only.
+ * named `PROJECT.KEY`, and reused if the project already owns it. Their IDs go into `target.schemas`, in memory only.
  * A dry run creates none, and returns the steps that therefore cannot be validated.
  */
 export async function createProposedSchemas(
@@ -49,28 +49,27 @@ export async function createProposedSchemas(
   if (creations.length === 0) return [];
   // The schemas of an environment belong to its base project.
   const ownerProject = await findSchemaOwner(api, project);
-  const nameOf = (key: string): string => `${ownerProject.name}.${key}`;
+  const similarSchemas = await api.list<Schema>('/v1/schemas', { q: ownerProject.name });
+  const isOwned = ({ projectId }: Schema): boolean => projectId === ownerProject.id;
   const proposals = creations.flatMap((step) => {
     const { key, value, isUntyped } = step.local;
+    const schema = chooseSchemaName(`${ownerProject.name}.${key}`, similarSchemas, isOwned);
     // Any other name in `.schemas.yaml` must exist, or a typo would replace the intended schema.
-    if (schemas.get(key) !== undefined && !(infersSchemas && schemas.get(key) === nameOf(key))) return [];
+    if (schemas.get(key) !== undefined && !(infersSchemas && schemas.get(key) === schema.name)) return [];
     const path = join(directory, proposedSchemaName(key));
-    if (existsSync(path)) return { step, key, path, content: readProposal(directory, path), isInferred: false };
+    if (existsSync(path))
+      return { ...schema, step, key, path, content: readProposal(directory, path), isInferred: false };
     const content: JsonValue = inferSchema(isUntyped ? guessTypes(value) : value);
-    return { step, key, path: step.local.path, content, isInferred: true };
+    return { ...schema, step, key, path: step.local.path, content, isInferred: true };
   });
   if (proposals.length === 0) return [];
-  const existingSchemas = await api.list<Schema>('/v1/schemas', { projectId: ownerProject.id });
-  const idsByName = new Map(existingSchemas.map(({ name, id }) => [name, id]));
-  const missing = proposals.filter(({ key }) => !idsByName.has(nameOf(key)));
+  const missing = proposals.filter(({ existingId }) => existingId === undefined);
   if (isDryRun && missing.length > 0 && !infersSchemas)
     abortCommand('failed', [
       `A dry run cannot validate these configs yet, because cg apply has to create ${formatCount(missing.length, 'schema')} first.`,
       `To validate the others, add --infer-schema. To see the changes, run: cg diff ${directory}${targetFlags}`,
     ]);
-  for (const { key, path, content, isInferred } of proposals) {
-    const name = nameOf(key);
-    const existingId = idsByName.get(name);
+  for (const { name, existingId, key, path, content, isInferred } of proposals) {
     if (existingId !== undefined) {
       schemas.set(key, existingId);
       if (isInferred) out.message(`Using the existing schema ${name}.`);
@@ -89,11 +88,14 @@ export async function createProposedSchemas(
         );
       throw error;
     });
+    if (name !== `${ownerProject.name}.${key}`)
+      out.message(`The schema of ${key} is named ${name}, because ${ownerProject.name}.${key} is taken.`);
     schemas.set(key, created.id);
     onCreated({ id: created.id, version: created.version, projectId: project.id, key });
   }
   if (isDryRun) return missing.map(({ step }) => step);
-  if (missing.length > 0) out.message(`Created ${formatCount(missing.length, 'schema')}, named ${nameOf('KEY')}.`);
+  if (missing.length > 0)
+    out.message(`Created ${formatCount(missing.length, 'schema')}, named ${ownerProject.name}.KEY.`);
   return [];
 }
 
