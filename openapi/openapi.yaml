@@ -35253,7 +35253,7 @@ components:
         reason:
           type: string
           maxLength: 2000
-          description: Why it rejected the candidates. Secrets are masked. If a changed config uses one, the text is not shown, so log it too.
+          description: Why it rejected the candidates. If the instance may hold a secret, the text is not shown, so log it too.
         signals:
           description: Send this only if the `candidates` event has `signals`.
           allOf:
@@ -41365,7 +41365,7 @@ components:
           type: string
           maxLength: 200
           example: --health fails with HTTP 500
-          description: Why the instance has not applied later changes. Shown in the instance list until its next report, unless a changed config uses a secret, so log it too.
+          description: Why the instance has not applied later changes. Shown in the instance list until its next report, unless the instance may hold a secret, so log it too.
       required:
         - app
         - instance

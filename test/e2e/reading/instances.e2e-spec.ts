@@ -78,26 +78,57 @@ describe('GET /v1/projects/{id}/instances', () => {
     await send({ ...report, app: '' }).expect(400);
   });
 
-  it('withholds a problem while a config with a secret is not applied, and otherwise masks complete secrets', async () => {
-    const putSecret = (body: object) => world.asAdmin('put', fixture.path('secrets/db')).send(body).expect(200);
-    await putSecret({ value: 'kept-value' });
-    const limitedKey = await world.anApiKey(fixture.project, 'mail', ['mail']);
-    const problem = 'pg://a:p%40ss%2Fword-1@db near "ss/wor", not kept-value';
-    const shownFor = async (apiKey: string, index: number): Promise<unknown> => {
-      const report = { app: 'shop', instance: 'one', index, problem };
-      await world.http('post', '/v1/watch/applied').set('X-API-Key', apiKey).send(report).expect(204);
-      return (await listInstances()).items;
-    };
-    const { apiKey } = fixture.project;
-    expect(await shownFor(apiKey, 0)).toMatchObject([{ problem: problem.replace('kept-value', '***') }]);
+  describe('a problem', () => {
+    const withheld = /^See the instance's log/;
+    const putSecret = (name: string, body: object) =>
+      world
+        .asAdmin('put', fixture.path(`secrets/${name}`))
+        .send(body)
+        .expect(200);
 
-    await putSecret({ value: 'p@ss/word-1', keepPrevious: true });
-    const { modIndex: index } = await fixture.create('db', { password: { $secret: 'db' } });
-    const masked = [{ problem: 'pg://a:***@db near "ss/wor", not ***' }];
-    expect(await shownFor(apiKey, index - 1)).toMatchObject([
-      { problem: expect.stringMatching(/^See the instance's log/) },
-    ]);
-    expect(await shownFor(apiKey, index)).toMatchObject(masked);
-    expect(await shownFor(limitedKey, index - 1)).toMatchObject(masked);
+    async function shownFor(apiKey: string, problem: string): Promise<string | undefined> {
+      const report = { app: 'shop', instance: 'one', index: (await listInstances()).index, problem };
+      await world.http('post', '/v1/watch/applied').set('X-API-Key', apiKey).send(report).expect(204);
+      return (await listInstances()).items[0]?.problem;
+    }
+
+    it('is withheld if the API key can read a config that has ever used a secret', async () => {
+      const problem = 'cannot log in with hunter2';
+      expect(await shownFor(fixture.project.apiKey, problem)).toBe(problem);
+      await putSecret('db', { value: 'hunter2' });
+      await putSecret('other', { value: 'still in use' });
+      const contents = {
+        unchanged: { $secret: 'other' },
+        updated: { $secret: 'db' },
+        erased: { $secret: 'db' },
+        deleted: { $template: 'pg://shop:{{secret db}}@db' },
+      };
+      for (const [key, content] of Object.entries({ ...contents, plain: 1 })) await fixture.create(key, content);
+      for (const key of ['updated', 'erased']) await fixture.update(key, 'none');
+      await world
+        .asAdmin('post', fixture.path('configs/erased/erasures'))
+        .send({ versions: [1] })
+        .expect(200);
+      await world.asAdmin('delete', fixture.path('configs/deleted')).expect(204);
+      await world.asAdmin('delete', fixture.path('secrets/db')).expect(204);
+
+      const shownForReaderOf = async (key: string) =>
+        shownFor(await world.anApiKey(fixture.project, key, [`${key}*`]), problem);
+      expect(await shownFor(fixture.project.apiKey, problem)).toMatch(withheld);
+      for (const key of Object.keys(contents))
+        expect([key, await shownForReaderOf(key)]).toEqual([key, expect.stringMatching(withheld)]);
+      expect(await shownForReaderOf('plain')).toBe(problem);
+    });
+
+    it('is withheld as a whole if it quotes a secret, so an overlapping secret confirms no guess', async () => {
+      const apiKey = await world.anApiKey(fixture.project, 'mail', ['mail']);
+      for (const value of ['kept-value', 'hunter2']) await putSecret('db', { value, keepPrevious: true });
+      const shown = await shownFor(apiKey, 'AUTH kept-value');
+      expect(shown).toMatch(withheld);
+      for (const guess of ['AUTH h', 'AUTH x']) {
+        await putSecret('guess', { value: guess });
+        expect(await shownFor(apiKey, 'AUTH hunter2')).toBe(shown);
+      }
+    });
   });
 });

@@ -28,35 +28,6 @@ const pendingValues = () => [
   ...suite.world.app.get(ConsensusService).state.of(pendingSecrets).list('byProject', [suite.shop.id]),
 ];
 
-it("withholds a problem after the halt of a change that added a config's first secret", async () => {
-  const { world, rollouts, shop } = suite;
-  await world.asAdmin('put', `/v1/projects/${shop.id}/secrets/db`).send({ value: 'hunter2-password' }).expect(200);
-  const holder = await rollouts.connect({ instance: 'only' });
-  const index = world.app.get(ConsensusService).appliedIndex;
-  const shownAfterHaltOf = async (value: unknown): Promise<string> => {
-    await rollouts.control(await suite.roll(value), 'halt');
-    const report = { ...holder.identity, index, problem: 'Unexpected token "hunter2"' };
-    await world.http('post', '/v1/watch/applied').set('X-API-Key', shop.apiKey).send(report).expect(204);
-    return (await get(`/v1/projects/${shop.id}/instances`)).items[0].problem;
-  };
-
-  expect(await shownAfterHaltOf(20)).toBe('Unexpected token "hunter2"');
-  expect(await shownAfterHaltOf({ $secret: 'db' })).toMatch(/^See the instance's log/);
-});
-
-it("withholds a problem while a rollout removes a config's last secret", async () => {
-  const { world, rollouts, shop, menu } = suite;
-  await world.asAdmin('put', `/v1/projects/${shop.id}/secrets/db`).send({ value: 'hunter2-password' }).expect(200);
-  await menu.put({ discount: { $secret: 'db' } });
-  const holder = await rollouts.connect({ instance: 'only' });
-  const index = world.app.get(ConsensusService).appliedIndex;
-  await suite.roll(20);
-
-  const report = { ...holder.identity, index, problem: 'Unexpected token "hunter2"' };
-  await world.http('post', '/v1/watch/applied').set('X-API-Key', shop.apiKey).send(report).expect(204);
-  expect((await get(`/v1/projects/${shop.id}/instances`)).items[0].problem).toMatch(/^See the instance's log/);
-});
-
 describe('a protected secret', () => {
   beforeEach(async () => {
     const { world, shop, menu, requests } = suite;
@@ -224,26 +195,7 @@ describe('a protected secret', () => {
     const instances = await get(`/v1/projects/${shop.id}/instances`);
     expect([rollout.state, instances.items[0].problem]).toEqual(['halted', expect.any(String)]);
     expect(JSON.stringify([rollout, instances])).not.toContain('pending-pass');
-    expect(world.app.get(ReportTexts).mask('AUTH pending-password', shop.id)).not.toContain('pending-pass');
-  });
-
-  it('hides a deleted pending value in a problem that its former holder repeats', async () => {
-    const { world, rollouts, shop } = suite;
-    const consensus = world.app.get(ConsensusService);
-    const holder = await rollouts.connect({ instance: 'only' });
-    const shownFor = async (index: number, problem: string): Promise<string> => {
-      const report = { ...holder.identity, index, problem };
-      await world.http('post', '/v1/watch/applied').set('X-API-Key', shop.apiKey).send(report).expect(204);
-      return (await get(`/v1/projects/${shop.id}/instances`)).items[0].problem;
-    };
-    const indexBefore = consensus.appliedIndex;
-    const { id } = await open({ stages: longStages, publishOnApproval: true });
-    await approve(id);
-    await rollouts.holdersOf(id);
-    await world.as(editor, 'post', `/v1/requests/${id}/withdraw`).send({}).expect(200);
-
-    expect(await shownFor(indexBefore, 'WRONGPASS pending-password')).toMatch(/^See the instance's log/);
-    expect(await shownFor(consensus.appliedIndex, 'The disk is full')).toBe('The disk is full');
+    expect(world.app.get(ReportTexts).sanitizeOutcomeName('AUTH pending-password', shop.id)).toBe('***');
   });
 
   it('is announced in Slack and Teams, with its approvers and one message for the finished rollout', async () => {

@@ -4,7 +4,8 @@ import { rankOf as serverRankOf } from '../../../apps/server/src/delivery/rollou
 import { rankOf } from '../../../libs/client/src/rollouts/rollout-offer';
 import { eventually } from '../../support/common/eventually';
 import { expectProblem } from '../../support/http/problem';
-import type { OfferedRollout, RolloutHolder } from '../../support/delivery/rollout-holder';
+import { RolloutHolder } from '../../support/delivery/rollout-holder';
+import type { OfferedRollout } from '../../support/delivery/rollout-holder';
 import { longStages, quickStages } from '../../support/delivery/rollouts';
 import { discount, initial, RolloutSuite } from './suite';
 
@@ -74,33 +75,36 @@ describe('a good rollout', () => {
 });
 
 describe('a bad rollout', () => {
-  it.each([
-    ['the candidate', 10, { $secret: 'db' }],
-    ['the published version', { $secret: 'db' }, 20],
-  ])('withholds the text of a rejection if %s uses a secret', async (_which, published, candidate) => {
+  it('withholds the texts of rejections once a candidate has used a secret, even a withdrawn one', async () => {
     const { world, shop, rollouts } = suite;
     await world.asAdmin('put', `/v1/projects/${shop.id}/secrets/db`).send({ value: 'hunter2-hunter2' }).expect(200);
-    const update = { content: { discount: published }, expectedVersion: 1 };
-    await world.asAdmin('put', `/v1/projects/${shop.id}/configs/menu`).send(update).expect(200);
-    await rollouts.connectMany(1);
-    const id = await suite.roll(candidate);
-    const [holder] = await rollouts.holdersOf(id);
-    await holder?.reject('huntea hunter');
-    const rollout = await rollouts.get(id);
-    expect(rollout.reason).toContain("rejected the change: See the instance's log.");
-    expect(JSON.stringify(rollout)).not.toContain('hunte');
+    const apiKey = await world.anApiKey(shop, 'menu', ['menu']);
+    const holder = await RolloutHolder.connect(world.url, apiKey, { instance: 'only' });
+    rollouts.instances.push(holder);
+    const rejectRolloutOf = async (candidate: unknown): Promise<string> => {
+      const id = await suite.roll(candidate);
+      await rollouts.holdersOf(id);
+      await holder.reject('Unexpected token "hunter"');
+      await world.asAdmin('post', `/v1/requests/${id}/withdraw`).send({}).expect(200);
+      return JSON.stringify(await rollouts.get(id));
+    };
+
+    for (const candidate of [{ $secret: 'db' }, 20]) {
+      const rollout = await rejectRolloutOf(candidate);
+      expect(rollout).toContain("rejected the change: See the instance's log.");
+      expect(rollout).not.toContain('hunter');
+    }
   });
 
   it('halts on a rejection, writes nothing, and can be started again', async () => {
     const { world, shop, menu, rollouts } = suite;
-    await world.asAdmin('put', `/v1/projects/${shop.id}/secrets/db`).send({ value: 'hunter2-hunter2' }).expect(200);
     await rollouts.connectMany(3);
     const id = await suite.roll();
     const [holder] = await rollouts.holdersOf(id);
     const first = holder?.held;
-    expect(await holder?.reject('cannot log in\u001b[31m with hunter2-hunter2')).toBe(204);
+    expect(await holder?.reject('cannot log in\u001b[31m')).toBe(204);
 
-    const reason = `shop/${holder?.identity.instance} rejected the change: cannot log in [31m with ***`;
+    const reason = `shop/${holder?.identity.instance} rejected the change: cannot log in [31m`;
     expect(await rollouts.get(id)).toMatchObject({
       state: 'halted',
       reason,

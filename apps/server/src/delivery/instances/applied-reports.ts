@@ -30,7 +30,7 @@ export class AppliedReportsService {
     if (!leaving || this.apiKeys.grantOf(apiKey) === undefined) await this.admission.admit(request, apiKey);
     const grant = this.apiKeys.grantOf(apiKey) ?? reject('invalid-api-key');
     const { projectId, permitted } = grant;
-    const problem = reported && (await this.texts.sanitizeProblem(reported, grant, index));
+    const problem = reported && (await this.texts.sanitizeReason(reported, grant));
     const report = { projectId, app, instance, client, index, isLeaving: leaving, ...(problem && { problem }) };
     await this.instances.report({ ...report, patterns: permitted?.patterns }, sdkOf(request.headers), grant);
   }

@@ -51,7 +51,7 @@ export class AppliedDto {
     example: '--health fails with HTTP 500',
     description:
       'Why the instance has not applied later changes. Shown in the instance list until its next report, ' +
-      'unless a changed config uses a secret, so log it too.',
+      'unless the instance may hold a secret, so log it too.',
   })
   @IsOptional()
   @IsString()

@@ -1,4 +1,4 @@
-import { sanitizeReason } from './reason.rules';
+import { quotesSecret, toBoundedText } from './reason.rules';
 
 describe("an instance's reason", () => {
   const secret = 'p@ss "word"\nsecond line';
@@ -9,21 +9,21 @@ describe("an instance's reason", () => {
     ['in a URL', `bad ${encodeURIComponent(secret)}!`],
     ['in XML', 'bad p@ss &quot;word&quot;&#10;second line!'],
     ['in Base64', `bad ${Buffer.from(secret).toString('base64')}!`],
-  ])('does not quote a secret %s', (_form, reason) => {
-    expect(sanitizeReason(reason, [secret])).toBe('bad ***!');
+  ])('is found to quote a secret %s', (_form, reason) => {
+    expect(quotesSecret(reason, [secret])).toBe(true);
   });
 
-  it('does not show overlapping secrets, or one without its final newline', () => {
-    expect(sanitizeReason('abcdefgh!', ['abcde', 'defgh'])).toBe('***!');
-    expect(sanitizeReason('token', ['token\n', '\n'])).toBe('***');
+  it('is found to quote a secret without its final newline, unless that is all of it', () => {
+    expect(quotesSecret('token', ['token\n'])).toBe(true);
+    expect(quotesSecret('token', ['\n'])).toBe(false);
   });
 
   it.each(['huntea hunter', 'a second line!'])('does not confirm a guess at a part of a secret in "%s"', (reason) => {
-    expect(sanitizeReason(reason, ['hunter2', secret])).toBe(reason);
+    expect(quotesSecret(reason, ['hunter2', secret])).toBe(false);
   });
 
   it('is bounded plain text', () => {
-    expect(sanitizeReason('a\0\u001b[2J\u202eb\n', [])).toBe('a [2J b');
-    expect(sanitizeReason('😀'.repeat(1_000), [])).toMatch(/^(😀){249} …$/u);
+    expect(toBoundedText('a\0\u001b[2J\u202eb\n')).toBe('a [2J b');
+    expect(toBoundedText('😀'.repeat(1_000))).toMatch(/^(😀){249} …$/u);
   });
 });

@@ -109,7 +109,7 @@ export class HealthReportDto extends PickType(AppliedDto, ['app', 'instance']) {
   @ApiPropertyOptional({
     maxLength: maxReasonLength,
     description:
-      'Why it rejected the candidates. Secrets are masked. If a changed config uses one, the text is not shown, so log it too.',
+      'Why it rejected the candidates. If the instance may hold a secret, the text is not shown, so log it too.',
   })
   @IsOptional()
   @IsString()

@@ -40,9 +40,10 @@ export class HealthReports {
 
   /** For a rejection, resolves only once the rollout has ended, so that an accepted rejection is never lost. */
   async accept(dto: HealthReportDto, { headers, context }: ContextRequest): Promise<void> {
-    const { projectId, permitted } =
+    const grant =
       this.apiKeys.grantOf(String(headers['x-api-key'] ?? '')) ??
       (await this.apiKeys.rejectInvalidKey(context.address));
+    const { projectId, permitted } = grant;
     this.#requireUpToDateNode(dto.attempt);
     const rollout = this.consensus.state.of(rollouts).get(dto.rollout);
     // Late reports for a rollout that has ended are normal. Foreign rollouts get the same response, to reveal nothing.
@@ -53,8 +54,11 @@ export class HealthReports {
     const { app, instance, client, uptimeMs = 0 } = dto;
     const report = this.#toReport(dto, role, rollout);
     const processStartedAt = report.at - uptimeMs;
+    // A rejection is recorded before its reason waits for the history, so that the stage cannot pass meanwhile.
     this.tracker.record(rollout, { app, instance, client }, report, processStartedAt);
-    if (report.status === 'rejected') await this.#haltOnce(rollout, { app, instance }, report.reason);
+    if (report.status !== 'rejected') return;
+    const reason = await this.texts.sanitizeReason(dto.reason ?? '', grant);
+    await this.#haltOnce(rollout, { app, instance }, reason);
   }
 
   #requireUpToDateNode(attempt: number): void {
@@ -70,13 +74,13 @@ export class HealthReports {
    */
   #toReport(dto: HealthReportDto, role: Role, rollout: Rollout): HealthReport {
     const { status, used = false, healthyMs = 0, counters } = dto;
-    const maskSecrets = (text: string): string => this.texts.mask(text, rollout.projectId);
+    const maskSecrets = (name: string): string => this.texts.sanitizeOutcomeName(name, rollout.projectId);
     const at = performance.now();
     return {
       role,
       status,
       isUsed: used,
-      reason: status === 'rejected' ? this.texts.sanitizeRejection(dto.reason ?? '', rollout) : null,
+      reason: status === 'rejected' ? this.texts.sanitizeReasonImmediately(dto.reason ?? '', rollout.projectId) : null,
       at,
       healthySince: at - healthyMs,
       signals: dto.signals ?? undefined,
@@ -85,7 +89,7 @@ export class HealthReports {
   }
 
   /** Proposes a halt, or waits for the one that is already proposed. */
-  async #haltOnce({ requestId, attempt }: Rollout, rejectedBy: InstanceName, reason: string | null): Promise<void> {
+  async #haltOnce({ requestId, attempt }: Rollout, rejectedBy: InstanceName, reason: string): Promise<void> {
     const payload = { requestId, attempt, reason: toPlainText(describeRejection(rejectedBy, reason)), rejectedBy };
     const halt =
       this.#halts.get(attempt) ??
