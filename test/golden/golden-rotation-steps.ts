@@ -7,7 +7,11 @@ import { rejectChangeRequest } from '../../apps/server/src/changes/change-reques
 import { setProtectionV2 } from '../../apps/server/src/changes/change-requests/commands/set-protection.command';
 import { reencryptAllSecrets } from '../../apps/server/src/content/secret-values/commands/reencrypt-secrets.command';
 import { putSecret, putSecretInEmergency } from '../../apps/server/src/content/secrets/commands/put-secret.command';
-import { undoSecret, undoSecretInEmergency } from '../../apps/server/src/content/secrets/commands/undo-secret.command';
+import {
+  undoSecret,
+  undoSecretInEmergency,
+  undoSecretV3,
+} from '../../apps/server/src/content/secrets/commands/undo-secret.command';
 import {
   startRotation,
   finishRotation,
@@ -80,4 +84,12 @@ export const rotationSteps: readonly GoldenStep[] = [
   step('rotation-finish', finishRotation, finish),
   step('rotation-finish-twice', finishRotation, finish),
   step('rotation-pending', openRotation, open('pending'), 'fay'),
+];
+
+export const undoWindowSteps: readonly GoldenStep[] = [
+  step('undo-window-lengthen', setProtectionV2, { ...protection, undoHours: 24 }, 'root'),
+  step('undo-window-not-reopened', undoSecretV3, put(10), 'root'),
+  step('undo-window-emergency', undoSecretV3, urgent(10), 'root'),
+  step('undo-window-rotate', putSecretInEmergency, { ...urgent(11), keepPrevious: true }, 'root'),
+  step('undo-window-open', undoSecretV3, put(12), 'fay'),
 ];

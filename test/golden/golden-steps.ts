@@ -44,7 +44,7 @@ import { deletionSteps } from './golden-deletion-steps';
 import { environmentSteps } from './golden-environment-steps';
 import { schemaOwnerSteps } from './golden-owner-steps';
 import { schemaRestoreSteps, formerUserSteps, userRestoreSteps, webhookRestoreSteps } from './golden-restore-steps';
-import { rotationSteps } from './golden-rotation-steps';
+import { rotationSteps, undoWindowSteps } from './golden-rotation-steps';
 import { keptSecretSteps, secretSteps, templateSteps } from './golden-secret-steps';
 import { commentSteps } from './golden-comment-steps';
 import { retentionSteps } from './golden-retention-steps';
@@ -418,4 +418,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...evidenceSteps,
   ...rotationSteps,
   ...teamsSteps,
+  ...undoWindowSteps,
 ];

@@ -151,10 +151,13 @@ export const rotationOperations: Readonly<Record<string, Operation>> = {
         () => {
           const unpublished = project.rotations.filter(({ secret, blocksUndo }) => secret === name && blocksUndo);
           if (unpublished.some(({ isActive }) => isActive || !intent.isEmergency)) refuse('not published');
+          if (unpublished.length > 0 && project.undoRules && !isAllowedEmergency(intent))
+            refuse('needs the admin role');
           const kept = project.keptSecrets.get(name) ?? refuse('nothing was kept');
           const ageMs = model.now - kept.at;
           if (ageMs >= 7 * 24 * 60 * minuteMs) refuse('the kept value has expired');
-          if (project.protectsSecrets && ageMs >= undoWindowMs && !isAllowedEmergency(intent)) refuse('too late');
+          const isInWindow = ageMs < undoWindowMs && project.protectedAt < kept.at;
+          if (project.protectsSecrets && !isInWindow && !isAllowedEmergency(intent)) refuse('too late');
           model.putSecret(project, name, kept.value);
         },
       );

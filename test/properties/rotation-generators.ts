@@ -6,7 +6,10 @@ import { reencryptAllSecrets } from '../../apps/server/src/content/secret-values
 import { secretNamesOf } from '../../apps/server/src/content/secret-values/secret.rules';
 import { pendingSecrets } from '../../apps/server/src/content/secret-values/secrets.table';
 import { putSecretInEmergency } from '../../apps/server/src/content/secrets/commands/put-secret.command';
-import { undoSecretInEmergency } from '../../apps/server/src/content/secrets/commands/undo-secret.command';
+import {
+  undoSecretInEmergency,
+  undoSecretV3,
+} from '../../apps/server/src/content/secrets/commands/undo-secret.command';
 import { changeRequests } from '../../apps/server/src/content/write-gate/tables/change-request.table';
 import { rollouts } from '../../apps/server/src/content/write-gate/tables/rollouts.table';
 import {
@@ -81,6 +84,10 @@ export const rotationGenerators: readonly ProposalGenerator[] = [
   generatorFor(undoSecretInEmergency, (context) => ({
     ...rotation(context, pickKept(context)),
     emergency: anEmergency(context),
+  })),
+  generatorFor(undoSecretV3, (context) => ({
+    ...rotation(context, pickKept(context)),
+    ...context.maybe('emergency', () => anEmergency(context)),
   })),
   generatorFor(reencryptAllSecrets, (context) => {
     const { requestId, secret } = pickPending(context, false);

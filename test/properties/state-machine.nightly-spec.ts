@@ -29,6 +29,7 @@ const prerequisites: Readonly<Record<string, readonly string[]>> = {
   'project.remove@1': ['project.create@1', 'project.delete@2', 'project.remove-part@1'],
   'secret.undo@1': ['secret.put@1', 'secret.put@2'],
   'secret.undo@2': ['secret.put@1', 'secret.put@2'],
+  'secret.undo@3': ['secret.put@1', 'secret.put@2'],
   'secret.put@4': ['secret.put@1', 'request.open-rotation@1'],
   'secret.put@5': [
     'secret.put@1',

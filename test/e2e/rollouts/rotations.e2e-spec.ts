@@ -21,6 +21,8 @@ let path: string;
 const put = (body: object, by = editor) => suite.world.as(by, 'put', path).send(body);
 const rotate = (fields: object = {}) =>
   suite.world.as(editor, 'post', `${path}/rotations`).send({ value: 'pending-password', ...fields });
+const undoInEmergency = (by: Session) =>
+  suite.world.as(by, 'post', `${path}/undo`).send({ emergency: 'Login is down.' });
 const open = async (fields?: object) => (await rotate(fields).expect(201)).body;
 const approve = (id: string) => suite.requests.decide(id, 'approve', suite.world.admin);
 const get = async (route: string) => (await suite.world.asAdmin('get', route).expect(200)).body;
@@ -61,12 +63,16 @@ describe('a protected secret', () => {
     ]);
   });
 
+  it('has no undo window for a rotation from before the protection', async () => {
+    expectProblem(await suite.world.as(editor, 'post', `${path}/undo`).send({}), 403, 'approval-required');
+  });
+
   it('does not publish its current value again, which would overwrite the kept one', async () => {
     const { id } = await open({ value: 'current' });
     await approve(id);
     expectProblem(await suite.requests.decide(id, 'publish', editor), 400, 'validation-failed');
 
-    await suite.world.as(editor, 'post', `${path}/undo`).send({}).expect(200);
+    await undoInEmergency(suite.world.admin).expect(200);
     expect(await suite.served()).toBe('first');
   });
 
@@ -139,7 +145,9 @@ describe('a protected secret', () => {
   });
 
   it('rejects an undo during its rollout and after a halt, which would publish the value before the current one', async () => {
-    const { world, rollouts } = suite;
+    const { world, rollouts, requests, shop } = suite;
+    await requests.protect(shop, { emergency: 'nobody' }).expect(200);
+    await approve((await open({ value: 'approved', publishOnApproval: true })).id);
     await rollouts.connect({ instance: 'only' });
     const { id } = await open({ stages: longStages, publishOnApproval: true });
     await approve(id);
@@ -147,11 +155,12 @@ describe('a protected secret', () => {
     expectProblem(await world.as(editor, 'post', `${path}/undo`).send({}), 409, 'rollout-running');
     await rollouts.control(id, 'halt');
     expectProblem(await world.as(editor, 'post', `${path}/undo`).send({}), 409, 'rollout-not-ready');
-    expect(await suite.served()).toBe('current');
+    expectProblem(await undoInEmergency(world.admin), 403, 'approval-required');
+    expect(await suite.served()).toBe('approved');
 
     await world.as(editor, 'post', `/v1/requests/${id}/withdraw`).send({}).expect(200);
     await world.as(editor, 'post', `${path}/undo`).send({}).expect(200);
-    expect(await suite.served()).toBe('first');
+    expect(await suite.served()).toBe('current');
   });
 
   it('halts its rollout at an emergency rotation, which a late re-encryption does not overwrite', async () => {

@@ -171,7 +171,8 @@ const undoCommand = (): Command =>
             if (!isMissingApproval(error, { emergency })) throw error;
             return abortCommand(
               'failed',
-              `Nothing was changed: the undo window for ${name} has closed. Add --emergency "REASON" to bypass approval.`,
+              `Nothing was changed: the undo window for ${name} has closed. Request the previous value with ` +
+                'cg secret set --request, or add --emergency "REASON" if the project allows it.',
             );
           });
         out.object(secret, `Restored the previous value of ${name} in ${project.name} (version ${secret.version}).`);

@@ -5,18 +5,21 @@ import type { ApiSchemas } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import { useUndoSecret } from './secrets';
 import { PublishTarget } from '../publishing/connected-instances';
+import { useProtection } from '../publishing/use-protection';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { FormDialog } from '../../ui/form-dialog';
 import { notifyError } from '../../ui/notices';
 
 export function UndoRotationButton({ secret, ...props }: ButtonProps & { secret: ApiSchemas['RotatedSecretDto'] }) {
   const undo = useUndoSecret(secret);
+  const { canMakeEmergency } = useProtection(secret.projectId);
   const [isEmergency, emergencyDialog] = useDisclosure();
   const [reason, setReason] = useState('');
   const onError = (error: Error): void => {
     undo.reset();
-    if (hasCode(error, 'approval-required')) emergencyDialog.open();
-    else notifyError(error);
+    if (!hasCode(error, 'approval-required')) notifyError(error);
+    else if (canMakeEmergency) emergencyDialog.open();
+    else notifyError(new Error('The undo window has closed. Rotate to the previous value, and request approval.'));
   };
   return (
     <>

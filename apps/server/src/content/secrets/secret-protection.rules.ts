@@ -1,6 +1,7 @@
 // A protected project can extend its protection to secrets. A new value for a secret (a rotation) then needs an
 // approved change request. So does creating a deleted secret again. Three writes need none: using a name for the first
 // time, undoing a recent rotation, and an emergency change.
+import type { ProtectionEntity } from '../../access/projects/protection.entity';
 import { protectionOf } from '../../access/projects/protection.rules';
 import type { Caller } from '../../common/caller';
 import { rejectionWithAdvice } from '../../common/problems/rejected';
@@ -40,9 +41,25 @@ export const rotationTitle = (name: string, { isUndo = false } = {}): string =>
 export const protectsSecrets = (state: StateView, projectId: string): boolean =>
   protectionOf(state, projectId)?.secrets === true;
 
+/** Decides whether the last rotation of a protected secret can be undone without approval. */
+export type UndoWindow = (secret: SecretEntity, protection: ProtectionEntity, atMs: number) => boolean;
+
+export const isWithinUndoHours: UndoWindow = ({ updatedAt }, { undoHours }, atMs) =>
+  atMs < Date.parse(updatedAt) + undoHours * hourMs;
+
+/**
+ * Protecting a project, or lengthening its window, must not open a window for an earlier rotation. So, as for a deleted
+ * config, the protection must be unchanged since. The index alone cannot tell, because a re-encryption advances it.
+ */
+export const isInUndoWindow: UndoWindow = (secret, protection, atMs) =>
+  protection.modIndex < secret.modIndex &&
+  protection.updatedAt <= secret.updatedAt &&
+  isWithinUndoHours(secret, protection, atMs);
+
 /** A write of a secret without a change request. */
 export interface DirectWrite extends Pick<SecretEntity, 'projectId' | 'name'> {
-  readonly isUndo?: boolean;
+  /** Set if the write is an undo. */
+  readonly undoWindow?: UndoWindow;
   readonly keepPrevious?: boolean;
   readonly emergency?: Emergency | undefined;
 }
@@ -54,7 +71,7 @@ type Authorization =
 /** Returns why the write is allowed. Throws if it needs a change request. */
 export function authorizeDirectWrite(
   state: StateView,
-  { projectId, name, isUndo, emergency }: DirectWrite,
+  { projectId, name, undoWindow, emergency }: DirectWrite,
   caller: Caller,
   atMs: number,
 ): Authorization {
@@ -63,10 +80,9 @@ export function authorizeDirectWrite(
   // can bring them into use.
   const current = state.of(secrets).get(projectId, name);
   if (!protection?.secrets || !current) return { kind: 'needs-no-approval' };
-  const isInUndoWindow = atMs < Date.parse(current.updatedAt) + protection.undoHours * hourMs;
-  if (isUndo && isInUndoWindow) return { kind: 'needs-no-approval' };
+  if (undoWindow?.(current, protection, atMs)) return { kind: 'needs-no-approval' };
   if (!emergency) {
-    const cause = isUndo
+    const cause = undoWindow
       ? `The undo window for the secret ${name} has closed.`
       : `Changing the secret ${name} requires approval.`;
     const emergencyHint = protection.emergency === 'nobody' ? '' : ' In an emergency, give the reason in "emergency".';
@@ -91,9 +107,9 @@ export function enforceSecretProtection(
 ): void {
   const authorization = authorizeDirectWrite(state, write, context, context.atMs);
   if (authorization.kind !== 'emergency') return;
-  const { projectId, name, version: newVersion, isUndo, keepPrevious = false } = write;
+  const { projectId, name, version: newVersion, undoWindow, keepPrevious = false } = write;
   const rotation = JSON.stringify({ name, replacedVersion: newVersion - 1, keepPrevious } satisfies Rotation);
-  const title = rotationTitle(name, { isUndo });
+  const title = rotationTitle(name, { isUndo: undoWindow !== undefined });
   recordEmergency(state, { ...authorization.emergency, title, rotation, projectIds: [projectId] }, context);
 }
 

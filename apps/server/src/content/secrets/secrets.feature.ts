@@ -2,7 +2,7 @@ import type { Feature } from '../../storage/consensus/command.registry';
 import { deleteSecret } from './commands/delete-secret.command';
 import { purgeKeptSecret } from './commands/purge-kept-secret.command';
 import { putSecret, putSecretKeepingPrevious, putSecretInEmergency } from './commands/put-secret.command';
-import { undoSecret, undoSecretInEmergency } from './commands/undo-secret.command';
+import { undoSecret, undoSecretInEmergency, undoSecretV3 } from './commands/undo-secret.command';
 
 /** Creates, rotates and deletes secrets. This layer is above `configs/`, because a rotation also changes configs. */
 export const secretsFeature: Feature = {
@@ -12,6 +12,7 @@ export const secretsFeature: Feature = {
     putSecretInEmergency,
     undoSecret,
     undoSecretInEmergency,
+    undoSecretV3,
     deleteSecret,
     purgeKeptSecret,
   ],

@@ -23,6 +23,7 @@ import type { Emergency } from '../write-gate/change-intent.rules';
 import { activeRolloutOf } from '../write-gate/rollout.rules';
 import { changeRequests } from '../write-gate/tables/change-request.table';
 import { rollouts } from '../write-gate/tables/rollouts.table';
+import { findEmergencyRejection, writeRulesOf } from '../write-gate/write-policy.rules';
 import { deleteSecret } from './commands/delete-secret.command';
 import {
   putSecret,
@@ -31,7 +32,7 @@ import {
   putSecretInEmergency,
 } from './commands/put-secret.command';
 import type { SecretName, DirectSecretWrite, PutSecret } from './commands/put-secret.command';
-import { rejectNotKept, undoSecret, undoSecretInEmergency } from './commands/undo-secret.command';
+import { rejectNotKept, undoSecretV3 } from './commands/undo-secret.command';
 import { secretNamesIn } from '../secret-values/secret-references';
 import { withRedactedErrors } from '../secret-values/secret-validation';
 import { SecretValues } from '../secret-values/secret-values';
@@ -45,7 +46,7 @@ import {
 } from '../secret-values/secret.rules';
 import { pendingSecrets, secrets } from '../secret-values/secrets.table';
 import { FutureUsage } from './future-usage';
-import { authorizeDirectWrite, protectsSecrets, rotationOf } from './secret-protection.rules';
+import { authorizeDirectWrite, isInUndoWindow, protectsSecrets, rotationOf } from './secret-protection.rules';
 import type { PutSecretDto, SecretDto, UndoSecretDto } from './secrets.dto';
 
 const maxValueBytes = 64 * 1024;
@@ -134,26 +135,32 @@ export class SecretsService {
   }
 
   async undo(secret: SecretName, dto: UndoSecretDto, context: RequestContext): Promise<SecretDto> {
-    this.consensus.requireSupported(undoSecret);
+    this.consensus.requireSupported(undoSecretV3);
     const { expectedVersion } = dto;
     const emergency = this.#toEmergency(secret, dto, context);
     const prepare = async (): Promise<DirectSecretWrite> => {
       const { state, now } = this.consensus;
       const current = secretOf(state, secret.projectId, secret.name) ?? reject('secret-not-found');
       requireVersion(current, expectedVersion ?? null);
-      this.#requireNoUnpublishedRotation(current, dto);
+      this.#requireNoUnpublishedRotation(current, dto, context);
       const value = this.values.decrypt(keptValueOf(state, secret, now) ?? rejectNotKept(secret.name));
+      // The command's older versions, which run during an upgrade, do not enforce this window.
+      authorizeDirectWrite(state, { ...secret, emergency, undoWindow: isInUndoWindow }, context, now);
       const write = await this.prepareWrite(secret, value, expectedVersion);
       return emergency ? { ...write, emergency } : write;
     };
-    return this.#store(emergency ? undoSecretInEmergency : undoSecret, secret, prepare, context);
+    return this.#store(undoSecretV3, secret, prepare, context);
   }
 
   /**
    * A user who wants to undo a running or halted rotation would reverse the published one before it instead. That
    * restores a value which has probably been revoked.
    */
-  #requireNoUnpublishedRotation({ projectId, name, version }: SecretEntity, { emergency }: UndoSecretDto): void {
+  #requireNoUnpublishedRotation(
+    { projectId, name, version }: SecretEntity,
+    { emergency }: UndoSecretDto,
+    context: RequestContext,
+  ): void {
     const { state } = this.consensus;
     for (const { requestId } of state.of(pendingSecrets).list('byProject', [projectId])) {
       const rotation = rotationOf(state.of(changeRequests).get(requestId) ?? {});
@@ -164,12 +171,17 @@ export class SecretsService {
           `The new value of ${name} is still in a rollout, so an undo would reverse the rotation before it. ` +
             `To return to the published value, run "cg rollout halt ${requestId}" instead.`,
         );
-      if (state.of(rollouts).get(requestId)?.state === 'halted' && !emergency)
+      if (state.of(rollouts).get(requestId)?.state !== 'halted') continue;
+      if (!emergency)
         reject(
           'rollout-not-ready',
           `The last rotation of ${name} was halted and never published, so it needs no undo. ` +
             `To reverse the rotation before it, first withdraw or reject the change request ${requestId}.`,
         );
+      // Within the undo window, nothing else checks that the caller may make an emergency change.
+      const rules = writeRulesOf(state, projectId);
+      const rejection = rules && findEmergencyRejection(state, rules, context);
+      if (rejection) throw rejection;
     }
   }
 

@@ -1,0 +1,58 @@
+import { ChangeRequestMachine, formatOutcome } from '../../../../../test/support/changes/change-request-machine';
+import { root } from '../../../../../test/support/content/config-machine';
+import { reencryptAllSecrets } from '../../content/secret-values/commands/reencrypt-secrets.command';
+import { putSecretInEmergency } from '../../content/secrets/commands/put-secret.command';
+import { undoSecretV3 } from '../../content/secrets/commands/undo-secret.command';
+import { changeRequests } from '../../content/write-gate/tables/change-request.table';
+import { setProtectionV2 } from './commands/set-protection.command';
+
+const projectId = 'p1';
+const emergency = { id: 'outage', reason: 'Login is down.' };
+const write = (version: number) => ({
+  projectId,
+  name: 'db',
+  version,
+  sealed: `value ${version}`,
+  expectedVersion: null,
+  checkedIndex: 0,
+});
+
+/** Rotates a secret, under a protection with these settings if there are any. */
+function aRotation(initialSettings?: object) {
+  const { machine } = new ChangeRequestMachine();
+  const defaults = { projectId, approvals: 1, undoHours: 24, emergency: 'admin', secrets: true } as const;
+  const protect = (settings: object = {}) => machine.run(setProtectionV2, { ...defaults, ...settings }, root);
+  const undo = (actor: string, fields: object = {}): string =>
+    formatOutcome(machine.attempt(undoSecretV3, { ...write(3), ...fields }, { actor }));
+  if (initialSettings) protect(initialSettings);
+  const leak = { id: 'leak', reason: 'It has leaked.' };
+  for (const version of [1, 2])
+    machine.run(putSecretInEmergency, { ...write(version), keepPrevious: true, emergency: leak }, root);
+  return { machine, protect, undo };
+}
+
+describe('the undo of a protected secret', () => {
+  it('needs no approval for a recent rotation under that protection', () => {
+    expect(aRotation({}).undo('editor')).toBe('applied');
+  });
+
+  it.each([
+    ['no protection', undefined],
+    ['a protection without secrets', { secrets: false }],
+    ['a protection without an undo window', { undoHours: 0 }],
+  ])('needs approval for a rotation under %s, even after a re-encryption', (_name, settings) => {
+    const { machine, protect, undo } = aRotation(settings);
+    protect({ emergency: 'nobody' });
+    expect(undo('editor')).toMatch(/^approval-required/);
+    machine.run(reencryptAllSecrets, { items: [write(2)] });
+    expect(undo('admin', { emergency })).toMatch(/^approval-required/);
+  });
+
+  it('is flagged as an emergency if the rotation predates the protection', () => {
+    const { machine, protect, undo } = aRotation();
+    protect();
+    expect(undo('editor', { emergency })).toMatch(/^forbidden/);
+    expect(undo('admin', { emergency })).toBe('applied');
+    expect(machine.state.of(changeRequests).get('outage')).toMatchObject({ title: 'Undo the rotation of secret db' });
+  });
+});
