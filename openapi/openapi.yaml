@@ -32224,7 +32224,7 @@ info:
 
     Errors are RFC 9457 problem documents whose `type` links to a page that says what to do ([full list](./problems)).
     To generate a client, use [openapi.json](./openapi.json).
-  version: 0.6.0
+  version: 0.7.0
   contact: {}
   license:
     name: Apache-2.0

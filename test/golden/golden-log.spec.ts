@@ -44,7 +44,7 @@ const neverRejected = new Set([
 const neverApplied = new Set(['outcome.reject@1']);
 
 /** Where the golden log ended in the newest release, and that release's cluster version. */
-const released = { lastIndex: 524, clusterVersion: 5 };
+const released = { lastIndex: 563, clusterVersion: 6 };
 
 const lines = goldenLines();
 const entries = lines.filter(isEntry);

@@ -24,7 +24,11 @@ const ignoredFields: readonly {
   { path: /./, fields: /^nextCursor$/, reason: 'cursors are opaque' },
   { path: /^\/problems/, fields: /^items\.(title|explanation)$/, reason: 'it is human-readable text' },
   { path: /^\/v1\/requests/, fields: /^(items\.)?problem$/, reason: 'it is human-readable text' },
-  { path: /^\/v1\/rollouts\//, fields: /^(waitingFor|untried\.message)$/, reason: 'it is human-readable text' },
+  {
+    path: /^\/v1\/rollouts\//,
+    fields: /^(waitingFor|(untried|assessments|recovery|warnings)\.message)$/,
+    reason: 'it is human-readable text',
+  },
   { path: /\/promotions$/, fields: /^changesets\.items\.errors\.message$/, reason: 'it is human-readable text' },
   {
     path: /\/last-changes/,

@@ -9,6 +9,7 @@ import type { Scenario } from './scenario';
 import type { PendingChange } from './scenario/change-requests';
 import { changeRequestStates } from './scenario/change-requests';
 import type { ScenarioApiKey } from './scenario/basics';
+import type { PendingRotation } from './scenario/rotations';
 import type { SsoCredentials } from './scenario/sso';
 import type { SeededWebhook } from './scenario/webhooks';
 
@@ -43,6 +44,8 @@ export interface Recording {
   readonly secretsKeys?: string;
   readonly pendingChanges?: readonly PendingChange[];
   readonly sso?: SsoCredentials;
+  /** Present from 0.6.0 on. */
+  readonly pendingRotation?: PendingRotation;
 }
 
 export type Tokens = Readonly<Record<RecordedUser, string>>;
@@ -98,7 +101,8 @@ function* requestsForEveryUser(scenario: Scenario, until: string): Generator<Rec
   const filters = ['', '&waitingFor=me', '&only=active', ...changeRequestStates.map((state) => `&state=${state}`)];
   yield* get('/v1/requests?limit=200', filters);
   for (const id of changeRequests) yield* get(`/v1/requests/${id}`, ['', '/comments', '/approvers']);
-  yield* get('/v1/rollouts', ['', '?only=active', '?only=unfinished', ...rollouts.map((id) => `/${id}`)]);
+  yield* get('/v1/rollouts', ['', '?only=active', '?only=unfinished']);
+  for (const id of rollouts) yield* get(`/v1/rollouts/${id}`, ['', '?series=true']);
   yield* get('/v1', ['/overview?limit=200', `/deleted-users?ids=${users.join(',')}`, '/activity?key=prices']);
   yield* get('/v1', ['/activity?limit=200', `/people?ids=${users.join(',')}`]);
   yield* get('/v1/changesets', ['?limit=200', ...changesets.map((id) => `/${id}`)]);

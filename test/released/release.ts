@@ -7,6 +7,7 @@ import type { RecordedResponse, RecordedExchange, Recording, Tokens } from './re
 import { sendRequest, logInAll } from './recorded-requests';
 import { logIn, recordedUsers } from './recorded-users';
 import type { PendingChange } from './scenario/change-requests';
+import type { PendingRotation } from './scenario/rotations';
 import type { SsoCredentials } from './scenario/sso';
 import type { SeededWebhook } from './scenario/webhooks';
 
@@ -37,6 +38,7 @@ export class Release {
   readonly answers: readonly RecordedExchange[];
   readonly webhooks: readonly SeededWebhook[];
   readonly pendingChanges: readonly PendingChange[];
+  readonly pendingRotation: PendingRotation | undefined;
   readonly sso: SsoCredentials | undefined;
   /** The node's clock at the time of the recording. */
   readonly askedAt: string;
@@ -48,6 +50,7 @@ export class Release {
     this.answers = recording.answers;
     this.webhooks = recording.webhooks ?? [];
     this.pendingChanges = recording.pendingChanges ?? [];
+    this.pendingRotation = recording.pendingRotation;
     this.sso = recording.sso;
     this.askedAt = recording.askedAt;
     this.secretsKeys = recording.secretsKeys;

@@ -18,7 +18,10 @@ import { seedNamedKeys } from './scenario/named-keys';
 import { seedPartialPromotions } from './scenario/partial-promotions';
 import { seedRestores } from './scenario/restores';
 import { seedRetention } from './scenario/retention';
+import { seedRolloutEvidence, untilRecoveriesEnd } from './scenario/rollout-evidence';
 import { seedRollouts } from './scenario/rollouts';
+import type { PendingRotation } from './scenario/rotations';
+import { seedRotations } from './scenario/rotations';
 import { seedSecrets } from './scenario/secrets';
 import type { SsoCredentials } from './scenario/sso';
 import { seedLeaver, seedSso } from './scenario/sso';
@@ -58,6 +61,7 @@ export interface Scenario {
   /** The log indexes of the latest config changes. */
   readonly activity: readonly number[];
   readonly pendingChanges: readonly PendingChange[];
+  readonly pendingRotation: PendingRotation;
   readonly sso: SsoCredentials;
 }
 
@@ -112,14 +116,20 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
     const dueAt = new Date(Date.now() + 12 * 3_600_000).toISOString();
     const requests = await seedChangeRequests(seeder, basics, earlierRequests, dueAt);
     const rollouts = await seedRollouts(seeder, basics);
+    const rotations = await seedRotations(seeder, basics);
+    const evidence = await seedRolloutEvidence(seeder, basics);
+    const lastHaltAtMs = Date.now();
     const values = await seedValueChanges(seeder, basics, dueAt);
     const namedKeys = await seedNamedKeys(seeder, basics);
     const promotions = await seedPartialPromotions(seeder, basics, dueAt);
     const signedIn = await seedSso(seeder, sso, leaver);
     const restored = await seedRestores(seeder, basics);
+    await untilRecoveriesEnd(lastHaltAtMs);
+    await evidence.disconnect();
     const webhooks = [
       ...(await seedWebhooks(seeder, basics, receivers, failingWebhook)),
-      await seedChatWebhook(seeder, tea.project, receivers),
+      await seedChatWebhook(seeder, tea.project, receivers, 'slack'),
+      await seedChatWebhook(seeder, rotations.projectId, receivers, 'teams'),
       await seedThrottledWebhook(seeder, garden.project, receivers),
     ];
 
@@ -134,7 +144,9 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
       ...requests.projects,
       ...values.projects,
       ...promotions.projects,
-      ...[signedIn, restored, retention, rollouts, namedKeys, ...webhooks].map(({ projectId }) => projectId),
+      ...[signedIn, restored, retention, rollouts, rotations, evidence, namedKeys, ...webhooks].map(
+        ({ projectId }) => projectId,
+      ),
     ]);
     for (const id of projects) await seeder.recordCurrentVersions(id);
     return {
@@ -150,6 +162,7 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
         ...secrets.apiKeys,
         ...values.apiKeys,
         rollouts.apiKey,
+        rotations.apiKey,
         ...namedKeys.apiKeys,
       ],
       changesets: [...changesets.changesets, ...promotions.changesets, ...tea.changesets, ...garden.changesets],
@@ -158,10 +171,11 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
       webhooks,
       repeats,
       changeRequests: await requestsInEveryState(seeder.admin),
-      rollouts: rollouts.rollouts,
+      rollouts: [...rollouts.rollouts, ...rotations.rollouts, ...evidence.rollouts],
       springApiKey: values.apiKeys[0]?.apiKey ?? '',
       activity: activity.items.map(({ index }) => index),
       pendingChanges: [...requests.pending, ...values.pending, promotions.pending],
+      pendingRotation: rotations.pending,
       sso: signedIn.credentials,
     };
   } finally {

@@ -57,9 +57,9 @@ async function write(): Promise<void> {
     node = await NodeProcess.on(dataDir, variablesAt(askedAt, scenarioSecretsKeys));
     await node.start();
     const answers = await recordResponses(node.url, scenario, until, tokens);
-    const { webhooks, pendingChanges, sso } = scenario;
+    const { webhooks, pendingChanges, pendingRotation, sso } = scenario;
     const secretsKeys = scenarioSecretsKeys;
-    const recording: Recording = { askedAt, answers, webhooks, secretsKeys, pendingChanges, sso };
+    const recording: Recording = { askedAt, answers, webhooks, secretsKeys, pendingChanges, pendingRotation, sso };
     writeFileSync(join(target, 'answers.json.br'), compress(Buffer.from(JSON.stringify(recording))));
     const archive = decompress(readFileSync(join(target, 'data-directory.tar.br')));
     if ([archive, gunzipSync(backupFile), JSON.stringify(recording)].some((data) => data.includes(erasedValue)))

@@ -10,6 +10,7 @@ export const releasedBuilds = {
   '0.3.0': { commit: 'cbdeb5e4', clusterVersion: 3 },
   '0.4.0': { commit: 'd0421f13', clusterVersion: 4 },
   '0.5.0': { commit: '46b5894d', clusterVersion: 5 },
+  '0.6.0': { commit: '2bb64696', clusterVersion: 6 },
 } as const;
 export type ReleasedBuild = keyof typeof releasedBuilds;
 

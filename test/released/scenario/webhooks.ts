@@ -130,10 +130,11 @@ export async function seedChatWebhook(
   seeder: Seeder,
   projectId: string,
   { accepting }: Receivers,
+  format: 'slack' | 'teams',
 ): Promise<SeededWebhook> {
   const webhook = await create(seeder, projectId, accepting, {
     url: `${accepting.url}/services/T000/B000/the-credential`,
-    format: 'slack',
+    format,
     includeEnvironments: true,
     events: ['request.opened'],
   });

@@ -24,7 +24,7 @@ describe.each(olderReleases)('compatibility with release %s', (name) => itIsComp
 // Starting a node is expensive, so the tests of each block share one, and run in order.
 describe.each(releaseNames)('release %s', (name) => {
   const release = new Release(name);
-  const { pendingChanges, sso, webhooks } = release;
+  const { pendingChanges, pendingRotation, sso, webhooks } = release;
   const directory = temporaryDirectory();
   afterAll(() => directory.remove());
   const dueAt = pendingChanges
@@ -48,6 +48,12 @@ describe.each(releaseNames)('release %s', (name) => {
   function itKeepsWorking(): void {
     if (webhooks.length > 0)
       it('signs webhooks with the secrets that the receiver already has', () => expectWebhookSigned(release, admin));
+    if (pendingRotation)
+      it('publishes an approved rotation with its stored value', async () => {
+        const { requestId, hash, readPath, value } = pendingRotation;
+        await admin.call('POST', `/v1/requests/${requestId}/publish`, { hash });
+        expect(await admin.call('GET', readPath)).toMatchObject({ content: value });
+      });
     it('can be pruned', () => expectPrunable(admin));
   }
 
