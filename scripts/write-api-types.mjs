@@ -23,14 +23,15 @@ const marker = `// From ${hash.digest('hex')}\n`;
 
 for (const { file, jsonType, jsonModule, immutable = false } of targets) {
   if (existsSync(path(file)) && readFileSync(path(file), 'utf8').startsWith(marker)) continue;
-  const { default: openapi, astToString } = await import('openapi-typescript');
+  const { default: openapi, astToString, transformSchemaObject } = await import('openapi-typescript');
   const { default: typescript } = await import('typescript');
   const types = await openapi(new URL(`../${document}`, import.meta.url), {
-    // Fields with a default stay optional.
-    defaultNonNullable: false,
     immutable,
-    // The document describes arbitrary JSON as a union of five types.
-    transform: ({ anyOf }) => (anyOf?.length === 5 ? typescript.factory.createTypeReferenceNode(jsonType) : undefined),
+    transform(schema, options) {
+      if (schema['x-any-json']) return typescript.factory.createTypeReferenceNode(jsonType);
+      // TypeScript can narrow the unions that the document merges for other languages.
+      return schema['x-exact-schema'] && transformSchemaObject(schema['x-exact-schema'], options);
+    },
   });
   writeFileSync(path(file), `${marker}import type { ${jsonType} } from '${jsonModule}';\n\n${astToString(types)}`);
 }

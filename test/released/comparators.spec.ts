@@ -18,6 +18,7 @@ it('the OpenAPI comparison reports breaking changes, and allows additions', () =
   expect(breaksOf({ properties: { role } })).toContain('response 200.key was removed');
   expect(breaksOf({ properties: { key, role }, required: ['key'] })).toContain('body.key is newly required');
   expect(breaksOf({ properties: { key: { ...key, nullable: true }, role } })).toContain('was string and is null');
+  expect(breaksOf({ properties: { key: { 'x-any-json': true }, role } })).toContain('was string and is object');
   expect(breaksOf({ properties: { key: { ...key, maxLength: 9 }, role } })).toContain('more restrictive');
   expect(breaksOf({ properties: { key, role: { enum: ['admin'] } } })).toContain('"viewer" was removed');
   expect(findApiBreaks(released, { ...released, paths: {} })).toEqual(['PUT /a was removed']);

@@ -85,8 +85,9 @@ class OperationBreaks {
       ...[...now].flatMap(([name, { required }]) =>
         required && !before.get(name)?.required ? [`${name} is newly required`] : [],
       ),
-      ...[...before].flatMap(([name, { schema = {} }]) => {
+      ...[...before].flatMap(([name, parameter]) => {
         const match = now.get(name);
+        const schema = correctedSchemaOf(parameter);
         return match ? this.#schemas(schema, match.schema ?? {}, name, 'request') : [`${name} was removed`];
       }),
     ];
@@ -191,8 +192,15 @@ class OperationBreaks {
   }
 }
 
+/** Up to 0.6.0, versions and log indexes in paths were described as numbers, although nodes rejected fractions. */
+const correctedSchemaOf = ({ in: location, schema = {} }: Parameter): Schema =>
+  location === 'path' && schema.type === 'number' ? { ...schema, type: 'integer' } : schema;
+
+const jsonTypes = ['object', 'array', 'string', 'number', 'boolean', 'null'];
+
 /** Expands a schema into the alternative shapes that it allows, with references resolved. */
 function expandAlternatives(schema: Schema, document: ApiDocument): readonly Schema[] {
+  if (schema['x-any-json']) return jsonTypes.map((type) => ({ type }));
   const { $ref, allOf = [], anyOf, oneOf, nullable, ...inlineKeywords } = schema;
   const parts = [...($ref === undefined ? [] : [resolveRef($ref, document)]), ...allOf];
   const combined = parts.reduce<readonly Schema[]>(
@@ -234,9 +242,10 @@ function findNarrowedConstraints(released: Schema, current: Schema, at: string):
   return names.map((name) => `${at} is more restrictive: ${name} ${JSON.stringify(current[name])}`);
 }
 
-/** Adding `int64` only says that an integer may be large. It rejects no value that JavaScript can represent. */
+/** Adding `int64` or `double` only says that a number needs 64 bits. It rejects no value that JavaScript can represent. */
 const isSameFormat = (released: Schema, current: Schema): boolean =>
-  released.format === current.format || (released.format === undefined && current.format === 'int64');
+  released.format === current.format ||
+  (released.format === undefined && ['int64', 'double'].includes(current.format ?? ''));
 
 const findChangedFormat = (released: Schema, current: Schema, at: string): readonly string[] =>
   isSameFormat(released, current) ? [] : [`${at} had the format ${released.format} and has ${current.format}`];

@@ -4,7 +4,7 @@ import { load } from 'js-yaml';
 import { settingDefinitions } from '../../apps/server/src/common/settings/settings';
 import type { Setting } from '../../apps/server/src/common/settings/setting';
 import { readSetting } from '../../apps/server/src/common/settings/setting';
-import { openApiDocument } from '../support/http/openapi-document';
+import { exactDocument, openApiDocument } from '../support/http/openapi-document';
 import type { CommandSignatures } from './compare-commands';
 import { findCommandBreaks } from './compare-commands';
 import type { ApiDocument } from './compare-documents';
@@ -19,7 +19,7 @@ const textOf = (...path: readonly string[]): string => readFileSync(join(...path
 /** Defines the tests that compare the API, the variables and the commands with those of a release. */
 export function itIsCompatibleWith(release: string): void {
   it('has no breaking API changes', () => {
-    const released = load(textOf(__dirname, release, 'openapi.yaml')) as ApiDocument;
+    const released = JSON.parse(exactDocument(load(textOf(__dirname, release, 'openapi.yaml')))) as ApiDocument;
     expect(findApiBreaks(released, JSON.parse(openApiDocument()) as ApiDocument)).toEqual([]);
   });
 

@@ -45,7 +45,8 @@ export class LeftAloneDto {
   readonly reason: 'changed' | 'deleted' | 'schema-changed';
 
   @ApiPropertyOptional({
-    type: [Number],
+    type: 'integer',
+    isArray: true,
     example: [12],
     description:
       'For a text config: the one-based numbers, in its current text, of up to 20 lines that are left alone. Its ' +

@@ -68,7 +68,7 @@ export class ProblemDto {
   @ApiProperty({ format: 'uri-reference', example: '/problems/config-not-found' })
   readonly type: string;
 
-  @ApiProperty()
+  @ApiProperty({ example: 'Config not found' })
   readonly title: string;
 
   @ApiProperty({ type: 'integer', example: 404 })
@@ -146,20 +146,5 @@ const problemResponse = (status: number, codes: readonly ProblemCode[], headers 
     status,
     description: codes.map((code) => `\`${code}\`: ${problems[code].title}.`).join(' '),
     ...(Object.keys(headers).length > 0 && { headers }),
-    content: {
-      'application/problem+json': {
-        schema: { $ref: getSchemaPath(ProblemDto) },
-        example: example(status, codes[0] ?? 'internal-error'),
-      },
-    },
+    content: { 'application/problem+json': { schema: { $ref: getSchemaPath(ProblemDto) } } },
   });
-
-const example = (status: number, code: ProblemCode) => ({
-  type: `/problems/${code}`,
-  title: problems[code].title,
-  status,
-  detail: problems[code].explanation,
-  instance: '/v1/...',
-  code,
-  requestId: '5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11',
-});

@@ -10,19 +10,26 @@ interface AnyJsonOptions {
   readonly omittedBy?: string;
 }
 
+/**
+ * The document gives this schema no type, because clients generated from a union of all types convert values between
+ * them. Go clients keep the JSON text, since `any` would round large integers.
+ */
+const anyJsonSchema = {
+  type: Object,
+  'x-any-json': true,
+  // openapi-generator needs this to accept null. Ajv rejects the standard `nullable` without a type.
+  'x-nullable': true,
+  'x-go-type': 'json.RawMessage',
+  'x-go-type-skip-optional-pointer': true,
+};
+
 /** Documents a field that holds any JSON value, including null. */
 export const AnyJson = ({ omittedBy, required = omittedBy === undefined, ...options }: AnyJsonOptions) =>
   ApiProperty({
     ...options,
     required,
     ...(omittedBy !== undefined && { 'x-left-out-by': omittedBy }),
-    anyOf: [
-      { type: 'object', additionalProperties: true, nullable: true },
-      { type: 'array', items: {} },
-      { type: 'string' },
-      { type: 'number' },
-      { type: 'boolean' },
-    ],
+    ...anyJsonSchema,
   });
 
 /** Like `AnyJson`, for a request field. Null is valid; only a missing field is rejected. */

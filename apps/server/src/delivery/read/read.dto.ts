@@ -23,7 +23,10 @@ export class ReadProjectQuery extends ReadQuery {
 }
 
 export class ReadConfigQuery extends ReadProjectQuery {
-  @BooleanStringProperty('false', 'If true, returns only the content of a single config, without its key and version.')
+  @BooleanStringProperty(
+    'false',
+    'If true, returns only the content of a single config, without its key and version. Generated clients cannot parse that response.',
+  )
   readonly raw?: BooleanString;
 
   @ApiPropertyOptional({

@@ -2,11 +2,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { OpenAPIObject } from '@nestjs/swagger';
 import { parse } from 'yaml';
+import { inlineComponents } from './openapi-components';
 import { operationsOf } from './openapi-examples';
 import { documentForPage } from './openapi-page';
 
 const text = readFileSync(join(__dirname, '../../../../../openapi/openapi.yaml'), 'utf8');
-const document = parse(text) as OpenAPIObject;
+const document = inlineComponents(parse(text) as OpenAPIObject);
 
 /** Lists the error responses that Swagger UI would render with an example each. */
 const errorExamples = (api: OpenAPIObject): readonly string[] =>

@@ -1,4 +1,5 @@
 import type { OpenAPIObject } from '@nestjs/swagger';
+import { inlineComponents } from './openapi-components';
 import { operationsOf } from './openapi-examples';
 
 /** Builds a function that runs in the browser. It is sent as source text, so it cannot use anything from this file. */
@@ -96,7 +97,7 @@ export function pageOptions(): Readonly<Record<string, unknown>> {
  * responses, because the UI would render them for each of an operation's dozen near-identical errors.
  */
 export function documentForPage(document: OpenAPIObject): OpenAPIObject {
-  const copy = structuredClone(document);
+  const copy = inlineComponents(document);
   for (const { parameters = [], responses } of operationsOf(copy)) {
     for (const parameter of parameters) {
       if (!('in' in parameter)) continue;

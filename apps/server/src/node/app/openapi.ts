@@ -5,8 +5,11 @@ import type { Express, Request } from 'express';
 import { stringify } from 'yaml';
 import { release } from '../../common/release';
 import { featureTags } from './features';
+import { shareComponents } from './openapi-components';
 import { addExampleBodies, operationsOf } from './openapi-examples';
 import { documentForPage, pageOptions, pageStyle } from './openapi-page';
+import { adaptSchemasToGenerators } from './openapi-schemas';
+import { mergeUnions } from './openapi-unions';
 
 const description = `A configuration service in which every change is validated against a JSON Schema, versioned and audited.
 
@@ -63,18 +66,11 @@ function describeParameters(document: OpenAPIObject): void {
       if (parameterDocs)
         Object.assign(parameter, {
           ...parameterDocs,
+          ...(Number.isInteger(parameterDocs.example) && { schema: { type: 'integer' } }),
           ...(parameter.description && { description: parameter.description }),
         });
     }
   }
-}
-
-/** Marks log indexes as int64, because client generators map a plain `integer` to 32 bits. */
-function widenIndexes(node: object, name = ''): void {
-  if ('type' in node && node.type === 'integer' && /index$/i.test(name)) Object.assign(node, { format: 'int64' });
-  const parameterName = 'name' in node ? String(node.name) : name;
-  for (const [key, child] of Object.entries(node) as [string, unknown][])
-    if (typeof child === 'object' && child !== null) widenIndexes(child, key === 'schema' ? parameterName : key);
 }
 
 /** Generates the document from the code. `openapi/openapi.yaml` is the committed copy. */
@@ -101,10 +97,14 @@ export function openApiDocument(app: NestExpressApplication): OpenAPIObject {
     );
   // oxlint-disable-next-line typescript/require-array-sort-compare -- Entries sort as "name,description", which orders the tags by name.
   for (const [name, description] of Object.entries(tags).sort()) builder.addTag(name, description);
-  const document = SwaggerModule.createDocument(app, builder.build(), { autoTagControllers: false });
+  const nestDocument = SwaggerModule.createDocument(app, builder.build(), { autoTagControllers: false });
+  // Nest shares objects between operations and with the decorators. The steps below need a separate copy of each use.
+  const document = JSON.parse(JSON.stringify(nestDocument)) as OpenAPIObject;
   describeParameters(document);
-  widenIndexes(document);
   addExampleBodies(document);
+  adaptSchemasToGenerators(document);
+  mergeUnions(document);
+  shareComponents(document);
   return document;
 }
 

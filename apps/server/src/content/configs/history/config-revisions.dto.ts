@@ -138,7 +138,8 @@ export class ChangeDto {
 
   @ApiProperty({
     required: false,
-    type: [Number],
+    type: 'integer',
+    isArray: true,
     description:
       'The zero-based segments of `pointer` that are array indexes rather than field names, for example `[1]` ' +
       'for `/rules/16/share`. Omitted if there are none.',
