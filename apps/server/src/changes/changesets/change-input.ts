@@ -85,8 +85,9 @@ const fieldsByOperation: Readonly<
 const pipe = new StrictValidationPipe();
 
 /** Parses the items of a request. Rejects with all errors, including duplicate configs. */
-export async function parseChangeInputs(items: readonly unknown[]): Promise<readonly ChangeInput[]> {
-  enforceChangesetLimits(items.length);
+export async function parseChangeInputs(requestedItems: readonly unknown[]): Promise<readonly ChangeInput[]> {
+  enforceChangesetLimits(requestedItems.length);
+  const items = requestedItems.map(withoutUnusedPatch);
   const errors: InputError[] = [];
   const positionByConfig = new Map<string, number>();
   const slicer = new TimeSlicer();
@@ -109,6 +110,14 @@ export async function parseChangeInputs(items: readonly unknown[]): Promise<read
   if (errors.length > 0) reject(lacksOnlyVersions ? 'version-required' : 'validation-failed', { errors });
   const inputs = items as readonly ChangeInput[];
   return inputs.map((item) => resolveFollows(item, inputs));
+}
+
+/** Some generated clients send `[]` for every list that the caller did not set. `patch` is an item's only list. */
+function withoutUnusedPatch(item: unknown): unknown {
+  if (typeof item !== 'object' || item === null || !('patch' in item && 'operation' in item)) return item;
+  const { patch, ...otherFields } = item;
+  const isEmpty = Array.isArray(patch) && patch.length === 0;
+  return isEmpty && item.operation !== 'patch' ? otherFields : item;
 }
 
 /** If the changeset also updates this key in the base project, that new version becomes the item's `baseVersion`. */
