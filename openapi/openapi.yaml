@@ -777,6 +777,8 @@ paths:
       operationId: createConfig
       parameters:
         - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/strict"
+        - $ref: "#/components/parameters/accept"
         - $ref: "#/components/parameters/Idempotency-Key"
       requestBody:
         required: true
@@ -819,7 +821,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -911,6 +913,8 @@ paths:
         - $ref: "#/components/parameters/projectId"
         - $ref: "#/components/parameters/key"
         - $ref: "#/components/parameters/expectedVersion"
+        - $ref: "#/components/parameters/strict"
+        - $ref: "#/components/parameters/accept"
         - $ref: "#/components/parameters/Idempotency-Key"
         - $ref: "#/components/parameters/If-Match"
       requestBody:
@@ -1371,6 +1375,8 @@ paths:
         - $ref: "#/components/parameters/projectId"
         - $ref: "#/components/parameters/key"
         - $ref: "#/components/parameters/expectedVersion"
+        - $ref: "#/components/parameters/strict"
+        - $ref: "#/components/parameters/accept"
         - $ref: "#/components/parameters/Idempotency-Key"
         - $ref: "#/components/parameters/If-Match"
       requestBody:
@@ -3588,6 +3594,8 @@ paths:
       description: A change request is a changeset that waits for approval, a scheduled time, or both. If it needs neither, it is published immediately. Requires the same roles as making the changes directly.
       operationId: openRequest
       parameters:
+        - $ref: "#/components/parameters/strict"
+        - $ref: "#/components/parameters/accept"
         - $ref: "#/components/parameters/Idempotency-Key"
       requestBody:
         required: true
@@ -3620,7 +3628,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `no-participants`: No instance can take part in the rollout. `rollout-not-ready`: Rollout cannot take this step."
+          description: "`request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `no-participants`: No instance can take part in the rollout. `rollout-not-ready`: Rollout cannot take this step. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -3693,6 +3701,8 @@ paths:
       operationId: editRequest
       parameters:
         - $ref: "#/components/parameters/requestId"
+        - $ref: "#/components/parameters/strict"
+        - $ref: "#/components/parameters/accept"
         - $ref: "#/components/parameters/Idempotency-Key"
       requestBody:
         required: true
@@ -3723,7 +3733,11 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          $ref: "#/components/responses/request-changed-91dd4"
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-edits`: Too many edits to the change request. `risky-change`: Risky change."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
         "410":
           $ref: "#/components/responses/version-gone"
         "413":
@@ -3951,7 +3965,11 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          $ref: "#/components/responses/request-changed-91dd4"
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-edits`: Too many edits to the change request."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
         "410":
           $ref: "#/components/responses/version-gone"
         "413":
@@ -4011,7 +4029,11 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          $ref: "#/components/responses/request-changed-f0292"
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
         "410":
           $ref: "#/components/responses/version-gone"
         "413":
@@ -4041,6 +4063,8 @@ paths:
       operationId: publishRequest
       parameters:
         - $ref: "#/components/parameters/requestId"
+        - $ref: "#/components/parameters/strict"
+        - $ref: "#/components/parameters/accept"
         - $ref: "#/components/parameters/Idempotency-Key"
       requestBody:
         required: true
@@ -4071,7 +4095,11 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          $ref: "#/components/responses/request-changed-f0292"
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
         "410":
           $ref: "#/components/responses/version-gone"
         "413":
@@ -4478,6 +4506,8 @@ paths:
       parameters:
         - $ref: "#/components/parameters/projectId"
         - $ref: "#/components/parameters/name"
+        - $ref: "#/components/parameters/strict"
+        - $ref: "#/components/parameters/accept"
         - $ref: "#/components/parameters/Idempotency-Key"
       requestBody:
         required: true
@@ -4510,7 +4540,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `too-many-requests`: Too many open change requests. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `rollout-not-ready`: Rollout cannot take this step. `no-participants`: No instance can take part in the rollout."
+          description: "`version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `too-many-requests`: Too many open change requests. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `rollout-not-ready`: Rollout cannot take this step. `no-participants`: No instance can take part in the rollout. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -4645,6 +4675,8 @@ paths:
       operationId: promote
       parameters:
         - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/strict"
+        - $ref: "#/components/parameters/accept"
         - $ref: "#/components/parameters/Idempotency-Key"
       requestBody:
         required: false
@@ -4677,7 +4709,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -4801,6 +4833,8 @@ paths:
       description: Atomically changes multiple configs, in one or more projects. Readers see all of the changes at the same time. Each item requires the same role as the equivalent single-config request. With `dryRun`, nothing is written, and the 200 response lists the diff and any errors.
       operationId: createChangeset
       parameters:
+        - $ref: "#/components/parameters/strict"
+        - $ref: "#/components/parameters/accept"
         - $ref: "#/components/parameters/Idempotency-Key"
       requestBody:
         required: true
@@ -4851,7 +4885,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          $ref: "#/components/responses/stages-required-d5605"
+          $ref: "#/components/responses/stages-required-5bdd5"
         "410":
           $ref: "#/components/responses/version-gone"
         "413":
@@ -4921,6 +4955,8 @@ paths:
       operationId: revertChangeset
       parameters:
         - $ref: "#/components/parameters/changesetId"
+        - $ref: "#/components/parameters/strict"
+        - $ref: "#/components/parameters/accept"
         - $ref: "#/components/parameters/Idempotency-Key"
       requestBody:
         required: false
@@ -4965,7 +5001,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          $ref: "#/components/responses/stages-required-d5605"
+          $ref: "#/components/responses/stages-required-5bdd5"
         "410":
           $ref: "#/components/responses/version-gone"
         "413":
@@ -5038,6 +5074,8 @@ paths:
       parameters:
         - $ref: "#/components/parameters/projectId"
         - $ref: "#/components/parameters/name"
+        - $ref: "#/components/parameters/strict"
+        - $ref: "#/components/parameters/accept"
         - $ref: "#/components/parameters/Idempotency-Key"
       requestBody:
         required: true
@@ -5068,7 +5106,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `too-many-emergencies`: Too many unacknowledged emergency changes."
+          description: "`version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `too-many-emergencies`: Too many unacknowledged emergency changes. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -7560,6 +7598,8 @@ paths:
         - $ref: "#/components/parameters/note"
         - $ref: "#/components/parameters/emergency"
         - $ref: "#/components/parameters/confirm"
+        - $ref: "#/components/parameters/strict"
+        - $ref: "#/components/parameters/accept"
         - name: dryRun
           required: false
           in: query
@@ -7618,7 +7658,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`import-differs`: Import conflicts with existing data. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `schema-id-taken`: Schema $id already in use. `too-many-secrets`: Secret limit reached. `request-not-ready`: Change request cannot be published. `key-taken`: Config key already exists. `version-conflict`: Version conflict."
+          description: "`import-differs`: Import conflicts with existing data. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `schema-id-taken`: Schema $id already in use. `too-many-secrets`: Secret limit reached. `request-not-ready`: Change request cannot be published. `key-taken`: Config key already exists. `version-conflict`: Version conflict. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -8806,6 +8846,47 @@ components:
           description: "For `rollout-running`: the ID of the change request whose rollout blocks the write."
       required:
         - message
+    WarningDto:
+      type: object
+      properties:
+        code:
+          type: string
+          example: secret-replaced
+          description: One of `config-emptied`, `secret-replaced`, `reference-unresolved`, `halted-change-repeated`, `rotation-halted`, `rollout-interrupted`, `expiry-changed`, `temporary-value-restored`, `secret-rotated-since`, `rollback-reversed`, `undo-incomplete`, `promotion-incomplete`, `promotion-outdated`, `replaced-text-returns`, `not-checked`, `expiry-ended`, `field-misspelled`, `placeholder-unresolved`, `cipher-unresolved`, `spring-property-duplicated`. Later releases may add codes.
+        level:
+          type: string
+          enum:
+            - risk
+            - hint
+          example: risk
+          description: "`strict=true` refuses only risks."
+        projectId:
+          type: string
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        key:
+          type: string
+          example: db
+          description: The config. Omitted for the rotation of a secret.
+        pointer:
+          type: string
+          example: /password
+          description: A JSON Pointer into the config's content.
+        secret:
+          type: string
+          example: db-password
+          description: The name of the secret in use that is affected.
+        requestId:
+          type: string
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+          description: The other change request that is involved, such as the halted one.
+        message:
+          type: string
+          example: This change replaces the secret db-password in db#/password with plain text.
+      required:
+        - code
+        - level
+        - projectId
+        - message
     ProblemDto:
       type: object
       properties:
@@ -8855,6 +8936,11 @@ components:
           type: array
           items:
             type: string
+        warnings:
+          description: "For `risky-change`: the likely mistakes, with risks first and at most 20 of each code. Omitted if there are none."
+          type: array
+          items:
+            $ref: "#/components/schemas/WarningDto"
       required:
         - type
         - title
@@ -9284,6 +9370,11 @@ components:
           type: string
           example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
           description: The ID of the change request that made the temporary change.
+        warnings:
+          description: Likely mistakes in a write, with risks first and at most 20 of each code. Omitted if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/WarningDto"
       required:
         - modIndex
         - createdAt
@@ -13803,6 +13894,11 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/UnmergedTextDto"
+        warnings:
+          description: Likely mistakes in a change request that is pending or was just submitted, with risks first and at most 20 of each code. Omitted if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/WarningDto"
       required:
         - id
         - title
@@ -14595,6 +14691,11 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ChangesetItemDto"
+        warnings:
+          description: Likely mistakes in a write, with risks first and at most 20 of each code. Omitted if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/WarningDto"
       required:
         - title
         - note
@@ -14832,6 +14933,11 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/DryRunItemDto"
+        warnings:
+          description: Likely mistakes in a write, with risks first and at most 20 of each code. Omitted if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/WarningDto"
       required:
         - title
         - note
@@ -14925,6 +15031,11 @@ components:
           type: boolean
           example: false
           description: True if the source has no configs from the base project.
+        warnings:
+          description: Likely mistakes in a write, with risks first and at most 20 of each code. Omitted if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/WarningDto"
       required:
         - changesets
         - kept
@@ -15239,6 +15350,11 @@ components:
           nullable: true
           example: ada@example.com
           description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        warnings:
+          description: Likely mistakes in a write, with risks first and at most 20 of each code. Omitted if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/WarningDto"
       required:
         - modIndex
         - createdAt
@@ -16546,6 +16662,11 @@ components:
           type: array
           items:
             type: string
+        warnings:
+          description: Likely mistakes in a write, with risks first and at most 20 of each code. Omitted if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/WarningDto"
       required:
         - schemas
         - changesets
@@ -16851,6 +16972,11 @@ components:
           nullable: true
           example: null
           description: If `hasMore` is true, send this as `cursor` to get the next changes.
+        warnings:
+          description: The `returningMatches` as warnings, with risks first and at most 20 of each code. Omitted if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/WarningDto"
       required:
         - items
         - preview
@@ -18443,6 +18569,11 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ChangesetResultItemDto"
+        warnings:
+          description: Likely mistakes in a write, with risks first and at most 20 of each code. Omitted if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/WarningDto"
         id:
           type: string
           example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
@@ -18564,6 +18695,13 @@ components:
       in: header
       description: If `true`, a read of several configs lists any that the node cannot decrypt in `unavailable`, instead of failing with 503 `secrets-key-missing`.
       required: false
+      schema:
+        type: string
+    accept:
+      name: accept
+      required: false
+      in: query
+      description: "With `strict`: the comma-separated codes of the risks to accept, such as `config-emptied`."
       schema:
         type: string
     apiKey:
@@ -18874,6 +19012,13 @@ components:
         type: string
         enum:
           - name
+    strict:
+      name: strict
+      required: false
+      in: query
+      description: "Refuse a change that has a risk: return 409 `risky-change` with the `warnings`, and write nothing."
+      schema:
+        type: boolean
     useDefaultLabel:
       name: useDefaultLabel
       required: false
@@ -19115,18 +19260,6 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/ProblemDto"
-    request-changed-91dd4:
-      description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-edits`: Too many edits to the change request."
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/ProblemDto"
-    request-changed-f0292:
-      description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/ProblemDto"
     request-not-found:
       description: "`request-not-found`: Change request not found."
       content:
@@ -19182,13 +19315,13 @@ components:
           schema:
             $ref: "#/components/schemas/ProblemDto"
     stages-required:
-      description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached."
+      description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
       content:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/ProblemDto"
-    stages-required-d5605:
-      description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
+    stages-required-5bdd5:
+      description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
       content:
         application/problem+json:
           schema:

@@ -39,6 +39,8 @@ export {
   findPlainReplacements,
   findRespelledReplacements,
   findSecretReferences,
+  isSecretOrTemplate,
+  placeholderNames,
 } from './json/secret-references';
 export type { SecretReferenceSite } from './json/secret-references';
 export { shortenPair, truncate } from './text/excerpts';
@@ -106,3 +108,14 @@ export { planExpiry, planUndo } from './merge/undo-planner';
 export type { BaseContents, ConfigState, LeftAlone } from './merge/undo-planner';
 export { formatLevel, formatSample, levelOf } from './product/signal-counts';
 export type { MeasuredCounts } from './product/signal-counts';
+export { findContainedEdits } from './merge/change-in-content';
+export type { Edit } from './merge/change-in-content';
+export { findContentHints } from './warnings/content-hints';
+export { createExpiryRisk, findEmptying, findReplacedSecrets, findSecretRisks } from './warnings/content-risks';
+export type { ContentWrite } from './warnings/content-risks';
+export { ignoresAnotherSignal, isRepeat } from './warnings/halted-repeats';
+export type { HaltedConfig } from './warnings/halted-repeats';
+export { findBlockedIncludes, findSkippedKeys, isMissingInBase } from './warnings/promotion-risks';
+export type { PromotionOmissions, SkipReason } from './warnings/promotion-risks';
+export { capWarnings, createWarning, formatConfigPath, maxWarningsPerCode, warningLevels } from './warnings/warning';
+export type { Warning, WarningCode } from './warnings/warning';

@@ -14,6 +14,8 @@ import { SchemaValidator } from '../../../apps/server/src/content/schemas/valida
 import { aConfigMachine, aContext, consensusOf } from './config-machine';
 import { secretsOf } from './secret-services';
 import type { MachineWithLog } from '../storage/state-machine';
+import { WriteWarnings } from '../../../apps/server/src/content/write-gate/write-warnings';
+import type { PinoLogger } from 'nestjs-pino';
 
 /**
  * The validator that all services built here share. `closeValidator` stops its threads after a test file, and creates
@@ -50,6 +52,7 @@ export function createServices(
         consensus,
         new ChangeValidator(consensus, checks, history, secrets.validation),
         history,
+        new WriteWarnings({} as PinoLogger),
       ),
     };
   };

@@ -107,9 +107,18 @@ export class Api {
   }
 
   /** Sends a POST request that has no side effects, such as a validation. */
-  async check<Body>(path: string, body: object): Promise<Body> {
-    const request = { method: 'POST', path, body: jsonText(body), timeoutMs: requestTimeoutMs };
-    return parseStored((await this.#withProgress(() => this.#sendWithRetries(request))).text) as Body;
+  async check<Body>(
+    path: string,
+    body: object,
+    { query = {}, retryTimeoutMs }: { readonly query?: Query; readonly retryTimeoutMs?: number } = {},
+  ): Promise<Body> {
+    const request = {
+      method: 'POST',
+      path: path + toQueryString(query),
+      body: jsonText(body),
+      timeoutMs: requestTimeoutMs,
+    };
+    return parseStored((await this.#withProgress(() => this.#sendWithRetries(request, retryTimeoutMs))).text) as Body;
   }
 
   #withProgress<T>(work: () => Promise<T>): Promise<T> {

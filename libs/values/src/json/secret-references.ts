@@ -35,6 +35,14 @@ export function* findSecretReferences(value: JsonValue, pointer = ''): Generator
     for (const [field, inner] of Object.entries(value)) yield* findSecretReferences(inner, appendToken(pointer, field));
 }
 
+/** Whether the value is an object that services receive as a string. */
+export const isSecretOrTemplate = (value: JsonValue | undefined): boolean =>
+  referencedSecretName(value) !== undefined || templateText(value) !== undefined;
+
+/** Returns the secrets that a text would use if it were a template. */
+export const placeholderNames = (text: string): readonly string[] =>
+  [...findSecretReferences({ $template: text })].map(({ name }) => name);
+
 /** Finds the secret references in `before` that have a plain string, number or boolean in their place in `after`. */
 export const findPlainReplacements = (before: JsonValue, after: JsonValue): readonly SecretReferenceSite[] =>
   [...findSecretReferences(before)].filter(({ pointer }) => {

@@ -23,7 +23,7 @@ afterEach(async () => {
   await rollouts.close();
 });
 
-const refusal = { code: 2, err: like(/repeats the rollout .* halted: Too slow\.\nFix or revert.*--yes/s) };
+const refusal = { code: 2, err: like(/\[halted-change-repeated\].* halted: Too slow\.\nFix or revert.*--yes/s) };
 const hostOf = async (key: string): Promise<string> => (await shell.cg('get', `${key}#/host`, '--raw')).out.trim();
 
 const runningId = (): Promise<string> =>

@@ -23,10 +23,15 @@ beforeAll(async () => {
 });
 afterAll(() => shell.remove());
 
-/** Promotes through a proxy that replaces the response to the dry run. */
+/** Promotes through a proxy that replaces the response to the dry run, and rejects `strict` as 0.6.0 does. */
 async function promoteWithPreview(status: number, preview: object, ...flags: readonly string[]) {
   const proxy = createServer((request, response) => {
     void buffer(request).then((body) => {
+      const unknownParameter = {
+        code: 'validation-failed',
+        errors: [{ parameter: 'strict', message: 'is not recognized' }],
+      };
+      if (request.url?.includes('strict=')) return response.writeHead(400).end(JSON.stringify(unknownParameter));
       if (body.includes('"dryRun":true')) return response.writeHead(status).end(JSON.stringify(preview));
       const { url, method, headers } = request;
       return forward(`${world.url}${url}`, { method, headers }, (reply) =>

@@ -54,9 +54,9 @@ describe('a placeholder that services would get as it is written', () => {
     shell.write('configs/old.conf', '{{secret db}}\nb\n');
     shell.write('configs/app.json', '{"urls": ["{{secret db}}"]}');
     const messages = await cg('apply', 'configs');
-    expect(messages).toMatch(/new\.conf: The text is not a template.* add template: true/);
-    expect(messages).toContain('app.json: /urls/0 is not a template');
-    expect(messages).not.toContain('old.conf: ');
+    expect(messages).toMatch(/new\.conf .*\[placeholder-unresolved\].* add template: true/s);
+    expect(messages).toMatch(/app#\/urls\/0 .*\[placeholder-unresolved\]/);
+    expect(messages).not.toContain('Warning: old.conf');
   });
 
   it('is not reported for the text of a template', async () => {

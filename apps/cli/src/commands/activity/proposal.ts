@@ -16,13 +16,13 @@ import { confirmRevival, describeLostExpiries, warnAboutExpiries } from '../chan
 import { approvalHint, applyOrOpenRequest, isApprovalError } from '../change-requests/open-request';
 import type { RequestDraft } from '../change-requests/open-request';
 import type { Context } from '../shared/command';
-import { describePlainReplacements } from '../secrets/reference-changes';
-import { confirmRisks } from '../shared/risky-changes';
+import { confirmRisks, formatWarning } from '../shared/risky-changes';
 import { abortCommand, exitCodes } from '../../terminal/command-error';
 import { loadProjectLabels, loadQualifiedNames } from '../projects/project-labels';
-import { confirmRepeats } from '../change-requests/stages/halted-changes';
+import { confirmRepeats, isAboutRepeat } from '../change-requests/stages/halted-changes';
 import { requireOneRollout } from '../change-requests/stages/start-rollout';
 import { openSplitRequests } from './split-requests';
+import { findWarnings, hasCode, printHints } from '../change-requests/write-warnings';
 
 /** Changes that the server has computed but not applied. */
 export type Proposal = ApiSchemas['ProposedChangesDto'];
@@ -103,11 +103,14 @@ export async function applyProposal(
       warnAboutAffectedRequests(context, round.preview);
       warnAboutExpiries(context, round.preview, options);
       const stagesHint = await describeRequiredStages(context, options, plan, round);
-      const risks = [...describeLostExpiries(round.preview, options)];
-      for (const item of round.preview)
-        risks.push(...(await describePlainReplacements(context.api, { id: item.projectId }, [item])));
+      const items = batches.length === 1 ? validItemsOf(round) : undefined;
+      const warnings = await findWarnings(context, items, round.preview, options);
+      const risks = [
+        ...describeLostExpiries(round.preview, options),
+        ...printHints(context, warnings, { isRisk: hasCode('secret-replaced') }),
+      ];
       if (!isConfirmed) {
-        out.message(risks);
+        out.message([...risks, ...warnings.filter(isAboutRepeat).map(formatWarning)]);
         const count = `${formatCount(validCount, 'config')}${proposal.hasMore ? ', and more that are not shown' : ''}`;
         const nextStep = stagesHint ?? `Add --yes to change ${count}.${approvalHint(proposal.preview, options)}`;
         const hint = `Nothing was changed. ${nextStep}`;
@@ -116,7 +119,7 @@ export async function applyProposal(
         return requireAllValid(proposal.preview);
       }
       if (stagesHint) abortCommand('failed', stagesHint);
-      await confirmRepeats(context, round.preview, options);
+      await confirmRepeats(context, warnings, options);
       await confirmRisks(risks, options);
       await confirmRevival(round.preview, options);
       if (plan.isSplit) {

@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { formatCount } from '@config-guardian/values';
+import { formatCount, placeholderNames } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
 import { type ChangeOptions, opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
@@ -9,7 +9,6 @@ import { defineCommand, withContext } from '../shared/command';
 import { formatShortValue } from '../shared/output';
 import { confirmRisks } from '../shared/risky-changes';
 import { hangingIndent } from '../../terminal/terminal-text';
-import { placeholderNames } from '../shared/templates';
 import { applyProposal } from './proposal';
 
 interface Options extends ChangeOptions {

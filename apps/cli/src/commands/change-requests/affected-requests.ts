@@ -5,7 +5,6 @@ import type { ChangeOptions } from './change-options';
 import { shortId } from './change-request';
 import { confirmRevival, describeLostExpiries, warnAboutExpiries } from './expiry-warnings';
 import { ignoreUnsupported, warnAboutFailedCheck } from './failed-checks';
-import { confirmRepeats } from './stages/halted-changes';
 import { formatTime } from '../../terminal/time-arguments';
 
 type ChangesetItem = ApiSchemas['ChangesetItemRequestDto'];
@@ -132,7 +131,6 @@ export async function checkPendingRequests(
   const onFailure = warnAboutFailedCheck(context, checkSubject, options);
   if (!isRollback && !(await hasActiveRequests(context, config).catch(onFailure))) return;
   const previews = (await dryRunItems(context, [await item()]).catch(onFailure)) ?? [];
-  await confirmRepeats(context, previews, options);
   warnAboutAffectedRequests(context, previews);
   warnAboutExpiries(context, previews, options);
   const patchPreviews = patch && (await dryRunItems(context, [patch]).catch(onFailure));

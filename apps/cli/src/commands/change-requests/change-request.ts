@@ -12,6 +12,7 @@ import { describeMissingChanges } from '../shared/removed-content';
 import { describeRolloutStep, describeStaging } from './stages/staged-request';
 import { loadUserNames } from '../shared/user-names';
 import { formatTime } from '../../terminal/time-arguments';
+import { formatWarning } from '../shared/risky-changes';
 
 type Person = ApiSchemas['PersonDto'];
 
@@ -194,6 +195,7 @@ export async function describeRequest(api: Api, request: ChangeRequestDetails): 
     ...reopenHint,
     ...describeContent(request, projectLabelOf),
     ...(await describeRotationReach(api, request)),
+    ...(request.warnings ?? []).map((warning) => `! ${formatWarning(warning)}`),
   ];
 }
 

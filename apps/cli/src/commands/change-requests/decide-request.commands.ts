@@ -16,6 +16,7 @@ import type { ChangeRequestDetails } from './change-request';
 import { findRequest } from './find-request';
 import type { ChangesetItem } from './open-request';
 import { formatTime } from '../../terminal/time-arguments';
+import { findWarnings, printHints } from './write-warnings';
 
 interface Options {
   readonly note?: string;
@@ -80,7 +81,7 @@ async function warnAboutOtherRequests(
   if (writes.length === 0) return;
   const previews = await previewItems(context, writes, options);
   // A change request with stages is not published yet, and may be the halted one itself.
-  if (!stages) await confirmRepeats(context, previews, options);
+  if (!stages) await confirmRepeats(context, await findWarnings(context, writes, previews, options), options);
   warnAboutAffectedRequests(context, previews, [id]);
 }
 
@@ -176,6 +177,7 @@ export const publishCommand = (): Command =>
               ? `To skip the remaining stages, run: cg rollout finish ${shortId(request)}${context.targetFlags}`
               : `To start its rollout, run: cg rollout start ${shortId(request)}${context.targetFlags}`,
           ]);
+        printHints(context, request.warnings ?? [], {});
         if (request.actions.includes('publish')) await warnAboutOtherRequests(context, request, options);
         const published = await decide(context, 'publish', request);
         showItems(context.out, published);

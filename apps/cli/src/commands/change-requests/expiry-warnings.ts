@@ -1,11 +1,14 @@
+import { createExpiryRisk } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Context } from '../shared/command';
-import { confirmRisk } from '../shared/risky-changes';
+import { confirmRisk, formatWarning } from '../shared/risky-changes';
 import type { ChangeOptions } from './change-options';
 import { shortId } from './change-request';
 
 type Previews = readonly Pick<ApiSchemas['DryRunItemDto'], 'expiryWarnings'>[];
 type WarningContext = Pick<Context, 'out' | 'targetFlags'>;
+
+const codesByKind = { 'takes-over': 'expiry-ended', 'brings-back': 'temporary-value-restored' } as const;
 
 /** Prints the server's warnings about temporary values that lose their expiry, unless `--until` gives them a new one. */
 export function warnAboutExpiries(
@@ -14,9 +17,10 @@ export function warnAboutExpiries(
   { at, until }: ChangeOptions,
 ): void {
   if (until !== undefined) return;
-  for (const { kind, message, undoIndex } of items.flatMap(({ expiryWarnings = [] }) => expiryWarnings))
+  for (const { kind, message, undoIndex, unsetPath } of items.flatMap(({ expiryWarnings = [] }) => expiryWarnings))
     out.message([
-      `Warning: ${message}`,
+      // With `unsetPath`, the code is on the line that `describeLostExpiries` adds.
+      unsetPath === undefined ? formatWarning({ code: codesByKind[kind], message }) : `Warning: ${message}`,
       ...(at !== undefined && kind === 'takes-over'
         ? ['This does not apply if it expires before the scheduled time.']
         : []),
@@ -26,18 +30,15 @@ export function warnAboutExpiries(
 
 /** Returns a warning for each temporary value whose expiry a write ends or moves without setting that value. */
 export function describeLostExpiries(
-  items: readonly Pick<ApiSchemas['DryRunItemDto'], 'key' | 'expiryWarnings'>[],
+  items: readonly Pick<ApiSchemas['DryRunItemDto'], 'projectId' | 'key' | 'expiryWarnings'>[],
   { until }: ChangeOptions,
 ): readonly string[] {
-  const effect = until === undefined ? 'ends' : 'moves';
-  return items.flatMap(({ key, expiryWarnings = [] }) =>
+  return items.flatMap(({ projectId, key, expiryWarnings = [] }) =>
     expiryWarnings.flatMap(({ requestId, unsetPath }) => {
       if (unsetPath === undefined) return [];
-      const subject = unsetPath === '' ? `other lines of ${key}` : `${key}#${unsetPath}`;
-      return (
-        `Warning: This change also ${effect} the expiry of ${subject}, which it does not set. ` +
-        `Wait for that expiry, or first run: cg requests expire ${shortId({ id: requestId })}`
-      );
+      const risk = createExpiryRisk({ projectId, key, pointer: unsetPath, requestId }, until !== undefined);
+      const advice = `Wait for that expiry, or first run: cg requests expire ${shortId({ id: requestId })}`;
+      return [formatWarning(risk), advice];
     }),
   );
 }

@@ -21,6 +21,8 @@ import type { ChangeRequestDetails } from './change-request';
 import { warnAboutFailedCheck } from './failed-checks';
 import { confirmPartialUndo } from './partial-undo';
 import { formatTime } from '../../terminal/time-arguments';
+import { type WarningPolicy, confirmWarnings, findWarnings } from './write-warnings';
+import type { StoredConfig } from '../shared/stored-config';
 
 /** A change to one config, as sent in a changeset or change request. */
 export type ChangesetItem = ApiSchemas['ChangesetItemRequestDto'];
@@ -114,6 +116,9 @@ export function approvalHint(
 }
 
 interface ConfigChange extends RequestSummary, PendingWrite {
+  /** The config that an update replaces. */
+  readonly current?: Pick<StoredConfig, 'version' | 'content'>;
+  readonly warningPolicy?: WarningPolicy;
   /** The name of an inferred schema that a type error suggests widening. */
   readonly inferredSchema?: string | undefined;
   /** Returns the file and line that a value of the content came from, if they are known. */
@@ -121,17 +126,23 @@ interface ConfigChange extends RequestSummary, PendingWrite {
 }
 
 /**
- * Like `applyOrOpenRequest`, for a single config. Warns about pending change requests first. Content errors are thrown
+ * Like `applyOrOpenRequest`, for a single config. Shows its warnings first. Content errors are thrown
  * as `FormatError`.
  */
 export async function applyOneOrOpenRequest<Result>(
   context: ChangeRequestContext,
   options: ChangeOptions,
-  { config, item, isRollback, patch, locate, inferredSchema, ...summary }: ConfigChange,
+  { config, item, isRollback, patch, locate, inferredSchema, current, warningPolicy, ...summary }: ConfigChange,
   applyDirectly: () => Promise<Result>,
 ): Promise<Result | undefined> {
+  const written = await item();
+  if (written.content !== undefined) {
+    const contents = { before: current?.content, after: written.content };
+    const write = { ...config, previousVersion: current?.version ?? null, contents };
+    await confirmWarnings(context, await findWarnings(context, [written], [write], options), options, warningPolicy);
+  }
   await checkPendingRequests(context, options, { config, item, patch, isRollback });
-  const buildDraft = async () => ({ ...summary, items: [await item()], patches: [patch] });
+  const buildDraft = () => ({ ...summary, items: [written], patches: [patch] });
   const schedules =
     options.emergency === undefined
       ? []

@@ -1,7 +1,7 @@
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Context } from '../shared/command';
-import { type RiskOptions, confirmRisks } from '../shared/risky-changes';
+import { type RiskOptions, confirmRisks, formatWarning } from '../shared/risky-changes';
 import { ignoreUnsupported, warnAboutFailedCheck } from './failed-checks';
 
 interface Draft {
@@ -23,7 +23,8 @@ export async function confirmPartialUndo(
       if (error.status >= 500 || error.status === 413) warnAboutFailedCheck({ out }, 'a partial undo', options)(error);
       return [];
     });
-  await confirmRisks(warnings?.map((warning) => `Warning: ${warning}`) ?? [], options, 'Undo only this part?');
+  const lines = warnings?.map((message) => formatWarning({ code: 'undo-incomplete', message }));
+  await confirmRisks(lines ?? [], options, 'Undo only this part?');
 }
 
 /** The dry run validates everything a second time, so it is skipped in a project that is not protected. */

@@ -1,10 +1,15 @@
-import { findSecretReferences, isJsonObject, isSameJsonValue, pointerOf } from '@config-guardian/values';
+import {
+  findSecretReferences,
+  isJsonObject,
+  isSameJsonValue,
+  pointerOf,
+  isSecretOrTemplate,
+} from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { typeKeywords, withTypesOf } from '@config-guardian/values/formats';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Context } from '../shared/command';
 import type { FileValue } from '../../files/file-formats';
-import { isSecretOrTemplate } from '../shared/templates';
 import type { ValueDestination } from './infer-types';
 import { inferTypes } from './infer-types';
 import type { InputValue } from './read-value';

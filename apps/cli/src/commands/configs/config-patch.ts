@@ -8,10 +8,10 @@ import {
   mergesByLines,
   pointerOf,
   valueAt,
+  isSecretOrTemplate,
 } from '@config-guardian/values';
 import type { JsonObject, JsonValue, MaybeJson, PatchOperation } from '@config-guardian/values';
 import type { ChangesetItem } from '../change-requests/open-request';
-import { isSecretOrTemplate } from '../shared/templates';
 
 /** The server's limit for one patch. */
 const maxOperations = 1_000;

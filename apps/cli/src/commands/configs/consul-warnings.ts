@@ -1,7 +1,6 @@
-import { isJsonArray, isJsonObject, pointerOf, valueAt } from '@config-guardian/values';
+import { isJsonArray, isJsonObject, pointerOf, valueAt, isSecretOrTemplate } from '@config-guardian/values';
 import type { JsonValue, MaybeJson } from '@config-guardian/values';
 import type { ConfigPath } from '../../api/config-path';
-import { isSecretOrTemplate } from '../shared/templates';
 
 const isNested = (value: MaybeJson): boolean =>
   isJsonArray(value) || (isJsonObject(value) && !isSecretOrTemplate(value));

@@ -31,15 +31,14 @@ import type { Project } from '../../api/find-project';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { withChangeOptions } from '../change-requests/change-options';
 import { applyOneOrOpenRequest } from '../change-requests/open-request';
-import { describeMisspelledFields } from './misspelled-fields';
-import { confirmRisks, describeEmptying, yesOption } from '../shared/risky-changes';
-import { describeReplacedSecrets, warnAboutExposedValues } from '../secrets/reference-changes';
-import { describePlainPlaceholder } from '../shared/templates';
+import { yesOption } from '../shared/risky-changes';
+import { warnAboutExposedValues } from '../secrets/reference-changes';
 import { patchForEdit } from './config-patch';
 import { requireKey } from '../../api/config-path';
 import type { StoredConfig } from '../shared/stored-config';
 import { configUrlPath, requireConfig, holdsPlainData } from '../shared/stored-config';
 import { changesBetween, describeChanges } from '../shared/describe-changes';
+import { losesContent } from '../change-requests/write-warnings';
 
 /** Why the edited text was rejected, and on which line. */
 interface EditError {
@@ -102,8 +101,6 @@ async function editText(session: EditSession, text: string): Promise<string> {
       const { value } = readConfigFile(file, readFileSync(file), 'text');
       const edited = typeof original.content === 'string' ? value : { $template: value };
       await saveEdit(session, edited);
-      if (edited !== original.content)
-        context.out.message(describePlainPlaceholder(edited, 'store the text with cg set --template.'));
     });
     if (outcome === 'done') return file;
     printMessage(outcome.map(({ message, line }) => (line ? `Line ${line}: ${message}` : message)));
@@ -148,17 +145,17 @@ async function editValues(session: EditSession): Promise<string> {
 async function saveEdit({ context, project, original, options }: EditSession, edited: JsonValue): Promise<void> {
   const { api, out } = context;
   const { note, emergency, confirm } = options;
-  const replacedSecrets = await describeReplacedSecrets(api, project, original, edited);
-  await confirmRisks([...describeEmptying(original.key, original.content, edited), ...replacedSecrets], options);
-  out.message(describeMisspelledFields(original.key, original.content, edited));
-  for (let [current, content] = [original, edited]; ;) {
+  const warningPolicy = { isRisk: losesContent, templateAdvice: 'use cg set --template.' };
+  let current = original;
+  let content = edited;
+  for (;;) {
     if (isSameJsonValue(current.content, content)) return out.message('Nothing was changed.');
     try {
       const [{ key }, changes] = [original, { content, expectedVersion: current.version }];
       const config = { projectId: project.id, key };
       const update = { ...config, operation: 'update', ...changes } as const;
       const patch = patchForEdit(current.content, update);
-      const change = { title: `Change ${key}`, note, config, item: () => update, patch };
+      const change = { title: `Change ${key}`, note, config, item: () => update, patch, current, warningPolicy };
       const updatedConfig = await applyOneOrOpenRequest(context, options, change, () =>
         api.change<StoredConfig>('PUT', configUrlPath(project, key), { ...changes, note, emergency, confirm }),
       );

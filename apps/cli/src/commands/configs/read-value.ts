@@ -1,7 +1,7 @@
 import { readFile as readFileBytes } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
 import type { FormatName, JsonValue } from '@config-guardian/values';
-import { formatOfFileName, jsonText, specialSpaceInName, textOf } from '@config-guardian/values';
+import { formatOfFileName, jsonText, specialSpaceInName, textOf, placeholderNames } from '@config-guardian/values';
 import { abortCommand } from '../../terminal/command-error';
 import { printMessage, toLines } from '../../terminal/terminal-text';
 import type { FileValue } from '../../files/file-formats';
@@ -9,7 +9,6 @@ import { decodeConfigFile, fileFormats, readConfigFile, textAdvice } from '../..
 import { FormatError } from '../../files/file-format';
 import { findLostSyntax } from '../../files/lost-syntax';
 import { systemErrorReason } from '../../files/system-error';
-import { placeholderNames } from '../shared/templates';
 
 export interface InputValue extends FileValue {
   /** How release 0.3.0 read the file, if that differs. See `chooseReading`. */

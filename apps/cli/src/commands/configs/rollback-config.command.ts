@@ -3,7 +3,7 @@ import { formatCount, isSameJsonValue } from '@config-guardian/values';
 import { applyProposal } from '../activity/proposal';
 import type { Proposal } from '../activity/proposal';
 import type { ApiSchemas } from '../../api/api-schemas';
-import { confirmRisk, confirmRisks } from '../shared/risky-changes';
+import { confirmRisk, confirmRisks, formatWarning } from '../shared/risky-changes';
 import { type ChangeOptions, opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
 import {
   describeActive,
@@ -22,13 +22,13 @@ import { remindToPromote } from '../shared/sibling-environments';
 import type { Project } from '../../api/find-project';
 import { removalLabels } from '../shared/removed-content';
 import { describeChangedSecrets, reportChangedSecrets, requireNoLaterRotation } from '../secrets/changed-secrets';
-import { describeReplacedSecrets } from '../secrets/reference-changes';
 import { requireKey } from '../../api/config-path';
 import { changesBetween, describeChanges } from '../shared/describe-changes';
 import { listRevisions } from '../shared/revisions';
 import type { Revision } from '../shared/revisions';
 import { findConfig, configUrlPath, holdsPlainData } from '../shared/stored-config';
 import type { StoredConfig } from '../shared/stored-config';
+import { hasCode, losesSecret } from '../change-requests/write-warnings';
 
 interface Options extends ChangeOptions {
   readonly withSchema?: true;
@@ -108,11 +108,10 @@ export function rollbackCommand(): Command {
           `${configUrlPath(project, key)}/revisions/${targetVersion}`,
         );
         const target = { key, version: targetVersion, content: content ?? null, createdAt };
-        const replacedSecrets = await describeReplacedSecrets(api, project, current, target.content);
         const changedSecrets = await describeChangedSecrets(context, project, target).catch(
           warnAboutFailedCheck(context, 'rotated secrets', options),
         );
-        await confirmRisks([...replacedSecrets, ...(changedSecrets ?? [])], options);
+        await confirmRisks(changedSecrets ?? [], options);
         const item = (): ChangesetItem => ({
           ...config,
           operation: 'update',
@@ -124,13 +123,15 @@ export function rollbackCommand(): Command {
         const updatedConfig = await applyOneOrOpenRequest(
           context,
           options,
-          { title, note, config, item, isRollback: true },
+          { title, note, config, item, isRollback: true, current, warningPolicy: { isRisk: losesSecret } },
           () => {
             const body = { targetVersion, expectedVersion, note, withSchema, emergency, confirm: options.confirm };
             return api.change<StoredConfig>('POST', `${configUrlPath(project, key)}/rollback`, body);
           },
         );
         if (!updatedConfig) return;
+        if (requestedVersion !== undefined)
+          out.message((updatedConfig.warnings ?? []).filter(hasCode('rollback-reversed')).map(formatWarning));
         const lines = describeChanges(changesBetween(current.content, updatedConfig.content), {
           isPlainData: holdsPlainData(updatedConfig),
         }).map((line) => `  ${line}`);

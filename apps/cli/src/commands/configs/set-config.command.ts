@@ -1,6 +1,5 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
-import { describeDuplicateProperties } from '@config-guardian/protocols';
 import {
   formatNames,
   hasTemplateConstructs,
@@ -12,6 +11,8 @@ import {
   textOf,
   tokensOf,
   valueAt,
+  placeholderNames,
+  findEmptying,
 } from '@config-guardian/values';
 import type { FormatName, JsonValue } from '@config-guardian/values';
 import { guessTypes } from '@config-guardian/values/formats';
@@ -33,15 +34,9 @@ import {
   requireNoneActive,
 } from '../change-requests/stages/active-rollouts';
 import { requireSecret } from '../shared/missing-secrets';
-import { confirmRisks, describeEmptying, refuseIfStrict, yesOption } from '../shared/risky-changes';
-import {
-  describeReplacedSecrets,
-  hasUnresolvedReferences,
-  requireReferencesKept,
-  warnAboutExposedValues,
-} from '../secrets/reference-changes';
+import { confirmRisks, refuseIfStrict, yesOption, formatWarning } from '../shared/risky-changes';
+import { hasUnresolvedReferences, requireReferencesKept, warnAboutExposedValues } from '../secrets/reference-changes';
 import { findInferredSchema, inferredSchemaOf, withInferredSchema } from './inferred-schema';
-import { describePlainPlaceholder, placeholderNames } from '../shared/templates';
 import { chooseReading } from './choose-reading';
 import type { ConfigPath } from '../../api/config-path';
 import { parseConfigPath, withValue } from '../../api/config-path';
@@ -53,10 +48,9 @@ import type { StoredConfig } from '../shared/stored-config';
 import { describeDeletion, findConfig, configUrlPath, requireConfig, holdsPlainData } from '../shared/stored-config';
 import { changesBetween, describeChanges } from '../shared/describe-changes';
 import { describeUnquotedJson } from './consul-warnings';
-import { describeMisspelledFields } from './misspelled-fields';
-import { describeNewCiphers } from './spring-warnings';
 import type { ValueDestination } from './infer-types';
 import { wholeContent } from './infer-types';
+import { type WarningPolicy, hasCode, losesContent, losesSecret } from '../change-requests/write-warnings';
 
 interface Options extends ChangeOptions {
   readonly file?: string;
@@ -145,9 +139,14 @@ async function setValue(context: Context, target: string, text: string | undefin
     const assignment = { project, current, target, configPath, value, schemaId, locate: locatorOf(input, configPath) };
     await updateConfig(context, await withTemporaryEntry(context, assignment, options), options);
   }
-  const editsTemplate = configPath.tokens.at(-1) === '$template';
-  if (!options.plain && !editsTemplate) out.message(describePlainPlaceholder(input.value, 'add --template.'));
 }
+
+const warningPolicyOf = ({ file, plain }: Options): WarningPolicy => ({
+  // An empty value in an argument is intended.
+  isRisk: file === undefined ? losesSecret : losesContent,
+  isIntended: plain && hasCode('secret-replaced', 'reference-unresolved', 'placeholder-unresolved'),
+  templateAdvice: 'add --template.',
+});
 
 interface Creation {
   readonly project: Project;
@@ -173,10 +172,10 @@ async function createConfig(context: Context, creation: Creation, options: Optio
     );
   }
   const config = { projectId: project.id, key };
-  out.message(describeNewCiphers(key, input.value, undefined));
+  const warningPolicy = warningPolicyOf(options);
   const submit = (schemaId: string, content: JsonValue): Promise<StoredConfig | undefined> => {
     const item = () => ({ ...config, operation: 'create', schemaId, content }) as const;
-    const change = { title: `Create ${key}`, note, config, item, locate: locatorOf(input, configPath) };
+    const change = { title: `Create ${key}`, note, config, item, locate: locatorOf(input, configPath), warningPolicy };
     const body = { key, schemaId, content, note, emergency, confirm };
     return applyOneOrOpenRequest(context, options, change, () =>
       api.change<StoredConfig>('POST', `/v1/projects/${project.id}/configs`, body),
@@ -244,13 +243,11 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   const { note, emergency, confirm } = options;
   const content = withValue(current.content, configPath, value);
   if (!options.plain) await requireReferencesKept(context, project, current, content);
-  const replacedSecrets = options.plain ? [] : await describeReplacedSecrets(api, project, current, content);
-  // An empty value in an argument is intended.
-  const emptied = options.file === undefined ? [] : describeEmptying(target, valueAt(current.content, tokens), value);
-  await confirmRisks([...emptied, ...replacedSecrets], options);
-  for (const warning of describeDuplicateProperties(key, content)) out.message(`Warning: ${warning}`);
-  out.message(describeNewCiphers(key, content, current.content));
-  out.message(describeMisspelledFields(key, current.content, content));
+  if (options.file !== undefined && tokens.length > 0) {
+    // Only cg knows that this one value comes from a file.
+    const write = { projectId: project.id, key: target, before: valueAt(current.content, tokens), after: value };
+    await confirmRisks(findEmptying(write).map(formatWarning), options);
+  }
   out.message(describeUnquotedJson(current.content, configPath, value));
   const changesSchema = schemaId !== undefined && schemaId !== current.schemaId;
   const isEqual = !changesSchema && isSameJsonValue(current.content, content);
@@ -266,7 +263,17 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   // A placeholder is a string on purpose. Other type errors are usually mistakes in the value, not in the schema.
   const inferredSchema =
     !changesSchema && jsonText(value).includes('${') ? inferredSchemaOf(project, current) : undefined;
-  const change = { title: `Change ${target}`, note, config, item: () => update, patch, locate, inferredSchema };
+  const change = {
+    title: `Change ${target}`,
+    note,
+    config,
+    item: () => update,
+    patch,
+    locate,
+    inferredSchema,
+    current,
+    warningPolicy: warningPolicyOf(options),
+  };
   const keepsValue = isEqual && !activatesReferences;
 
   if (keepsValue && !hasTime(options)) {

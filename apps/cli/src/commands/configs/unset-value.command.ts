@@ -38,7 +38,7 @@ async function unsetValue(context: Context, target: string, options: ChangeOptio
   const config = { projectId: project.id, key };
   const item = () => ({ ...config, operation: 'update', content, expectedVersion }) as const;
   const patch = { ...config, operation: 'patch', patch: removal, expectedVersion } as const;
-  const change = { title: `Remove ${target}`, note, config, item, patch };
+  const change = { title: `Remove ${target}`, note, config, item, patch, current };
   const updated = await applyOneOrOpenRequest(context, options, change, () =>
     api.change<StoredConfig>('PUT', configUrlPath(project, key), {
       content,

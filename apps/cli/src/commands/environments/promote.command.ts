@@ -1,5 +1,6 @@
 import { pointerOf, shorten } from '@config-guardian/values';
 import type { Command } from 'commander';
+import type { Warning } from '@config-guardian/values';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
 import { errorMessage, isDirectWriteError } from '../../api/policy-errors';
@@ -29,9 +30,7 @@ import { describeInstances } from '../deletions/deletion-preview';
 import { findEnvironment } from '../../api/find-project';
 import type { Project } from '../../api/find-project';
 import { missingSecretHints } from '../shared/missing-secrets';
-import { confirmRisks, isStrict, yesOption } from '../shared/risky-changes';
-import { describePlainReplacements } from '../secrets/reference-changes';
-import { listSecrets } from '../shared/secrets';
+import { confirmRisks, isStrict, yesOption, formatWarning } from '../shared/risky-changes';
 import { type Sides, compareFields, planFields } from './promoted-fields';
 import { describeRemainingExpiries } from './remaining-expiries';
 import {
@@ -43,6 +42,14 @@ import {
 } from './promotion-report';
 import { findBaseProject } from './environments.command';
 import { inPromotionOrder, listEnvironments } from '../shared/sibling-environments';
+import {
+  hasCode,
+  lacksWarnings,
+  printHints,
+  warningsProbe,
+  withLocalFallback,
+} from '../change-requests/write-warnings';
+import type { Query } from '../../api/api';
 
 interface Options extends ChangeOptions {
   readonly from?: string;
@@ -120,23 +127,22 @@ export const promoteCommand = (): Command =>
         if (fields) await confirmRisks(fields.risks, options);
         const selection = { from: source?.id, ...(keys.length > 0 && { keys }), include, mergeText, keepConflicts };
         const title = `Promote ${keys.length > 0 ? keys.join(', ') : (from ?? baseProject.name)} to ${name}`;
-        const send = async (intent: object): Promise<Promotion> => {
+        const send = async (intent: object, query: Query = {}): Promise<Promotion> => {
           if (!fields)
-            return api.change('POST', `/v1/projects/${environment.id}/promotions`, { ...selection, ...intent });
+            return api.change('POST', `/v1/projects/${environment.id}/promotions`, { ...selection, ...intent }, query);
           const body = { title: shorten(title, 200), items: fields.items, ...intent };
-          return {
-            ...noChanges,
-            changesets: [await api.change<ApiSchemas['ChangesetDto']>('POST', '/v1/changesets', body)],
-          };
+          const changeset = await api.change<ApiSchemas['ChangesetDto']>('POST', '/v1/changesets', body, query);
+          return { ...noChanges, changesets: [changeset], ...(changeset.warnings && { warnings: changeset.warnings }) };
         };
         if (fields?.items.length === 0) return out.object(noChanges, []);
-        const promote = (): Promise<Promotion> => send({ note, dryRun, emergency, confirm });
+        const promote = (query?: Query): Promise<Promotion> => send({ note, dryRun, emergency, confirm }, query);
         const changes = fields ? { items: fields.items } : { promotion: { projectId: environment.id, ...selection } };
         const buildDraft = (): RequestDraft => ({ title, note, ...changes });
         const projectArgument = quoteForShell(`${baseProject.name}/${name}`);
         const pending = await listPendingIfPossible(context, environment.id);
-        // Only a dry run returns warnings, and a change request does not report what it leaves out.
-        const previewing = dryRun ? promote() : send({ dryRun: true, confirm });
+        // Warnings must precede the write, and a change request does not report what it leaves out.
+        const checking = fetchPreview(dryRun ? promote : (query) => send({ dryRun: true, confirm }, query));
+        const previewing = checking.then(({ promotion }) => promotion);
         const subject = 'effects on secrets, temporary values, change requests and Spring properties';
         const onFailedPreview = warnAboutFailedCheck(context, subject, options);
         const preview = await previewing.catch((error: unknown) => {
@@ -147,15 +153,18 @@ export const promoteCommand = (): Command =>
         const findConfigRisks = async (planned: Promotion): Promise<readonly string[]> => [
           ...describeBlockedIncludes(planned, selection, names),
           ...describeSkippedKeys(planned, keys, names),
-          ...(planned.older ?? []).map(
-            (key) => `Warning: ${key} gets older values, because ${sides.source.name} is behind ${name}.`,
+          ...(planned.older ?? []).map((key) =>
+            formatWarning({
+              code: 'promotion-outdated',
+              message: `${key} gets older values, because ${sides.source.name} is behind ${name}.`,
+            }),
           ),
           ...(pending.some(({ isLive }) => isLive)
             ? await describeExpiringKeys(context, sides, keys, planned, options)
             : []),
         ];
         if (preview && !fields) await confirmRisks(await findConfigRisks(preview), options);
-        if (preview) await reviewPreview(context, environment, itemsOf(preview), options);
+        if (preview) await reviewPreview(context, environment, await checking, options);
         requireOneRollout(options, (preview?.changesets.length ?? 0) > 1);
         const submit = async (): Promise<Promotion | undefined> => {
           if (!options.stages || !preview?.changesets.length)
@@ -247,33 +256,36 @@ async function describeExpiringKeys(
   return warnings;
 }
 
+interface Preview {
+  readonly promotion: Promotion;
+  /** Undefined if the node is too old to report warnings. */
+  readonly warnings: readonly Warning[] | undefined;
+}
+
+async function fetchPreview(dryRun: (query: Query) => Promise<Promotion>): Promise<Preview> {
+  try {
+    const promotion = await dryRun(warningsProbe);
+    return { promotion, warnings: promotion.warnings ?? [] };
+  } catch (error) {
+    if (!lacksWarnings(error)) throw error;
+    return { promotion: await dryRun({}), warnings: undefined };
+  }
+}
+
 async function reviewPreview(
   context: Context,
   environment: Project,
-  items: readonly PromotedItem[],
+  preview: Preview,
   options: Options,
 ): Promise<void> {
-  const { api, out } = context;
-  await confirmRepeats(context, items, options);
+  const items = itemsOf(preview.promotion);
+  const warnings = await withLocalFallback(context, preview.warnings, items, options);
+  await confirmRepeats(context, warnings, options);
   warnAboutAffectedRequests(context, items);
   warnAboutExpiries(context, items, options);
-  const targetItems = items.filter(({ projectId }) => projectId === environment.id);
-  out.message(targetItems.flatMap(({ springWarnings = [] }) => springWarnings.map((text) => `Warning: ${text}`)));
-  const risks = [
-    ...describeLostExpiries(items, options),
-    ...(await describePlainReplacements(api, environment, targetItems)),
-  ];
-  const cutItems = targetItems.filter(
-    ({ operation, changes }) => operation === 'update' && changes?.some(({ isCut }) => isCut),
-  );
-  const secrets = cutItems.length === 0 ? [] : await listSecrets(api, environment);
-  const keysWithSecrets = new Set(secrets.flatMap(({ usedBy }) => usedBy));
-  for (const { key } of cutItems)
-    if (keysWithSecrets.has(key))
-      risks.push(
-        `Warning: Could not check whether plain text replaces a secret in ${key}: the preview exceeds the response limit.`,
-      );
-  await confirmRisks(risks, options);
+  const isRisk = (warning: Warning): boolean =>
+    warning.projectId === environment.id && hasCode('secret-replaced', 'not-checked')(warning);
+  await confirmRisks([...describeLostExpiries(items, options), ...printHints(context, warnings, { isRisk })], options);
 }
 
 function requireValid(items: readonly PromotedItem[], projectArgument: string): void {

@@ -1,4 +1,5 @@
-import { isAtOrBelow, textOf } from '@config-guardian/values';
+import { isAtOrBelow, textOf, findBlockedIncludes, findSkippedKeys, isMissingInBase } from '@config-guardian/values';
+import type { SkipReason } from '@config-guardian/values';
 import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { hangingIndent } from '../../terminal/terminal-text';
@@ -10,7 +11,7 @@ import { describeKeptOverride, describeLeftBehind, describeRemovedOverride } fro
 import type { Override } from './describe-overrides';
 import { compareFields } from './promoted-fields';
 import type { Sides } from './promoted-fields';
-import { overlap } from './remaining-expiries';
+import { formatWarning } from '../shared/risky-changes';
 
 /** `kept` lists the overrides that survive the promotion, and `ended` lists those that it removes. */
 export type Promotion = WithOptional<
@@ -71,37 +72,35 @@ export async function reportTargetOverrides(
   context.out.message(listOverrides(heading, overrides, source.name));
 }
 
+const describeOmission = (message: string): string => formatWarning({ code: 'promotion-incomplete', message });
+
 /** Warns of each included override that the target's own override keeps out. */
 export function describeBlockedIncludes(
-  { kept }: Promotion,
-  { include = [], keepConflicts }: Pick<ApiSchemas['PromoteDto'], 'include' | 'keepConflicts'>,
+  promotion: Promotion,
+  { include = [], keepConflicts = false }: Pick<ApiSchemas['PromoteDto'], 'include' | 'keepConflicts'>,
   { target }: Names,
 ): readonly string[] {
   const advice = 'To replace it, promote that path. To merge a text, use --merge-text.';
-  return kept
-    .filter(({ pointer }) => !(keepConflicts && pointer === ''))
-    .filter(({ key, pointer }) => include.some((each) => each.key === key && overlap(each.pointer, pointer)))
-    .map(({ key, pointer }) => `Warning: Despite --include, ${target} keeps its own ${key}#${pointer}. ${advice}`);
+  return findBlockedIncludes(promotion, include, keepConflicts).map(({ key, pointer }) =>
+    describeOmission(`Despite --include, ${target} keeps its own ${key}#${pointer}. ${advice}`),
+  );
 }
 
-/** Warns of each named config that the promotion skips. A failed merge is left out, because it fails the command. */
+/** Warns of each named config that the promotion skips. */
 export function describeSkippedKeys(
-  { skipped = [], unmerged = [], kept }: Promotion,
+  promotion: Promotion,
   keys: readonly string[],
   { target, source, base }: Names,
 ): readonly string[] {
-  const reasons = new Map<string, string>();
-  for (const { key } of kept.filter(isMissingInBase))
-    reasons.set(key, `the base project deleted it, but ${target} has overrides. Use cg delete there.`);
-  for (const { key } of skipped)
-    reasons.set(key, `it holds a temporary value in ${source ?? base}. Wait until that expires, or make it permanent.`);
-  for (const { key, reason } of unmerged)
-    if (reason === 'not-requested') reasons.set(key, `${target} has edited this text.${unmergedHints[reason]}`);
-  return keys.filter((key) => reasons.has(key)).map((key) => `Warning: This skips ${key}: ${reasons.get(key)}`);
+  const reasons: Readonly<Record<SkipReason, string>> = {
+    'deleted-in-base': `the base project deleted it, but ${target} has overrides. Use cg delete there.`,
+    'temporary-in-source': `it holds a temporary value in ${source ?? base}. Wait until that expires, or make it permanent.`,
+    'text-edited': `${target} has edited this text.${unmergedHints['not-requested']}`,
+  };
+  return findSkippedKeys(promotion, keys).map(({ key, reason }) =>
+    describeOmission(`This skips ${key}: ${reasons[reason]}`),
+  );
 }
-
-const isMissingInBase = ({ pointer, value, parentValue }: Override): boolean =>
-  pointer === '' && value !== undefined && parentValue === undefined;
 
 /** Reports everything that does not reach the target, and why there is nothing to promote if that is so. */
 export function reportUnpromoted({ out }: Context, promotion: Promotion, names: Names): void {

@@ -2,6 +2,7 @@
 // changeset, several changesets (--in-parts) or change requests. The `record...` calls save local state for the next run.
 import { formatCount } from '@config-guardian/values';
 import type { Command } from 'commander';
+import type { Warning } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { type Context, defineCommand, withContext } from '../shared/command';
 import type { Output } from '../shared/output';
@@ -45,7 +46,7 @@ import { describeLostMapping, requireEarlierPhases, requireSafePrune } from './c
 import { awaitsPublication } from './merge-base/published-requests';
 import { recordApplied, recordRequested, recordSent, recordUnchanged } from './apply/record-apply';
 import { describeLostSchemas } from './checks/renamed-configs';
-import { describeRisks } from './checks/risky-steps';
+import { reviewSteps, toPlannedWrites } from './checks/risky-steps';
 import { SchemasFile } from './directory/schemas-file';
 import {
   type Changeset,
@@ -63,6 +64,7 @@ import {
 import { describeTemporaryCommits } from './checks/temporary-commits';
 import { describeSchemaEdits, describeSkippedKeys } from './checks/unapplied-edits';
 import { reportUnmappedFiles } from './checks/unmapped-files';
+import { findWarnings } from '../change-requests/write-warnings';
 
 interface Options extends ChangeOptions {
   readonly base?: string;
@@ -82,6 +84,7 @@ interface ApplyPlan {
   readonly items: readonly ChangesetItem[];
   /** The steps as diffs, for output. A dry run also lists the new configs that it cannot validate. */
   readonly differences: readonly Difference[];
+  readonly warnings: readonly Warning[];
 }
 
 export const applyCommand = (): Command =>
@@ -266,6 +269,9 @@ async function planApply(
     ...diff(steps),
     ...diff(unvalidatedSteps).map((each) => ({ ...each, isUnvalidated: true as const })),
   ];
+  const isOneChangeset = unvalidatedSteps.length === 0 && splitIntoParts({ steps, items }).length === 1;
+  const writes = toPlannedWrites(project, [...steps, ...unvalidatedSteps]);
+  const warnings = await findWarnings(context, isOneChangeset ? items : undefined, writes, options);
   const risks = [
     ...temporaryCommits,
     ...(options.until !== undefined && base === undefined && differences.length === 0
@@ -275,7 +281,7 @@ async function planApply(
     ...describeSkippedKeys(comparison, keys, steps),
     ...(await describeSchemaEdits(api, comparison, schemas)),
     ...describeStaleValues(staleValues),
-    ...(await describeRisks(api, project, steps)),
+    ...reviewSteps(context, steps, warnings),
     ...(await describeOlderSecrets(api, comparison)),
     ...(await describeReusedNames(comparison)),
   ];
@@ -283,7 +289,7 @@ async function planApply(
   if (isRequest) await findRequestOrigin(comparison, directory, keys);
   out.message(risks);
   if (risks.length > 0 || comparison.gitFailures.size > 0) await confirmRisk('Continue?', options);
-  return { keys, comparison, steps, items, differences };
+  return { keys, comparison, steps, items, differences, warnings };
 }
 
 async function reportNoChanges(context: Context, { comparison }: ApplyPlan, { dryRun }: Options): Promise<void> {

@@ -6,11 +6,12 @@ import { compareDirectory, convertUntypedValues, warnAboutFiles } from './compar
 import { describeMissingBase } from './comparison/conflicts';
 import { describeDifferences, listDifferences } from './comparison/differences';
 import { parseDirectory, readDirectory } from './directory/local-configs';
-import { describeRisks } from './checks/risky-steps';
+import { reviewSteps, toPlannedWrites } from './checks/risky-steps';
 import { SchemasFile } from './directory/schemas-file';
 import { describeStaleValues, findStaleValues } from './checks/stale-values';
 import { findTemporaryDeletionsOrWarn, warnAboutTemporaryMatches } from './comparison/temporary-changes';
 import { reportUnmappedFiles } from './checks/unmapped-files';
+import { findLocalWarnings } from '../change-requests/local-warnings';
 
 export const diffCommand = (): Command =>
   defineCommand('diff', 'Compare local files with the server. Exits with 1 if they differ', [
@@ -47,7 +48,8 @@ async function diffDirectory(
   warnAboutTemporaryMatches(out, comparison, temporaryDeletions);
   const differences = listDifferences(comparison, { ...comparison.plan, steps }, temporaryDeletions);
   out.message(describeStaleValues(await findStaleValues(api, comparison, comparison.plan.steps)));
-  out.message(await describeRisks(api, comparison.project, steps));
+  const warnings = await findLocalWarnings(api, toPlannedWrites(comparison.project, steps));
+  out.message(reviewSteps(context, steps, warnings));
   if (differences.length > 0) process.exitCode = exitCodes.differs;
   else out.message(`No differences from ${comparison.project.name}.`);
   if (differences.length > 0 || out.format === 'json') out.differences(differences, describeDifferences(differences));

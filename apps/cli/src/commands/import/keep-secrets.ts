@@ -14,11 +14,11 @@ import {
   templateText,
   textOf,
   valueAt,
+  isSecretOrTemplate,
 } from '@config-guardian/values';
 import type { FormatName, JsonValue, MaybeJson } from '@config-guardian/values';
 import { FormatError } from '../../files/file-format';
 import { readConfigFile, renderConfigFile } from '../../files/file-formats';
-import { isSecretOrTemplate } from '../shared/templates';
 import type { KeptSecret, MergeOutcome } from './merge-edits';
 
 /**

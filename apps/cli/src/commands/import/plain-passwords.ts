@@ -1,6 +1,5 @@
-import { appendToken, isJsonArray, isJsonObject, scalarToString } from '@config-guardian/values';
+import { appendToken, isJsonArray, isJsonObject, scalarToString, isSecretOrTemplate } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { isSecretOrTemplate } from '../shared/templates';
 import type { ImportedConfig, ImportNote } from './import-result';
 
 /** Matches the end of a name, so that `password-encoder` and `token-uri` do not count. */

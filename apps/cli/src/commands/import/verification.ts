@@ -1,6 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { InvalidArgumentError } from 'commander';
-import { formatCount, isJsonArray, isJsonObject, jsonText, parseStored } from '@config-guardian/values';
+import {
+  formatCount,
+  isJsonArray,
+  isJsonObject,
+  jsonText,
+  parseStored,
+  isSecretOrTemplate,
+} from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { ConfigSet } from '@config-guardian/protocols';
 import { sendRequest } from '../../api/send-request';
@@ -11,7 +18,6 @@ import { abortCommand } from '../../terminal/command-error';
 import { readConfigs } from '../shared/stored-config';
 import { readDirectory, unwrapPlainTemplate } from '../gitops/directory/local-configs';
 import type { Project } from '../../api/find-project';
-import { isSecretOrTemplate } from '../shared/templates';
 
 /** Our side of a comparison. */
 export interface VerifyTarget {

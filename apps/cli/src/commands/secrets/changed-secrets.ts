@@ -5,6 +5,7 @@ import { abortCommand, exitCodes } from '../../terminal/command-error';
 import { listRevisions } from '../shared/revisions';
 import type { StoredConfig } from '../shared/stored-config';
 import type { Project } from '../../api/find-project';
+import { formatWarning } from '../shared/risky-changes';
 
 type SecretsContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
 type Config = Pick<StoredConfig, 'key' | 'version' | 'content'>;
@@ -39,9 +40,13 @@ export async function describeChangedSecrets(
 ): Promise<readonly string[]> {
   if (!referencesSecrets(target)) return [];
   const names = await findChangedSince(api, project, target.key, target.createdAt);
-  return names.map(
-    (name) => `The secret ${name} has changed since version ${target.version}. ${describeRemedy(name, targetFlags)}`,
-  );
+  return names.flatMap((name) => [
+    formatWarning({
+      code: 'secret-rotated-since',
+      message: `The secret ${name} has changed since version ${target.version}.`,
+    }),
+    describeRemedy(name, targetFlags),
+  ]);
 }
 
 /** Fails if a secret was rotated after the last edit. Rolling back would then discard an unrelated, older change. */

@@ -1,12 +1,10 @@
 import {
-  findPlainReplacements,
-  findRespelledReplacements,
   referencedSecretName,
   findSecretReferences,
-  isJsonObject,
   templateText,
   tokensOf,
   valueAt,
+  placeholderNames,
 } from '@config-guardian/values';
 import type { Change, JsonValue } from '@config-guardian/values';
 import type { Context } from '../shared/command';
@@ -17,13 +15,7 @@ import { changesBetween } from '../shared/describe-changes';
 import type { StoredConfig } from '../shared/stored-config';
 import type { Project } from '../../api/find-project';
 import type { SecretReference } from '../shared/secrets';
-import {
-  formatReferencePath,
-  listSecrets,
-  findActiveSecretReferences,
-  selectActiveReferences,
-} from '../shared/secrets';
-import { placeholderNames } from '../shared/templates';
+import { formatReferencePath, listSecrets, findActiveSecretReferences } from '../shared/secrets';
 
 type CurrentConfig = Pick<StoredConfig, 'key' | 'content'>;
 
@@ -46,50 +38,6 @@ function findInactivePlaceholder({ key, content }: CurrentConfig, newContent: Js
     if (name !== undefined) return { key, pointer, name, isInTemplate: true };
   }
   return undefined;
-}
-
-/** Returns a warning for each secret that the new content replaces with a plain value, or turns into plain data. */
-export async function describeReplacedSecrets(
-  api: Context['api'],
-  project: Project,
-  { key, content }: CurrentConfig,
-  newContent: JsonValue,
-): Promise<readonly string[]> {
-  const references = [...findSecretReferences(content)].map((site) => ({ key, ...site }));
-  if (references.length === 0) return [];
-  const extended = references.filter(({ pointer, isInTemplate }) => {
-    const value = valueAt(newContent, tokensOf(pointer) ?? []);
-    const fields = isJsonObject(value) ? Object.keys(value) : [];
-    return fields.length > 1 && fields.includes(isInTemplate ? '$template' : '$secret');
-  });
-  return [
-    ...(await describePlainReplacements(api, project, [{ key, changes: changesBetween(content, newContent) }])),
-    ...(await selectActiveReferences(api, project, extended)).map(
-      (reference) =>
-        `Warning: This change adds a field to ${formatReferencePath(reference)}, so services get that object ` +
-        `instead of the secret ${reference.name}. Put the field elsewhere.`,
-    ),
-  ];
-}
-
-/** Returns a warning for each secret that the diffs replace with a plain value. */
-export async function describePlainReplacements(
-  api: Context['api'],
-  project: Pick<Project, 'id'>,
-  configs: readonly { readonly key: string; readonly changes?: readonly Change[] }[],
-): Promise<readonly string[]> {
-  const replaced = configs.flatMap(({ key, changes = [] }) => [
-    ...findRespelledReplacements(changes).map(({ name, pointer }) => ({ key, name, pointer })),
-    ...changes.flatMap(({ pointer, before = null, after = null }) =>
-      findPlainReplacements(before, after).map((site) => ({ key, name: site.name, pointer: pointer + site.pointer })),
-    ),
-  ]);
-  const warnings = (await selectActiveReferences(api, project, replaced)).map(
-    (reference) =>
-      `Warning: This change replaces the secret ${reference.name} in ${formatReferencePath(reference)} with plain ` +
-      'text, which all project members can read and the history keeps. Rotating the secret will not update it.',
-  );
-  return [...new Set(warnings)];
 }
 
 /**

@@ -14,6 +14,7 @@ import { toRolloutFields, rollOut } from '../change-requests/stages/start-rollou
 import type { Context } from '../shared/command';
 import { secretsPath } from '../shared/secrets';
 import { reconnectHint } from './describe-secret';
+import { formatWarning } from '../shared/risky-changes';
 
 export interface RotationOptions
   extends RolloutOptions, Pick<ChangeOptions, 'note' | 'request' | 'publishOnApproval' | 'emergency'> {
@@ -57,6 +58,7 @@ export async function requestRotation(
       );
     throw error;
   });
+  out.message((request.warnings ?? []).map(formatWarning));
   await warnAboutMissingApprovers(context, request);
   if (options.stages) {
     await rollOut(context, request, options);

@@ -22,6 +22,7 @@ import type { Secret } from '../shared/secrets';
 import { secretsPath, listSecrets } from '../shared/secrets';
 import type { RotationOptions } from './request-rotation';
 import { withRotationOptions, requestRotation, isMissingApproval, emergencyOption } from './request-rotation';
+import { formatWarning } from '../shared/risky-changes';
 
 export const secretCommand = (): Command =>
   defineGroup('secret', 'Manage secrets, whose values only services can read', [
@@ -148,6 +149,7 @@ async function setSecret(context: Context, name: string, options: SetOptions): P
     return abortCommand('differs', `Secret ${name} already exists in ${project.name}. To rotate it, omit --create.`);
   });
   out.object(secret, `Set secret ${name} in ${project.name} (version ${secret.version}).`);
+  out.message((secret.warnings ?? []).map(formatWarning));
   if (secret.undoableUntil) out.message(`To undo it within seven days, run: cg secret undo ${name}${targetFlags}`);
   await reportSecretUsage(context, project, secret);
   await warnAboutUnresolvedReferences({ api, out, targetFlags }, project, secret);

@@ -1,8 +1,15 @@
-import { indentJson, isJsonObject, jsonText, getOwnField, shortenPair, truncate } from '@config-guardian/values';
+import {
+  indentJson,
+  isJsonObject,
+  jsonText,
+  getOwnField,
+  shortenPair,
+  truncate,
+  isSecretOrTemplate,
+} from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { yamlText } from '@config-guardian/values/yaml';
 import { toEnvVariables, writeEnv } from '../../files/env-variables';
-import { isSecretOrTemplate } from './templates';
 import type { outputFormatNames } from '../../terminal/formats';
 import { abortCommand } from '../../terminal/command-error';
 import { formatTable } from '../../terminal/table';

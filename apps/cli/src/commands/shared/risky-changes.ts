@@ -1,6 +1,5 @@
 import { Option } from 'commander';
-import { jsonText, textOf } from '@config-guardian/values';
-import type { JsonValue, MaybeJson } from '@config-guardian/values';
+import type { Warning } from '@config-guardian/values';
 import { abortCommand } from '../../terminal/command-error';
 import { confirmIfInteractive } from '../../terminal/prompt';
 import { printMessage } from '../../terminal/terminal-text';
@@ -41,9 +40,6 @@ export function refuseIfStrict(options: RiskOptions): void {
     abortCommand('failed', 'Nothing was changed, because of --strict or CG_STRICT. If this is intended, add --yes.');
 }
 
-const isEmpty = (value: JsonValue): boolean =>
-  textOf(value)?.trim() === '' || ['null', '{}', '[]'].includes(jsonText(value));
-
-/** Empty input usually comes from a generator that failed, or from a truncated file. */
-export const describeEmptying = (target: string, before: MaybeJson, after: JsonValue): readonly string[] =>
-  before !== undefined && isEmpty(after) && !isEmpty(before) ? [`Warning: This change empties ${target}.`] : [];
+/** The code is the one that the API returns, and the manual lists. */
+export const formatWarning = ({ code, message }: Pick<Warning, 'code' | 'message'>): string =>
+  `Warning: ${message} [${code}]`;

@@ -37,15 +37,6 @@ export async function findActiveSecretReferences(
   const candidates = configs.flatMap(({ key, content }) =>
     [...findSecretReferences(content)].map((reference) => ({ key, ...reference })),
   );
-  return selectActiveReferences(api, project, candidates);
-}
-
-/** Returns the candidates that the server resolves in the current version of their config. */
-export async function selectActiveReferences(
-  api: Api,
-  project: Pick<Project, 'id'>,
-  candidates: readonly SecretReference[],
-): Promise<readonly SecretReference[]> {
   if (candidates.length === 0) return [];
   const keysBySecret = new Map((await listSecrets(api, project)).map(({ name, usedBy }) => [name, new Set(usedBy)]));
   return candidates.filter(({ key, name }) => keysBySecret.get(name)?.has(key) === true);

@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { JsonText } from '@config-guardian/values';
+import type { Warning } from '@config-guardian/values';
 import { bypassesApproval, intentOf } from '../../content/write-gate/change-intent';
 import type { ChangeIntent } from '../../content/write-gate/change-intent.rules';
 import { enforceEmergencyLimit } from '../../content/write-gate/change-request.rules';
@@ -25,6 +26,10 @@ import { asItemRejection } from '../changesets/map-items';
 import { inBatches, withEventLoopBreaks, batchLengths } from '../changesets/series-batches';
 import type { ChangeInputs } from '../changesets/series-batches';
 import { SeriesCommands } from './series-commands';
+import { WriteWarnings } from '../../content/write-gate/write-warnings';
+import type { Submission } from '../../content/write-gate/warning-source';
+import type { WriteInspection } from '../../content/write-gate/write-inspection';
+import { toCheckedWrite } from '../changesets/dry-run-item';
 
 export interface SeriesInput extends ChangeIntent, Pick<ChangesetInput, 'title' | 'reads'> {
   /** Any number of items, at most one per config. Iterated twice; both passes must yield the same items. */
@@ -38,6 +43,8 @@ export interface SeriesInput extends ChangeIntent, Pick<ChangesetInput, 'title' 
   readonly pointerOf?: (item: ChangeInput, position: number) => string;
   /** Validates an item that needs something from `prepare`, such as a new schema. Returns undefined for other items. */
   readonly simulate?: (item: ChangeInput) => Promise<SimulatedItem> | undefined;
+  /** Returns the warnings about the change as a whole. Called after the first pass over `items`. */
+  readonly findWarnings?: () => readonly Warning[];
   /** Called after all items pass validation and before the first one is written. */
   readonly prepare?: () => Promise<void>;
 }
@@ -59,6 +66,7 @@ export class ChangesetSeries {
     private readonly writer: ChangesetWriter,
     private readonly history: ChangesetHistory,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes' | 'requestTimeoutMs'>,
+    private readonly warnings: WriteWarnings,
   ) {}
 
   /**
@@ -79,7 +87,8 @@ export class ChangesetSeries {
     const commands = new SeriesCommands(this.consensus, context);
     const responses = await this.#loadResponses(commands.writtenIds, context);
     if (commands.isFinished) return responses;
-    const lengths = batchLengths(await this.#validateAll(input, context, { isChangeRequest: false }));
+    if (responses.length > 0) context.warningReport?.close();
+    const lengths = batchLengths(await this.#validateAll(input, context, { emergency: input.emergency }));
     await input.prepare?.();
     let [batchCount, offset] = [0, 0];
     for await (const items of inBatches(input.items, lengths)) {
@@ -110,13 +119,16 @@ export class ChangesetSeries {
     this.consensus.requireSupported(applyChangeset);
     const results: DryRunItem[] = [];
     const sizes: number[] = [];
+    const inspection = this.#inspect({ isDryRun: true, emergency: input.emergency }, context);
     for await (const [item, pointer] of withPointers(input)) {
       const simulation = this.#simulate(input, item, context);
       const result = await this.writer.dryRunOne(item, pointer, budget, this.#withFreshDeadline(context), simulation);
       const diffFits = result.item.changes.text === '[]' || budget.trySpend(result.item.changes);
       results.push(diffFits ? result.item : withoutValues(result.item));
       sizes.push(result.bytes);
+      if (result.write) await inspection.add(result.write);
     }
+    await recordWarnings(input, inspection, context);
     const { title, note } = input;
     const createdAt = new Date(this.consensus.now).toISOString();
     let offset = 0;
@@ -130,18 +142,20 @@ export class ChangesetSeries {
   }
 
   /** Validates the changes and splits them into batches that each fit in one change request. */
-  async *toBatches(input: SeriesInput, context: RequestContext): AsyncGenerator<Batch, void> {
-    const lengths = batchLengths(await this.#validateAll(input, context, { isChangeRequest: true }));
+  async *toBatches(
+    input: SeriesInput,
+    changeRequest: Required<Submission>['changeRequest'],
+    context: RequestContext,
+  ): AsyncGenerator<Batch, void> {
+    const lengths = batchLengths(await this.#validateAll(input, context, { changeRequest }));
     let count = 0;
     for await (const items of inBatches(input.items, lengths)) yield { items, isLast: ++count === lengths.length };
   }
 
   /** Validates all items and returns the size of each. Rejects with the errors of all invalid items. */
-  async #validateAll(
-    input: SeriesInput,
-    context: RequestContext,
-    { isChangeRequest }: { readonly isChangeRequest: boolean },
-  ): Promise<readonly number[]> {
+  async #validateAll(input: SeriesInput, context: RequestContext, submission: Submission): Promise<readonly number[]> {
+    const isChangeRequest = submission.changeRequest !== undefined;
+    const inspection = this.#inspect(submission, context);
     const sizes: number[] = [];
     const errors = new ErrorList();
     let firstRejection: Rejected | undefined;
@@ -153,10 +167,12 @@ export class ChangesetSeries {
         enforceEmergencyLimit(this.consensus.state, context, item.projectId);
       seenProjectIds.add(item.projectId);
       try {
-        const { bytes, sizeRejection, rejection: changeRequestRequired } = await this.#simulate(input, item, context);
+        const simulated = await this.#simulate(input, item, context);
+        const { bytes, sizeRejection, rejection: changeRequestRequired } = simulated;
         if (sizeRejection) throw sizeRejection;
         if (changeRequestRequired && !isChangeRequest) throw changeRequestRequired;
         sizes.push(bytes);
+        await inspection.add(toCheckedWrite(item, simulated));
       } catch (error) {
         const rejection = asItemRejection(error);
         firstRejection ??= rejection;
@@ -165,7 +181,12 @@ export class ChangesetSeries {
       }
     }
     if (firstRejection) reject(firstRejection.code, { errors: errors.toArray() });
+    await recordWarnings(input, inspection, context);
     return sizes;
+  }
+
+  #inspect(submission: Submission, context: RequestContext): WriteInspection {
+    return this.warnings.inspectSeries(submission, () => this.#withFreshDeadline(context));
   }
 
   #simulate(input: SeriesInput, item: ChangeInput, context: RequestContext): Promise<SimulatedItem> {
@@ -196,6 +217,16 @@ export class ChangesetSeries {
   #withFreshDeadline(context: RequestContext): RequestContext {
     return { ...context, deadline: context.deadline.forStep(this.settings.requestTimeoutMs) };
   }
+}
+
+/** Judges the series as a whole, so that no changeset is refused after another one was written. */
+async function recordWarnings(
+  input: SeriesInput,
+  inspection: WriteInspection,
+  { warningReport }: RequestContext,
+): Promise<void> {
+  warningReport?.record([...(await inspection.finish()), ...(input.findWarnings?.() ?? [])]);
+  warningReport?.close();
 }
 
 const defaultPointer = (_item: ChangeInput, position: number): string => `/items/${position}`;

@@ -21,6 +21,8 @@ import {
 import { ChangesetsService } from './changesets.service';
 import type { DryRunResponse } from './changesets.service';
 import { applyChangeset } from '../changesets/commands/apply-changeset.command';
+import { WriteWarnings } from '../../content/write-gate/write-warnings';
+import { WarningsQuery } from '../../common/http/warnings.dto';
 
 /** A dry run creates nothing, so it has no Location header. */
 const locationOf = (changeset: ChangesetResponse | DryRunResponse): string | null =>
@@ -49,7 +51,10 @@ const writeProblems: readonly ProblemCode[] = [
 @AllowApiTokens()
 @Controller('v1/changesets')
 export class ChangesetsController {
-  constructor(private readonly changesets: ChangesetsService) {}
+  constructor(
+    private readonly changesets: ChangesetsService,
+    private readonly warnings: WriteWarnings,
+  ) {}
 
   @Get()
   @Requires(anyUser)
@@ -76,9 +81,9 @@ export class ChangesetsController {
       'written, and the 200 response lists the diff and any errors.',
   })
   @ApiResponse({ status: 200, type: ChangesetDryRunDto, description: 'The result of a dry run.' })
-  @Writes(ChangesetDto, { status: 201, takesIfMatch: false, problems: writeProblems })
-  create(@Body() dto: CreateChangesetDto, @Ctx() context: RequestContext) {
-    return this.changesets.create(dto, context);
+  @Writes(ChangesetDto, { status: 201, takesIfMatch: false, problems: [...writeProblems, 'risky-change'] })
+  create(@Body() dto: CreateChangesetDto, @Query() query: WarningsQuery, @Ctx() context: RequestContext) {
+    return this.warnings.respond(query, context, () => this.changesets.create(dto, context));
   }
 
   @Get(':changesetId')
@@ -108,12 +113,17 @@ export class ChangesetsController {
       'reverting any other operation requires `admin`.',
   })
   @ApiResponse({ status: 200, type: ChangesetDryRunDto, description: 'The result of a dry run.' })
-  @Writes(ChangesetDto, { status: 201, takesIfMatch: false, problems: ['changeset-not-found', ...writeProblems] })
+  @Writes(ChangesetDto, {
+    status: 201,
+    takesIfMatch: false,
+    problems: ['changeset-not-found', ...writeProblems, 'risky-change'],
+  })
   revert(
     @Param('changesetId') id: string,
     @OptionalBody(RevertChangesetDto) dto: object,
+    @Query() query: WarningsQuery,
     @Ctx() context: RequestContext,
   ) {
-    return this.changesets.revert(id, dto, context);
+    return this.warnings.respond(query, context, () => this.changesets.revert(id, dto, context));
   }
 }

@@ -10,6 +10,8 @@ import type { ExpiryWarnings } from './warnings/expiry-warnings';
 import { ItemValidator } from './item-validator';
 import type { PatchQueue } from './patches/patch-queue';
 import type { PendingChanges } from './warnings/pending-changes';
+import { WriteWarnings } from '../../content/write-gate/write-warnings';
+import type { PinoLogger } from 'nestjs-pino';
 
 describe('ChangesetWriter', () => {
   afterEach(() => jest.restoreAllMocks());
@@ -43,6 +45,7 @@ describe('ChangesetWriter', () => {
       {} as PendingChanges,
       {} as Settings,
       {} as ExpiryWarnings,
+      new WriteWarnings({} as PinoLogger),
     );
 
     let [turns, isWritten] = [0, false];

@@ -32,8 +32,7 @@ import {
 } from './changeset.rules';
 import type { ChangesetItem, SiblingItem } from './changeset.rules';
 import { applyChangeset, applyChangesetV2 } from './commands/apply-changeset.command';
-import { contentJobs } from './content-jobs';
-import { targetSchema } from './dry-run-item';
+import { targetSchema, toCheckedWrite } from './dry-run-item';
 import type { SimulatedItem, DryRunItem, SizedDryRunItem } from './dry-run-item';
 import { ExpiryWarnings } from './warnings/expiry-warnings';
 import { errorsAt, tryEach } from './item-errors';
@@ -41,7 +40,9 @@ import { baseVersionField, ItemValidator } from './item-validator';
 import { mapItems, asItemRejection } from './map-items';
 import { PatchQueue } from './patches/patch-queue';
 import { PendingChanges } from './warnings/pending-changes';
-import { mayHaveDuplicateProperties } from './warnings/spring-warnings';
+import { WriteWarnings } from '../../content/write-gate/write-warnings';
+import { mayHaveDuplicateProperties, warningJobs } from '../../content/configs/warnings/warning-jobs';
+import type { CheckedWrite, Submission } from '../../content/write-gate/warning-source';
 
 export interface ChangesetInput extends ChangeIntent {
   readonly title: string;
@@ -54,6 +55,7 @@ export interface ChangesetInput extends ChangeIntent {
   /** The change request that this changeset publishes. */
   readonly request?: {
     readonly id: string;
+    readonly until: string | null;
     /** True if it is published automatically, and false if a user publishes it. */
     readonly isDue: boolean;
     /** Runs after each validation of the items, and may reject. */
@@ -78,6 +80,7 @@ export class ChangesetWriter {
     private readonly pending: PendingChanges,
     @Inject(SETTINGS) private readonly settings: Settings,
     private readonly expiryWarnings: ExpiryWarnings,
+    private readonly warnings: WriteWarnings,
   ) {}
 
   /** Applies all items atomically. For a retried request, the result has only `id` and `index`. */
@@ -95,8 +98,8 @@ export class ChangesetWriter {
 
   /** Returns a function that validates the items and builds the command's payload. It is called for each attempt. */
   async preparePayload(input: ChangesetInput, context: RequestContext): Promise<() => Promise<ApplyChangeset>> {
-    const { items, request: changeRequest, undo, title, note, reads } = input;
-    const validateItems = await this.prepare(items, context);
+    const { items, request: changeRequest, undo, title, note, reads, emergency } = input;
+    const validateItems = await this.prepare(items, context, { emergency, changeRequest });
     const metadata = {
       changesetId: changeRequest?.id ?? randomUUID(),
       title,
@@ -119,6 +122,7 @@ export class ChangesetWriter {
   async prepare(
     items: readonly ChangeInput[],
     context: RequestContext,
+    submission: Submission = {},
   ): Promise<() => Promise<readonly ChangesetItem[]>> {
     this.consensus.requireSupported(applyChangeset);
     enforceChangesetLimits(items.length);
@@ -128,14 +132,17 @@ export class ChangesetWriter {
       tryEach(items, (item) => this.#requireRole(item, context));
       tryEach(items, (item) => this.validator.requireExpectedVersion(item));
       let bytes = 0;
+      const writes: CheckedWrite[] = [];
       const validated = await mapItems(items, context, async (item, position) => {
         const result = await this.validator.validate(item, contents[position], context, items);
         bytes += itemSizeBytes(this.consensus.state, result);
+        writes.push(toCheckedWrite(item, this.#contentsOf(result)));
         return result;
       });
       enforceChangesetLimits(items.length, bytes);
       // An environment's item may refer to the version that another item is about to create in the base project.
       tryEach(validated, (item) => requireBaseItemWrites(this.consensus.state, item, validated));
+      await this.warnings.check(writes, submission, context);
       return validated;
     };
   }
@@ -145,11 +152,12 @@ export class ChangesetWriter {
     input: IntentInput & Pick<ChangesetInput, 'items'>,
     context: RequestContext,
   ): Promise<readonly DryRunItem[]> {
-    const { items } = input;
+    const { items, emergency } = input;
     this.consensus.requireSupported(applyChangeset);
     enforceChangesetLimits(items.length);
     tryEach(items, (item) => this.#requireRole(item, context));
     const results: DryRunItem[] = [];
+    const writes: CheckedWrite[] = [];
     let bytes = 0;
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     for (const [position, item] of items.entries()) {
@@ -160,9 +168,19 @@ export class ChangesetWriter {
       bytes += result.bytes;
       enforceChangesetLimits(items.length, bytes);
       results.push(result.item);
+      if (result.write) writes.push(result.write);
       await setImmediate();
     }
+    await this.warnings.check(writes, { isDryRun: true, emergency }, context);
     return results;
+  }
+
+  #contentsOf(item: ChangesetItem): Pick<SimulatedItem, 'currentContent' | 'content' | 'writtenPaths'> {
+    return {
+      currentContent: this.consensus.state.of(configs).get(item.projectId, item.key)?.content ?? null,
+      content: 'content' in item ? item.content : null,
+      writtenPaths: item.operation === 'update' ? item.writtenPaths : undefined,
+    };
   }
 
   #requireRole(item: ChangeInput, context: RequestContext): void {
@@ -202,11 +220,9 @@ export class ChangesetWriter {
         const clusterSkipsNoOps = state.clusterVersion >= (applyChangesetV2.since ?? 1);
         const isNoOp = clusterSkipsNoOps && isNoOpItem(state, validated);
         return {
-          content: 'content' in validated ? validated.content : null,
+          ...this.#contentsOf(validated),
           hasTemplates: 'content' in validated && hasTemplates(validated),
           version: isNoOp && current ? current.version : lastVersionOf(state, item) + 1,
-          currentContent: current?.content ?? null,
-          writtenPaths: validated.operation === 'update' ? validated.writtenPaths : undefined,
           bytes: itemSizeBytes(this.consensus.state, validated),
           // A no-op writes nothing, so it needs no approval or confirmation.
           ...(isNoOp ? {} : policyRejections),
@@ -248,11 +264,12 @@ export class ChangesetWriter {
       const plainDataMark = plainDataMarkOf(simulated, current);
       const result = { ...metadata, schema: newSchema ?? schema, version, changes, errors, ...plainDataMark };
       const isNoOp = version === previousVersion;
-      if (isNoOp) return { bytes, item: result };
+      const write = toCheckedWrite(item, simulated);
+      if (isNoOp) return { bytes, write, item: result };
       const affectedRequests = await this.pending.affectedBy(item, currentContent, content, context);
-      const expiryWarnings = await this.expiryWarnings.find(item, simulated, context);
+      const expiryWarnings = await this.expiryWarnings.find(write, item.operation, context);
       const springWarnings = await this.#findSpringWarnings(key, content, budget);
-      return { bytes, item: { ...result, ...affectedRequests, ...expiryWarnings, ...springWarnings } };
+      return { bytes, write, item: { ...result, ...affectedRequests, ...expiryWarnings, ...springWarnings } };
     } catch (error) {
       const rejection = asItemRejection(error);
       // The simulation ran out of attempts, which is not an error of the item.
@@ -268,7 +285,7 @@ export class ChangesetWriter {
     budget: ResponseBudget,
   ): Promise<Pick<DryRunItem, 'springWarnings'>> {
     if (content === null || !mayHaveDuplicateProperties(content)) return {};
-    const warnings = await contentJobs.findSpringWarnings({ key, content });
+    const warnings = await warningJobs.findSpringWarnings({ key, content });
     if (warnings.length === 0) return {};
     return { springWarnings: budget.trySpend(warnings) ? warnings : [`${key} has duplicate Spring properties.`] };
   }

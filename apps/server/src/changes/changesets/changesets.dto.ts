@@ -13,7 +13,7 @@ import {
   ValidateIf,
   ValidateBy,
 } from 'class-validator';
-import type { JsonValue } from '@config-guardian/values';
+import type { JsonValue, Warning } from '@config-guardian/values';
 import { applyDecorators } from '@nestjs/common';
 import { ChangeIntentDto } from '../../content/write-gate/change-intent.dto';
 import { IsName, nameSchema } from '../../common/http/validation/is-name';
@@ -33,6 +33,7 @@ import { ExpiryWarningDto } from './warnings/expiry-warning.dto';
 import { ContentRemovedProperty } from '../../content/configs/history/config-revisions.dto';
 import type { RemovalReason } from '../../storage/database/columns';
 import { IsNonEmptyStringUpTo, IsStringUpTo } from '../../common/http/validation/bounds';
+import { WarningsProperty } from '../../common/http/warnings.dto';
 
 const operations: readonly RevisionOperation[] = ['create', 'update', 'rollback', 'delete'];
 const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
@@ -278,6 +279,9 @@ class AppliedChangesetDto extends ChangesetMetadataDto {
 export class ChangesetDto extends AppliedChangesetDto {
   @ApiProperty({ type: [ChangesetItemDto], description: 'The items in projects that you can access.' })
   readonly items: readonly ChangesetItemDto[];
+
+  @WarningsProperty()
+  readonly warnings?: readonly Warning[];
 }
 
 const changesProperty = {
@@ -444,4 +448,7 @@ export class ChangesetDryRunDto extends ChangesetMetadataDto {
 
   @ApiProperty({ type: [DryRunItemDto] })
   readonly items: readonly DryRunItemDto[];
+
+  @WarningsProperty()
+  readonly warnings?: readonly Warning[];
 }

@@ -6,11 +6,22 @@ import { ItemValidator } from './item-validator';
 import { PatchQueue } from './patches/patch-queue';
 import { ExpiryWarnings } from './warnings/expiry-warnings';
 import { PendingChanges } from './warnings/pending-changes';
+import { RollbackWarnings } from './warnings/rollback-warnings';
+import { RolloutWarnings } from './warnings/rollout-warnings';
 
 /** Validates and writes changesets. Their routes are in `changeset-api/`, because they also need undo plans. */
 @Module({
   imports: [ConfigsModule],
-  providers: [ChangesetWriter, ChangesetHistory, ItemValidator, ExpiryWarnings, PatchQueue, PendingChanges],
+  providers: [
+    ChangesetWriter,
+    ChangesetHistory,
+    ItemValidator,
+    ExpiryWarnings,
+    PatchQueue,
+    PendingChanges,
+    RollbackWarnings,
+    RolloutWarnings,
+  ],
   exports: [ChangesetWriter, ChangesetHistory, ItemValidator, ExpiryWarnings, PatchQueue, PendingChanges],
 })
 export class ChangesetsModule {}

@@ -3,7 +3,6 @@ import { defineJobs } from '../../common/threads/jobs';
 import { findOwnedPaths } from './owned-paths';
 import { findOverlaps, patchContent } from './patches/patch-content';
 import { repeatsValue } from './warnings/repeated-values';
-import { findSpringWarnings } from './warnings/spring-warnings';
 import { findUntouchedPath } from './warnings/untouched-values';
 import { findRevivedPath, findTakenPath } from './temporary-paths';
 
@@ -14,7 +13,6 @@ export const contentJobs = defineJobs(
     findOverlaps,
     findOwnedPaths,
     findRevivedPath,
-    findSpringWarnings,
     findTakenPath,
     findUntouchedPath,
     patchContent,

@@ -10,6 +10,7 @@ import type { ChangeInput } from './change-input';
 import type { AppliedItem } from './changeset-payload';
 import type { AffectedRequestDto, PartlyUndoneDto } from './changesets.dto';
 import type { ExpiryWarningDto } from './warnings/expiry-warning.dto';
+import type { CheckedWrite } from '../../content/write-gate/warning-source';
 
 /** An item in the response to a dry run. */
 export interface DryRunItem extends Omit<AppliedItem, 'version'>, PlainDataMark {
@@ -47,6 +48,21 @@ export interface SimulatedItem extends PolicyPreview {
 export interface SizedDryRunItem {
   readonly item: DryRunItem;
   readonly bytes: number;
+  /** Undefined if the item is invalid. */
+  readonly write?: CheckedWrite;
+}
+
+export function toCheckedWrite(
+  item: ChangeInput,
+  {
+    currentContent: before,
+    content: after,
+    writtenPaths,
+  }: Pick<SimulatedItem, 'currentContent' | 'content' | 'writtenPaths'>,
+): CheckedWrite {
+  const { projectId, key, baseVersion, planned } = item;
+  const targetVersion = item.operation === 'rollback' ? item.targetVersion : undefined;
+  return { projectId, key, before, after, writtenPaths, targetVersion, baseVersion, planned };
 }
 
 /** Returns the current version of the schema that the item would be validated against. */

@@ -1,4 +1,4 @@
-import { Controller, Get, HttpCode, Param, Post } from '@nestjs/common';
+import { Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { writePolicyProblems } from '../../content/write-gate/write-policy.rules';
 import { Reads, Writes } from '../../common/http/api-docs';
@@ -10,13 +10,18 @@ import { Executes, AllowApiTokens, Requires } from '../../storage/consensus/acce
 import { projectRole } from '../../access/roles/roles.permissions';
 import { OverrideDto, PromoteDto, PromotionDto } from './promotions.dto';
 import { PromotionsService } from './promotions.service';
+import { WriteWarnings } from '../../content/write-gate/write-warnings';
+import { WarningsQuery } from '../../common/http/warnings.dto';
 
 @ApiTags('Environments')
 @ApiBearerAuth()
 @AllowApiTokens()
 @Controller('v1/projects/:projectId')
 export class PromotionsController {
-  constructor(private readonly promotions: PromotionsService) {}
+  constructor(
+    private readonly promotions: PromotionsService,
+    private readonly warnings: WriteWarnings,
+  ) {}
 
   @Post('promotions')
   @HttpCode(200)
@@ -48,14 +53,16 @@ export class PromotionsController {
       'validation-cut-off',
       'secrets-key-missing',
       'too-many-secrets',
+      'risky-change',
     ],
   })
   promote(
     @Param('projectId') projectId: string,
     @OptionalBody(PromoteDto) dto: object,
+    @Query() query: WarningsQuery,
     @Ctx() context: RequestContext,
   ) {
-    return this.promotions.promote(projectId, dto, context);
+    return this.warnings.respond(query, context, () => this.promotions.promote(projectId, dto, context));
   }
 
   @Get('configs/:key/overrides')

@@ -13,7 +13,7 @@ import {
   Min,
   ValidateIf,
 } from 'class-validator';
-import type { JsonValue } from '@config-guardian/values';
+import type { JsonValue, Warning } from '@config-guardian/values';
 import { ChangeIntentDto } from '../../content/write-gate/change-intent.dto';
 import { ChangesetDryRunDto, ChangesetDto } from '../changesets/changesets.dto';
 import { keyPattern } from '../../content/configs/config.rules';
@@ -21,6 +21,7 @@ import { keyProperty, versionProperty } from '../../content/configs/configs.dto'
 import { AnyJson } from '../../content/schemas/any-json';
 import { maxVersion } from '../../content/schemas/expected-version';
 import { unmergedReasons } from './merge/merge-texts';
+import { WarningsProperty } from '../../common/http/warnings.dto';
 
 const positiveIntegerError = { message: 'must be a positive integer' };
 
@@ -272,4 +273,7 @@ export class PromotionDto {
 
   @ApiProperty({ example: false, description: 'True if the source has no configs from the base project.' })
   readonly isSourceEmpty: boolean;
+
+  @WarningsProperty()
+  readonly warnings?: readonly Warning[];
 }

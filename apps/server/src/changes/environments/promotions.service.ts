@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { escapeToken, JsonText } from '@config-guardian/values';
+import type { Warning } from '@config-guardian/values';
 import { intentOf } from '../../content/write-gate/change-intent';
 import { expiriesIn } from '../../content/write-gate/temporary-values.rules';
 import type { ChangeInput } from '../changesets/change-input';
@@ -38,6 +39,7 @@ import type { PromoteDto, PromotionDto, SkippedConfigDto, UnmergedTextDto } from
 import { SourceOverrides } from './source-overrides';
 import type { IncludedConfig } from './source-overrides';
 import { describeUnmerged } from './unmerged-texts';
+import { findPromotionWarnings } from './promotion-warnings';
 
 export interface PromotionResponse extends Omit<PromotionDto, 'changesets' | 'kept' | 'ended' | 'leftBehind'> {
   readonly changesets: readonly (ChangesetResponse | DryRunResponse)[];
@@ -50,6 +52,8 @@ const emptyReport = { kept: [], ended: [], skipped: [], unmerged: [], older: [],
 
 /** The fields that select what is promoted. `expected` pins the versions that a dry run showed. */
 export type PromotionScope = Pick<PromoteDto, 'from' | 'keys' | 'expected' | 'include' | 'mergeText' | 'keepConflicts'>;
+
+type SeriesChanges = Pick<SeriesInput, 'items' | 'linkedItems' | 'findWarnings'>;
 
 interface Plan {
   readonly promotion: PromotionInput;
@@ -112,9 +116,10 @@ export class PromotionsService {
     projectId: string,
     scope: PromotionScope,
     context: RequestContext,
-  ): Promise<Pick<SeriesInput, 'items' | 'linkedItems'> & Pick<Plan, 'skipped' | 'unmerged'>> {
+  ): Promise<SeriesChanges & Pick<Plan, 'skipped' | 'unmerged'>> {
     const plan = await this.#plan(projectId, scope, context);
-    return { ...this.#changesOf(plan), skipped: plan.skipped, unmerged: plan.unmerged };
+    const report = new OverrideReport(new ResponseBudget(this.settings.maxResponseBytes));
+    return { ...this.#changesOf(plan, report), skipped: plan.skipped, unmerged: plan.unmerged };
   }
 
   /** Lists the differences between the config and the version of the base project that was last promoted to it. */
@@ -181,23 +186,31 @@ export class PromotionsService {
   }
 
   /** The items are computed on each iteration, because all contents together may not fit in memory. */
-  #changesOf(plan: Plan, report?: OverrideReport): Pick<SeriesInput, 'items' | 'linkedItems'> {
+  #changesOf(plan: Plan, report: OverrideReport): SeriesChanges {
     return {
       items: { [Symbol.asyncIterator]: () => this.#generateChanges(plan, report) },
       // An included override writes the base project, the source and the target, which must share one changeset.
       linkedItems: plan.includedConfigs.flatMap(({ items }) => items),
+      findWarnings: () => this.#findWarnings(plan, report),
     };
   }
 
-  async *#generateChanges(plan: Plan, report?: OverrideReport): AsyncGenerator<ChangeInput, void> {
+  #findWarnings(plan: Plan, { keptOverrides: kept, olderKeys }: OverrideReport): readonly Warning[] {
+    const { promotion, includedConfigs, otherConfigs, skipped, unmerged } = plan;
+    const promotedConfigs = [...includedConfigs.map(({ promoted }) => promoted), ...otherConfigs];
+    const promotedKeys = new Set(promotedConfigs.map(({ key }) => key));
+    return findPromotionWarnings(this.consensus.state, promotion, { kept, skipped, unmerged, olderKeys, promotedKeys });
+  }
+
+  async *#generateChanges(plan: Plan, report: OverrideReport): AsyncGenerator<ChangeInput, void> {
     const { promotion, includedConfigs, otherConfigs } = plan;
     for (const { items, promoted } of includedConfigs) {
-      await report?.add(promoted.key, promoted);
+      await report.add(promoted.key, promoted);
       yield* items;
     }
     const { maxResponseBytes } = this.settings;
     for await (const promoted of this.promotedChanges.compute(otherConfigs, promotion, maxResponseBytes)) {
-      await report?.add(promoted.key, promoted);
+      await report.add(promoted.key, promoted);
       if (promoted.change) yield promoted.change;
     }
   }

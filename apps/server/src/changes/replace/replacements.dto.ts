@@ -1,8 +1,10 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { ArrayMaxSize, ArrayNotEmpty, IsArray, IsBoolean, IsOptional, IsString, ValidateIf } from 'class-validator';
+import type { Warning } from '@config-guardian/values';
 import { ProposedChangesDto } from '../undo/proposed-changes.dto';
 import { keyProperty } from '../../content/configs/configs.dto';
 import { IsNonEmptyStringUpTo, IsStringUpTo } from '../../common/http/validation/bounds';
+import { WarningsProperty } from '../../common/http/warnings.dto';
 
 const maxTextLength = 1_000;
 const maxProjects = 1_000;
@@ -105,4 +107,7 @@ export class ProposedReplacementDto extends ProposedChangesDto {
     description: 'If `hasMore` is true, send this as `cursor` to get the next changes.',
   })
   readonly nextCursor: string | null;
+
+  @WarningsProperty('The `returningMatches` as warnings')
+  readonly warnings?: readonly Warning[];
 }

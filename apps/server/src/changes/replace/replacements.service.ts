@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { JsonText } from '@config-guardian/values';
+import { JsonText, capWarnings, createWarning } from '@config-guardian/values';
+import type { Warning } from '@config-guardian/values';
 import { valueChanges } from '../../content/write-gate/temporary-values.rules';
 import type { Proposal } from '../undo/proposed-changes';
 import { ProposedChanges } from '../undo/proposed-changes';
@@ -20,7 +21,7 @@ import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { environmentOf } from '../../access/projects/environment.rules';
 import { visibleProjects } from '../../access/projects/visible-projects.rules';
 import { replaceInJson } from './replace-in-json';
-import type { PartialMatchDto, ProposedReplacementDto, ReplaceDto } from './replacements.dto';
+import type { PartialMatchDto, ProposedReplacementDto, ReplaceDto, ReturningMatchDto } from './replacements.dto';
 import { ReturningMatches } from './returning-matches';
 
 const searchBatchSize = 100;
@@ -36,6 +37,12 @@ type Position = readonly [baseProjectId: string, key: string, projectId: string]
 interface ChangeDetails {
   readonly position: Position;
   readonly partialMatch: PartialMatchDto | undefined;
+}
+
+function toWarning(match: ReturningMatchDto): Warning {
+  const event = match.kind === 'expiry' ? 'expires' : 'is published';
+  const message = `The replaced text returns to ${match.key} when ${match.requestId.slice(0, 8)} (${match.title}) ${event}.`;
+  return createWarning('replaced-text-returns', match, message);
 }
 
 /** Previews a find-and-replace across configs. Each page of changes fits in one changeset, which the client submits. */
@@ -63,7 +70,7 @@ export class ReplacementsService {
       preview: preview.slice(0, pageSize),
       hasMore,
       partialMatches: details.slice(0, pageSize).flatMap(({ partialMatch }) => partialMatch ?? []),
-      ...(returningMatches.length > 0 && { returningMatches }),
+      ...(returningMatches.length > 0 && { returningMatches, warnings: capWarnings(returningMatches.map(toWarning)) }),
       nextCursor: hasMore && last ? encodeCursor(last.position) : null,
     };
   }

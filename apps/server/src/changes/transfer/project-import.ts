@@ -170,7 +170,7 @@ export class ProjectImport {
     const times = { publishAt: null, until: null, timeZone: null };
     const confirmation = confirmationOf(this.consensus.state, series);
     const metadata = { title: series.title, note: series.note, ...confirmation, ...times, authors: [], source: null };
-    const batches = this.series.toBatches(series, context);
+    const batches = this.series.toBatches(series, metadata, context);
     // The access guard looks up the request's own command ID before the upload is hashed, and would reject a retry.
     const requests = await this.changeRequests.openAll(metadata, batches, deriveContext(context, 'import'));
     return { schemas: [], changesets: [], requests };

@@ -10,6 +10,7 @@ import { projectRole } from '../../access/roles/roles.permissions';
 import { ProjectExport } from './project-export';
 import { ProjectImport } from './project-import';
 import { ExportQuery, ImportDto, ImportQuery } from './transfer.dto';
+import { WriteWarnings } from '../../content/write-gate/write-warnings';
 
 @ApiTags('Configs')
 @ApiBearerAuth()
@@ -19,6 +20,7 @@ export class TransferController {
   constructor(
     private readonly exporter: ProjectExport,
     private readonly importer: ProjectImport,
+    private readonly warnings: WriteWarnings,
   ) {}
 
   @Get('export')
@@ -83,6 +85,7 @@ export class TransferController {
       'cluster-upgrading',
       'outcome-unknown',
       'idempotency-mismatch',
+      'risky-change',
     ],
   })
   import(
@@ -91,6 +94,8 @@ export class TransferController {
     @Req() request: ContextRequest,
     @Res({ passthrough: true }) response: Response,
   ) {
-    return this.importer.import(projectId, query, request, response);
+    return this.warnings.respond(query, request.context, () =>
+      this.importer.import(projectId, query, request, response),
+    );
   }
 }

@@ -1,5 +1,6 @@
-import { ApiExtraModels, ApiProperty, ApiPropertyOptional, getSchemaPath } from '@nestjs/swagger';
+import { ApiExtraModels, ApiProperty, ApiPropertyOptional, getSchemaPath, IntersectionType } from '@nestjs/swagger';
 import { IsIn, IsOptional } from 'class-validator';
+import type { Warning } from '@config-guardian/values';
 import { ChangeIntentQuery } from '../../content/write-gate/change-intent.dto';
 import { ChangesetDryRunDto, ChangesetDto } from '../changesets/changesets.dto';
 import { IsFlag } from '../../common/http/validation/is-flag';
@@ -9,6 +10,7 @@ import type { ConflictRule } from './import-plan';
 import { conflictRules } from './import-plan';
 import type { FileFormat } from './project-file';
 import { fileFormats } from './project-file';
+import { WarningsProperty, WarningsQuery } from '../../common/http/warnings.dto';
 
 export class ExportQuery extends ReadQuery {
   @ApiPropertyOptional({
@@ -26,7 +28,7 @@ export class ExportQuery extends ReadQuery {
   readonly format?: FileFormat;
 }
 
-export class ImportQuery extends ChangeIntentQuery {
+export class ImportQuery extends IntersectionType(ChangeIntentQuery, WarningsQuery) {
   @ApiPropertyOptional({
     type: Boolean,
     default: false,
@@ -87,4 +89,7 @@ export class ImportDto {
       'Present with `request`. The IDs of the change requests that were opened. Each one is published atomically.',
   })
   readonly requests?: readonly string[];
+
+  @WarningsProperty()
+  readonly warnings?: readonly Warning[];
 }

@@ -1,5 +1,7 @@
 import { Injectable } from '@nestjs/common';
-import { formatCount } from '@config-guardian/values';
+import { formatCount, createWarning } from '@config-guardian/values';
+import type { OnModuleInit } from '@nestjs/common';
+import type { Warning } from '@config-guardian/values';
 import type { RequestContext } from '../../common/http/request-context';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -13,6 +15,11 @@ import type { DryRunItem } from '../changesets/dry-run-item';
 import { UndoPlans } from './undo-plans';
 import { Rejected } from '../../common/problems/rejected';
 import { isSameConfig } from '../../common/config-name';
+import { WriteWarnings } from '../../content/write-gate/write-warnings';
+import type { CheckedWrite } from '../../content/write-gate/warning-source';
+import type { ConfigName } from '../../common/config-name';
+import { hashValue } from '../../content/write-gate/write-policy.rules';
+import { undoableChanges } from '../../content/write-gate/tables/change-request.table';
 
 /** Selects the approved changeset that created a config version. */
 const approvedChangesetSql = `SELECT c.id FROM config_revisions r JOIN changesets c ON c.index = r.mod_index
@@ -21,13 +28,23 @@ const approvedChangesetSql = `SELECT c.id FROM config_revisions r JOIN changeset
 
 /** Warns about writes that undo only part of an approved changeset, and so leave a state that no reviewer has seen. */
 @Injectable()
-export class PartialUndos {
+export class PartialUndos implements OnModuleInit {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
     private readonly changesets: ChangesetHistory,
     private readonly plans: UndoPlans,
+    private readonly warnings: WriteWarnings,
   ) {}
+
+  onModuleInit(): void {
+    this.warnings.register({
+      riskSubject: 'a partial undo',
+      appliesTo: (write, { emergency, changeRequest }) =>
+        !emergency && !changeRequest && this.#reversesProtectedChange(write),
+      findInChange: (writes, { context }) => this.#findRisks(writes, context),
+    });
+  }
 
   /** Adds `partlyUndoes` to the results of a dry run that is not an emergency change. */
   async addWarnings(items: readonly DryRunItem[], context: RequestContext): Promise<readonly DryRunItem[]> {
@@ -42,6 +59,28 @@ export class PartialUndos {
     return results;
   }
 
+  #reversesProtectedChange({ projectId, key, after, planned }: CheckedWrite): boolean {
+    const { state } = this.consensus;
+    const undoable = protectionOf(state, projectId) && state.of(undoableChanges).find('config', projectId, key);
+    if (!undoable) return false;
+    const current = state.of(configs).get(projectId, key);
+    if (planned || !current) return true;
+    return undoable.replaced === hashValue(after === null ? undefined : { schemaId: current.schemaId, content: after });
+  }
+
+  async #findRisks(writes: readonly CheckedWrite[], context: RequestContext): Promise<readonly Warning[]> {
+    const warnings: Warning[] = [];
+    const seenIds = new Set<string>();
+    for (const write of writes) {
+      const requestId = await this.#findApprovedChangeset(write, context);
+      if (requestId === undefined || seenIds.has(requestId)) continue;
+      seenIds.add(requestId);
+      const partialUndo = await this.#warnIfPartlyUndone(requestId, writes, context);
+      if (partialUndo) warnings.push(createWarning('undo-incomplete', { ...write, requestId }, partialUndo.message));
+    }
+    return warnings;
+  }
+
   /** A protected project accepts no direct write except an undo, so a valid item that changes a config must be one. */
   #isUndoWithoutApproval({ projectId, errors, version, previousVersion }: DryRunItem): boolean {
     return (
@@ -49,7 +88,7 @@ export class PartialUndos {
     );
   }
 
-  async #findApprovedChangeset(item: DryRunItem, { deadline }: RequestContext): Promise<string | undefined> {
+  async #findApprovedChangeset(item: ConfigName, { deadline }: RequestContext): Promise<string | undefined> {
     const { state, appliedIndex } = this.consensus;
     // `sameSince` is the version that wrote the content, if later ones only rotated secrets.
     const version = state.of(configs).get(item.projectId, item.key)?.sameSince ?? lastVersionOf(state, item);
@@ -61,7 +100,7 @@ export class PartialUndos {
 
   async #warnIfPartlyUndone(
     changesetId: string,
-    written: readonly DryRunItem[],
+    written: readonly ConfigName[],
     context: RequestContext,
   ): Promise<PartlyUndoneDto | undefined> {
     const { index, title, items } = await this.changesets.findUnfiltered(changesetId, context.deadline);

@@ -54,7 +54,7 @@ export function problemDocument(
 ): ProblemDocument {
   const code: ProblemCode = rejection.code === 'schema-changed' ? 'overloaded' : rejection.code;
   const { title, explanation, status } = problems[code];
-  const { currentVersion, breaks, hidden, changesets, failedPrecondition } = rejection.detail;
+  const { currentVersion, breaks, hidden, changesets, warnings, failedPrecondition } = rejection.detail;
   const detail = rejection.detail.detail && inCurrentWording(rejection.detail.detail);
   const errors =
     rejection.detail.errors &&
@@ -72,6 +72,7 @@ export function problemDocument(
     ...(breaks && { breaks }),
     ...(hidden !== undefined && { hidden }),
     ...(changesets && { changesets }),
+    ...(warnings && { warnings }),
   };
 }
 

@@ -1,7 +1,9 @@
 import { applyDecorators } from '@nestjs/common';
 import { ApiExtraModels, ApiProperty, ApiResponse, getSchemaPath } from '@nestjs/swagger';
+import type { Warning } from '@config-guardian/values';
 import { problems } from '../problems/problems';
 import type { ProblemCode } from '../problems/problems';
+import { WarningsProperty } from './warnings.dto';
 
 export class InputErrorDto {
   @ApiProperty({ required: false, description: 'A JSON Pointer into the request body.', example: '/content/port' })
@@ -121,6 +123,9 @@ export class ProblemDto {
       'If the request was split into several changesets: the IDs of those already applied. Repeat the request to resume.',
   })
   readonly changesets?: string[];
+
+  @WarningsProperty('For `risky-change`: the likely mistakes')
+  readonly warnings?: readonly Warning[];
 }
 
 /** Documents the problems of a route: one response per status, with its codes. */

@@ -3,6 +3,7 @@ import type { Caller, TokenLimits } from '../caller';
 import type { Deadline } from '../deadline';
 import type { RequestFingerprint, RequestFingerprinter } from './request-fingerprint';
 import type { Rejected } from '../problems/rejected';
+import type { WarningReport } from './warning-report';
 
 export type ReadLevel = 'linearizable' | 'local';
 
@@ -57,6 +58,8 @@ export interface RequestContext extends Caller {
   stateAgeMs?: () => number;
   /** The lower-cased email addresses in the client certificate. Set only with ADMIN_TLS_CA. */
   certifiedEmails?: readonly string[];
+  /** Set on the routes that return warnings. */
+  warningReport?: WarningReport;
   /** The API key's project, on read routes. */
   apiKeyProjectId: string | null;
 }

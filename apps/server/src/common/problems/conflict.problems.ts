@@ -252,6 +252,13 @@ export const conflictProblems = {
     title: 'Too many API keys',
     explanation: 'The project has reached its limit of named API keys. Revoke one that is no longer in use.',
   },
+  'risky-change': {
+    status: 409,
+    title: 'Risky change',
+    explanation:
+      'The request has strict=true, and the change is probably a mistake, so nothing was written. Correct what ' +
+      '"warnings" lists, or repeat the request with accept=CODE,CODE for the risks that you intend.',
+  },
   'too-many-webhooks': {
     status: 409,
     title: 'Too many webhooks',

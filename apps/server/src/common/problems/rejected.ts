@@ -1,3 +1,4 @@
+import type { Warning } from '@config-guardian/values';
 import type { ProblemCode } from './problems';
 
 /** One validation error, located by a JSON Pointer into the body or by the name of a parameter or header. */
@@ -45,6 +46,8 @@ export interface RejectionDetail {
   readonly hidden?: number;
   /** The IDs of the changesets that were applied before a series of them failed. */
   readonly changesets?: readonly string[];
+  /** For `risky-change`. */
+  readonly warnings?: readonly Warning[];
   /** The methods for the Allow header of a 405. */
   readonly allow?: readonly string[];
 }

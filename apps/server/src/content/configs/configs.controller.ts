@@ -8,7 +8,6 @@ import { Created, WithEtag } from '../../common/http/response.interceptor';
 import { Executes, AllowApiTokens, CheckedAgainOnApply, Requires } from '../../storage/consensus/access.decorators';
 import { projectRole } from '../../access/roles/roles.permissions';
 import { bodyProblems } from '../schemas/body-problems';
-import { ExpectedVersionQuery } from '../schemas/expected-version';
 import { ContentDto, VerdictDto } from '../schemas/schemas.dto';
 import { createConfig } from './commands/create-config.command';
 import { updateConfig } from './commands/update-config.command';
@@ -20,10 +19,13 @@ import {
   CreateConfigDto,
   ListConfigsQuery,
   UpdateConfigDto,
+  ConfigWriteQuery,
 } from './configs.dto';
 import { ConfigsService } from './configs.service';
 import { DeletedConfigs } from './deleted-configs';
 import { PointInTimeReadsService } from './point-in-time/point-in-time-reads.service';
+import { WriteWarnings } from '../write-gate/write-warnings';
+import { WarningsQuery } from '../../common/http/warnings.dto';
 
 @ApiTags('Configs')
 @ApiBearerAuth()
@@ -35,6 +37,7 @@ export class ConfigsController {
     private readonly configList: ConfigList,
     private readonly pointInTimeReads: PointInTimeReadsService,
     private readonly deletedConfigs: DeletedConfigs,
+    private readonly warnings: WriteWarnings,
   ) {}
 
   @Get()
@@ -79,10 +82,16 @@ export class ConfigsController {
       'secrets-key-missing',
       'too-many-secrets',
       'validation-cut-off',
+      'risky-change',
     ],
   })
-  create(@Param('projectId') projectId: string, @Body() dto: CreateConfigDto, @Ctx() context: RequestContext) {
-    return this.configs.create(projectId, dto, context);
+  create(
+    @Param('projectId') projectId: string,
+    @Body() dto: CreateConfigDto,
+    @Query() query: WarningsQuery,
+    @Ctx() context: RequestContext,
+  ) {
+    return this.warnings.respond(query, context, () => this.configs.create(projectId, dto, context));
   }
 
   @Get(':key')
@@ -130,16 +139,17 @@ export class ConfigsController {
       'secrets-key-missing',
       'too-many-secrets',
       'validation-cut-off',
+      'risky-change',
     ],
   })
   update(
     @Param('projectId') projectId: string,
     @Param('key') key: string,
     @Body() dto: UpdateConfigDto,
-    @Query() query: ExpectedVersionQuery,
+    @Query() query: ConfigWriteQuery,
     @Ctx() context: RequestContext,
   ) {
-    return this.configs.update(projectId, key, dto, query, context);
+    return this.warnings.respond(query, context, () => this.configs.update(projectId, key, dto, query, context));
   }
 
   @Post(':key/validate')

@@ -1,4 +1,4 @@
-import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional, IntersectionType } from '@nestjs/swagger';
 import { IsIn, IsOptional, IsString, Matches, ValidateIf } from 'class-validator';
 import { ChangeIntentDto } from '../write-gate/change-intent.dto';
 import { IsTimestamp } from '../../storage/audit/is-timestamp';
@@ -6,13 +6,14 @@ import { DeletedFlag } from '../../common/http/deleted-items';
 import { PageQuery } from '../../common/http/pagination/page';
 import { ReadQuery } from '../../common/http/read-query';
 import { nameProperty, StampedDto } from '../../common/http/stamped.dto';
-import type { JsonValue } from '@config-guardian/values';
+import type { JsonValue, Warning } from '@config-guardian/values';
 import { AnyJson, AnyJsonInput } from '../schemas/any-json';
-import { ExpectedVersionProperty } from '../schemas/expected-version';
+import { ExpectedVersionProperty, ExpectedVersionQuery } from '../schemas/expected-version';
 import { schemaNameProperty } from '../schemas/named-schema';
 import { exampleContent, exampleSchemaId } from '../schemas/schemas.dto';
 import { IsNonEmptyStringUpTo, IsStringUpTo } from '../../common/http/validation/bounds';
 import { keyPattern } from './config.rules';
+import { WarningsProperty, WarningsQuery } from '../../common/http/warnings.dto';
 
 export const configContentProperty = {
   description: 'Any JSON value. Stored and returned in canonical form.',
@@ -59,6 +60,8 @@ export class UpdateConfigDto extends ChangeIntentDto {
   @ExpectedVersionProperty()
   readonly expectedVersion?: number;
 }
+
+export class ConfigWriteQuery extends IntersectionType(ExpectedVersionQuery, WarningsQuery) {}
 
 export class FindConfigsQuery extends PageQuery {
   @ApiProperty({
@@ -201,6 +204,9 @@ export class ConfigDto extends ConfigMetadataDto {
     description: 'The ID of the change request that made the temporary change.',
   })
   readonly untilBy?: string;
+
+  @WarningsProperty()
+  readonly warnings?: readonly Warning[];
 }
 
 export class ConfigItemDto extends ConfigMetadataDto {

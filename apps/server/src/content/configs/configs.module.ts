@@ -18,6 +18,8 @@ import { PointInTimeResolver } from './point-in-time/point-in-time';
 import { SchemaChangesController } from './schema-changes/schema-changes.controller';
 import { SchemaChangesService } from './schema-changes/schema-changes.service';
 import { SchemaImpact } from './schema-changes/schema-impact';
+import { WriteWarnings } from '../write-gate/write-warnings';
+import { ContentWarnings } from './warnings/content-warnings';
 
 @Module({
   imports: [SchemasModule, SecretValuesModule],
@@ -36,7 +38,17 @@ import { SchemaImpact } from './schema-changes/schema-impact';
     HistoricalConfigs,
     PointInTimeReadsService,
     PointInTimeResolver,
+    WriteWarnings,
+    ContentWarnings,
   ],
-  exports: [ChangeValidator, ConfigHistory, ConfigsService, HistoricalConfigs, ConfigVersions, PointInTimeResolver],
+  exports: [
+    ChangeValidator,
+    ConfigHistory,
+    ConfigsService,
+    HistoricalConfigs,
+    ConfigVersions,
+    PointInTimeResolver,
+    WriteWarnings,
+  ],
 })
 export class ConfigsModule {}

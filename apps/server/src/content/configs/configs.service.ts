@@ -30,12 +30,22 @@ import { requireConfig, toPublicConfig } from './config.rules';
 import type { ConfigSummary } from './config.rules';
 import type { CreateConfigDto, UpdateConfigDto } from './configs.dto';
 import { configs } from './tables/configs.table';
+import { WriteWarnings } from '../write-gate/write-warnings';
+import type { CommandDefinition } from '../../storage/consensus/command';
+import type { Executed } from '../../storage/consensus/consensus.service';
+import type { ConfigName } from '../../common/config-name';
+import { Rejected } from '../../common/problems/rejected';
 
 /** A config as returned by the API. */
 export type ConfigResponse = ConfigView & {
   readonly content: JsonValue | JsonText;
   readonly baseVersion?: number;
 } & ExpiryFields;
+
+interface ValidatedWrite extends ConfigName {
+  readonly content: string;
+  readonly targetVersion?: number;
+}
 
 /** Reads and writes single configs. A write is validated on this node and then proposed to the cluster. */
 @Injectable()
@@ -44,6 +54,7 @@ export class ConfigsService {
     private readonly consensus: ConsensusService,
     private readonly validator: ChangeValidator,
     private readonly history: ConfigHistory,
+    private readonly warnings: WriteWarnings,
   ) {}
 
   get(projectId: string, key: string, context: RequestContext): ConfigResponse {
@@ -64,7 +75,7 @@ export class ConfigsService {
       ...(await this.validator.prepareCreate({ projectId, key: dto.key }, dto.schemaId, content)),
       ...this.#intentFields(projectId, dto, context),
     });
-    const { result } = await validateAndPropose(this.consensus, commandFor(createConfig, dto), prepare, context);
+    const { result } = await this.#propose(commandFor(createConfig, dto), prepare, dto, context);
     // A retried request has the same body, so `dto.content` is also the stored content.
     return { ...this.#toView(result, context), content: dto.content };
   }
@@ -84,7 +95,7 @@ export class ConfigsService {
       ...precondition,
       ...this.#intentFields(projectId, dto, context),
     });
-    const pendingWrite = validateAndPropose(this.consensus, commandFor(updateConfig, dto), prepare, context);
+    const pendingWrite = this.#propose(commandFor(updateConfig, dto), prepare, dto, context);
     const { result } = await this.#withEtagInRejection(projectId, key, context, pendingWrite);
     return { ...this.#toView(result, context), content: dto.content };
   }
@@ -105,7 +116,7 @@ export class ConfigsService {
     });
     const pendingWrite = dto.withSchema
       ? this.#rollbackWithSchema(dto, prepare, context)
-      : validateAndPropose(this.consensus, commandFor(rollbackConfig, dto), prepare, context);
+      : this.#propose(commandFor(rollbackConfig, dto), prepare, dto, context);
     const { result } = await this.#withEtagInRejection(projectId, key, context, pendingWrite);
     return { ...this.#toView(result, context), content: await this.#contentOf(result, context) };
   }
@@ -134,7 +145,30 @@ export class ConfigsService {
     // Nodes that do not support this command version would drop `targetVersion`.
     this.consensus.requireSupported(withNote(updateConfig));
     const prepareUpdate = async () => ({ ...(await prepare()), namesSchema: true });
-    return validateAndPropose(this.consensus, commandFor(updateConfig, dto), prepareUpdate, context);
+    return this.#propose(commandFor(updateConfig, dto), prepareUpdate, dto, context);
+  }
+
+  /** Validates a write, checks it for warnings, and proposes it. */
+  #propose<Payload extends ValidatedWrite>(
+    command: CommandDefinition<Payload, ConfigSummary>,
+    validate: () => Promise<Payload>,
+    intent: IntentInput,
+    context: RequestContext,
+  ): Promise<Executed<ConfigSummary>> {
+    const prepare = async (): Promise<Payload> => {
+      const payload = await validate();
+      const { projectId, key, content: after, targetVersion } = payload;
+      const before = this.consensus.state.of(configs).get(projectId, key)?.content ?? null;
+      try {
+        await this.warnings.check([{ projectId, key, before, after, targetVersion }], intent, context);
+      } catch (refusal) {
+        // Accepting a risk would not help a write that has an error too, such as a version conflict.
+        const outcome = this.consensus.dryRun(command, payload, context);
+        throw outcome.status === 'rejected' ? new Rejected(outcome.code, outcome.detail) : refusal;
+      }
+      return payload;
+    };
+    return validateAndPropose(this.consensus, command, prepare, context);
   }
 
   #toView(config: ConfigSummary, context: RequestContext): ConfigView {

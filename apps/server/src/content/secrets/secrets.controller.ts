@@ -12,6 +12,8 @@ import { putSecret } from './commands/put-secret.command';
 import { undoSecret } from './commands/undo-secret.command';
 import { PutSecretDto, SecretDto, UndoSecretDto } from './secrets.dto';
 import { SecretsService } from './secrets.service';
+import { WriteWarnings } from '../write-gate/write-warnings';
+import { WarningsQuery } from '../../common/http/warnings.dto';
 
 const rotationProblems = [
   'cluster-upgrading',
@@ -31,7 +33,10 @@ const rotationProblems = [
 @AllowApiTokens()
 @Controller('v1/projects/:projectId/secrets')
 export class SecretsController {
-  constructor(private readonly secrets: SecretsService) {}
+  constructor(
+    private readonly secrets: SecretsService,
+    private readonly warnings: WriteWarnings,
+  ) {}
 
   @Get()
   @Requires(projectRole('viewer'))
@@ -58,14 +63,15 @@ export class SecretsController {
       'If the protection has `secrets`, a name that ever had a value needs `emergency` or a change request. ' +
       'Requires the `editor` role.',
   })
-  @Writes(SecretDto, { problems: rotationProblems, takesIfMatch: false })
+  @Writes(SecretDto, { problems: [...rotationProblems, 'risky-change'], takesIfMatch: false })
   put(
     @Param('projectId') projectId: string,
     @Param('name') name: string,
     @Body() dto: PutSecretDto,
+    @Query() query: WarningsQuery,
     @Ctx() context: RequestContext,
   ): Promise<SecretDto> {
-    return this.secrets.put({ projectId, name }, dto, context);
+    return this.warnings.respond(query, context, () => this.secrets.put({ projectId, name }, dto, context));
   }
 
   @Post(':name/undo')

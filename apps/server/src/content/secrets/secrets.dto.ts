@@ -1,9 +1,11 @@
 import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
 import { IsBoolean, IsInt, IsOptional, IsString, Max, Min } from 'class-validator';
+import type { Warning } from '@config-guardian/values';
 import { nameProperty, StampedDto } from '../../common/http/stamped.dto';
 import { maxVersion } from '../schemas/expected-version';
 import { secretNamePattern } from '../secret-values/secret.rules';
 import { ChangeIntentDto } from '../write-gate/change-intent.dto';
+import { WarningsProperty } from '../../common/http/warnings.dto';
 
 export const secretNameProperty = { pattern: secretNamePattern.source, maxLength: 255, example: 'db-password' };
 
@@ -79,4 +81,7 @@ export class SecretDto extends StampedDto {
 
   @ApiProperty(nameProperty)
   readonly updatedByName: string | null;
+
+  @WarningsProperty()
+  readonly warnings?: readonly Warning[];
 }

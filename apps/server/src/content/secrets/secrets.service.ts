@@ -48,6 +48,7 @@ import { pendingSecrets, secrets } from '../secret-values/secrets.table';
 import { FutureUsage } from './future-usage';
 import { authorizeDirectWrite, isInUndoWindow, protectsSecrets, rotationOf } from './secret-protection.rules';
 import type { PutSecretDto, SecretDto, UndoSecretDto } from './secrets.dto';
+import { findHaltedRotations } from './halted-rotations';
 
 const maxValueBytes = 64 * 1024;
 
@@ -102,6 +103,7 @@ export class SecretsService {
         requireVersion(secretOf(state, secret.projectId, secret.name), expectedVersion ?? null);
       // This precedes the comparison, or an editor who cannot rotate the secret could test guesses of its value.
       authorizeDirectWrite(state, { ...secret, emergency }, context, now);
+      context.warningReport?.record(findHaltedRotations(state, secret.projectId, secret.name));
       if (keepPrevious) this.requireNotRepeated(secret, dto);
       const write = await this.prepareWrite(secret, dto.value, expectedVersion);
       return emergency ? { ...write, emergency, keepPrevious } : write;

@@ -39,6 +39,9 @@ export async function validateAndPropose<Payload extends object, Result extends 
       return await consensus.execute(command, await prepare(), context);
     } catch (error) {
       if (!(error instanceof Rejected)) throw error;
+      // Another attempt with the same Idempotency-Key may have been applied during validation.
+      const firstResult = context.deadline.hasProposed ? undefined : consensus.findRepeated<Result>(context);
+      if (firstResult) return firstResult;
       const mayRetry = attempt < maxAttempts && !context.deadline.isExpired;
       if (context.isUnconfirmed && !context.deadline.hasProposed) {
         context.isUnconfirmed = false;

@@ -1,50 +1,85 @@
-// Halting a rollout does not remove the harmful values from where they came from: git, the base project or a script.
-// The next write from there would publish them, so `cg` compares its writes with the halted rollouts first.
-import type { MaybeJson } from '@config-guardian/values';
+// Confirms a write that repeats a halted rollout. The server reports such writes. `cg` applies the same rule itself only
+// if the server cannot, or if git shows that the write includes the commits of a withdrawn change request.
+import type { MaybeJson, HaltedConfig, ContentWrite, Warning } from '@config-guardian/values';
+import { isRepeat, createWarning, ignoresAnotherSignal } from '@config-guardian/values';
 import type { Api } from '../../../api/api';
 import { ApiError } from '../../../api/api-error';
 import type { ApiSchemas } from '../../../api/api-schemas';
-import { confirmRisks } from '../../shared/risky-changes';
+import { confirmRisks, formatWarning } from '../../shared/risky-changes';
 import { configUrlPath, findConfig } from '../../shared/stored-config';
 import type { ChangeOptions } from '../change-options';
 import type { ChangeRequestDetails } from '../change-request';
 import { ignoreUnsupported, warnAboutFailedCheck } from '../failed-checks';
 import type { RolloutContext } from './follow-rollout';
-import { type HaltedConfig, applyChanges, isRepeat } from './repeat.rules';
+import { applyChanges } from './apply-changes';
 import { type Rollout, type RolloutSummary, listNames, rolloutId } from './rollout';
 
 type DryRunItem = ApiSchemas['DryRunItemDto'];
 type ConfigName = Pick<DryRunItem, 'projectId' | 'key'>;
-type Write = ConfigName & Pick<DryRunItem, 'previousVersion'> & Partial<Pick<DryRunItem, 'changes'>>;
 
-/**
- * Warns and asks for confirmation if the writes repeat the change of a halted rollout. Call it before opening a change
- * request, because that may withdraw the halted one, whose rollout the server then no longer lists.
- *
- * `earlierRequest` is the change request that an earlier `cg apply` opened for commits that these writes include. It is
- * checked even if it was withdrawn, because a withdrawal does not revert those commits.
- */
+/** A write, described by its contents if the command has them, and otherwise by the diff of a preview. */
+export interface PlannedWrite extends ConfigName, Pick<DryRunItem, 'previousVersion' | 'springWarnings'> {
+  readonly changes?: DryRunItem['changes'];
+  readonly contents?: Pick<ContentWrite, 'before' | 'after'>;
+}
+
+/** A `not-checked` warning has a `requestId` if the write could not be compared with that halted change. */
+export const isAboutRepeat = ({ code, requestId }: Warning): boolean =>
+  code === 'halted-change-repeated' || (code === 'not-checked' && requestId !== undefined);
+
+/** Call this before opening a change request, because that may withdraw the halted one. */
 export async function confirmRepeats(
   context: RolloutContext,
-  writes: readonly Write[],
+  warnings: readonly Warning[],
   options: ChangeOptions,
-  earlierRequest?: ChangeRequestDetails,
 ): Promise<void> {
-  if (writes.length === 0) return;
-  const warnings: string[] = [];
+  const lines: string[] = [];
+  for (const warning of warnings.filter(isAboutRepeat))
+    lines.push(...(await describeRepeat(context, warning, options).catch(() => [formatWarning(warning)])));
+  await confirmRisks(lines, options, 'Repeat the halted change?');
+}
+
+/** Adds the reason for the halt and the next steps. The dry run does not know --ignore, so that is applied here. */
+async function describeRepeat(
+  { api, targetFlags }: RolloutContext,
+  warning: Warning,
+  { ignore = [] }: ChangeOptions,
+): Promise<readonly string[]> {
+  const request = await api.get<ChangeRequestDetails>(`/v1/requests/${warning.requestId}`);
+  if (ignoresAnotherSignal(ignore, request.ignore ?? [])) return [];
+  const rollout = await api.get<Rollout>(`/v1/rollouts/${request.id}`);
+  const canRestart = request.state === 'approved' && !request.isBehind;
+  return [
+    formatWarning(warning),
+    `Why it halted: ${rollout.reason}`,
+    `Fix or revert that change to ${listNames(rollout.keys)}.`,
+    ...(canRestart ? [`To try it again in stages, run: cg rollout start ${rolloutId(rollout)}${targetFlags}`] : []),
+  ];
+}
+
+/** Compares the writes with the halted rollouts, or only with the rollout of `withdrawnRequest`. */
+export async function findRepeats(
+  context: RolloutContext,
+  writes: readonly PlannedWrite[],
+  options: ChangeOptions,
+  withdrawnRequest?: ChangeRequestDetails,
+): Promise<readonly Warning[]> {
+  if (writes.length === 0) return [];
+  const { api } = context;
+  const warnings: Warning[] = [];
   try {
-    const rollouts = await listHalted(context.api, writes);
-    const withdrawn = earlierRequest && (await findHaltBeforeWithdrawal(context.api, earlierRequest));
-    for (const rollout of withdrawn ? [...rollouts, withdrawn] : rollouts)
-      warnings.push(...(await describeRepeat(context, rollout, writes, options)));
+    const rollouts = withdrawnRequest
+      ? await findHaltBeforeWithdrawal(api, withdrawnRequest)
+      : await listHalted(api, writes);
+    for (const rollout of rollouts) warnings.push(...(await findRepeat(api, rollout, writes)));
   } catch (error) {
     warnAboutFailedCheck(context, 'halted rollouts', options)(error);
   }
-  await confirmRisks(warnings, options, 'Repeat the halted change?');
+  return warnings;
 }
 
 /** The server omits the rollouts of change requests that were since edited or withdrawn. */
-async function listHalted(api: Api, writes: readonly Write[]): Promise<readonly RolloutSummary[]> {
+async function listHalted(api: Api, writes: readonly PlannedWrite[]): Promise<readonly RolloutSummary[]> {
   const projectIds = [...new Set(writes.map((write) => write.projectId))];
   // The server can filter by only one project.
   const query = { only: 'unfinished', projectId: projectIds.length === 1 ? projectIds[0] : undefined };
@@ -55,26 +90,25 @@ async function listHalted(api: Api, writes: readonly Write[]): Promise<readonly 
 /**
  * Returns the rollout of a withdrawn change request, if its latest content had already been halted for another reason.
  */
-async function findHaltBeforeWithdrawal(api: Api, request: ChangeRequestDetails): Promise<Rollout | undefined> {
-  if (request.state !== 'withdrawn' || !request.stages) return undefined;
+async function findHaltBeforeWithdrawal(api: Api, request: ChangeRequestDetails): Promise<readonly Rollout[]> {
+  if (!request.stages) return [];
   const rollout = await api.get<Rollout>(`/v1/rollouts/${request.id}`).catch((error: unknown) => {
     if (error instanceof ApiError && error.status === 404) return undefined;
     throw error;
   });
   const halt = rollout?.events.findLast(({ type }) => type === 'halted');
-  if (!halt) return undefined;
+  if (!rollout || !halt) return [];
   // Withdrawing a running rollout halts it at the same log index. Such a halt does not mean that the change is harmful.
   const isHaltedByWithdrawal = request.events.some(({ type, index }) => type === 'withdrawn' && index === halt.index);
   const isEditedSince = request.events.some(({ type, index }) => type === 'edited' && index >= halt.index);
-  return isHaltedByWithdrawal || isEditedSince ? undefined : rollout;
+  return isHaltedByWithdrawal || isEditedSince ? [] : [rollout];
 }
 
-async function describeRepeat(
-  { api, targetFlags }: RolloutContext,
+async function findRepeat(
+  api: Api,
   rollout: RolloutSummary,
-  allWrites: readonly Write[],
-  options: ChangeOptions,
-): Promise<readonly string[]> {
+  allWrites: readonly PlannedWrite[],
+): Promise<readonly Warning[]> {
   const writes = allWrites.filter(
     ({ projectId, key }) => projectId === rollout.projectId && rollout.keys.includes(key),
   );
@@ -82,25 +116,14 @@ async function describeRepeat(
   const request = await api.get<ChangeRequestDetails>(`/v1/requests/${rollout.requestId}`);
   // A rotation changes no content, so no write of a config repeats it.
   if (request.rotation) return [];
-  const ignoredBefore = new Set<string>(request.ignore);
-  const ignoresAnotherSignal = options.ignore?.some((signal) => !ignoredBefore.has(signal));
-  // After a halt, cg suggests a retry with --ignore if the effect on a signal was intended. That retry needs no
-  // warning.
-  if (ignoresAnotherSignal) return [];
-
-  const id = rolloutId(rollout);
-  const subject = `the rollout ${id} (${rollout.title}), which was halted: ${rollout.reason}`;
+  const subject = `the rollout ${rolloutId(rollout)} (${rollout.title}), which was halted`;
   const isDiffTruncated = writes.some(({ changes }) => changes?.some(({ isCut }) => isCut));
   if (isDiffTruncated || request.items.some(({ contentRemoved }) => contentRemoved))
-    return [`Warning: A value is too large or no longer stored, so cg cannot check whether this repeats ${subject}`];
+    return [
+      createWarning('not-checked', rollout, `A value is too large or no longer stored, so this may repeat ${subject}.`),
+    ];
   if (!isRepeat(await readConfigs(api, request, writes))) return [];
-  const { state, isBehind: isOutdated } = request;
-  const canRestart = state === 'approved' && !isOutdated;
-  return [
-    `Warning: This repeats ${subject}`,
-    `Fix or revert that change to ${listNames(rollout.keys)}.`,
-    ...(canRestart ? [`To try it again in stages, run: cg rollout start ${id}${targetFlags}`] : []),
-  ];
+  return [createWarning('halted-change-repeated', rollout, `This repeats ${subject}.`)];
 }
 
 /**
@@ -109,7 +132,7 @@ async function describeRepeat(
 async function readConfigs(
   api: Api,
   { items }: ChangeRequestDetails,
-  writes: readonly Write[],
+  writes: readonly PlannedWrite[],
 ): Promise<readonly HaltedConfig[]> {
   const configs: HaltedConfig[] = [];
   for (const item of items) {
@@ -118,7 +141,8 @@ async function readConfigs(
     const before = write
       ? await readVersion(api, item, write.previousVersion)
       : (await findConfig(api, { id: item.projectId }, item.key))?.content;
-    configs.push({ original, candidate: item.content, before, after: applyChanges(before, write?.changes ?? []) });
+    const after = write?.contents ? write.contents.after : applyChanges(before, write?.changes ?? []);
+    configs.push({ original, candidate: item.content, before, after });
   }
   return configs;
 }

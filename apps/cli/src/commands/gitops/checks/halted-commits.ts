@@ -3,9 +3,10 @@
 //
 // In CI, `cg apply --base COMMIT` applies the commits after COMMIT, which are its `commitRange`. A change request that it
 // opens records that range, so later runs can find it.
+import type { Warning } from '@config-guardian/values';
 import { type ChangeOptions, opensChangeRequest } from '../../change-requests/change-options';
 import type { ChangeRequestDetails } from '../../change-requests/change-request';
-import { confirmRepeats } from '../../change-requests/stages/halted-changes';
+import { confirmRepeats, findRepeats } from '../../change-requests/stages/halted-changes';
 import { hasRequestedStages } from '../../change-requests/stages/start-rollout';
 import type { Context } from '../../shared/command';
 import { findCommitRequest, findUnpublishedRequest } from '../merge-base/commit-requests';
@@ -18,6 +19,7 @@ interface Apply {
   readonly keys: readonly string[];
   readonly comparison: Comparison;
   readonly differences: readonly Difference[];
+  readonly warnings: readonly Warning[];
 }
 
 export async function confirmHaltedCommits(context: Context, apply: Apply, options: ChangeOptions): Promise<void> {
@@ -32,7 +34,9 @@ export async function confirmHaltedCommits(context: Context, apply: Apply, optio
     changes,
   }));
   const earlierRequest = await findEarlierRequest(context, apply, options);
-  await confirmRepeats(context, writes, options, earlierRequest);
+  const withdrawnRepeats =
+    earlierRequest?.state === 'withdrawn' ? await findRepeats(context, writes, options, earlierRequest) : [];
+  await confirmRepeats(context, [...apply.warnings, ...withdrawnRepeats], options);
 }
 
 /** Whether the checked-out commit already has a change request with the same stages, as when a CI job is retried. */
@@ -45,7 +49,7 @@ function isRerunOfRollout({ comparison, differences }: Apply, options: ChangeOpt
 }
 
 /**
- * Returns the unpublished change request of an earlier run, if this run applies its commits again. `confirmRepeats`
+ * Returns the unpublished change request of an earlier run, if this run applies its commits again. `findRepeats`
  * checks whether its rollout was halted. The server's list of halted rollouts is not enough: a user may have withdrawn
  * the change request, which removes it from that list, but leaves its commits in git.
  */

@@ -1,22 +1,33 @@
-import { type JsonValue, mergeDocuments } from '@config-guardian/values';
-import type { Api } from '../../../api/api';
+import { type JsonValue, mergeDocuments, type Warning } from '@config-guardian/values';
 import type { Project } from '../../../api/find-project';
-import { describeReplacedSecrets } from '../../secrets/reference-changes';
-import { describeEmptying } from '../../shared/risky-changes';
 import { formatShortValuePair } from '../../shared/output';
 import type { StoredConfig } from '../../shared/stored-config';
 import type { Step } from '../plan/plan';
+import { mappingsFileName } from '../directory/file-mappings';
+import { losesContent, printHints } from '../../change-requests/write-warnings';
+import type { PlannedWrite } from '../../change-requests/stages/halted-changes';
+import type { Context } from '../../shared/command';
 
-/** Returns a warning for each value that the steps would probably destroy by mistake. */
-export async function describeRisks(api: Api, project: Project, steps: readonly Step[]): Promise<readonly string[]> {
-  const warnings: string[] = [];
-  for (const { local, remote } of steps.filter((step) => step.kind === 'update'))
-    warnings.push(
-      ...describeEmptying(remote.key, remote.content, local.value),
-      ...describeTemporaryLists(remote, local.value),
-      ...(await describeReplacedSecrets(api, project, remote, local.value)),
-    );
-  return warnings;
+export const toPlannedWrites = (project: Project, steps: readonly Step[]): readonly PlannedWrite[] =>
+  steps.flatMap((step) => {
+    if (step.kind === 'delete') return [];
+    const remote = step.kind === 'update' ? step.remote : undefined;
+    const contents = { before: remote?.content, after: step.local.value };
+    return { projectId: project.id, key: step.local.key, previousVersion: remote?.version ?? null, contents };
+  });
+
+/** Prints the hints, and returns a line for each value that the steps would probably destroy by mistake. */
+export function reviewSteps(
+  context: Pick<Context, 'out'>,
+  steps: readonly Step[],
+  warnings: readonly Warning[],
+): readonly string[] {
+  const templateAdvice = `add template: true to its entry in ${mappingsFileName}.`;
+  const updates = steps.filter((step) => step.kind === 'update');
+  return [
+    ...printHints(context, warnings, { isRisk: losesContent, templateAdvice }),
+    ...updates.flatMap(({ local, remote }) => [...describeTemporaryLists(remote, local.value)]),
+  ];
 }
 
 /** Warns if sending the file overwrites a temporary change in a list. */

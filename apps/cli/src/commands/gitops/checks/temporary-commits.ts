@@ -1,9 +1,8 @@
 // Warns about commits that look applied, but that an expiry will undo. For example, a temporary change raises a limit
 // from 10 to 50, and a user commits 50 to keep it. The file equals the server's content, so `cg apply --base COMMIT`
 // sends nothing, and the limit still returns to 10. Later runs apply only later commits, so they do not send it either.
-import { type MaybeJson, jsonText } from '@config-guardian/values';
+import { type MaybeJson, jsonText, type Edit, findContainedEdits } from '@config-guardian/values';
 import { quoteForShell } from '../../../terminal/shell-quoting';
-import { type Edit, findContainedEdits } from '../../shared/change-in-content';
 import type { StoredConfig } from '../../shared/stored-config';
 import type { Comparison } from '../comparison/compare-directory';
 

@@ -1,20 +1,16 @@
 // The first step of `cg pull`, `diff` and `apply`: finds the common ancestor of the files and the server, loads the
 // configs, and builds the `plan`, which lists the conflicts and the local changes to send (`steps`).
-import { describeDuplicateProperties } from '@config-guardian/protocols';
 import type { Api } from '../../../api/api';
 import type { Context } from '../../shared/command';
 import { abortCommand } from '../../../terminal/command-error';
 import type { Output } from '../../shared/output';
 import { findSchema } from '../../configs/find-schema';
 import type { StoredConfig } from '../../shared/stored-config';
-import { describeNewCiphers } from '../../configs/spring-warnings';
 import { inferTypes, wholeContent } from '../../configs/infer-types';
 import type { Project } from '../../../api/find-project';
-import { describePlainPlaceholder } from '../../shared/templates';
 import { AppliedCommits } from '../git/applied-commits';
 import { CommitMergeBase, resolveBaseCommit } from '../merge-base/commit-merge-base';
 import { type CommitRange, findUnpublishedRequest } from '../merge-base/commit-requests';
-import { mappingsFileName } from '../directory/file-mappings';
 import { GitFolder } from '../git/git-folder';
 import { requireExactLineEndings } from '../git/line-endings';
 import { type LocalConfig, normalizeLike } from '../directory/local-configs';
@@ -150,13 +146,7 @@ export async function convertUntypedValues(
 export function warnAboutFiles(out: Output, steps: readonly Step[]): void {
   for (const step of steps) {
     if (step.kind === 'delete') continue;
-    const { key, path, format, value, warnings } = step.local;
-    for (const warning of describeDuplicateProperties(key, value)) out.message(`Warning: ${warning}`);
+    const { path, warnings } = step.local;
     for (const { line, message } of warnings) out.message(`${path}:${line}: ${message}`);
-    const remedy =
-      format === 'text' ? `add template: true to its entry in ${mappingsFileName}.` : 'write {"$template": "..."}.';
-    const previous = step.kind === 'update' ? step.remote.content : undefined;
-    out.message(describeNewCiphers(key, value, previous));
-    for (const hint of describePlainPlaceholder(value, remedy, previous)) out.message(`${path}: ${hint}`);
   }
 }

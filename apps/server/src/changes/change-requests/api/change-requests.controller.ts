@@ -33,6 +33,8 @@ import { rejectChangeRequest } from '../commands/reject-change-request.command';
 import { withdrawChangeRequest } from '../commands/withdraw-change-request.command';
 import { writePolicyProblems } from '../../../content/write-gate/write-policy.rules';
 import { TemporaryChangeExpiry } from '../publishing/temporary-change-expiry';
+import { WriteWarnings } from '../../../content/write-gate/write-warnings';
+import { WarningsQuery } from '../../../common/http/warnings.dto';
 
 /**
  * Turns `request-not-found` into `request-closed` when a write targets a closed change request. Commands cannot tell
@@ -105,6 +107,7 @@ export class ChangeRequestsController {
     private readonly expiry: TemporaryChangeExpiry,
     private readonly reader: ChangeRequestReader,
     private readonly changeRequestList: ChangeRequestList,
+    private readonly warnings: WriteWarnings,
   ) {}
 
   @Get()
@@ -135,10 +138,10 @@ export class ChangeRequestsController {
   @Writes(RequestWithChangesDto, {
     status: 201,
     takesIfMatch: false,
-    problems: [...writeProblems, 'no-participants', 'rollout-not-ready'],
+    problems: [...writeProblems, 'no-participants', 'rollout-not-ready', 'risky-change'],
   })
-  open(@Body() dto: CreateRequestDto, @Ctx() context: RequestContext) {
-    return this.changeRequests.open(dto, context);
+  open(@Body() dto: CreateRequestDto, @Query() query: WarningsQuery, @Ctx() context: RequestContext) {
+    return this.warnings.respond(query, context, () => this.changeRequests.open(dto, context));
   }
 
   @Get(':requestId')
@@ -167,9 +170,14 @@ export class ChangeRequestsController {
       'Available to its authors, if they have the roles for all of its changes. A change request can be edited ' +
       'at most 100 times.',
   })
-  @WritesChangeRequest(...writeProblems, 'too-many-edits')
-  edit(@Param('requestId') id: string, @Body() dto: EditRequestDto, @Ctx() context: RequestContext) {
-    return this.changeRequests.edit(id, dto, context);
+  @WritesChangeRequest(...writeProblems, 'too-many-edits', 'risky-change')
+  edit(
+    @Param('requestId') id: string,
+    @Body() dto: EditRequestDto,
+    @Query() query: WarningsQuery,
+    @Ctx() context: RequestContext,
+  ) {
+    return this.warnings.respond(query, context, () => this.changeRequests.edit(id, dto, context));
   }
 
   @Post(':requestId/approve')
@@ -267,9 +275,14 @@ export class ChangeRequestsController {
       'Applies the changes atomically. The change request must have all required approvals, and its scheduled ' +
       'time, if any, must have passed. Requires the same roles as making the changes directly.',
   })
-  @WritesChangeRequest(...writeProblems)
-  publish(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
-    return this.publisher.publish(id, dto.hash, context);
+  @WritesChangeRequest(...writeProblems, 'risky-change')
+  publish(
+    @Param('requestId') id: string,
+    @Body() dto: DecideRequestDto,
+    @Query() query: WarningsQuery,
+    @Ctx() context: RequestContext,
+  ) {
+    return this.warnings.respond(query, context, () => this.publisher.publish(id, dto.hash, context));
   }
 
   @Post(':requestId/expire')

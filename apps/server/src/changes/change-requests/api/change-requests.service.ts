@@ -109,7 +109,7 @@ export class ChangeRequestsService {
     // A body without items asks for a promotion to an environment, whose items the server computes.
     const { projectId, ...scope } = parsePromotion(dto);
     const { skipped, unmerged, ...changes } = await this.promotions.plannedChanges(projectId, scope, context);
-    const batches = this.series.toBatches({ title: dto.title, ...intentOf(dto), ...changes }, context);
+    const batches = this.series.toBatches({ title: dto.title, ...intentOf(dto), ...changes }, metadata, context);
     const ids = await this.openAll(
       { ...metadata, note: withUnmergedNotice(metadata.note, unmerged) },
       batches,
@@ -183,6 +183,7 @@ export class ChangeRequestsService {
       const part = this.consensus.findRepeated<ChangeRequestResult>(deriveContext(context, `part ${ids.length}`));
       const opened = part ?? this.consensus.findRepeated<ChangeRequestResult>(context);
       if (!opened) return { ids, requestedKeys, isFinished: false };
+      context.warningReport?.close();
       const { id } = opened.result;
       ids.push(id);
       const publishContext = deriveContext(context, `publish ${ids.length}`);
@@ -343,6 +344,7 @@ export class ChangeRequestsService {
     const validateItems = await this.writer.prepare(
       items.map((item) => (item.operation === 'patch' ? { ...item, guards } : this.#pinVersion(item))),
       context,
+      { changeRequest: metadata },
     );
     const prepare = async () => {
       const validated = await validateItems();
@@ -376,6 +378,7 @@ export class ChangeRequestsService {
 
   /** The caller expects it to be published immediately, so it stays open only if a retry can still publish it. */
   async #publishOrWithdraw(requestId: string, context: RequestContext): Promise<void> {
+    context.warningReport?.close();
     try {
       await this.#publishIfReady(requestId, context);
     } catch (error) {

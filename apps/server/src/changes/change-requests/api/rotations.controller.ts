@@ -1,4 +1,4 @@
-import { Controller, Post, Param, Body } from '@nestjs/common';
+import { Controller, Post, Param, Body, Query } from '@nestjs/common';
 import { ApiTags, ApiBearerAuth, ApiOperation } from '@nestjs/swagger';
 import { Writes } from '../../../common/http/api-docs';
 import { Ctx } from '../../../common/http/decorators';
@@ -10,13 +10,18 @@ import { RequestWithChangesDto } from '../input/change-request.dto';
 import { ChangeRequestsService } from './change-requests.service';
 import { openRotation } from '../commands/open-rotation.command';
 import { CreateRotationDto } from '../input/rotations.dto';
+import { WriteWarnings } from '../../../content/write-gate/write-warnings';
+import { WarningsQuery } from '../../../common/http/warnings.dto';
 
 @ApiTags('Secrets')
 @ApiBearerAuth()
 @AllowApiTokens()
 @Controller('v1/projects/:projectId/secrets/:name/rotations')
 export class RotationsController {
-  constructor(private readonly changeRequests: ChangeRequestsService) {}
+  constructor(
+    private readonly changeRequests: ChangeRequestsService,
+    private readonly warnings: WriteWarnings,
+  ) {}
 
   @Post()
   @Executes(openRotation)
@@ -48,14 +53,18 @@ export class RotationsController {
       'rollout-running',
       'rollout-not-ready',
       'no-participants',
+      'risky-change',
     ],
   })
   create(
     @Param('projectId') projectId: string,
     @Param('name') name: string,
     @Body() dto: CreateRotationDto,
+    @Query() query: WarningsQuery,
     @Ctx() context: RequestContext,
   ): Promise<ChangeRequestResponse> {
-    return this.changeRequests.openRotation({ projectId, name }, dto, context);
+    return this.warnings.respond(query, context, () =>
+      this.changeRequests.openRotation({ projectId, name }, dto, context),
+    );
   }
 }

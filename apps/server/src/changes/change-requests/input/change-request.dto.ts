@@ -1,5 +1,5 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import type { JsonValue } from '@config-guardian/values';
+import type { JsonValue, Warning } from '@config-guardian/values';
 import { secretNameProperty } from '../../../content/secrets/secrets.dto';
 import { patchProperty } from '../../changesets/changesets.dto';
 import { nameSchema } from '../../../common/http/validation/is-name';
@@ -18,6 +18,7 @@ import { requestEventTypes } from '../../../content/write-gate/tables/request-ev
 import type { RequestEventType } from '../../../content/write-gate/tables/request-event.entity';
 import { ContentRemovedProperty } from '../../../content/configs/history/config-revisions.dto';
 import type { RemovalReason } from '../../../storage/database/columns';
+import { WarningsProperty } from '../../../common/http/warnings.dto';
 
 const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
 const userIdExample = { example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' };
@@ -428,4 +429,7 @@ export class RequestWithChangesDto extends RequestDto {
 
   @ApiPropertyOptional(unmergedProperty)
   readonly unmerged?: readonly UnmergedTextDto[];
+
+  @WarningsProperty('Likely mistakes in a change request that is pending or was just submitted')
+  readonly warnings?: readonly Warning[];
 }

@@ -95,7 +95,7 @@ export class ChangeRequestPublisher {
     context: RequestContext,
     { isDue = false } = {},
   ): Promise<ChangesetInput> {
-    const { id, title, reverts, confirm } = changeRequest;
+    const { id, title, reverts, confirm, until } = changeRequest;
     const { note, items } = await this.contents.read(changeRequest, context.deadline);
     const inputs = items.map((item) => toChangeInput(item, changeRequest));
     // `reverts` is the log index of a change to undo. Check that the items still undo it.
@@ -106,7 +106,7 @@ export class ChangeRequestPublisher {
       const reasons = await this.contents.findOutdated(changeRequest, items, context.deadline, 'findInvalidatingWrite');
       tryEach(reasons, (reason) => reason && reject('version-conflict', reason.message));
     };
-    const request = { id, isDue, verify: rejectOutdatedPatches };
+    const request = { id, until, isDue, verify: rejectOutdatedPatches };
     return { title, note, confirm: confirm === true, ...changes, request };
   }
 }

@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { JsonText } from '@config-guardian/values';
 import { setImmediate } from 'node:timers/promises';
+import type { Warning } from '@config-guardian/values';
 import { diffContents } from '../../../content/configs/diff/text-diff';
 import { findReferencingConfigs } from '../../../content/configs/secret-usage';
 import { rotationOf } from '../../../content/secrets/secret-protection.rules';
@@ -47,6 +48,10 @@ import { guardsOf, type OutdatedReason } from './outdated-items';
 import { loadReviewSummaries, withReviewSummary } from './review-summaries';
 import { removalMarkOf, type Removable } from '../../../content/configs/removed-versions.rules';
 import { loadHistory, withVisibleHistory, type StoredHistory } from './change-request-history';
+import { WriteWarnings } from '../../../content/write-gate/write-warnings';
+import type { CheckedWrite } from '../../../content/write-gate/warning-source';
+import { toCheckedWrite } from '../../changesets/dry-run-item';
+import { findHaltedRotations } from '../../../content/secrets/halted-rotations';
 
 const rootPointer = '';
 
@@ -62,6 +67,7 @@ interface Comparison extends Removable {
   readonly before: ConfigEntity | ConfigRevisionEntity | undefined;
   readonly after: Pick<RequestItemEntity, 'content' | 'patch' | 'expectedVersion' | 'hasTemplates'>;
   readonly wasDeleted: boolean;
+  readonly writtenPaths?: readonly string[];
 }
 
 export interface ChangeRequestResponse extends Omit<RequestWithChangesDto, 'items' | 'events'> {
@@ -83,6 +89,7 @@ export class ChangeRequestReader {
     private readonly contents: ChangeRequestContents,
     private readonly writer: ChangesetWriter,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes' | 'maxDepth'>,
+    private readonly warnings: WriteWarnings,
   ) {}
 
   async get(id: string, context: RequestContext): Promise<ChangeRequestResponse> {
@@ -105,7 +112,7 @@ export class ChangeRequestReader {
       // Items in deleted projects are shown only once the change request is closed.
       .filter(({ projectId }) => stored.closed !== null || state.of(projects).get(projectId) !== undefined);
     const reasons = pending ? await this.contents.findOutdated(pending, visibleItems, context.deadline) : [];
-    const items = await this.#toItemViews(id, stored, visibleItems, pending, reasons, context);
+    const { items, writes } = await this.#toItemViews(id, stored, visibleItems, pending, reasons, context);
     const now = new Date(this.consensus.now).toISOString();
     const viewContext = { now, outdatedReason: reasons.find(Boolean), visible: visibleProjects };
     const view = stored.closed
@@ -117,7 +124,22 @@ export class ChangeRequestReader {
     const actions = isBlocked ? view.actions.filter((action) => action !== 'publish') : view.actions;
     const events = this.#toEventViews(stored.events, projectIds, context);
     const rotation = toRotationView(state, stored.closed ?? active ?? {}, projectIds);
-    return { ...withReviewSummary(state, context, view, summaries), actions, note, items, rotation, events };
+    const warnings = pending ? await this.#findWarnings(pending, writes, context) : [];
+    const details = { actions, note, items, rotation, events, ...(warnings.length > 0 && { warnings }) };
+    return { ...withReviewSummary(state, context, view, summaries), ...details };
+  }
+
+  /** Shows reviewers the risks of publishing now. `writes` are the items that the caller can see. */
+  async #findWarnings(
+    changeRequest: ChangeRequestEntity,
+    writes: readonly CheckedWrite[],
+    context: RequestContext,
+  ): Promise<readonly Warning[]> {
+    const rotation = rotationOf(changeRequest);
+    if (!rotation) return this.warnings.find(writes, { changeRequest }, context);
+    return changeRequest.stages
+      ? []
+      : findHaltedRotations(this.consensus.state, changeRequest.projectId, rotation.name);
   }
 
   async #toItemViews(
@@ -127,8 +149,9 @@ export class ChangeRequestReader {
     pending: ChangeRequestEntity | undefined,
     outdatedReasons: readonly (OutdatedReason | undefined)[],
     context: RequestContext,
-  ): Promise<readonly ItemView[]> {
+  ): Promise<{ readonly items: readonly ItemView[]; readonly writes: readonly CheckedWrite[] }> {
     const views: ItemView[] = [];
+    const writes: CheckedWrite[] = [];
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     for (const [position, item] of visibleItems.entries()) {
       const { projectId, key, operation, schemaId } = item;
@@ -138,7 +161,11 @@ export class ChangeRequestReader {
       const preview = canPreview ? await this.#previewPatch(state, item, pending) : undefined;
       const comparison = preview ?? compareAsStored(item, replacedRevisions);
       const contentFields = await toContentFields(comparison, budget);
-      const { before, after, wasDeleted } = comparison;
+      const { before, after, wasDeleted, writtenPaths, contentRemoved } = comparison;
+      if (canPreview && !contentRemoved) {
+        const contents = { currentContent: before?.content ?? null, content: after.content, writtenPaths };
+        writes.push(toCheckedWrite(toChangeInput(item, pending), contents));
+      }
       const { expectedVersion } = after;
       const schema = schemaId === null ? undefined : state.of(schemas).get(schemaId);
       // Ignore versions that only rotated a secret, because they do not make the item outdated.
@@ -162,7 +189,7 @@ export class ChangeRequestReader {
       });
       await setImmediate();
     }
-    return views;
+    return { items: views, writes };
   }
 
   /** Dry-runs the item as a direct write, and drops the errors that do not apply to this change request. */
@@ -218,7 +245,7 @@ export class ChangeRequestReader {
     // A text config's patch holds the whole text. Show the merged text, or editing the item would revert newer lines.
     const patch = isTextGuard(item.guards) ? replacementPatch(result.content) : item.patch;
     const after = { expectedVersion: current.version, content: result.content, patch, hasTemplates };
-    return { before: current, after, wasDeleted: false, ...removalMarkOf(item) };
+    return { before: current, after, wasDeleted: false, writtenPaths: result.writtenPaths, ...removalMarkOf(item) };
   }
 
   #toEventViews(events: readonly RequestEventEntity[], projectIds: readonly string[], context: RequestContext) {

@@ -1,9 +1,12 @@
-// Warns in a dry run if a write would make a temporary value permanent. Say a temporary change raised 10 to 50:
+// Warns if a write would make a temporary value permanent. Say a temporary change raised 10 to 50:
 // - A takeover overwrites the 50 while the change is active, so the 10 is never restored.
 // - A "revival" writes the 50 again, without an expiry, after an "ending write" (an expiry, undo or takeover).
 // An "inverse" holds the edits that restore the original values. `item.planned` is set if the write is an undo.
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
+import type { OnModuleInit } from '@nestjs/common';
+import { createExpiryRisk, createWarning, formatConfigPath } from '@config-guardian/values';
+import type { Warning } from '@config-guardian/values';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
 import { temporaryValuesOf } from '../../../content/write-gate/temporary-values.rules';
 import type { RequestContext } from '../../../common/http/request-context';
@@ -12,10 +15,12 @@ import { baseVersionOf } from '../../../content/configs/config-base.rules';
 import { lastChangeIndexOf } from '../../../content/configs/config.rules';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
-import type { ChangeInput } from '../change-input';
+import type { ItemOperation } from '../change-input';
 import { contentJobs } from '../content-jobs';
-import type { SimulatedItem } from '../dry-run-item';
 import type { ExpiryWarningDto } from './expiry-warning.dto';
+import { WriteWarnings } from '../../../content/write-gate/write-warnings';
+import type { CheckedWrite, WarningScope } from '../../../content/write-gate/warning-source';
+import { lastVersionOf } from '../changeset.rules';
 
 /** A revival needs two earlier versions: one that wrote the temporary value, and one that ended it. */
 const firstRevivingVersion = 3;
@@ -65,34 +70,66 @@ interface EndingWrite extends Revision {
   readonly isTakeover: boolean;
 }
 
-const describeValue = ({ key }: ConfigName, path: string): string => (path === '' ? key : `${key}#${path}`);
 const describeChange = (id: string, title: string): string => `the temporary change ${id.slice(0, 8)} (${title})`;
 
+/** True for a rollback, an undo, and a creation, which restores the config if it was deleted. */
+const returnsToEarlierVersion = ({ targetVersion, planned, before }: CheckedWrite): boolean =>
+  targetVersion !== undefined || planned !== undefined || before === null;
+
+/** Overwriting a temporary value is only a hint. Changing the expiry of a value next to it is a risk. */
+function describeTakeover(
+  { projectId, key }: ConfigName,
+  { requestId, unsetPath: pointer, message }: ExpiryWarningDto,
+  { changeRequest, includesHints }: WarningScope,
+): readonly Warning[] {
+  const isTemporary = Boolean(changeRequest?.until);
+  if (pointer !== undefined) return [createExpiryRisk({ projectId, key, pointer, requestId }, isTemporary)];
+  return includesHints && !isTemporary ? [createWarning('expiry-ended', { projectId, key, requestId }, message)] : [];
+}
+
 @Injectable()
-export class ExpiryWarnings {
+export class ExpiryWarnings implements OnModuleInit {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
+    private readonly warnings: WriteWarnings,
   ) {}
 
+  onModuleInit(): void {
+    this.warnings.register({
+      riskSubject: 'temporary values',
+      appliesTo: (write) => temporaryValuesOf(this.consensus.state, write).length > 0,
+      findInConfig: async (write, scope) =>
+        (await this.#findTakeovers(write)).flatMap((takeover) => describeTakeover(write, takeover, scope)),
+    });
+    this.warnings.register({
+      riskSubject: 'earlier temporary values',
+      // Setting a value that was once temporary is intended. A return to an earlier version can include one unnoticed.
+      appliesTo: (write, { changeRequest }) =>
+        returnsToEarlierVersion(write) && !changeRequest?.until && this.#mayRevive(write),
+      findInConfig: async (write, { context }) =>
+        (await this.#findRevivals(write, context)).map(({ requestId, message }) =>
+          createWarning('temporary-value-restored', { ...write, requestId }, message),
+        ),
+    });
+  }
+
+  /** Returns the `expiryWarnings` of a dry run's item. */
   async find(
-    item: ChangeInput,
-    simulated: SimulatedItem,
-    { deadline }: RequestContext,
+    write: CheckedWrite,
+    operation: ItemOperation,
+    context: RequestContext,
   ): Promise<{ readonly expiryWarnings?: readonly ExpiryWarningDto[] }> {
-    const expiryWarnings = await this.#findTakeovers(item, simulated);
-    // Only a write of a whole content is checked for revivals, so patches and deletions are skipped.
-    if (item.operation !== 'patch' && simulated.content !== null && simulated.version >= firstRevivingVersion) {
-      const index = lastChangeIndexOf(this.consensus.state, item.projectId, item.key);
-      const findRevivals = (transaction: EntityManager) => this.#findRevivals(transaction, item, simulated);
-      expiryWarnings.push(...(await this.history.at(index, deadline, findRevivals)));
-    }
+    const expiryWarnings = await this.#findTakeovers(write);
+    // Only a write of a whole content is checked for revivals.
+    if (operation !== 'patch' && this.#mayRevive(write))
+      expiryWarnings.push(...(await this.#findRevivals(write, context)));
     return expiryWarnings.length === 0 ? {} : { expiryWarnings };
   }
 
-  async #findTakeovers(item: ChangeInput, simulated: SimulatedItem): Promise<ExpiryWarningDto[]> {
+  async #findTakeovers(item: CheckedWrite): Promise<ExpiryWarningDto[]> {
     const { state } = this.consensus;
-    const { currentContent: before, content: after, writtenPaths } = simulated;
+    const { before, after, writtenPaths } = item;
     const warnings: ExpiryWarningDto[] = [];
     // A promotion changes the version of the base project's config that an environment's config is based on.
     const baseVersion = baseVersionOf(state, item);
@@ -114,18 +151,25 @@ export class ExpiryWarnings {
           `Deleting ${item.key} ends ${change}. Restoring the config makes the temporary value permanent; undoing the deletion keeps its expiry.`,
         );
       else if (path !== null)
-        warn(`This ends the expiry of ${describeValue(item, path)}: ${change} will not restore it.`);
+        warn(`This ends the expiry of ${formatConfigPath(item.key, path)}: ${change} will not restore it.`);
       else warn(`This also promotes the values that ${change} promoted to ${item.key}, so they will no longer expire.`);
     }
     return warnings;
   }
 
+  #mayRevive(write: CheckedWrite): boolean {
+    return write.after !== null && lastVersionOf(this.consensus.state, write) + 1 >= firstRevivingVersion;
+  }
+
+  #findRevivals(write: CheckedWrite, { deadline }: RequestContext): Promise<readonly ExpiryWarningDto[]> {
+    const index = lastChangeIndexOf(this.consensus.state, write.projectId, write.key);
+    return this.history.at(index, deadline, (transaction) => this.#queryRevivals(transaction, write));
+  }
+
   /** Finds the version that the write returns to (`target`), and checks the temporary changes that were running then. */
-  async #findRevivals(
-    transaction: EntityManager,
-    item: ChangeInput,
-    { currentContent: before, content: after, version }: SimulatedItem,
-  ): Promise<readonly ExpiryWarningDto[]> {
+  async #queryRevivals(transaction: EntityManager, item: CheckedWrite): Promise<readonly ExpiryWarningDto[]> {
+    const { before, after } = item;
+    const version = lastVersionOf(this.consensus.state, item) + 1;
     const query = <Row>(sql: string, ...parameters: readonly unknown[]): Promise<Row[]> =>
       transaction.query<Row[]>(sql, [item.projectId, item.key, ...parameters]);
     const contentAt = async (at: number): Promise<string | null> =>
@@ -153,7 +197,7 @@ export class ExpiryWarnings {
       const isErased = isTakeover && !takeover;
       const effect = isErased
         ? `may bring back a value of ${item.key}`
-        : `brings back the value of ${describeValue(item, path)}`;
+        : `brings back the value of ${formatConfigPath(item.key, path)}`;
       const message = `This ${effect} from ${describeChange(requestId, title)}, without its expiry.`;
       // Until the change expires, suggest undoing the takeover instead, which also restores the expiry.
       const until = this.consensus.state.of(changeRequests).get(requestId)?.until;

@@ -7,13 +7,13 @@ import type { RequestContext } from '../../../common/http/request-context';
 import { WithEtag } from '../../../common/http/response.interceptor';
 import { Executes, AllowApiTokens, Requires } from '../../../storage/consensus/access.decorators';
 import { projectRole } from '../../../access/roles/roles.permissions';
-import { ExpectedVersionQuery } from '../../schemas/expected-version';
 import { VersionPipe } from '../../schemas/version.pipe';
 import { rollbackConfig } from '../commands/rollback-config.command';
 import { ConfigHistory } from './config-history';
 import { DiffDto, DiffQuery, RevisionDto, RevisionItemDto, RevisionsQuery, RollbackDto } from './config-revisions.dto';
-import { ConfigDto } from '../configs.dto';
+import { ConfigDto, ConfigWriteQuery } from '../configs.dto';
 import { ConfigsService } from '../configs.service';
+import { WriteWarnings } from '../../write-gate/write-warnings';
 
 @ApiTags('Configs')
 @ApiBearerAuth()
@@ -23,6 +23,7 @@ export class ConfigRevisionsController {
   constructor(
     private readonly configs: ConfigsService,
     private readonly history: ConfigHistory,
+    private readonly warnings: WriteWarnings,
   ) {}
 
   @Get('revisions')
@@ -109,15 +110,16 @@ export class ConfigRevisionsController {
       'secrets-key-missing',
       'too-many-secrets',
       'validation-cut-off',
+      'risky-change',
     ],
   })
   rollback(
     @Param('projectId') projectId: string,
     @Param('key') key: string,
     @Body() dto: RollbackDto,
-    @Query() query: ExpectedVersionQuery,
+    @Query() query: ConfigWriteQuery,
     @Ctx() context: RequestContext,
   ) {
-    return this.configs.rollback(projectId, key, dto, query, context);
+    return this.warnings.respond(query, context, () => this.configs.rollback(projectId, key, dto, query, context));
   }
 }

@@ -1,4 +1,4 @@
-import { mayHaveDuplicateProperties } from './spring-warnings';
+import { mayHaveDuplicateProperties } from './warning-jobs';
 
 describe('mayHaveDuplicateProperties', () => {
   it.each(['pool.size', 'pool[0]', 'pool-size', 'pool_size', 'poolSize'])('is true only if %s is a name', (text) => {

@@ -1,12 +1,10 @@
 // Checks how much of a change is already in a config's content, by merging the change into that content. A text with
 // several lines is merged by lines, and any other value by fields.
-import {
-  type JsonValue,
-  type MaybeJson,
-  isSameJsonValue,
-  mergeDocuments,
-  mergeTextContents,
-} from '@config-guardian/values';
+import { isSameJsonValue } from '../json/json-equality';
+import type { JsonValue } from '../json/json-value';
+import { mergeDocuments } from './merge-documents';
+import type { MaybeJson } from './merge-documents';
+import { mergeTextContents } from './merge-lines';
 
 /** A config's content before and after a change. Undefined means that the config does not exist. */
 interface ContentChange {

@@ -1,0 +1,114 @@
+// Gets the server's warnings about a write from a dry run, and asks for confirmation before the risky ones.
+import type { Warning, WarningCode } from '@config-guardian/values';
+import type { Query } from '../../api/api';
+import { ApiError } from '../../api/api-error';
+import type { ApiSchemas } from '../../api/api-schemas';
+import type { Context } from '../shared/command';
+import { confirmRisks, formatWarning } from '../shared/risky-changes';
+import type { ChangeOptions } from './change-options';
+import { findLocalWarnings } from './local-warnings';
+import { type PlannedWrite, confirmRepeats, findRepeats, isAboutRepeat } from './stages/halted-changes';
+
+type WarningContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
+
+/** How a command treats warnings. Its exit codes are frozen, so a risk that is new to it is only printed. */
+export interface WarningPolicy {
+  /** Whether the warning needs confirmation. A repeat of a halted change always does. */
+  readonly isRisk?: (warning: Warning) => boolean;
+  /** Whether a flag already says that this is intended. */
+  readonly isIntended?: (warning: Warning) => boolean;
+  /** Says how this command stores a whole text as a template. */
+  readonly templateAdvice?: string;
+}
+
+export const hasCode =
+  (...codes: readonly WarningCode[]) =>
+  ({ code }: Warning): boolean =>
+    codes.some((each) => each === code);
+
+export const losesSecret = (warning: Warning): boolean =>
+  hasCode('secret-replaced', 'reference-unresolved')(warning) && warning.secret !== undefined;
+
+export const losesContent = (warning: Warning): boolean => hasCode('config-emptied')(warning) || losesSecret(warning);
+
+/** Commands report these from the detailed fields of a preview, such as `expiryWarnings`, which older nodes have too. */
+const isReportedFromPreview = hasCode(
+  'expiry-changed',
+  'expiry-ended',
+  'temporary-value-restored',
+  'undo-incomplete',
+  'promotion-incomplete',
+  'promotion-outdated',
+);
+
+/** Changes nothing, but a node without warnings rejects it. Its response would otherwise look like a clean result. */
+export const warningsProbe: Query = { strict: false };
+
+export const lacksWarnings = (error: unknown): boolean =>
+  error instanceof ApiError && error.errors.some(({ parameter }) => parameter === 'strict');
+
+/** `items` are the same writes as one changeset, or undefined if they do not fit in one. */
+export async function findWarnings(
+  context: WarningContext,
+  items: readonly ApiSchemas['ChangesetItemRequestDto'][] | undefined,
+  writes: readonly PlannedWrite[],
+  options: ChangeOptions,
+): Promise<readonly Warning[]> {
+  const reported = items?.length ? await fetchWarnings(context, items) : undefined;
+  return withLocalFallback(context, reported, writes, options);
+}
+
+/** Returns the warnings that the server `reported`. If it could not check everything, applies its rules locally. */
+export async function withLocalFallback(
+  context: WarningContext,
+  reported: readonly Warning[] | undefined,
+  writes: readonly PlannedWrite[],
+  options: ChangeOptions,
+): Promise<readonly Warning[]> {
+  if (reported && !reported.some(hasCode('not-checked')))
+    return reported.filter((warning) => !isReportedFromPreview(warning));
+  return [...(await findLocalWarnings(context.api, writes)), ...(await findRepeats(context, writes, options))];
+}
+
+/** Returns undefined if the server does not judge the items. The write that follows reports any error in them. */
+async function fetchWarnings(
+  { api }: WarningContext,
+  items: readonly ApiSchemas['ChangesetItemRequestDto'][],
+): Promise<readonly Warning[] | undefined> {
+  const body = { title: 'Preview', dryRun: true, items };
+  try {
+    const dryRun = await api.check<ApiSchemas['ChangesetDryRunDto']>('/v1/changesets', body, {
+      query: warningsProbe,
+      retryTimeoutMs: 0,
+    });
+    const hasInvalidItem = dryRun.items.some(({ version }) => version === null);
+    return hasInvalidItem ? undefined : (dryRun.warnings ?? []);
+  } catch (error) {
+    if (error instanceof ApiError) return undefined;
+    throw error;
+  }
+}
+
+/** Prints the warnings that need no confirmation, and returns the lines of the others. Skips repeats. */
+export function printHints(
+  { out }: Pick<Context, 'out'>,
+  warnings: readonly Warning[],
+  { isRisk = () => false, isIntended = () => false, templateAdvice }: WarningPolicy,
+): readonly string[] {
+  const shown = warnings.filter((warning) => !isAboutRepeat(warning) && !isIntended(warning));
+  const hints = shown.filter((warning) => !isRisk(warning));
+  out.message(hints.map(formatWarning));
+  const isTextWithPlaceholder = hints.filter(hasCode('placeholder-unresolved')).some(({ pointer }) => pointer === '');
+  if (templateAdvice && isTextWithPlaceholder) out.message(`To store a whole text as a template, ${templateAdvice}`);
+  return shown.filter(isRisk).map(formatWarning);
+}
+
+export async function confirmWarnings(
+  context: WarningContext,
+  warnings: readonly Warning[],
+  options: ChangeOptions,
+  policy: WarningPolicy = {},
+): Promise<void> {
+  await confirmRisks(printHints(context, warnings, policy), options);
+  await confirmRepeats(context, warnings, options);
+}

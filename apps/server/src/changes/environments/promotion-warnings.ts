@@ -1,0 +1,40 @@
+import { createWarning, findBlockedIncludes, findSkippedKeys, formatConfigPath } from '@config-guardian/values';
+import type { PromotionOmissions, SkipReason, Warning } from '@config-guardian/values';
+import { expiryOf } from '../../content/write-gate/temporary-values.rules';
+import type { StateView } from '../../storage/consensus/state/state';
+import type { PromotionInput } from './promotion-plan';
+
+interface PromotionOutcome extends PromotionOmissions {
+  readonly olderKeys: ReadonlySet<string>;
+  readonly promotedKeys: ReadonlySet<string>;
+}
+
+const skipReasons: Readonly<Record<SkipReason, string>> = {
+  'deleted-in-base': 'the base project deleted it, but the environment has overrides.',
+  'temporary-in-source': 'it holds a temporary value in the source.',
+  'text-edited': 'the environment has edited this text, and no merge was requested.',
+};
+
+/** Warns if a promotion does less than its caller named, or returns configs to older values. */
+export function findPromotionWarnings(
+  state: StateView,
+  { environmentId: projectId, keys, include, textMode }: PromotionInput,
+  outcome: PromotionOutcome,
+): readonly Warning[] {
+  const namedKeys = keys ?? [];
+  const incomplete = (key: string, pointer: string, message: string): Warning =>
+    createWarning('promotion-incomplete', { projectId, key, pointer }, message);
+  const skipped = findSkippedKeys(outcome, namedKeys).map(({ key, reason }) =>
+    incomplete(key, '', `This skips ${key}: ${skipReasons[reason]}`),
+  );
+  const blocked = findBlockedIncludes(outcome, include ?? [], textMode === 'keep-conflicts').map(({ key, pointer }) =>
+    incomplete(key, pointer, `The environment keeps its override of ${formatConfigPath(key, pointer)}.`),
+  );
+  const expiring = namedKeys
+    .filter((key) => !outcome.promotedKeys.has(key) && expiryOf(state, { projectId, key }).until !== undefined)
+    .map((key) => incomplete(key, '', `This does not write ${key}, so its temporary values still expire.`));
+  const older = Array.from(outcome.olderKeys, (key) =>
+    createWarning('promotion-outdated', { projectId, key }, `${key} gets older values, because the source is behind.`),
+  );
+  return [...skipped, ...blocked, ...expiring, ...older];
+}

@@ -1,0 +1,48 @@
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit } from '@nestjs/common';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { secretNamesOf, secretsEnabled } from '../../secret-values/secret.rules';
+import type { CheckedWrite } from '../../write-gate/warning-source';
+import { WriteWarnings } from '../../write-gate/write-warnings';
+import { configs } from '../tables/configs.table';
+import { warningJobs } from './warning-jobs';
+
+/** Matches the canonical JSON of every empty value, including strings of escaped whitespace, and of a few others. */
+const possiblyEmptyPattern = /^(?:null|\{\}|\[\]|(?:\{"\$template":)?"[\s\\fnrtu0b]*")/;
+
+/** Registers the warnings that follow from a config's content before and after a write. */
+@Injectable()
+export class ContentWarnings implements OnModuleInit {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly warnings: WriteWarnings,
+  ) {}
+
+  onModuleInit(): void {
+    this.warnings.register({
+      riskSubject: 'empty content',
+      appliesTo: ({ before, after }) => before !== null && after !== null && possiblyEmptyPattern.test(after),
+      findInConfig: warningJobs.findEmptying,
+    });
+    this.warnings.register({
+      riskSubject: 'replaced secrets',
+      appliesTo: (write) => this.#involvesSecrets(write),
+      findInConfig: (write) => warningJobs.findSecretRisks({ ...write, usedSecrets: this.#usedSecrets(write) }),
+    });
+    this.warnings.register({
+      appliesTo: ({ before, after }, { includesHints }) => includesHints && after !== null && after !== before,
+      findInConfig: warningJobs.findHints,
+    });
+  }
+
+  #involvesSecrets({ projectId, key, before, after }: CheckedWrite): boolean {
+    const { state } = this.consensus;
+    if (after === null || after === before) return false;
+    if (state.of(configs).get(projectId, key)?.secrets) return true;
+    return (after.includes('$secret":') || after.includes('$template":')) && secretsEnabled(state, projectId);
+  }
+
+  #usedSecrets({ projectId, key }: CheckedWrite): readonly string[] {
+    return secretNamesOf(this.consensus.state.of(configs).get(projectId, key) ?? {});
+  }
+}

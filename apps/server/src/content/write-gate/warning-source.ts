@@ -1,0 +1,59 @@
+import type { Warning } from '@config-guardian/values';
+import type { ConfigName } from '../../common/config-name';
+import type { RequestContext } from '../../common/http/request-context';
+
+/** A valid write of one config that has not been proposed yet. */
+export interface CheckedWrite extends ConfigName {
+  /** The contents as canonical JSON, or null if the config does not exist. */
+  readonly before: string | null;
+  readonly after: string | null;
+  /** The paths that a patch names. */
+  readonly writtenPaths?: readonly string[] | undefined;
+  /** Set for a rollback. */
+  readonly targetVersion?: number | undefined;
+  readonly baseVersion?: number | null | undefined;
+  /** Set for an undo, which may end (`releases`) or resume (`restores`) temporary changes. */
+  readonly planned?: {
+    readonly undoneVersion?: number;
+    readonly releases?: string;
+    readonly restores?: readonly { readonly requestId: string }[];
+  };
+}
+
+/** How the writes are submitted. */
+export interface Submission {
+  readonly isDryRun?: boolean;
+  readonly emergency?: string | undefined;
+  /** Undefined for a direct write. It has no `id` while its items are being submitted. */
+  readonly changeRequest?: {
+    readonly id?: string;
+    readonly until?: string | null;
+    /** The JSON list of the signals that its rollout ignores. */
+    readonly ignore?: string | null;
+  };
+}
+
+export interface WarningScope extends Submission {
+  readonly includesHints: boolean;
+  /** Its deadline is that of the checks, which leaves time for the write. */
+  readonly context: RequestContext;
+}
+
+interface SourceMetadata {
+  /** Completes the sentence "Could not check KEY for ...". Undefined if the source finds only hints. */
+  readonly riskSubject?: string;
+  /** Runs for every write, so it must neither parse contents nor query the database. */
+  appliesTo(write: CheckedWrite, scope: WarningScope): boolean;
+}
+
+export interface ConfigWarningSource extends SourceMetadata {
+  findInConfig(write: CheckedWrite, scope: WarningScope): readonly Warning[] | Promise<readonly Warning[]>;
+}
+
+/** A rule about several configs together. It gets all writes that it applies to. */
+export interface ChangeWarningSource extends SourceMetadata {
+  findInChange(writes: readonly CheckedWrite[], scope: WarningScope): Promise<readonly Warning[]>;
+}
+
+/** Features register their sources with `WriteWarnings` at startup. */
+export type WarningSource = ConfigWarningSource | ChangeWarningSource;

@@ -1,0 +1,70 @@
+import { capWarnings, createWarning } from '@config-guardian/values';
+import type { Warning } from '@config-guardian/values';
+import { beforeDeadline } from '../../common/deadline';
+import { reject } from '../../common/problems/rejected';
+import type { ChangeWarningSource, CheckedWrite, WarningScope, WarningSource } from './warning-source';
+
+/** Collects the warnings of one change. It takes the writes one by one, because an import may not fit in memory. */
+export class WriteInspection {
+  #warnings: readonly Warning[] = [];
+  readonly #deferredWrites = new Map<ChangeWarningSource, [CheckedWrite, ...CheckedWrite[]]>();
+  /** A source that failed is not run again, or an unavailable database would delay every item of an import. */
+  readonly #failedSources = new Set<WarningSource>();
+
+  constructor(
+    private readonly sources: readonly WarningSource[],
+    private readonly createScope: () => WarningScope,
+    private readonly onFailure: (error: unknown) => void,
+  ) {}
+
+  async add(write: CheckedWrite): Promise<void> {
+    const scope = this.createScope();
+    for (const source of this.sources) {
+      if (!source.appliesTo(write, scope)) continue;
+      if ('findInConfig' in source)
+        await this.#run(source, write, scope, async () => source.findInConfig(write, scope));
+      else this.#defer(source, write);
+    }
+  }
+
+  async finish(): Promise<readonly Warning[]> {
+    for (const [source, writes] of this.#deferredWrites) {
+      const scope = this.createScope();
+      await this.#run(source, writes[0], scope, () => source.findInChange(writes, scope));
+    }
+    return this.#warnings;
+  }
+
+  #defer(source: ChangeWarningSource, write: CheckedWrite): void {
+    const writes = this.#deferredWrites.get(source);
+    if (writes) writes.push(write);
+    else this.#deferredWrites.set(source, [write]);
+  }
+
+  /** Warnings are advice, so a check that fails or takes too long becomes a warning instead of failing the write. */
+  async #run(
+    source: WarningSource,
+    write: CheckedWrite,
+    { context }: WarningScope,
+    find: () => Promise<readonly Warning[]>,
+  ): Promise<void> {
+    if (this.#failedSources.has(source)) return this.#collect(describeFailure(source, write));
+    try {
+      this.#collect(await beforeDeadline(context.deadline, find(), () => reject('timeout')));
+    } catch (error) {
+      this.onFailure(error);
+      this.#failedSources.add(source);
+      this.#collect(describeFailure(source, write));
+    }
+  }
+
+  #collect(found: readonly Warning[]): void {
+    if (found.length > 0) this.#warnings = capWarnings([...this.#warnings, ...found]);
+  }
+}
+
+function describeFailure({ riskSubject }: WarningSource, write: CheckedWrite): readonly Warning[] {
+  if (riskSubject === undefined) return [];
+  const message = `Could not check ${write.key} for ${riskSubject}. The node may be busy, or its database unavailable.`;
+  return [createWarning('not-checked', write, message)];
+}

@@ -1,0 +1,88 @@
+import { Injectable } from '@nestjs/common';
+import { LRUCache } from 'lru-cache';
+import { PinoLogger } from 'nestjs-pino';
+import type { Warning } from '@config-guardian/values';
+import type { RequestContext } from '../../common/http/request-context';
+import { WarningReport } from '../../common/http/warning-report';
+import type { WarningsQuery } from '../../common/http/warnings.dto';
+import { TimeSlicer } from '../../common/time-slicer';
+import type { CheckedWrite, Submission, WarningScope, WarningSource } from './warning-source';
+import { WriteInspection } from './write-inspection';
+
+/** The share of a request's remaining time that the checks may take. A plain write must not time out because of them. */
+const timeShares = { plain: 0.2, withHints: 0.6 } as const;
+const maxRememberedWarnings = 5_000;
+
+/**
+ * Finds the likely mistakes in config writes, after authorization and validation and before a command is proposed.
+ * A controller wraps its work in `respond`, and the service calls `check`. Other writes, such as expiries, are not checked.
+ */
+@Injectable()
+export class WriteWarnings {
+  readonly #sources: WarningSource[] = [];
+  /** Warnings are not in the log, so only the node that found them can repeat them for a retried request. */
+  readonly #byCommandId = new LRUCache<string, readonly Warning[]>({
+    maxSize: maxRememberedWarnings,
+    sizeCalculation: ({ length }) => length,
+  });
+
+  constructor(private readonly logger: PinoLogger) {}
+
+  register(source: WarningSource): void {
+    this.#sources.push(source);
+  }
+
+  /** Runs a route's write, and adds its warnings to the response. */
+  async respond<Body extends object>(
+    query: WarningsQuery,
+    context: RequestContext,
+    write: () => Promise<Body>,
+  ): Promise<Body> {
+    const report = new WarningReport(query);
+    context.warningReport = report;
+    const body = await write();
+    const isRepeatable = context.idempotencyKey !== null && context.deadline.hasProposed;
+    const firstWarnings = isRepeatable ? this.#byCommandId.get(context.commandId) : undefined;
+    const warnings = firstWarnings ?? report.warnings;
+    if (warnings.length === 0) return body;
+    if (isRepeatable) this.#byCommandId.set(context.commandId, warnings);
+    return { ...body, warnings };
+  }
+
+  /** Records the warnings for the response. Rejects with `risky-change` if the request is strict. */
+  async check(writes: readonly CheckedWrite[], submission: Submission, context: RequestContext): Promise<void> {
+    if (context.warningReport?.isOpen) context.warningReport.record(await this.find(writes, submission, context));
+  }
+
+  async find(
+    writes: readonly CheckedWrite[],
+    submission: Submission,
+    context: RequestContext,
+  ): Promise<readonly Warning[]> {
+    const scope = toScope(submission, context);
+    const inspection = this.#inspect(() => scope);
+    const slicer = new TimeSlicer();
+    for (const write of writes) {
+      await inspection.add(write);
+      if (slicer.isOver) await slicer.next();
+    }
+    return inspection.finish();
+  }
+
+  /** For any number of writes, each of which gets its own deadline from `createContext`. */
+  inspectSeries(submission: Submission, createContext: () => RequestContext): WriteInspection {
+    return this.#inspect(() => toScope(submission, createContext()));
+  }
+
+  #inspect(createScope: () => WarningScope): WriteInspection {
+    const logFailure = (err: unknown): void => this.logger.warn({ err }, 'could not check a write for warnings');
+    return new WriteInspection(this.#sources, createScope, logFailure);
+  }
+}
+
+function toScope({ isDryRun, emergency, changeRequest }: Submission, context: RequestContext): WarningScope {
+  const includesHints = isDryRun === true || context.warningReport?.isStrict === true;
+  const timeoutMs = context.deadline.remainingMs * timeShares[includesHints ? 'withHints' : 'plain'];
+  const deadline = context.deadline.forStep(timeoutMs);
+  return { isDryRun, emergency, changeRequest, includesHints, context: { ...context, deadline } };
+}

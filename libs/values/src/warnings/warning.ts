@@ -1,0 +1,77 @@
+import { shorten } from '../text/shorten';
+
+/** A strict write is refused because of a risk, but never because of a hint. */
+export const warningLevels = {
+  'config-emptied': 'risk',
+  'secret-replaced': 'risk',
+  'reference-unresolved': 'risk',
+  'halted-change-repeated': 'risk',
+  'rotation-halted': 'risk',
+  'rollout-interrupted': 'risk',
+  'expiry-changed': 'risk',
+  'temporary-value-restored': 'risk',
+  'secret-rotated-since': 'risk',
+  'rollback-reversed': 'risk',
+  'undo-incomplete': 'risk',
+  'promotion-incomplete': 'risk',
+  'promotion-outdated': 'risk',
+  'replaced-text-returns': 'risk',
+  'not-checked': 'risk',
+  'expiry-ended': 'hint',
+  'field-misspelled': 'hint',
+  'placeholder-unresolved': 'hint',
+  'cipher-unresolved': 'hint',
+  'spring-property-duplicated': 'hint',
+} as const;
+
+export type WarningCode = keyof typeof warningLevels;
+
+export interface WarningSubject {
+  readonly projectId: string;
+  readonly key?: string;
+  readonly pointer?: string;
+  readonly secret?: string;
+  readonly requestId?: string;
+}
+
+/** Advice about a write that is valid, but probably a mistake. It never quotes a value. */
+export interface Warning extends WarningSubject {
+  /** A `WarningCode`, or a code of a newer server. */
+  readonly code: string;
+  readonly level: 'risk' | 'hint';
+  readonly message: string;
+}
+
+/** The limit applies to each code, so that a capped list still names every kind of risk. */
+export const maxWarningsPerCode = 20;
+const maxTextLength = 1_000;
+
+/** Copies only the fields of `WarningSubject`, so `subject` may be an object that also holds contents. */
+export function createWarning(code: WarningCode, subject: WarningSubject, message: string): Warning {
+  const { projectId, key, pointer, secret, requestId } = subject;
+  return {
+    code,
+    level: warningLevels[code],
+    projectId,
+    ...(key !== undefined && { key }),
+    ...(pointer !== undefined && { pointer: shorten(pointer, maxTextLength) }),
+    ...(secret !== undefined && { secret }),
+    ...(requestId !== undefined && { requestId }),
+    message: shorten(message, maxTextLength),
+  };
+}
+
+/** Keeps the first warnings of each code, and puts the risks before the hints. */
+export function capWarnings(warnings: readonly Warning[]): readonly Warning[] {
+  const counts = new Map<string, number>();
+  const listed = warnings.filter(({ code }) => {
+    const count = counts.get(code) ?? 0;
+    counts.set(code, count + 1);
+    return count < maxWarningsPerCode;
+  });
+  return [...listed.filter(({ level }) => level === 'risk'), ...listed.filter(({ level }) => level === 'hint')];
+}
+
+/** Formats the path of a value, such as `checkout#/port`. */
+export const formatConfigPath = (key: string, pointer: string): string =>
+  pointer === '' ? key : `${key}#${shorten(pointer)}`;
