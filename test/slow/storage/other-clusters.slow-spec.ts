@@ -99,13 +99,24 @@ describe('two clusters restored from the same backup', () => {
     }
   });
 
-  it("reject each other's minIndex and waitIndex", async () => {
-    const reads = clients.flatMap(({ state: { index }, target }) =>
-      [`?minIndex=${index}`, `?waitIndex=${index}&wait=5s`].flatMap((query) => [
-        read(target, query),
-        read(target, `${query}&consistency=local`),
-      ]),
-    );
+  it.each(['linearizable', 'local'])(
+    "return the current value to a %s long poll with the other's index",
+    async (level) => {
+      for (const { state, target } of clients) {
+        const { body, headers } = await read(target, `?waitIndex=${state.index}&wait=5s&consistency=${level}`).expect(
+          200,
+        );
+        expect(body).toEqual((await read(target)).body);
+        await read(target, `?waitIndex=${headers['x-config-index']}&wait=10ms`).expect(304);
+      }
+    },
+  );
+
+  it("reject each other's minIndex", async () => {
+    const reads = clients.flatMap(({ state: { index }, target }) => [
+      read(target, `?minIndex=${index}`),
+      read(target, `?minIndex=${index}&consistency=local`),
+    ]);
     for (const response of await Promise.all(reads)) expectProblem(response, 503, 'index-not-reached');
   });
 

@@ -44,12 +44,13 @@ export class ReadEndpoint {
     const wait = parseWait(query);
     if (wait) labelLongPoll(request);
     await this.admission.admit(request, target.apiKey);
-    if (wait) await this.consensus.requireIssuedIndex(wait.afterIndex, request.context.deadline);
+    // Like a stream that resyncs, a poll with an index from another history gets the current value.
+    const isForeign = wait && (await this.consensus.isForeignIndex(wait.afterIndex, request.context.deadline));
     if (response.headersSent) return;
     const { apiKey, key } = target;
     const respond = (isUnchanged: boolean): void | Promise<void> =>
       this.#respond(request, response, target, query, isUnchanged);
-    if (!wait || key === null) return respond(false);
+    if (!wait || isForeign || key === null) return respond(false);
     const grant = this.apiKeys.grantOf(apiKey) ?? reject('invalid-api-key');
     requirePermitted(grant, [key]);
     await this.longPolls.wait(request, response, { credential: grant, key }, wait, respond);

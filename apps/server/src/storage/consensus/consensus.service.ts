@@ -19,7 +19,6 @@ import type { StoredOutcome, Outcome } from './outcome-window';
 import { requireStorable } from './persister/storable';
 import type { AppliedEntry } from './state-machine';
 import type { StateView } from './state/state';
-import { rejectIndex } from './succession/issued-indexes';
 
 /** The outcome of an applied command. */
 export interface Executed<Result> {
@@ -122,12 +121,11 @@ export class ConsensusService {
     return this.node.isLostIndex(index);
   }
 
-  /** Rejects with `index-not-reached` if this cluster cannot have issued the index. */
-  async requireIssuedIndex(index: number, deadline: Deadline): Promise<void> {
-    this.node.issuedIndexes.rejectForeignIndex(index);
+  /** Whether the index is from another history, such as the one that a restore replaced. */
+  async isForeignIndex(index: number, deadline: Deadline): Promise<boolean> {
+    if (this.node.issuedIndexes.describeForeignIndex(index) !== undefined) return true;
     const onTimeout = (): never => reject('index-not-reached', `This node is at index ${this.appliedIndex}.`);
-    const isForeign = await beforeDeadline(deadline, this.isAheadOfAll(index), onTimeout);
-    if (isForeign) rejectIndex(`${index} was issued by another cluster: this cluster is at index ${this.appliedIndex}`);
+    return await beforeDeadline(deadline, this.isAheadOfAll(index), onTimeout);
   }
 
   /** Waits until PostgreSQL contains all changes up to the index, which defaults to the applied index. */

@@ -25,22 +25,28 @@ export class IssuedIndexes {
     return latestStart || firstIndex(this.#startIndex, position.index);
   }
 
-  /**
-   * Rejects a foreign index below this cluster's own range with `index-not-reached`. Indexes 0 and 1 are always
-   * accepted: no write ever gets them, and clients send them to mean that any state will do.
-   */
   rejectForeignIndex(index: number): void {
-    if (index <= 1 || index >= this.firstOwnIndex) return;
+    const reason = this.describeForeignIndex(index);
+    if (reason !== undefined) reject('index-not-reached', `${reason}. Retry the read without this index.`);
+  }
+
+  /**
+   * Returns why an index below this cluster's own range is foreign, if it is. Indexes 0 and 1 never are: no write ever
+   * gets them, and clients send them to mean that any state will do.
+   */
+  describeForeignIndex(index: number): string | undefined {
+    if (index <= 1 || index >= this.firstOwnIndex) return undefined;
     const { state, position } = this.machine();
     const predecessors = [...state.of(formerClusters).all()].sort((a, b) => a.lastIndex - b.lastIndex);
     const [oldest = { clusterId: this.clusterId, lastIndex: position.index }] = predecessors;
     if (index < firstIndex(startIndexOf(oldest.clusterId), oldest.lastIndex))
-      rejectIndex(`${index} was issued by another cluster`);
+      return `${index} was issued by another cluster`;
     for (const { clusterId, succession, lastIndex, nextIndex } of predecessors) {
       if (index <= lastIndex || index >= nextIndex) continue;
       const problem = `${index} was issued by the former cluster ${clusterId}, whose state this cluster has only up to index ${lastIndex}`;
-      rejectIndex(`${problem} (${succession}): that write is not included`);
+      return `${problem} (${succession}): that write is not included`;
     }
+    return undefined;
   }
 }
 
@@ -49,6 +55,3 @@ export class IssuedIndexes {
  * reached a start index.
  */
 const firstIndex = (startIndex: number, lastIndex: number): number => (lastIndex < startIndex ? 1 : startIndex + 1);
-
-export const rejectIndex = (reason: string): never =>
-  reject('index-not-reached', `${reason}. Retry the read without this index.`);
