@@ -67,6 +67,7 @@ it('activity filters by environment, config and time, and shows emergencies', as
   expect(await count('--production', '--key', 'web', '--around', '20m')).toBe(1);
   expect(await count('--environment', 'production')).toBe(2);
   expect([await count('--around', '40m'), await count('--until', '20m')]).toEqual([0, 0]);
+  expect((await shell.cg('activity', '--since', '1h', '--until', '2h')).err).toContain('time range is empty');
   expect(await shell.cg('activity', '--around', '1m', '-n', '1')).toMatchObject({
     out: like(/emergency change \w+: Port clash/),
     err: like(/has earlier changes/),
@@ -94,7 +95,7 @@ it('history and activity name a deleted user until the user is erased', async ()
   await world.as(ada, 'get', `/v1/deleted-users?email=${ada.email}`).expect(403);
   await world.asAdmin('delete', `/v1/users/${ada.userId}`).expect(204);
   expect(await shell.cg('user', 'erase', ada.email)).toMatchObject({ code: 2, err: like(/add --yes/) });
-  for (const command of [['activity'], ['history', 'app']])
+  for (const command of [['activity'], ['history', 'app'], ['audit', 'list', '--user', ada.email, '--until', 'today']])
     expect((await shell.cg(...command)).out).toContain(`${ada.email} (deleted)`);
   expect(await shell.cg('user', 'erase', ada.email, '--yes')).toMatchObject({
     code: 0,

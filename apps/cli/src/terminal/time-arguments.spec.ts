@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { itUnless } from '../../../../test/support/runner/skip-reasons';
-import { formatTime, parseFutureTime, parsePastTime } from './time-arguments';
+import { formatTime, parseFutureTime, parsePastTime, parseRangeEnd } from './time-arguments';
 
 /** The name of a function, followed by its arguments. */
 type Call = readonly (string | undefined)[];
@@ -9,6 +9,7 @@ const now = new Date('2026-03-27T14:30:20Z');
 
 function runCall([name, text = '', extra]: Call): string {
   if (name === 'format') return formatTime(text, extra);
+  if (name === 'end') return parseRangeEnd(text, { option: '--until', now }).toISOString();
   if (name === 'past') return parsePastTime(text, { option: '--as-of', now }).toISOString();
   return parseFutureTime(text, { option: '--at', now, start: extra ? new Date(extra) : now }).toISOString();
 }
@@ -31,6 +32,18 @@ function inZone(TZ: string, calls: readonly Call[]): readonly string[] {
 const inBerlin = (calls: readonly Call[]): readonly string[] => inZone('Europe/Berlin', calls);
 
 afterEach(() => jest.restoreAllMocks());
+
+it('includes the whole day or minute at the end of a range', () => {
+  const cases = {
+    today: '2026-03-27T22:59:59.999Z',
+    // This day has 25 hours.
+    '2025-10-26': '2025-10-26T22:59:59.999Z',
+    'yesterday 18:00': '2026-03-26T17:00:59.999Z',
+    '2026-03-01T18:00:30+01:00': '2026-03-01T17:00:30.000Z',
+    '2h': '2026-03-27T12:30:20.000Z',
+  };
+  expect(inBerlin(Object.keys(cases).map((text) => ['end', text]))).toEqual(Object.values(cases));
+});
 
 it('parses absolute and relative times in the local time zone', () => {
   const cases = {

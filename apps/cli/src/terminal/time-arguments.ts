@@ -54,6 +54,16 @@ export function parsePastTime(text: string, { option, now }: Omit<TimeFlagContex
   return time;
 }
 
+/** Parses the inclusive end of a time range. A day or a minute includes all of it. */
+export function parseRangeEnd(text: string, input: Omit<TimeFlagContext, 'start'>): Date {
+  const time = parsePastTime(text, input);
+  if (/(?:^|[t ])\d{1,2}:\d\d(?!:)/i.test(text)) return new Date(time.getTime() + 59_999);
+  if (!/^(?:[a-z]+|\d{4}-\d\d-\d\d)$/i.test(text)) return time;
+  const zone = localZone() ?? utc;
+  const nextMidnight = (Math.floor(wallClockOf(time, zone) / dayMs) + 1) * dayMs;
+  return new Date(nearestInstant(nextMidnight, zone.offsetAt) - 1);
+}
+
 const unitsMs: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: dayMs, w: 7 * dayMs };
 
 /** Returns the local date and time in the zone as milliseconds, as if the zone were UTC. */

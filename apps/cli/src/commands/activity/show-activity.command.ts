@@ -8,7 +8,8 @@ import { hangingIndent } from '../../terminal/terminal-text';
 import { describePreviewedChange } from '../shared/describe-changes';
 import { shortId } from '../change-requests/change-request';
 import { ignoreUnsupported } from '../change-requests/failed-checks';
-import { formatTime, parsePastTime } from '../../terminal/time-arguments';
+import { printMessage } from '../../terminal/terminal-text';
+import { formatTime, parsePastTime, parseRangeEnd } from '../../terminal/time-arguments';
 import { describeMissingChanges } from '../shared/removed-content';
 import { loadUserNames } from '../shared/user-names';
 
@@ -83,9 +84,12 @@ export function parseTimeRange({ since, until, around }: Options): Query {
   const now = new Date();
   const parse = (text: string | undefined, option: string, offsetMinutes = 0) =>
     text && new Date(parsePastTime(text, { option, now }).getTime() + offsetMinutes * 60_000).toISOString();
-  return around === undefined
-    ? { since: parse(since, '--since'), until: parse(until, '--until') }
-    : { since: parse(around, '--around', -aroundMinutes), until: parse(around, '--around', aroundMinutes) };
+  if (around !== undefined)
+    return { since: parse(around, '--around', -aroundMinutes), until: parse(around, '--around', aroundMinutes) };
+  const start = parse(since, '--since');
+  const end = until && parseRangeEnd(until, { option: '--until', now }).toISOString();
+  if (start && end && start >= end) printMessage('The time range is empty: --since must be earlier than --until.');
+  return { since: start, until: end };
 }
 
 async function fetchLatest(api: Api, query: Query, maxItems: number) {

@@ -156,7 +156,7 @@ function Actor({ record: { actorId, actorEmail, command, subject } }: { record: 
     command.startsWith('session.begin') && subject.type === 'user' ? [subject.id, subject.name] : [actorId, actorEmail];
   if (name !== null) return <UserText>{name}</UserText>;
   if (id === null) return 'system';
-  // The actor filter finds a deleted user only by ID.
+  // The actor filter finds an erased user only by ID.
   return (
     <TextLink to="." search={{ who: id }}>
       <DeletedUser id={id} />

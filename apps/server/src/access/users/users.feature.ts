@@ -9,6 +9,7 @@ import { resetPassword } from './commands/reset-password.command';
 import { restoreUser } from './commands/restore-user.command';
 import { unlinkUser } from './commands/unlink-user.command';
 import { updateUser } from './commands/update-user.command';
+import { deletedUserIdsOf } from './deleted-users.rules';
 import { refreshFamilies, refreshFamilyOfUser } from './refresh-families.table';
 import { userPermissions } from './users.permissions';
 import { normalizeEmail } from './user.rules';
@@ -37,7 +38,11 @@ export const usersFeature: Feature = {
   permissions: userPermissions,
   actors: {
     emailOf: (state, actorId) => state.of(users).get(actorId)?.email,
-    idOf: (state, email) => state.of(users).find('email', normalizeEmail(email))?.id,
+    idsOf: (state, input) => {
+      const email = normalizeEmail(input);
+      const user = state.of(users).find('email', email);
+      return [...(user ? [user.id] : []), ...deletedUserIdsOf(state, email)];
+    },
   },
   subjects: { user: (state, userId) => state.of(users).get(userId)?.email },
   tags: { Users: 'Manage the users of the admin API and the console.' },

@@ -56,7 +56,8 @@ describe('AuditService.list', () => {
     const commands = [1, 2].map((version) => ({ type: 'config.update', version }));
     const actors: ActorDirectory = {
       emailOf: (_state, actorId) => (actorId === 'user-1' ? 'ada@example.com' : undefined),
-      idOf: (_state, email) => (email === 'ada@example.com' ? 'user-1' : undefined),
+      idsOf: (_state, email) =>
+        ({ 'ada@example.com': ['user-1'], 'reused@example.com': ['user-1', 'user-2'] })[email] ?? [],
     };
     const names = {
       nameOfSubject: () => 'the app',
@@ -124,6 +125,11 @@ describe('AuditService.list', () => {
         projectId === 'p1' && subjectId === 'app' && actorId === 'user-2' && command.startsWith('config.update@'),
     ],
     ["an actor's email address", { actorId: 'ada@example.com' }, ({ actorId }) => actorId === 'user-1'],
+    [
+      'an address that two users have had',
+      { actorId: 'reused@example.com' },
+      ({ actorId }) => actorId === 'user-1' || actorId === 'user-2',
+    ],
     ['a start time', { since: '2026-01-01T00:15:00+00:00' }, ({ at }) => at >= '2026-01-01T00:15:00.000Z'],
     ['an end time', { until: '2026-01-01T00:02:00.0005Z' }, ({ at }) => at <= '2026-01-01T00:02:00.000Z'],
     ['a time before all records', { until: '0000-01-01T00:00:00Z' }, () => false],

@@ -65,7 +65,9 @@ function toAuditDto(
   };
 }
 
-interface ProjectScope {
+interface SearchScope {
+  /** `[undefined]` for all actors. */
+  readonly actorIds: readonly (string | undefined)[];
   /** `[undefined]` for all projects. */
   readonly projectIds: readonly (string | undefined)[];
 }
@@ -82,7 +84,7 @@ export class AuditService {
 
   /** Lists records newest first. Records written after the first page was read do not appear on later pages. */
   async list(query: AuditQuery, context: RequestContext): Promise<Page<AuditDto>> {
-    const filter = { ...query, actorId: this.#actorIdOf(query.actorId, context) };
+    const filter = { ...query, actorIds: this.#actorIdsOf(query.actorId, context) };
     const projectIds = this.#projectsOf(query, context);
     requireKnownCommand(query.command, this.registry.commands);
     requireKnownConfig(query, ({ key }) =>
@@ -130,21 +132,21 @@ export class AuditService {
     }
   }
 
-  /** The filter accepts an email address or an ID. A deleted user can be found only by ID. */
-  #actorIdOf(actor: string | undefined, context: RequestContext): string | undefined {
-    if (!actor?.includes('@')) return actor;
-    const id = this.registry.actors.idOf(this.consensus.state, actor);
+  /** The filter accepts an email address or an ID. An erased user can be found only by ID. */
+  #actorIdsOf(actor: string | undefined, context: RequestContext): SearchScope['actorIds'] {
+    if (!actor?.includes('@')) return [actor];
+    const ids = this.registry.actors.idsOf(this.consensus.state, actor);
     // Only system administrators may learn which addresses have accounts. For other callers, an unknown address just
     // matches no records.
-    if (id !== undefined || !this.#canRead(undefined, context)) return id ?? actor;
-    const message = "does not match any user's email address; for a deleted user, pass the user ID";
+    if (ids.length > 0 || !this.#canRead(undefined, context)) return ids;
+    const message = "does not match any user's email address; for an erased user, pass the user ID";
     return reject('validation-failed', { errors: [{ parameter: 'actorId', message }] });
   }
 
   /** Returns the matching records, newest first. */
   async #find(
     transaction: EntityManager,
-    { projectIds, configKey, actorId, command, limit }: AuditQuery & ProjectScope,
+    { projectIds, configKey, actorIds, command, limit }: AuditQuery & SearchScope,
     [first, last]: readonly [number, number],
     readerId: string | null,
   ): Promise<readonly AuditRecordEntity[]> {
@@ -153,8 +155,10 @@ export class AuditService {
     const { state } = this.consensus;
     // Deduplicate, because one changeset may have changed several of these projects.
     const matchingIndexes = new Set<number>();
-    for (const projectId of projectIds) {
-      const filter = { projectId, configKey, actorId, commands };
+    const filters = projectIds.flatMap((projectId) =>
+      actorIds.map((actorId) => ({ projectId, configKey, actorId, commands })),
+    );
+    for (const filter of filters) {
       const changesetLists = changesetListsOf(this.registry.hashedHistory, state, filter, readerId);
       for (const index of await search.find(filter, this.configs, changesetLists)) matchingIndexes.add(index);
     }

@@ -13,7 +13,8 @@ import type { StateView } from './state/state';
 export interface ActorDirectory {
   /** Returns undefined if the actor was deleted. */
   emailOf(state: StateView, actorId: string): string | undefined;
-  idOf(state: StateView, email: string): string | undefined;
+  /** Includes deleted users who had the address, unless it was erased. */
+  idsOf(state: StateView, email: string): readonly string[];
 }
 
 /** Looks up API tokens. */
@@ -74,7 +75,7 @@ export class CommandRegistry {
   readonly #references: ReferenceDefinition[] = [];
   readonly encryptedColumns: EncryptedColumn[] = [];
   /** Finds no actors until a feature provides users. */
-  actors: ActorDirectory = { emailOf: () => undefined, idOf: () => undefined };
+  actors: ActorDirectory = { emailOf: () => undefined, idsOf: () => [] };
   /** Finds no tokens until a feature provides them. */
   tokens: TokenDirectory = {
     idOf: () => undefined,
