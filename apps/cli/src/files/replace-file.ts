@@ -2,7 +2,7 @@ import { chmodSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path';
 import { copyOwner } from './file-owner';
 import { resolveLinkTarget } from './link-target';
-import { systemErrorReason } from './system-error';
+import { describeReplaceError } from './system-error';
 
 /**
  * Replaces a file atomically, preserving symlinks, permissions and the owner. A new file gets the owner of its directory,
@@ -27,5 +27,5 @@ export function replaceFile(path: string, text: string | Buffer, mode?: number):
 
 /** Node's message names the temporary file or no file at all, so name the user's file instead. */
 function toWriteError(path: string, error: NodeJS.ErrnoException): Error {
-  return Object.assign(new Error(`Cannot write ${path}: ${systemErrorReason(error)}.`), { code: error.code });
+  return Object.assign(new Error(describeReplaceError(path, error)), { code: error.code });
 }

@@ -6,11 +6,13 @@ import type { World } from '../../../support/node/world';
 
 let world: World;
 let shell: CommandLine;
+let apiKey: string;
 
 beforeAll(async () => void (world = await sharedWorld()));
 beforeEach(async () => {
   const project = await world.aProject();
   await world.aConfig(project, await world.aSchema(), 'web', { port: 7 });
+  ({ apiKey } = project);
   shell = CommandLine.in(world, project);
   // A directory cannot be created below a file, even by root.
   shell.write('file', 'mine');
@@ -39,6 +41,17 @@ it('pull reports the files that it wrote if it cannot record their versions', as
     ),
   });
   expect(JSON.parse(shell.read('configs/web.json'))).toEqual({ port: 7 });
+});
+
+it.each([
+  'agent --once --app shop --api-key-file key --write web=etc/web.json',
+  'agent --once --app shop --api-key-file key --write-dir etc',
+  'types --out etc/configs.ts',
+])('cg %s names the directory that is not writable', async (line) => {
+  shell.write('key', apiKey);
+  const enforcePermissions = process.getuid?.() === 0 ? 'setpriv --bounding-set -dac_override' : '';
+  const { code, err } = await shell.bash(`mkdir -m 555 etc; ${enforcePermissions} cg ${line}`, {});
+  expect([code, err]).toEqual([2, like(/the directory \S+\/etc is not writable/)]);
 });
 
 describe('a full disk', () => {

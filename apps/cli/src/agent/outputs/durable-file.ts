@@ -3,7 +3,7 @@ import { open, readdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { resolveLinkTarget } from '../../files/link-target';
 import { makeFolder } from '../../files/make-folder';
-import { systemErrorReason } from '../../files/system-error';
+import { describeReplaceError } from '../../files/system-error';
 
 /** A temporary file older than this is abandoned: no write takes that long. */
 const abandonedAfterMs = 60_000;
@@ -105,5 +105,5 @@ export function toWriteError(path: string, error: NodeJS.ErrnoException): Error 
       `Cannot replace ${path} atomically because it is a mount point. Mount its directory instead, or use ` +
         '--write-dir with a shared directory.',
     );
-  return new Error(`Cannot write ${path}: ${systemErrorReason(error)}.`);
+  return new Error(describeReplaceError(path, error));
 }

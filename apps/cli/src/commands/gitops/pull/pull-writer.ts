@@ -153,7 +153,7 @@ export class PullWriter {
 const perFileErrors: Readonly<Record<string, string>> = {
   ENAMETOOLONG: 'Its file name is too long for this file system. Use cg get, set or edit instead.',
   EISDIR: 'A directory with its file name exists.',
-  EACCES: 'Its file is not writable.',
+  EACCES: 'Its file or its directory is not writable.',
   EPERM: 'Its file is not writable.',
 };
 
