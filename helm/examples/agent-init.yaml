@@ -1,5 +1,6 @@
 # The agent as an init container: it writes the config files and exits. Use this for a CronJob, Job or Deployment that
 # reads its configs once. Replace both images, and `report` with your service's name. See docs/clients/agent.md.
+# To start while no node is reachable, mount a persistent volume in the init container, and name it in --cache-dir.
 apiVersion: batch/v1
 kind: CronJob
 metadata:

@@ -34,6 +34,7 @@ spec:
             - --url=http://config-guardian.config:8080,http://config-guardian-peers.config:8080
             - --api-key-file=/run/secrets/config-guardian/api-key
             - --app=shop
+            - --cache-dir=/cache
             - --safe-env
             - --write-dir=/configs
             - --signal=HUP:shop
@@ -60,6 +61,8 @@ spec:
           volumeMounts:
             - name: configs
               mountPath: /configs
+            - name: cache
+              mountPath: /cache
             - name: api-key
               mountPath: /run/secrets/config-guardian
               readOnly: true
@@ -84,6 +87,11 @@ spec:
           emptyDir:
             medium: Memory
             sizeLimit: 16Mi
+        # Survives container restarts. Use a persistent volume if new pods must start while no node is reachable.
+        - name: cache
+          emptyDir:
+            medium: Memory
+            sizeLimit: 32Mi
         - name: api-key
           secret:
             secretName: shop-api-key

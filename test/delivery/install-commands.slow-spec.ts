@@ -14,3 +14,11 @@ it.each([
 ])('has no command in the manual that %s', (_mistake, pattern) => {
   expect(pages.filter((page) => pattern.test(readFileSync(page, 'utf8')))).toEqual([]);
 });
+
+it('gives every long-running agent in the manual a cache, so that its service starts during an outage', () => {
+  const recipes = pages
+    .flatMap((page) => readFileSync(page, 'utf8').match(/^\S*cg agent --(?:.*\\\n)*.*/gm) ?? [])
+    .filter((command) => command.includes('--url') && !command.includes('--once'));
+  expect(recipes).not.toEqual([]);
+  expect(recipes.filter((command) => !command.includes('--cache-dir'))).toEqual([]);
+});

@@ -188,7 +188,7 @@ class Session implements ConfigSession {
     if (!this.#health.hasUndeliveredRejection) await this.#reports.reportLeaving();
     // The handlers stay until now, because a service may exit without waiting for `close`.
     this.#removeExitHandlers();
-    await this.#cache?.flush(this.values);
+    await this.#cache?.close(this.values);
   }
 
   #requireManual(method: string): void {

@@ -296,6 +296,20 @@ describe('cache file', () => {
     await withFastClock(eventually("the file has the new key's hash", () => hasKeyHash('cfg_new')));
   });
 
+  it('is written once a disk fault ends, even if no config changes', async () => {
+    await fixture.startNode({ app: 1 });
+    const obstacle = join(folder, 'obstacle');
+    writeFileSync(obstacle, '');
+    const cacheFile = join(obstacle, 'cache.json');
+    await fixture.connect({ cacheFile });
+    await withFastClock(
+      eventually('a write fails', () => fixture.warnings.some((text) => text.startsWith('Cannot write'))),
+    );
+    rmSync(obstacle);
+    await withFastClock(eventually('the write is retried', () => existsSync(cacheFile)));
+    expect(readFileSync(cacheFile, 'utf8')).toContain('"content":1');
+  });
+
   it('only causes a warning if it cannot be written', async () => {
     await fixture.startNode({ app: 1 });
     const cacheFile = join(newCachePath(), 'below-a-file.json');
@@ -307,5 +321,6 @@ describe('cache file', () => {
       expect.stringMatching(/^Ignoring the cache file .*ENOTDIR/),
       expect.stringMatching(/^Cannot write the cache file .*below-a-file\.json: /),
     ]);
+    expect(fixture.clock.hasTimer(10_000)).toBe(false);
   });
 });

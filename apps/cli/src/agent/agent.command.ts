@@ -16,17 +16,17 @@ const describeUnexpectedArgument = (word: string): string =>
 export function agentCommand(): Command {
   const command = defineCommand('agent', 'Run a sidecar that keeps config files and a service up to date', [
     '# Run a service with its configs as environment variables, and restart it on changes',
-    'cg agent --safe-env --restart -- npm start',
+    'cg agent --cache-dir cache --safe-env --restart -- npm start',
     '# Keep a file up to date, and signal a process after each change',
-    'cg agent --safe-env --write checkout=/etc/shop/checkout.json --signal HUP:shop',
+    'cg agent --cache-dir cache --safe-env --write checkout=/etc/shop/checkout.json --signal HUP:shop',
     '# Halt rollouts that make the requests of a service fail or slow down',
-    'cg agent --safe-env --metrics http://127.0.0.1:3000/metrics --restart -- ./shop',
+    'cg agent --cache-dir cache --safe-env --metrics http://127.0.0.1:3000/metrics --restart -- ./shop',
     '# Write all configs once, as in an init container',
     'cg agent --safe-env --once --write-dir /configs',
     '# Serve configs and feature flags over HTTP',
-    'cg agent --listen 127.0.0.1:8016',
+    'cg agent --cache-dir cache --listen 127.0.0.1:8016',
     '# Serve configs to Consul KV clients, and pass everything else to Consul',
-    'cg agent --consul 127.0.0.1:8500 --consul-upstream http://127.0.0.1:8501',
+    'cg agent --cache-dir cache --consul 127.0.0.1:8500 --consul-upstream http://127.0.0.1:8501',
   ])
     .usage('[options] [-- COMMAND [ARGUMENT...]]')
     .argument('[words...]', 'Command to start once the configs are loaded (after --)')

@@ -1,4 +1,4 @@
-import type { Status } from '@config-guardian/client';
+import { ConfigError, type Status } from '@config-guardian/client';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -55,6 +55,21 @@ it('logs once when the connection is restored, after starting from the cache or 
     logsAfter({ source: 'live', index: 7, ageMs: 130_000 }),
   ]).toEqual([[], []]);
   expect(logsAfter({ source: 'live', index: 9, ageMs: 20 })).toEqual(restored);
+});
+
+it.each([
+  ['suggests --cache-dir', undefined],
+  ['does not suggest --cache-dir if it is set', folder],
+])('%s while it waits for a node', async (_behavior, cacheDir) => {
+  const apiKeyFile = join(folder, 'key');
+  writeFileSync(apiKeyFile, 'cfg_any');
+  jest.mocked(connectWithRuntime).mockRejectedValueOnce(new ConfigError('no-values', 'No node responded.'));
+  const shutdown = new AbortController();
+  const log = new AgentLog('text', (line) => shutdown.abort(line));
+  const projects = [{ urls: ['http://127.0.0.1:1'], apiKeyFile, keys: undefined }];
+  const settings = { projects, app: 'shop', instance: undefined, cacheDir, tls: {}, once: false, waitMs: 1 };
+  await new WatchedProjects(settings, log, jest.fn()).connect(shutdown.signal);
+  expect(shutdown.signal.reason).toMatch(cacheDir ? /Retrying in [^A-Z]*$/ : /Retrying in .*add --cache-dir/);
 });
 
 it('applies one overrides file across its projects, and stays out of rollouts', async () => {

@@ -207,7 +207,9 @@ export class WatchedProjects implements AgentValues {
         if (!(error instanceof ConfigError)) throw error;
         if (error.code !== 'no-values') abortCommand('failed', error.message);
         const delayMs = backoff.next();
-        this.log.warn(`${error.message} Retrying in ${formatSeconds(delayMs)}.`);
+        const hint =
+          this.settings.cacheDir === undefined ? ' To start during future outages, add --cache-dir DIR.' : '';
+        this.log.warn(`${error.message} Retrying in ${formatSeconds(delayMs)}.${hint}`);
         await sleep(delayMs, signal);
       }
     }

@@ -24,6 +24,7 @@ const config = await connect({
   urls: '${nodeUrl}',
   apiKey: process.env.API_KEY,
   app: 'my-service',
+  cacheFile: 'cache/configs.json',
 });
 // config.get always returns the latest value.
 setInterval(() => {
@@ -39,7 +40,7 @@ setInterval(() => {
     install: `npm install --allow-remote=root --global ${nodeUrl}/downloads/config-guardian-cli.tgz`,
     command: `(umask 077; echo ${key} > api.key)
 cg agent --url ${nodeUrl} --api-key-file api.key \\
-  --app my-service --listen 127.0.0.1:8016`,
+  --app my-service --cache-dir cache --listen 127.0.0.1:8016`,
   },
   {
     client: 'Spring',

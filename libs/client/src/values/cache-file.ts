@@ -22,6 +22,7 @@ interface CacheHeader {
 }
 
 const writeDelayMs = 1_000;
+const retryDelayMs = 10_000;
 /** A temporary file older than this is abandoned: no write takes that long. */
 const abandonedAfterMs = 60_000;
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex');
@@ -32,6 +33,8 @@ const hashOf = (text: string): string => createHash('sha256').update(text).diges
  */
 export class CacheFile {
   #cancelScheduledWrite: (() => void) | undefined;
+  #cancelRetry: (() => void) | undefined;
+  #isFailing = false;
   #writing: Promise<void> = Promise.resolve();
   #hasRemovedLeftovers = false;
 
@@ -56,22 +59,38 @@ export class CacheFile {
 
   /** Schedules a write, so that changes in quick succession are written together. */
   save(values: LiveValues): void {
-    this.#cancelScheduledWrite ??= this.clock.after(writeDelayMs, () => void this.flush(values));
+    this.#cancelScheduledWrite ??= this.clock.after(writeDelayMs, () => void this.#flush(values));
   }
 
   /** Starts a scheduled write now, because its timer does not keep the process alive. */
   flushIfScheduled(values: LiveValues): void {
-    if (this.#cancelScheduledWrite) void this.flush(values);
+    if (this.#cancelScheduledWrite) void this.#flush(values);
   }
 
-  /** Resolves once the values are on disk. A failure is logged as a warning. */
-  flush(values: LiveValues): Promise<void> {
+  /** Writes the values one last time. A failure is logged as a warning. */
+  async close(values: LiveValues): Promise<void> {
+    await this.#flush(values);
+    this.#cancelRetry?.();
+  }
+
+  #flush(values: LiveValues): Promise<void> {
     this.#cancelScheduledWrite?.();
     this.#cancelScheduledWrite = undefined;
-    this.#writing = this.#writing
-      .then(() => this.#write(values))
-      .catch((error: unknown) => this.warn(`Cannot write the cache file ${this.path}: ${messageOf(error)}`));
+    this.#writing = this.#writing.then(() => this.#writeOrRetryLater(values));
     return this.#writing;
+  }
+
+  async #writeOrRetryLater(values: LiveValues): Promise<void> {
+    this.#cancelRetry?.();
+    try {
+      await this.#write(values);
+      this.#isFailing = false;
+    } catch (error) {
+      // A retry is not a scheduled write, or `flushIfScheduled` would keep a finished process alive on a full disk.
+      this.#cancelRetry = this.clock.after(retryDelayMs, () => void this.#flush(values));
+      if (!this.#isFailing) this.warn(`Cannot write the cache file ${this.path}: ${messageOf(error)}`);
+      this.#isFailing = true;
+    }
   }
 
   async #parse(text: string): Promise<ProjectValues> {

@@ -85,7 +85,7 @@ function parseDepth(text: string): number {
 
 const formatSettings = (map: ConsulMap): string =>
   '# Serves the imported configs under their Consul keys:\n' +
-  '# cg agent --config THIS_FILE --url URL --api-key-file FILE --app NAME\n' +
+  '# cg agent --config THIS_FILE --url URL --api-key-file FILE --app NAME --cache-dir DIR\n' +
   yamlText({ consul: '127.0.0.1:8500', consulKeys: map.map((mapping) => ({ ...mapping })) });
 
 function parseSettings(text: string): ConsulMap {
