@@ -52,7 +52,7 @@ export function mockApi(responses: Readonly<Record<string, unknown>>): void {
     const response = typeof entry === 'function' ? (entry as () => unknown)() : entry;
     return Promise.resolve(
       response instanceof ProblemResponse
-        ? Response.json(response.body, { status: response.body.status })
+        ? Response.json({ type: `/problems/${response.body.code}`, ...response.body }, { status: response.body.status })
         : Response.json(response),
     );
   });

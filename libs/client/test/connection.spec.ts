@@ -1,4 +1,5 @@
 import { eventually } from '../../../test/support/common/eventually';
+import { htmlPage, jsonError } from '../../../test/support/http/gateway';
 import { ClientFixture } from './client-fixture';
 import type { ScriptedNode } from './scripted-node';
 
@@ -153,6 +154,21 @@ describe('watch stream', () => {
     await advance(10 * second);
     await eventually('it warns', () => fixture.warnings.length > 0);
     expect(fixture.warnings).toEqual([expect.stringMatching(/API key was rejected.*HTTP 403/)]);
+  });
+
+  it.each([htmlPage(200), jsonError(401)])('keeps the values and names the proxy that returns %j', async (response) => {
+    const node = await fixture.startNode({ a: 1 });
+    const config = await fixture.connect();
+    await waitForStream(node);
+    node.gatewayResponse = response;
+    node.endStreams();
+    await eventually('it warns', () => {
+      // Advancing the clock during a request would make it time out.
+      if (fixture.sentRequests.open === 0) fixture.clock.advance(30 * second);
+      return fixture.warnings.length > 0;
+    });
+    expect(fixture.warnings).toEqual([expect.stringMatching(/^Cannot watch any node.*HTTP \d+: a proxy/)]);
+    expect(config.get('a')).toBe(1);
   });
 
   it('keeps the values while the API key is rejected, and resumes with the new key', async () => {

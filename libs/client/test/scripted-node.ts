@@ -3,6 +3,7 @@ import { createServer } from 'node:http';
 import type { ServerOptions } from 'node:https';
 import { createServer as createSecureServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
+import type { GatewayResponse } from '../../../test/support/http/gateway';
 
 export type NodeMode =
   /** Behaves like a healthy node. */
@@ -31,6 +32,8 @@ interface RecordedRequest {
  */
 export class ScriptedNode {
   mode: NodeMode = 'healthy';
+  /** If set, a gateway returns this for every request. */
+  gatewayResponse: GatewayResponse | undefined;
   /** The only API key that is accepted, or null to accept any. */
   acceptedKey: string | null = null;
   /** The X-Config-Scope header of streams, or null to act as an older node that omits it. */
@@ -138,6 +141,10 @@ export class ScriptedNode {
     for await (const chunk of request) chunks.push(chunk as Buffer);
     const { method = '', url = '', headers } = request;
     this.requests.push({ method, path: url, headers, body: Buffer.concat(chunks).toString() });
+    if (this.gatewayResponse) {
+      const { status, type, body } = this.gatewayResponse;
+      return void response.writeHead(status, { 'Content-Type': type }).end(body);
+    }
     if (method === 'POST') return void response.writeHead(this.reportStatus(Buffer.concat(chunks).toString())).end();
     this.openRequestCount += 1;
     response.once('close', () => (this.openRequestCount -= 1));

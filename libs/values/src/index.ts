@@ -54,6 +54,7 @@ export { isProductionName } from './product/production-name';
 export { specialSpaceInName, specialSpaceInValue } from './text/special-spaces';
 export { chatEventTypes, isChatFormat } from './product/chat-events';
 export { chooseSchemaName, isNameOrNumbered } from './product/schema-name';
+export { describeProxyResponse, isNodeProblem } from './product/proxy-response';
 export { webhookLabel } from './product/webhook-label';
 export {
   dayMs,

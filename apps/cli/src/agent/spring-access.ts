@@ -1,4 +1,5 @@
 import type { SpringRequest } from '@config-guardian/protocols';
+import { ApiError } from '../api/api-error';
 import { sendRequest, type ApiRequest } from '../api/send-request';
 
 const timeoutMs = 2_000;
@@ -19,11 +20,13 @@ export function createSpringAccessCheck(
 
   async function ask(url: string, path: string): Promise<string | undefined> {
     const headers = { Authorization: `Basic ${btoa(`agent:${getApiKey().trim()}`)}` };
-    const { status, text } = await sendRequest({ url }, { method: 'GET', path, headers, timeoutMs, tls });
-    if ([200, 404, 422].includes(status)) return undefined;
-    const { code, detail } = JSON.parse(text) as { readonly code?: string; readonly detail?: string };
-    if (code !== 'config-not-permitted') throw new Error(detail);
-    return detail;
+    const response = await sendRequest({ url }, { method: 'GET', path, headers, timeoutMs, tls });
+    // A proxy's sign-in page is no verdict.
+    if (response.status === 200 && !response.headers['content-type']?.startsWith('text/html')) return undefined;
+    const error = new ApiError(response, url);
+    if (error.status === 404 || error.status === 422) return undefined;
+    if (error.code !== 'config-not-permitted') throw error;
+    return error.message;
   }
 
   return async ({ names, profiles, resource }, index) => {

@@ -1,5 +1,6 @@
 import type { ApiSchemas } from './api-schemas';
 import type { Credentials } from './api';
+import { ApiError, parseResponse } from './api-error';
 import type { ApiResponse, Server } from './send-request';
 import { sendRequest } from './send-request';
 import { abortCommand } from '../terminal/command-error';
@@ -9,6 +10,13 @@ import type { Session, SessionStore } from './session-store';
 const refreshMarginMs = 30_000;
 
 export type TokenPair = ApiSchemas['TokenPairDto'];
+
+/** Throws `ApiError` unless the response has tokens, so that a proxy's response never replaces a stored session. */
+export function parseTokens<Tokens extends TokenPair>(response: ApiResponse, url: string): Tokens {
+  const tokens = parseResponse<Tokens | undefined>(response, url);
+  if (typeof tokens?.refreshToken !== 'string') throw new ApiError(response, url);
+  return tokens;
+}
 
 export const toStoredTokens = ({ accessToken, refreshToken, expiresIn }: TokenPair) => ({
   accessToken,
@@ -91,12 +99,13 @@ class SessionAccess implements Credentials {
       // Another process has already refreshed the session or logged out.
       if (!stored || stored.accessToken !== usedToken) return stored;
       const response = await requestRefresh(stored);
-      if (response.status === 200) return { ...stored, ...toStoredTokens(JSON.parse(response.text) as TokenPair) };
-      if (response.status === 401) return undefined;
-      return abortCommand(
-        'failed',
-        `Could not refresh your session: ${stored.url} returned HTTP ${response.status}. Try again.`,
-      );
+      try {
+        return { ...stored, ...toStoredTokens(parseTokens(response, stored.url)) };
+      } catch (error) {
+        if (!(error instanceof ApiError)) throw error;
+        if (error.status === 401) return undefined;
+        return abortCommand('failed', `Could not refresh your session: ${error.message}`);
+      }
     });
     const profileFlag = this.profile === 'default' ? '' : ` --profile ${this.profile}`;
     if (!renewed)

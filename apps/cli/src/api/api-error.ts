@@ -1,3 +1,4 @@
+import { describeProxyResponse, isNodeProblem, parseStored } from '@config-guardian/values';
 import type { ApiSchemas } from './api-schemas';
 import { errorMessage, withFlagNames } from './policy-errors';
 import type { ApiResponse } from './send-request';
@@ -8,7 +9,7 @@ export type InputError = ApiSchemas['InputErrorDto'];
 /** A config that would be invalid under a new schema. */
 export type BrokenConfig = ApiSchemas['BrokenConfigDto'];
 
-/** An error response (RFC 9457). Every field is optional, because the response may come from a proxy. */
+/** An error response (RFC 9457). */
 type Problem = Partial<Omit<ApiSchemas['ProblemDto'], 'breaks'>> & { readonly breaks?: readonly BrokenConfig[] };
 
 /** Problems with the content or with its base version. Retrying does not help. */
@@ -34,8 +35,12 @@ const hints: Readonly<Record<string, string>> = {
   'client-certificate-required': 'Set CG_CERT and CG_CERT_KEY to the PEM files of your client certificate.',
 };
 
-/** An error response from the server. */
+/** These statuses mean the same whether a node or a proxy returns them. */
+const isTransportStatus = (status: number): boolean => status === 413 || status === 429 || status >= 500;
+
+/** An error response from a node, or any response from a proxy instead of a node. */
 export class ApiError extends Error {
+  /** 0 for a proxy's status that would be misread: its 401 says nothing about the session, nor its 404 about a config. */
   readonly status: number;
   readonly code: string;
   readonly errors: readonly InputError[];
@@ -47,10 +52,8 @@ export class ApiError extends Error {
 
   constructor({ status, headers, text }: ApiResponse, url: string) {
     const problem = parseProblem(text);
-    const redirect = headers.location === undefined ? '' : ` with a redirect to ${headers.location}`;
-    const unexpectedResponse = `${url} returned HTTP ${status}${redirect}, which is not a Config Guardian response. Check the URL.`;
-    super(problem === undefined ? unexpectedResponse : describeProblem(problem, status));
-    this.status = status;
+    super(problem ? describeProblem(problem, status) : describeProxyResponse(url, status, headers.location));
+    this.status = problem || isTransportStatus(status) ? status : 0;
     this.code = problem?.code ?? '';
     this.errors = problem?.errors?.map((error) => ({ ...error, message: errorMessage(error) })) ?? [];
     this.currentVersion = problem?.currentVersion;
@@ -86,6 +89,16 @@ export class ApiError extends Error {
   }
 }
 
+/** Returns the body of a node's successful response. Throws `ApiError` for any other, such as a proxy's sign-in page. */
+export function parseResponse<Body>(response: ApiResponse, url: string): Body {
+  if (response.status >= 300) throw new ApiError(response, url);
+  try {
+    return (response.status === 204 ? undefined : parseStored(response.text)) as Body;
+  } catch {
+    throw new ApiError(response, url);
+  }
+}
+
 /** Converts a pointer into the request body to a pointer into the config or schema. */
 export const stripContentPrefix = (pointer: string): string => pointer.replace(/^\/content(?=\/|$)/, '');
 
@@ -97,8 +110,8 @@ function describeProblem({ detail, title, errors: [first] = [] }: Problem, statu
 
 function parseProblem(text: string): Problem | undefined {
   try {
-    const problem = JSON.parse(text) as Problem | null;
-    return typeof problem?.code === 'string' ? problem : undefined;
+    const problem = JSON.parse(text) as Problem;
+    return isNodeProblem(problem) ? problem : undefined;
   } catch {
     return undefined;
   }

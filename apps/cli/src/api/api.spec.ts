@@ -62,7 +62,11 @@ describe('when the node crashes after accepting a write', () => {
     const restarted = createServer((_request, response) => {
       const isStarting = ++requestCount <= 3;
       response.statusCode = isStarting ? 503 : 200;
-      response.end(isStarting ? '{"code":"not-ready","title":"The node is starting."}' : '{"version":2}');
+      response.end(
+        isStarting
+          ? '{"type":"/problems/not-ready","code":"not-ready","title":"The node is starting."}'
+          : '{"version":2}',
+      );
     });
     await new Promise<void>((resolve) => void restarted.listen(port, '127.0.0.1', resolve));
     expect(await changed).toEqual({ version: 2 });
@@ -82,7 +86,10 @@ it('gives up sooner when each error response is slow', async () => {
   const slow = createServer((_request, response) => {
     requestCount += 1;
     response.statusCode = 503;
-    setTimeout(() => response.end('{"code":"not-ready","title":"The database is unavailable."}'), 60);
+    setTimeout(
+      () => response.end('{"type":"/problems/not-ready","code":"not-ready","title":"The database is unavailable."}'),
+      60,
+    );
   });
   await new Promise<void>((resolve) => void slow.listen(0, '127.0.0.1', resolve));
   const url = `http://127.0.0.1:${(slow.address() as AddressInfo).port}`;

@@ -2,13 +2,13 @@ import { randomUUID } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as wait } from 'node:timers/promises';
-import { backoffMs, jsonText, parseStored } from '@config-guardian/values';
+import { backoffMs, jsonText } from '@config-guardian/values';
 import type { StreamBlock } from '../../../../libs/client/src/http/event-parser';
 import type { Page } from './api-schemas';
 import type { Progress } from '../terminal/progress';
 import { withWriteInFlight } from '../terminal/signals';
 import { readEvents } from './event-stream';
-import { ApiError } from './api-error';
+import { ApiError, parseResponse } from './api-error';
 import type { ApiResponse, ApiRequest, Server } from './send-request';
 import { openRequest, sendRequest, ConnectionError } from './send-request';
 
@@ -16,7 +16,7 @@ import { openRequest, sendRequest, ConnectionError } from './send-request';
 export interface Credentials {
   readonly server: Server;
   authorization(): Promise<string>;
-  /** Called after a 401. Resolves with true if the request should be retried with new credentials. */
+  /** Called after a node's 401. Resolves with true if the request should be retried with new credentials. */
   renew(): Promise<boolean>;
 }
 
@@ -57,7 +57,7 @@ export class Api {
 
   async get<Body>(path: string, query: Query = {}, retryTimeoutMs?: number): Promise<Body> {
     const request = { method: 'GET', path: path + toQueryString(query), timeoutMs: requestTimeoutMs };
-    return parseStored((await this.#withProgress(() => this.#sendWithRetries(request, retryTimeoutMs))).text) as Body;
+    return this.#withProgress(() => this.#sendWithRetries<Body>(request, retryTimeoutMs));
   }
 
   /** Fetches the pages of a list, until it ends or `minItems` have arrived. */
@@ -88,10 +88,9 @@ export class Api {
       body: body && jsonText(body),
       timeoutMs: requestTimeoutMs,
     };
-    const send = () => this.#withProgress(() => this.#sendWithRetries(request));
+    const send = () => this.#withProgress(() => this.#sendWithRetries<Body>(request));
     const isDryRun = (body as { readonly dryRun?: boolean } | undefined)?.dryRun === true;
-    const response = await (isDryRun ? send() : withWriteInFlight(send).catch(rethrowWithLostWriteHint));
-    return (response.text === '' ? undefined : parseStored(response.text)) as Body;
+    return isDryRun ? send() : withWriteInFlight(send).catch(rethrowWithLostWriteHint);
   }
 
   /** Previews what a deletion would remove. */
@@ -103,7 +102,7 @@ export class Api {
       headers: { 'If-Match': '"0"' },
       timeoutMs: requestTimeoutMs,
     };
-    return parseStored((await this.#withProgress(() => this.#sendWithRetries(request))).text) as Body;
+    return this.#withProgress(() => this.#sendWithRetries<Body>(request));
   }
 
   /** Sends a POST request that has no side effects, such as a validation. */
@@ -118,14 +117,14 @@ export class Api {
       body: jsonText(body),
       timeoutMs: requestTimeoutMs,
     };
-    return parseStored((await this.#withProgress(() => this.#sendWithRetries(request, retryTimeoutMs))).text) as Body;
+    return this.#withProgress(() => this.#sendWithRetries<Body>(request, retryTimeoutMs));
   }
 
   #withProgress<T>(work: () => Promise<T>): Promise<T> {
     return this.progress.during(`Waiting for ${this.url}`, work);
   }
 
-  async #sendWithRetries(request: ApiRequest, retryTimeoutMs = this.retryTimeoutMs): Promise<ApiResponse> {
+  async #sendWithRetries<Body>(request: ApiRequest, retryTimeoutMs = this.retryTimeoutMs): Promise<Body> {
     let isRenewed = false;
     // When the first response was lost: the connection failed after the request may have reached the node.
     let responseLostAt: number | undefined;
@@ -145,12 +144,12 @@ export class Api {
       });
       elapsedMs += uptimeMs() - sentAt;
       if (!(response instanceof ConnectionError)) {
-        if (response.status < 300) return response;
-        if (response.status === 401 && !isRenewed && (await this.access.renew())) {
+        if (response.status < 300) return parseResponse<Body>(response, this.url);
+        const apiError = new ApiError(response, this.url);
+        if (apiError.status === 401 && !isRenewed && (await this.access.renew())) {
           isRenewed = true;
           continue;
         }
-        const apiError = new ApiError(response, this.url);
         if (!apiError.isTemporary) throw apiError;
         if (isLastAttempt())
           throw responseLostAt === undefined ? apiError : new ConnectionError(apiError.message, true);
@@ -175,16 +174,18 @@ export class Api {
     const streamHeaders = { ...request.headers, 'Accept-Encoding': 'identity' };
     const open = async (): Promise<IncomingMessage> => {
       const headers = { ...streamHeaders, Authorization: await this.access.authorization() };
-      return openRequest(server, { ...request, headers, timeoutMs });
+      const stream = await openRequest(server, { ...request, headers, timeoutMs });
+      const status = stream.statusCode ?? 0;
+      // No route of the API returns HTML.
+      if (status < 300 && !stream.headers['content-type']?.startsWith('text/html')) return stream;
+      throw new ApiError({ status, headers: stream.headers, text: await text(stream) }, server.url);
     };
-    let stream = await open();
-    if (stream.statusCode === 401 && (await this.access.renew())) {
-      stream.resume();
-      stream = await open();
+    try {
+      return await open();
+    } catch (error) {
+      if (error instanceof ApiError && error.status === 401 && (await this.access.renew())) return open();
+      throw error;
     }
-    const { statusCode: status = 0, headers } = stream;
-    if (status >= 300) throw new ApiError({ status, headers, text: await text(stream) }, server.url);
-    return stream;
   }
 
   async #send(request: ApiRequest): Promise<ApiResponse> {

@@ -12,7 +12,7 @@ import { ConnectionError } from './connection-error';
 
 export { ConnectionError };
 
-/** The server's URL and optional PEM files for TLS. `ca` is trusted in addition to Node's default CAs. */
+/** The server's URL and optional PEM files for TLS. `ca` replaces Node's default CAs. */
 export interface Server {
   readonly url: string;
   readonly ca?: string | undefined;

@@ -28,24 +28,30 @@ async function send(request: Request): Promise<Response> {
   for (let attempt = 1; ; attempt++) {
     const accessToken = await login.accessToken();
     headers.set('Authorization', `Bearer ${accessToken}`);
-    const response = await fetch(urlWithConsistency(request), { method, headers, signal, body }).catch(
-      rejectAsUnreachable(signal),
-    );
-    if (response.status !== 401 || attempt > 2 || (await isPasswordError(response))) return response;
+    const response = await fetch(urlWithConsistency(request), {
+      method,
+      headers,
+      signal,
+      body,
+      redirect: 'manual',
+    }).catch(rejectAsUnreachable(signal));
+    // No route of the API returns HTML.
+    if (response.headers.get('Content-Type')?.startsWith('text/html')) throw problemOf(response, undefined);
+    if (response.status !== 401 || attempt > 2 || !(await isTokenError(response))) return response;
     await login.renewRejectedToken(accessToken);
   }
 }
 
 /**
- * Whether the 401 is for a password in the body rather than for the access token. Such a request must not be retried,
- * because every attempt counts as a failed login.
+ * Whether the 401 is for the access token, rather than from a proxy or for a password in the body. A wrong password
+ * must not be retried, because every attempt counts as a failed login.
  */
-async function isPasswordError(response: Response): Promise<boolean> {
+async function isTokenError(response: Response): Promise<boolean> {
   const body: unknown = await response
     .clone()
     .json()
     .catch(() => undefined);
-  return hasCode(problemOf(response, body), 'invalid-credentials');
+  return !hasCode(problemOf(response, body), 'invalid-credentials', 'proxy-response');
 }
 
 /** Adds `consistency=local` to reads while the node has no quorum, because the node can still serve local reads. */

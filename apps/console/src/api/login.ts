@@ -92,7 +92,7 @@ class Login {
       }
       this.#applySession(response);
     } catch (error) {
-      const isRefused = error instanceof Problem && !error.isTemporary;
+      const isRefused = error instanceof Problem && !error.isTemporary && error.code !== 'proxy-response';
       if (!isRefused) throw error;
       this.state.set({ status: 'refused', reason: error.message });
     }
@@ -204,8 +204,9 @@ class Login {
     body?: object,
     path = '',
   ): Promise<Body> {
-    const init = {
+    const init: RequestInit = {
       method,
+      redirect: 'manual',
       // Safari needs a different kind of cookie over plain HTTP, which is allowed only on the node's own machine.
       headers: { 'X-Page-Protocol': location.protocol, ...(body && { 'Content-Type': 'application/json' }) },
       ...(body && { body: JSON.stringify(body) }),
@@ -213,9 +214,11 @@ class Login {
     const response = await fetch(`${nodeUrl}/console/session${path}`, init).catch(() =>
       Promise.reject(unreachableProblem()),
     );
-    const text = await response.text();
-    const json: unknown = text.startsWith('{') ? JSON.parse(text) : { user: null };
-    if (!response.ok) throw problemOf(response, json);
+    if (response.status === 204) return undefined as Body;
+    const json: unknown = await response.json().catch(() => undefined);
+    // A proxy's sign-in page must not be taken for the end of the session.
+    const isFromNode = typeof json === 'object' && json !== null && ('user' in json || 'next' in json);
+    if (!response.ok || !isFromNode) throw problemOf(response, json);
     return json as Body;
   }
 }

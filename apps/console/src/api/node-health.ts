@@ -1,4 +1,5 @@
 import { nodeUrl } from './urls';
+import { problemOf } from './problem';
 import { Subject, useSubject } from './subject';
 
 export type NodeHealth =
@@ -32,16 +33,19 @@ export function watchHealth(): () => void {
 }
 
 export async function refreshHealth(): Promise<void> {
-  const next = await fetch(`${nodeUrl}/ready`).then(readHealth, (): NodeHealth => ({ status: 'unreachable' }));
+  const next = await fetch(`${nodeUrl}/ready`, { redirect: 'manual' }).then(readHealth, (): NodeHealth => ({
+    status: 'unreachable',
+  }));
   if (JSON.stringify(next) !== JSON.stringify(health.get())) health.set(next);
 }
 
 async function readHealth(response: Response): Promise<NodeHealth> {
   if (response.ok) return { status: 'healthy' };
-  const { checks = {} } = (await response.json().catch(() => ({}))) as Readiness;
+  const body: unknown = await response.json().catch(() => ({}));
+  const { checks = {} } = body as Readiness;
   if (checks['raft']?.status === 'unavailable') return { status: 'noQuorum' };
   const failing = Object.values(checks).find(({ status }) => status === 'unavailable');
-  return { status: 'unready', reason: failing?.detail ?? `it returned HTTP ${response.status}` };
+  return { status: 'unready', reason: failing?.detail ?? problemOf(response, body).message };
 }
 
 /** The reason why writes are currently disabled, or undefined. */

@@ -1,3 +1,4 @@
+import { describeProxyResponse, isNodeProblem } from '@config-guardian/values';
 import type { components } from './api-types';
 
 export type ProblemDocument = components['schemas']['ProblemDto'];
@@ -27,13 +28,17 @@ export class Problem extends Error {
 export const unreachableProblem = (): Problem =>
   new Problem('unreachable', 'The node is not responding. Your edits are not lost.');
 
-export function problemOf({ status, headers }: Response, body: unknown): Problem {
+export function problemOf({ status, headers, type }: Response, body: unknown): Problem {
   const retryAfterMs = Number(headers.get('Retry-After') ?? 1) * 1000 || 1_000;
-  if (typeof body === 'object' && body !== null && 'code' in body) {
+  if (isNodeProblem(body)) {
     const document = body as ProblemDocument;
     return new Problem(document.code, document.detail || document.title, status, document, retryAfterMs);
   }
-  return new Problem('unexpected', `The request failed with HTTP ${status}.`, status, undefined, retryAfterMs);
+  const message =
+    type === 'opaqueredirect'
+      ? 'A proxy redirected the request, probably to its own sign-in page. Reload the page.'
+      : describeProxyResponse('The server', status);
+  return new Problem('proxy-response', message, status, undefined, retryAfterMs);
 }
 
 export const hasCode = (error: unknown, ...codes: readonly string[]): error is Problem =>

@@ -3,7 +3,7 @@ import type { ApiKey } from '../options/api-key';
 import type { AppliedIndex } from '../values/applied-index';
 import type { Clock } from '../common/clock';
 import type { NodeRequest, NodeRequests, RequestContent } from '../http/node-requests';
-import { NodeResponseError } from '../http/node-requests';
+import { hasNodeStatus, NodeResponseError } from '../http/node-requests';
 import type { Nodes } from '../http/nodes';
 import type { Settings } from '../options/options';
 import type { PlainRequest } from '../http/outgoing-request';
@@ -94,7 +94,7 @@ export class AppliedReports {
     const wasSent = await this.#postApplied(signal).then(
       () => true,
       // Older nodes do not have this route, so treat a 404 as sent instead of retrying.
-      (error: unknown) => error instanceof NodeResponseError && error.status === 404,
+      (error: unknown) => hasNodeStatus(error, 404),
     );
     this.#isScheduled = false;
     if (!wasSent) this.#schedule(retryDelayMs);

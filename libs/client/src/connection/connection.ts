@@ -3,7 +3,13 @@ import type { Backoff } from '../common/backoff';
 import type { ChangeStream } from './change-stream';
 import type { Clock } from '../common/clock';
 import type { LiveValues, ProjectValues } from '../values/live-values';
-import { isNotPermitted, isSecretsKeyMissing, NodeResponseError, idleTimeoutMs } from '../http/node-requests';
+import {
+  hasNodeStatus,
+  isNotPermitted,
+  isSecretsKeyMissing,
+  NodeResponseError,
+  idleTimeoutMs,
+} from '../http/node-requests';
 import type { Nodes } from '../http/nodes';
 import { sleep } from '../common/sleep';
 import type { ProjectReads } from './project-reads';
@@ -126,10 +132,11 @@ export class Connection {
     if (signal.aborted) return 0;
     const { nodes, apiKey, backoff, values } = this.deps;
     const message = error instanceof Error ? error.message : String(error);
-    if (isNotPermitted(error) || (error instanceof NodeResponseError && error.status === 401)) {
-      if (await apiKey.reload()) return backoff.nextDelayMs();
-      this.#rejectingNodes.add(nodes.current);
-    } else this.#rejectingNodes.delete(nodes.current);
+    // A gateway may check API keys too, so any 401 is a reason to look for a new key.
+    const isDenied = isNotPermitted(error) || (error instanceof NodeResponseError && error.status === 401);
+    if (isDenied && (await apiKey.reload())) return backoff.nextDelayMs();
+    if (isNotPermitted(error) || hasNodeStatus(error, 401)) this.#rejectingNodes.add(nodes.current);
+    else this.#rejectingNodes.delete(nodes.current);
     if (isNotPermitted(error) || this.#rejectingNodes.size === nodes.count) {
       nodes.advance();
       this.#warn(`The API key was rejected, so the values are no longer updated: ${message}`);

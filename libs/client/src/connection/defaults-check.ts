@@ -21,7 +21,7 @@ interface DefaultsCheckDependencies {
 }
 
 const isTemporary = (error: unknown): boolean =>
-  !(error instanceof NodeResponseError) || error.status === 429 || error.status >= 500;
+  !(error instanceof NodeResponseError) || error.code === undefined || error.status === 429 || error.status >= 500;
 
 /**
  * Warns if the service has a default for a config that its API key is not permitted to read. A read of the whole

@@ -2,7 +2,7 @@ import type { ApiKey } from '../options/api-key';
 import type { Backoff } from '../common/backoff';
 import type { Clock } from '../common/clock';
 import type { PartialValues, ProjectValues } from '../values/live-values';
-import { isNotPermitted, isSecretsKeyMissing, NodeResponseError } from '../http/node-requests';
+import { hasNodeStatus, isNotPermitted, isSecretsKeyMissing } from '../http/node-requests';
 import type { Nodes } from '../http/nodes';
 import { sleep } from '../common/sleep';
 import type { ProjectReads } from './project-reads';
@@ -73,7 +73,7 @@ export class InitialRead {
         this.isForbidden = isNotPermitted(error);
         if (this.isForbidden) return { newest: undefined, rejectionCount: this.nodes.count };
         // A node of another cluster does not know the key, so try the others too.
-        if (error instanceof NodeResponseError && error.status === 401) rejectionCount += 1;
+        if (hasNodeStatus(error, 401)) rejectionCount += 1;
         else if (isSecretsKeyMissing(error) && this.acceptsPartial) {
           const read = await this.reads
             .readPartial(node, { ...request, consistency: 'linearizable' })

@@ -2,7 +2,7 @@ import type { ApiKey } from '../options/api-key';
 import type { Clock } from '../common/clock';
 import type { PartialValues, ProjectValues } from '../values/live-values';
 import type { NodeResponse, NodeRequests } from '../http/node-requests';
-import { NodeConnectionError } from '../http/node-requests';
+import { NodeConnectionError, proxyResponseAdvice } from '../http/node-requests';
 import { parseConfig, parseProject, parseUnavailable } from '../values/received-config';
 import type { ReceivedConfig } from '../values/received-config';
 
@@ -77,8 +77,7 @@ export class ProjectReads {
     const sentAt = this.clock.now();
     const response = await this.requests.request(node, apiKey, { path: target, headers, ...rest });
     const index = Number(response.headers['x-config-index']);
-    if (!Number.isSafeInteger(index))
-      throw new NodeConnectionError(`${node.origin} responded, but is not a Config Guardian node`);
+    if (!Number.isSafeInteger(index)) throw new NodeConnectionError(`${node.origin}: ${proxyResponseAdvice}`);
     const ageAtNodeMs = Number(response.headers['x-config-age'] ?? 0);
     return { response, apiKey, index, project, ageMs: this.clock.now() - sentAt + ageAtNodeMs };
   }

@@ -10,11 +10,11 @@ import { release } from '../common/release';
 /** A node could not be reached or did not respond in time. */
 export class NodeConnectionError extends Error {}
 
-/** A node returned an error. */
+/** A node returned an error, or a proxy responded instead of the node. */
 export class NodeResponseError extends Error {
   constructor(
     readonly status: number,
-    /** The last segment of the problem type, such as `no-leader`. */
+    /** The problem code, such as `no-leader`. Undefined if the response is a proxy's. */
     readonly code: string | undefined,
     readonly retryAfterMs: number,
     message: string,
@@ -22,6 +22,10 @@ export class NodeResponseError extends Error {
     super(message);
   }
 }
+
+/** Whether a node returned this status. A proxy's 401 or 404 says nothing about the API key or the node's routes. */
+export const hasNodeStatus = (error: unknown, status: number): boolean =>
+  error instanceof NodeResponseError && error.code !== undefined && error.status === status;
 
 /** Whether a node rejected a request because it cannot decrypt a secret. */
 export const isSecretsKeyMissing = (error: unknown): error is NodeResponseError =>
@@ -56,6 +60,8 @@ const connectTimeoutMs = 3_000;
 /** Nodes send a heartbeat every ten seconds. */
 export const idleTimeoutMs = 15_000;
 const maxProblemBytes = 64 * 1024;
+export const proxyResponseAdvice =
+  "a proxy or another application responded, not a Config Guardian node. Check the URL and the proxy's rules";
 export const userAgentPrefix = 'config-guardian-client/';
 const userAgent = `${userAgentPrefix}${release} node/${process.versions.node}`;
 
@@ -72,7 +78,7 @@ export class NodeRequests {
   /** Resolves once a 200 response starts. Rejects with `NodeConnectionError` or `NodeResponseError`. */
   async open(node: URL, apiKey: string, request: NodeRequest): Promise<IncomingMessage> {
     const response = await this.#send(node, apiKey, request);
-    if (response.statusCode === 200) return response;
+    if (response.statusCode === 200 && !isWebPage(response)) return response;
     throw toResponseError(this.#nameOf(node), response, await this.#readBody(response, maxProblemBytes));
   }
 
@@ -80,7 +86,7 @@ export class NodeRequests {
   async request(node: URL, apiKey: string, request: NodeRequest): Promise<NodeResponse> {
     const response = await this.#send(node, apiKey, request);
     const { statusCode: status = 0, headers } = response;
-    const isSuccess = (status >= 200 && status < 300) || status === 304;
+    const isSuccess = (status >= 200 && status < 300 && !isWebPage(response)) || status === 304;
     const body = await this.#readBody(response, isSuccess ? Infinity : maxProblemBytes);
     if (!isSuccess) throw toResponseError(this.#nameOf(node), response, body);
     return { status, headers, body };
@@ -193,6 +199,10 @@ export function startIdleTimer(clock: Clock, onIdle: () => void): { reset(): voi
   return { reset: () => void (lastActivityAt = clock.now()), stop: () => cancel() };
 }
 
+/** A proxy's sign-in page may have the status 200, but no route of the API returns HTML. */
+const isWebPage = ({ statusCode, headers }: IncomingMessage): boolean =>
+  statusCode === 200 && headers['content-type']?.startsWith('text/html') === true;
+
 const urlOf = (node: URL, path: string): URL => new URL(node.pathname.replace(/\/$/, '') + path, node);
 
 function onConnected(outgoing: ClientRequest, connected: () => void): void {
@@ -208,9 +218,9 @@ function describeCause(error: Error & { readonly code?: string; readonly errors?
 
 function toResponseError(node: string, { statusCode = 0, headers }: IncomingMessage, body: string): NodeResponseError {
   const { type, detail, title } = parseProblem(body);
-  const code = typeof type === 'string' ? type.split('/').at(-1) : undefined;
+  const code = typeof type === 'string' ? /^\/problems\/([\w-]+)$/.exec(type)?.[1] : undefined;
   const redirect = headers.location === undefined ? '' : ` with a redirect to ${headers.location}`;
-  const description = detail ?? title ?? (code === undefined ? 'this is not a Config Guardian response' : code);
+  const description = code === undefined ? proxyResponseAdvice : (detail ?? title ?? code);
   const retryAfterMs = (Number(headers['retry-after']) || 0) * 1_000;
   return new NodeResponseError(
     statusCode,

@@ -3,6 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { ApiError } from '../../api/api-error';
 import type { Server } from '../../api/send-request';
+import { parseTokens } from '../../api/access';
 import { sendRequest, ConnectionError } from '../../api/send-request';
 import type { Context } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
@@ -119,7 +120,7 @@ class LoginAttempt {
     const request = { method: 'POST', path: '/v1/auth/exchange', body, timeoutMs: 30_000 };
     const response = await sendRequest(this.server, request);
     if (response.status === 200) {
-      const tokens = JSON.parse(response.text) as ApiSchemas['LoggedInDto'];
+      const tokens = parseTokens<ApiSchemas['LoggedInDto']>(response, this.server.url);
       return { email: tokens.user.email, tokens };
     }
     const failure = new ApiError(response, this.server.url);

@@ -2,11 +2,9 @@ import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { defineCommand, withContext } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
-import { ApiError } from '../../api/api-error';
 import type { Server } from '../../api/send-request';
 import { sendRequest } from '../../api/send-request';
-import type { TokenPair } from '../../api/access';
-import { resolveServer, toStoredTokens } from '../../api/access';
+import { parseTokens, resolveServer, toStoredTokens } from '../../api/access';
 import { promptFor, readLine } from '../../terminal/prompt';
 import { hasBrowser } from './browser';
 import type { NewLogin } from './browser-login';
@@ -74,8 +72,7 @@ async function logInWithPassword(server: Server, options: Options): Promise<NewL
     : promptFor('Password', { option: '--password-stdin', isSecret: true }));
   const body = JSON.stringify({ email, password });
   const response = await sendRequest(server, { method: 'POST', path: '/v1/auth/login', body, timeoutMs: 30_000 });
-  if (response.status !== 200) throw new ApiError(response, server.url);
-  return { email, tokens: JSON.parse(response.text) as TokenPair };
+  return { email, tokens: parseTokens(response, server.url) };
 }
 
 /** Makes the TLS file paths absolute, because the session is also used from other working directories. */

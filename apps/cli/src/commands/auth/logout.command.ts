@@ -40,7 +40,8 @@ async function revokeSession(session: Session): Promise<boolean> {
   const body = JSON.stringify({ refreshToken: session.refreshToken });
   try {
     const response = await sendRequest(session, { method: 'POST', path: '/v1/auth/logout', body, timeoutMs: 10_000 });
-    return response.status < 300;
+    // A proxy's sign-in page has the status 200.
+    return response.status === 204;
   } catch (error) {
     if (error instanceof ConnectionError) return false;
     throw error;

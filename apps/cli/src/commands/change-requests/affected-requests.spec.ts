@@ -20,7 +20,7 @@ const config = { projectId: 'shop', key: 'menu' };
 const item = { ...config, operation: 'delete' } as const;
 
 function rejectingWith(status: number, code: string) {
-  const text = JSON.stringify({ code, detail: 'It failed.' });
+  const text = JSON.stringify({ type: `/problems/${code}`, code, detail: 'It failed.' });
   const fail = () => Promise.reject(new ApiError({ status, headers: {}, text }, 'http://127.0.0.1'));
   const message = jest.fn();
   const api = { get: fail, list: fail, check: fail } as unknown as Api;
@@ -71,7 +71,9 @@ describe.each([
     let [nowMs, requestCount] = [0, 0];
     const node = createServer((_request, response) => {
       nowMs += ++requestCount === 1 ? 10 : 10_000;
-      response.writeHead(503).end('{"code":"not-ready","title":"The database is unavailable."}');
+      response
+        .writeHead(503)
+        .end('{"type":"/problems/not-ready","code":"not-ready","title":"The database is unavailable."}');
     });
     await once(node.listen(0, '127.0.0.1'), 'listening');
     const server = { url: `http://127.0.0.1:${(node.address() as AddressInfo).port}` };

@@ -12,12 +12,16 @@ const draft: RequestDraft = {
 };
 
 /** Opens the change request on a server that rejects patches, and returns the operations that were sent. */
-async function openWithRejection(status: number, problem: object): Promise<readonly unknown[]> {
+async function openWithRejection(
+  status: number,
+  problem: { readonly code: string; readonly errors?: object },
+): Promise<readonly unknown[]> {
+  const text = JSON.stringify({ type: `/problems/${problem.code}`, ...problem });
   const operations: unknown[] = [];
   const change = (_method: string, _path: string, { items }: RequestDraft) => {
     operations.push(items?.[0]?.operation);
     return operations.at(-1) === 'patch'
-      ? Promise.reject(new ApiError({ status, headers: {}, text: JSON.stringify(problem) }, 'http://127.0.0.1'))
+      ? Promise.reject(new ApiError({ status, headers: {}, text }, 'http://127.0.0.1'))
       : Promise.resolve({ id: '3f2a9c1e', state: 'open', approvalsNeeded: 1, items: [] });
   };
   const out = { message: jest.fn(), differences: jest.fn() } as unknown as Output;

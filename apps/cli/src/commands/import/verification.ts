@@ -1,15 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { InvalidArgumentError } from 'commander';
-import {
-  formatCount,
-  isJsonArray,
-  isJsonObject,
-  jsonText,
-  parseStored,
-  isSecretOrTemplate,
-} from '@config-guardian/values';
+import { formatCount, isJsonArray, isJsonObject, jsonText, isSecretOrTemplate } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { ConfigSet } from '@config-guardian/protocols';
+import { ApiError, parseResponse } from '../../api/api-error';
 import { sendRequest } from '../../api/send-request';
 import { resolveAccess, resolveServer } from '../../api/access';
 import type { Context } from '../shared/command';
@@ -77,10 +71,16 @@ async function readAsService(context: Context, apiKeyFile: string): Promise<Read
   const { env, sessions, profile } = context;
   const server = env['CG_URL'] ? resolveServer(env, env['CG_URL']) : resolveAccess(env, sessions, profile).server;
   const request = { method: 'GET', path: '/v1/read', headers: { 'X-API-Key': apiKey }, timeoutMs: 120_000 };
-  const { status, text } = await sendRequest(server, request);
-  if (status === 401) abortCommand('failed', `${server.url} rejected the API key in ${apiKeyFile}.`);
-  if (status !== 200) abortCommand('failed', `Cannot read the configs: ${server.url} returned HTTP ${status}.`);
-  const { items } = parseStored(text) as unknown as { readonly items: readonly { key: string; content: JsonValue }[] };
+  const response = await sendRequest(server, request);
+  if (response.status !== 200) {
+    const { status, message } = new ApiError(response, server.url);
+    if (status === 401) abortCommand('failed', `${server.url} rejected the API key in ${apiKeyFile}.`);
+    abortCommand('failed', `Cannot read the configs: ${message}`);
+  }
+  const { items } = parseResponse<{ readonly items: readonly { key: string; content: JsonValue }[] }>(
+    response,
+    server.url,
+  );
   return new Map(items.map(({ key, content }) => [key, content]));
 }
 

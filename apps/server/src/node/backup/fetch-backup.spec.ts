@@ -2,19 +2,21 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { htmlPage, jsonError, nodeProblem } from '../../../../../test/support/http/gateway';
 import { fetchBackup } from './fetch-backup';
 import type { BackupRequest } from './fetch-backup';
 
 const requestedPaths: string[] = [];
-let status = 307;
+let reply = htmlPage(307);
 const server = createServer(({ url = '' }, response) => {
   requestedPaths.push(url);
-  response.writeHead(status, { Location: '/elsewhere', Connection: 'close' }).end();
+  response.writeHead(reply.status, { 'Content-Type': reply.type, Location: '/elsewhere', Connection: 'close' });
+  response.end(reply.body);
 });
 beforeAll(() => new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve)));
 afterEach(() => {
   requestedPaths.length = 0;
-  status = 307;
+  reply = htmlPage(307);
 });
 afterAll(() => {
   server.close();
@@ -49,12 +51,12 @@ it.each([
 });
 
 it('does not follow redirects, so the password reaches only the node', async () => {
-  await expect(fetchInto(join(tmpdir(), 'never-written.gz'))).rejects.toThrow('cannot be reached');
+  await expect(fetchInto(join(tmpdir(), 'never-written.gz'))).rejects.toThrow('a redirect to /elsewhere');
   expect(requestedPaths).toEqual(['/v1/auth/login']);
 });
 
 it('asks every node for a current backup before it asks any for a stale one', async () => {
-  status = 503;
+  reply = nodeProblem(503, 'no-leader');
   const request = { urls: [serverUrl(), serverUrl()], credentials: { token: 'token' }, allowStale: true };
   await expect(fetchInto(join(tmpdir(), 'never-written.gz'), request)).rejects.toThrow(
     `${serverUrl()}: The node returned 503`,
@@ -63,7 +65,7 @@ it('asks every node for a current backup before it asks any for a stale one', as
 });
 
 it('does not repeat a wrong password on other nodes', async () => {
-  status = 401;
+  reply = nodeProblem(401, 'invalid-credentials');
   const urls = [serverUrl(), serverUrl()];
   await expect(fetchInto(join(tmpdir(), 'never-written.gz'), { urls })).rejects.toThrow('password is current');
   expect(requestedPaths).toEqual(['/v1/auth/login']);
@@ -75,3 +77,13 @@ it.each(['/cfg', '/cfg/'])('sends the password and the token only below the path
   await expect(fetchInto(file, { urls, credentials: { token: 'token' } })).rejects.toThrow(prefix);
   expect(requestedPaths).toEqual(['/cfg/v1/auth/login', '/cfg/v1/cluster/backup']);
 });
+
+it.each([htmlPage(200), jsonError(200), jsonError(401)])(
+  'names the proxy and tries the next node after %j',
+  async (response) => {
+    reply = response;
+    const urls = [serverUrl(), serverUrl()];
+    await expect(fetchInto(join(tmpdir(), 'never-written.gz'), { urls })).rejects.toThrow('A proxy');
+    expect(requestedPaths).toEqual(['/v1/auth/login', '/v1/auth/login']);
+  },
+);

@@ -1,6 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { access, open, rename, rm, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
+import { describeProxyResponse, isNodeProblem } from '@config-guardian/values';
 import type { TableDefinition } from '../../storage/consensus/state/table-definition';
 import { InvalidBackupError } from './backup-format';
 import { verifyBackup } from './unpack-backup';
@@ -125,16 +126,18 @@ async function logIn(url: string, { email, password, from }: Login): Promise<str
       error.status,
     );
   });
-  return ((await response.json()) as { readonly accessToken: string }).accessToken;
+  const tokens = (await response.json().catch(() => null)) as { readonly accessToken?: string } | null;
+  if (tokens?.accessToken === undefined) throw new BackupFailed(describeProxyResponse(url, response.status));
+  return tokens.accessToken;
 }
 
 async function send(url: string, path: string, init: RequestInit): Promise<Response> {
-  // A proxy may serve the node under a path, and other applications on the rest of the host.
-  const target = new URL(`.${path}`, withTrailingSlash(url));
   let response: Response;
   try {
+    // A proxy may serve the node under a path, and other applications on the rest of the host.
+    const target = new URL(`.${path}`, withTrailingSlash(url));
     // Following a redirect could send the credentials to another host.
-    response = await fetch(target, { ...init, redirect: 'error' });
+    response = await fetch(target, { ...init, redirect: 'manual' });
   } catch (error) {
     const { cause } = error as Error;
     if (url.startsWith('https:') && cause instanceof Error && /wrong version number|packet length/.test(cause.message))
@@ -143,12 +146,14 @@ async function send(url: string, path: string, init: RequestInit): Promise<Respo
       `The node at ${url} cannot be reached: ${cause instanceof Error ? cause.message : String(error)}`,
     );
   }
-  if (response.ok) return response;
-  const { code, detail } = (await response.json().catch(() => ({}))) as { code?: string; detail?: string };
-  throw new BackupFailed(
-    `The node returned ${response.status} ${code ?? ''} for ${path}: ${detail ?? ''}`,
-    response.status,
-  );
+  const { ok, status, headers } = response;
+  if (ok && !headers.get('Content-Type')?.startsWith('text/html')) return response;
+  const problem = (await response.json().catch(() => ({}))) as { code?: string; detail?: string };
+  if (isNodeProblem(problem))
+    throw new BackupFailed(`The node returned ${status} ${problem.code} for ${path}: ${problem.detail}`, status);
+  // A proxy's 401 says nothing about the password.
+  const message = describeProxyResponse(url, status, headers.get('Location') ?? undefined);
+  throw new BackupFailed(message, status === 401 ? undefined : status);
 }
 
 function withTrailingSlash(text: string): URL {
