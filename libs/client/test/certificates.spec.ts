@@ -16,6 +16,18 @@ describe('connecting to a node or proxy that requires a client certificate', () 
     expect(config.get('app')).toBe(1);
   });
 
+  it('calls a function for each connection, and retries if it throws or returns outdated certificates', async () => {
+    const tls = jest
+      .fn(() => ({ ...clientCa.issue('checkout'), ca: serverCa.ca }))
+      .mockImplementationOnce(() => {
+        throw new Error('the file is being replaced');
+      })
+      .mockReturnValueOnce(clientCa.issue('checkout'));
+    const url = fixture.nodes[0]?.url ?? '';
+    const config = await fixture.connect({ tls, urls: [url, url] });
+    expect(config.get('app')).toBe(1);
+  });
+
   it.each([
     ['no certificate', {}],
     ['a certificate from another CA', serverCa.issue('checkout')],

@@ -239,7 +239,7 @@ describe.each([
 
 describe('the signals of a process', () => {
   it("omit the SDK's own requests", async () => {
-    const requests = new NodeRequests({ tls: {}, proxies: new Map() }, clock);
+    const requests = new NodeRequests({ tls: () => ({}), proxies: new Map() }, clock);
     const options = { path: '/', timeoutMs: 1_000, signal: new AbortController().signal };
     const sent = requests.request(new URL(url), 'cfg_test', options);
     (await nextResponse()).writeHead(503).end();

@@ -14,13 +14,13 @@ export type SpringAccessCheck = (request: SpringRequest, index: number) => Promi
 export function createSpringAccessCheck(
   urls: readonly string[],
   getApiKey: () => string,
-  tls?: ApiRequest['tls'],
+  getTls: () => ApiRequest['tls'] = () => undefined,
 ): SpringAccessCheck {
   const verdicts = new Map<string, { index: number; refusal: string | undefined; expiresAt: number }>();
 
   async function ask(url: string, path: string): Promise<string | undefined> {
     const headers = { Authorization: `Basic ${btoa(`agent:${getApiKey().trim()}`)}` };
-    const response = await sendRequest({ url }, { method: 'GET', path, headers, timeoutMs, tls });
+    const response = await sendRequest({ url }, { method: 'GET', path, headers, timeoutMs, tls: getTls() });
     // A proxy's sign-in page is no verdict.
     if (response.status === 200 && !response.headers['content-type']?.startsWith('text/html')) return undefined;
     const error = new ApiError(response, url);

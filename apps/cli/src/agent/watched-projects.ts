@@ -17,6 +17,7 @@ import type { AgentConfig, AgentValues } from './agent-values';
 import { sleep, formatSeconds } from './delays';
 import type { AgentSettings, ProjectSettings } from './settings/agent-settings';
 import { createSpringAccessCheck, type SpringAccessCheck } from './spring-access';
+import { createTlsReader, type PemTexts } from './tls-files';
 
 /** How long to wait for a node at startup before falling back to the cache. */
 const cacheFallbackMs = 5_000;
@@ -39,6 +40,7 @@ export class WatchedProjects implements AgentValues {
   /** The projects whose candidates the agent has passed on to the service, by key. Only these can be at fault. */
   readonly #usedCandidates = new Map<string, LiveConfigs>();
   readonly #springChecks = new WeakMap<LiveConfigs, SpringAccessCheck>();
+  readonly #readTls: () => PemTexts;
   #wasDisconnected = false;
   #runtime = systemRuntime;
   #overrides: Overrides | undefined;
@@ -51,7 +53,9 @@ export class WatchedProjects implements AgentValues {
       Partial<AgentSettings>,
     private readonly log: AgentLog,
     private readonly onChange: (keys: readonly string[]) => void,
-  ) {}
+  ) {
+    this.#readTls = createTlsReader(settings.tls, log);
+  }
 
   get(key: string): AgentConfig | undefined {
     // A config that cannot be served still hides the one with the same key in a later project.
@@ -225,7 +229,7 @@ export class WatchedProjects implements AgentValues {
     // The check needs the key that the values were read with, although the file may already hold a wider one.
     let apiKey = '';
     const loadKey = async (): Promise<string> => (apiKey = await readKeyFile(project.apiKeyFile));
-    const check = createSpringAccessCheck(project.urls, () => apiKey, this.settings.tls);
+    const check = createSpringAccessCheck(project.urls, () => apiKey, this.#readTls);
     const live = await connectWithRuntime({ ...options, apiKey: loadKey }, this.#runtime);
     this.#springChecks.set(live, check);
     // With configs missing, a service would start without its variables, a directory would lose a file, and --once
@@ -238,13 +242,13 @@ export class WatchedProjects implements AgentValues {
   }
 
   #optionsFor({ urls, apiKeyFile, keys }: ProjectSettings): Omit<ConnectOptions, 'apiKey'> {
-    const { app, instance, group, cacheDir, tls, once, service, health, metrics, waitMs: timeoutMs } = this.settings;
+    const { app, instance, group, cacheDir, once, service, health, metrics, waitMs: timeoutMs } = this.settings;
     // Stay below a short --once timeout, to leave time to report why no node responded.
     const waitMs = once ? Math.min(cacheFallbackMs, Math.ceil(timeoutMs * 0.9) || 1) : cacheFallbackMs;
     return {
       urls,
       app,
-      tls,
+      tls: this.#readTls,
       waitMs,
       reportsApplied: true,
       // Without a child, a health check or metrics, the agent would vouch for a service that may be dead.

@@ -102,7 +102,7 @@ export class NodeRequests {
     return {
       method,
       proxy: this.settings.proxies.get(node),
-      tls: this.settings.tls,
+      tls: this.settings.tls(),
       headers: {
         'X-API-Key': apiKey,
         'User-Agent': userAgent,

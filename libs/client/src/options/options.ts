@@ -9,6 +9,8 @@ import { findProxy, parseProxy } from './proxies';
 /** Maps each config key to the type of its content. */
 export type AnyConfigs = Record<string, unknown>;
 
+type TlsOptions = Pick<SecureContextOptions, 'ca' | 'cert' | 'key' | 'passphrase'>;
+
 export interface ConnectOptions<Configs extends object = AnyConfigs> {
   /** Node URLs, such as `https://cg-1.example.com`. A single node or a load balancer is enough. */
   readonly urls: string | readonly string[];
@@ -30,8 +32,11 @@ export interface ConnectOptions<Configs extends object = AnyConfigs> {
   readonly defaults?: Partial<Configs>;
   /** A JSON file of merge patches by config key, or null for none. Defaults to `CG_OVERRIDES`. Turns off `rollouts`. */
   readonly overrides?: string | null;
-  /** TLS options, for nodes that use a private CA or require a client certificate. */
-  readonly tls?: Pick<SecureContextOptions, 'ca' | 'cert' | 'key' | 'passphrase'>;
+  /**
+   * TLS options, for nodes that use a private CA or require a client certificate. A function is called for each new
+   * connection, so it can reread rotated files.
+   */
+  readonly tls?: TlsOptions | (() => TlsOptions);
   /**
    * The URL of an HTTP proxy for all nodes, including local ones, or null for no proxy. Defaults to `HTTP_PROXY`,
    * `HTTPS_PROXY` and `NO_PROXY`.
@@ -64,7 +69,7 @@ export interface Settings {
   readonly waitMs: number;
   readonly defaults: ReadonlyMap<string, ConfigValue>;
   readonly overrides: Overrides | undefined;
-  readonly tls: NonNullable<ConnectOptions['tls']>;
+  readonly tls: () => TlsOptions;
   /** The proxy of each node that has one. */
   readonly proxies: ReadonlyMap<URL, URL>;
   readonly reportsApplied: boolean;
@@ -148,7 +153,7 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
     keys: options.keys === undefined ? null : parseKeys(options.keys),
     cacheFile,
     waitMs,
-    tls,
+    tls: typeof tls === 'function' ? tls : () => tls,
     defaults: parseDefaults(defaults ?? {}),
     overrides: overrides === null ? undefined : new Overrides(overrides, warn),
     reportsApplied,

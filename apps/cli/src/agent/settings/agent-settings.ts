@@ -60,7 +60,7 @@ export interface AgentSettings {
   readonly group?: string | undefined;
   readonly cacheDir: string | undefined;
   readonly overridesFile?: string | undefined;
-  readonly tls: { readonly ca?: string; readonly cert?: string; readonly key?: string };
+  readonly tls: { readonly ca?: PemFile; readonly cert?: PemFile; readonly key?: PemFile };
   readonly files: readonly FileSettings[];
   readonly folder: FolderSettings | undefined;
   readonly mode: number;
@@ -92,4 +92,9 @@ export interface AgentSettings {
   /** How long the service may take to exit before it is killed; undefined if the option is not set. */
   readonly stopTimeoutMs: number | undefined;
   readonly log: LogFormat;
+}
+
+export interface PemFile {
+  readonly path: string;
+  readonly textAtStart: string;
 }

@@ -172,7 +172,7 @@ function readPem(name: 'ca' | 'cert' | 'key', input: RawOption | undefined): Age
   const path = parsePath(input);
   if (path === undefined) return {};
   try {
-    return { [name]: decodeFile(readFileSync(path)).text };
+    return { [name]: { path, textAtStart: decodeFile(readFileSync(path)).text } };
   } catch (error) {
     return abortCommand('failed', `${input?.source}: cannot read ${path}: ${systemErrorReason(error as Error)}.`);
   }
