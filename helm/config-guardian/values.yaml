@@ -78,6 +78,7 @@ secret:
   secretsKeys: ''
   otlpHeaders: ''
   prometheusToken: ''
+  outboundProxy: ''
 # Use the Secret's jwt-secrets key instead of deriving a key from the cluster secret. Always on with a shared database.
 jwtSecrets: false
 # Use the Secret's password-peppers and security-notices-url keys (docs/admin/users-and-roles.md).
@@ -91,6 +92,8 @@ secretsKeys: false
 otlpHeaders: false
 # Use the Secret's prometheus-token key as PROMETHEUS_TOKEN, for the checks of rollouts. Set PROMETHEUS_URL under config.
 prometheusToken: false
+# Use the Secret's outbound-proxy key as OUTBOUND_PROXY (docs/operate/proxies.md). Set NO_PROXY under config.
+outboundProxy: false
 
 # Any non-secret variable from docs/reference/configuration.md.
 config:

@@ -18,5 +18,6 @@ config:
   }
 otlpHeaders: true
 prometheusToken: true
+outboundProxy: true
 oidcClientSecret: true
 secretsKeys: true

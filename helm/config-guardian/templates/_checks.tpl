@@ -19,7 +19,7 @@
 {{- fail (printf "members.count is %d, but members.initial is %d. For a new cluster, lower members.initial. For an existing one, remove the other nodes first and set members.scaledDown=true" $count $initial) -}}
 {{- end -}}
 {{- /* An installed release may already have such values, so an upgrade only warns, in NOTES.txt. */ -}}
-{{- range $name := list "secretsKeys" "prometheusToken" -}}
+{{- range $name := list "secretsKeys" "prometheusToken" "outboundProxy" -}}
 {{- if and $.Release.IsInstall (get $.Values.secret $name) (not (get $.Values $name)) -}}
 {{- fail (printf "secret.%s is set, but would be ignored without %s=true" $name $name) -}}
 {{- end -}}

@@ -63,6 +63,10 @@
 - name: PROMETHEUS_TOKEN_FILE
   value: /run/secrets/config-guardian/prometheus-token
 {{- end }}
+{{- if .Values.outboundProxy }}
+- name: OUTBOUND_PROXY_FILE
+  value: /run/secrets/config-guardian/outbound-proxy
+{{- end }}
 {{- if eq .Values.database.mode "sidecar" }}
 # The driver reads the password from this variable, so it needs no URL escaping.
 - name: PGPASSWORD
@@ -202,6 +206,10 @@
       {{- if .Values.prometheusToken }}
       - key: prometheus-token
         path: prometheus-token
+      {{- end }}
+      {{- if .Values.outboundProxy }}
+      - key: outbound-proxy
+        path: outbound-proxy
       {{- end }}
 {{- if eq .Values.database.mode "external" }}
 - name: database

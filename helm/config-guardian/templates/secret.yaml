@@ -38,4 +38,7 @@ stringData:
   {{- if .Values.prometheusToken }}
   prometheus-token: {{ required "secret.prometheusToken or secret.existingSecret is required" .Values.secret.prometheusToken | quote }}
   {{- end }}
+  {{- if .Values.outboundProxy }}
+  outbound-proxy: {{ required "secret.outboundProxy or secret.existingSecret is required" .Values.secret.outboundProxy | quote }}
+  {{- end }}
 {{- end }}

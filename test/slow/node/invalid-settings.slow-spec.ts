@@ -6,9 +6,9 @@ import { temporaryDirectory } from '../../support/postgres/postgres-directory';
 import type { FailedStart } from '../../support/node/failed-start';
 import { startWithInvalidSettings } from '../../support/node/failed-start';
 
-/** Excludes the OpenTelemetry variables, whose invalid values are ignored. */
+/** Excludes NO_PROXY and the OpenTelemetry variables, whose invalid values are ignored. */
 const strictSettings = (Object.values(settingDefinitions) as readonly Setting<unknown>[]).filter(
-  ({ isLenient }) => !isLenient,
+  ({ name, isLenient }) => !isLenient && name !== 'NO_PROXY',
 );
 const secretMarker = 'hidden';
 
@@ -58,6 +58,7 @@ const invalidValues: Readonly<Record<string, string>> = {
   PROMETHEUS_HEADERS: `Authorization: ${secretMarker}`,
   PROMETHEUS_TOKEN: `${secretMarker} with spaces`,
   WEBHOOK_ALLOWED_HOSTS: 'https://hooks.example.com',
+  OUTBOUND_PROXY: `http://user:123/${secretMarker}@proxy:3128`,
   CORS_ORIGINS: 'https://console.example.com/path',
   TRUST_PROXY: 'yes',
   TLS_CERT: '/nowhere/certificate.pem',

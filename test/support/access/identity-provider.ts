@@ -38,7 +38,7 @@ export class IdentityProvider {
   failureStatus: number | null = null;
 
   private constructor(
-    private readonly server: Server,
+    readonly server: Server,
     readonly issuer: string,
   ) {}
 
@@ -46,11 +46,11 @@ export class IdentityProvider {
    * `publicUrl` is the node's. The provider keeps its default behaviour: a refresh token needs `prompt=consent`, and
    * groups are in the userinfo response only.
    */
-  static async start(publicUrl: string): Promise<IdentityProvider> {
+  static async start(publicUrl: string, customIssuer?: string): Promise<IdentityProvider> {
     const server = createServer();
     server.listen(0, '127.0.0.1');
     await once(server, 'listening');
-    const issuer = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const issuer = customIssuer ?? `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
     const instance = new IdentityProvider(server, issuer);
     const configuration: Configuration = {
       clients: [

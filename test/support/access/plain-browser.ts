@@ -8,6 +8,9 @@ interface Page {
 export class PlainBrowser {
   readonly #cookies = new Map<string, Map<string, string>>();
 
+  /** `mapUrl` redirects requests for a host that only the node can reach. */
+  constructor(private readonly mapUrl: (url: string) => string = (url) => url) {}
+
   /** The Cookie header for this URL. */
   cookiesAt(url: string): string {
     const { host } = new URL(url);
@@ -43,7 +46,7 @@ export class PlainBrowser {
       const next = response.headers.get('location');
       const text = await response.text();
       if (next === null) return { url, status: response.status, text };
-      [url, form] = [new URL(next, url).href, undefined];
+      [url, form] = [this.mapUrl(new URL(next, url).href), undefined];
     }
     throw new Error(`too many redirects, the last one to ${url}`);
   }

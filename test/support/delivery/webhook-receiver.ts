@@ -36,7 +36,7 @@ export class WebhookReceiver {
   readonly received: ReceivedDelivery[] = [];
 
   private constructor(
-    private readonly server: Server,
+    readonly server: Server,
     public respond: Responder,
   ) {}
 

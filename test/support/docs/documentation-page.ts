@@ -29,7 +29,7 @@ export class DocumentationPage {
   readonly browserErrors: string[] = [];
 
   private constructor(
-    private readonly browser: Browser,
+    readonly browser: Browser,
     readonly page: Page,
     private readonly url: string,
   ) {
@@ -40,8 +40,8 @@ export class DocumentationPage {
     page.on('requestfailed', (request) => this.browserErrors.push(`${request.url()} failed`));
   }
 
-  static async open(url: string): Promise<DocumentationPage> {
-    const browser = await launchChromium();
+  static async open(url: string, browserArgs: readonly string[] = []): Promise<DocumentationPage> {
+    const browser = await launchChromium(browserArgs);
     const page = await browser.newPage({ viewport: { width: 1280, height: 1000 } });
     page.setDefaultTimeout(waitTimeoutMs);
     const documentation = new DocumentationPage(browser, page, url);

@@ -127,7 +127,8 @@ function createTunnel(
       connectRequest.off('error', fail).on('error', () => undefined);
       if (statusCode === 200) return done(null, connectTls({ ...tls, socket: delayHandshake(socket) }));
       socket.destroy();
-      return fail(new Error(`the proxy refused the connection: ${statusCode} ${statusMessage}`));
+      const refusal = new Error(`the proxy refused the connection: ${statusCode} ${statusMessage}`);
+      return fail(Object.assign(refusal, { code: `proxy-refused-${statusCode}` }));
     });
     connectRequest.end();
     return undefined;

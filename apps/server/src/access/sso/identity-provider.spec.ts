@@ -1,3 +1,4 @@
+import { ScriptedProxy } from '../../../../../libs/client/test/scripted-proxy';
 import { SigningProvider } from '../../../../../test/support/access/signing-provider';
 import type { SignInAttempt } from './identity-provider';
 import { IdentityProvider } from './identity-provider';
@@ -223,4 +224,16 @@ describe('an account check', () => {
     for (const settings of [{}, { oidcIssuer: stopped.issuer }])
       await expect(renew(settings)).resolves.toMatchObject({ outcome: 'failed', failure: { isOutage: true } });
   });
+});
+
+it("takes the outbound proxy's refusal for an outage, so that no account is suspended", async () => {
+  const proxy = await ScriptedProxy.start();
+  proxy.mode = 'refusing';
+  const provider = aProvider({ oidcIssuer: 'https://login.test', outboundProxy: `http://ada:secret@${proxy.host}` });
+  const renewal = await provider.renew('token');
+  const message = expect.stringContaining(
+    `through the proxy http://${proxy.host}: the proxy refused the connection: 407`,
+  );
+  await proxy.close();
+  expect(renewal).toMatchObject({ outcome: 'failed', failure: { isOutage: true, message } });
 });

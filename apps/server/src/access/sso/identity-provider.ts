@@ -1,7 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import type * as OpenId from 'openid-client';
+import { fetchOutbound } from '../../common/http/outbound-proxy';
 import { reject } from '../../common/problems/rejected';
+import type { ProxySettings } from '../../common/settings/proxy-settings';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import type { Claims } from './claims';
@@ -74,7 +76,7 @@ export class IdentityProvider {
   readonly #nextTokens = new Map<string, string>();
 
   constructor(
-    @Inject(SETTINGS) private readonly settings: OidcSettings,
+    @Inject(SETTINGS) private readonly settings: OidcSettings & ProxySettings,
     @Inject(PinoLogger) private readonly logger: Pick<PinoLogger, 'warn'>,
   ) {}
 
@@ -221,7 +223,7 @@ export class IdentityProvider {
 
   /** Saves a rotated refresh token before the library validates the response, which fails if the JWKS is unavailable. */
   readonly #fetch: OpenId.CustomFetch = async (url, options) => {
-    const response = await fetch(url, options as RequestInit);
+    const response = await fetchOutbound(url, options as RequestInit, this.settings);
     const presentedToken = options.body instanceof URLSearchParams ? options.body.get('refresh_token') : null;
     if (presentedToken === null || !response.ok) return response;
     const { refresh_token: nextToken } = (await response.clone().json()) as { readonly refresh_token?: unknown };

@@ -1,5 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
+import { fetchOutbound } from '../../common/http/outbound-proxy';
+import type { ProxySettings } from '../../common/settings/proxy-settings';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import type { Circuit } from '../../common/resilience/circuit';
@@ -26,16 +28,14 @@ const maxAttempts = 12;
  */
 @Injectable()
 export class SecurityNotices {
-  readonly #url: string | null;
   readonly #circuit: Circuit | undefined;
 
   constructor(
-    @Inject(SETTINGS) { securityNoticesUrl }: Pick<Settings, 'securityNoticesUrl'>,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'securityNoticesUrl'> & ProxySettings,
     circuits: Circuits,
     private readonly logger: PinoLogger,
   ) {
-    this.#url = securityNoticesUrl;
-    if (securityNoticesUrl === null) return;
+    if (settings.securityNoticesUrl === null) return;
     const circuitLimits = { cooldownMs: [1_000, 60_000], maxConcurrent: 4, maxQueued: 256 } as const;
     this.#circuit = circuits.add({
       to: 'notices',
@@ -49,11 +49,11 @@ export class SecurityNotices {
 
   /** Returns immediately, because the change applies whether or not the user can be notified. */
   send(notice: SecurityNotice): void {
-    const url = this.#url;
+    const url = this.settings.securityNoticesUrl;
     if (url === null || !this.#circuit) return;
     const body = JSON.stringify({ ...notice, at: new Date().toISOString() });
     this.#circuit
-      .run(() => inSpan('POST notice', { 'http.request.method': 'POST' }, () => post(url, body)))
+      .run(() => inSpan('POST notice', { 'http.request.method': 'POST' }, () => post(url, body, this.settings)))
       .catch((error: unknown) => {
         const { kind, userId, requestId } = notice;
         const reason = error instanceof Error ? error.message : String(error);
@@ -62,10 +62,11 @@ export class SecurityNotices {
   }
 }
 
-async function post(url: string, body: string): Promise<void> {
+async function post(url: string, body: string, settings: ProxySettings): Promise<void> {
   const traceparent = tracing()?.traceparent();
   const headers = { 'Content-Type': 'application/json', ...(traceparent !== undefined && { traceparent }) };
-  const response = await fetch(url, { method: 'POST', headers, body, redirect: 'error' });
+  const signal = AbortSignal.timeout(timeoutMs);
+  const response = await fetchOutbound(url, { method: 'POST', headers, body, signal }, settings);
   await response.body?.cancel();
   if (!response.ok) throw new Error(`received status ${response.status}`);
 }

@@ -79,6 +79,7 @@ const sections: Readonly<Record<string, readonly SettingName[]>> = {
     'electionMs',
   ],
   Webhooks: ['publicUrl', 'webhookAllowedHosts'],
+  'Outbound proxy': ['outboundProxy', 'noProxy'],
   Rollouts: ['prometheusUrl', 'prometheusToken', 'prometheusHeaders'],
   Redis: ['redisUrl', 'redisTlsCa', 'redisMirror'],
   'HTTPS, browsers and proxies': ['tlsCert', 'tlsKey', 'adminTlsCa', 'requireHttps', 'trustProxy', 'corsOrigins'],

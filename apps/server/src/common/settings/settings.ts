@@ -3,6 +3,7 @@ import { consensusSettings, replicaName, validateSharedDatabase } from './consen
 import { databaseUrlFormat, parseDatabaseUrl } from './database-url';
 import { loginSettings } from './login-settings';
 import { prometheusSettings } from './prometheus-settings';
+import { proxySettings } from './proxy-settings';
 import { redisSettings, validateRedisSettings } from './redis-settings';
 import { readSetting, InvalidSettingError, duration, optional, required, size, text, integer } from './setting';
 import type { Setting, ValuesOf } from './setting';
@@ -212,6 +213,7 @@ export const settingDefinitions = {
     description: 'The minimum log level.',
   }),
   ...webhookSettings,
+  ...proxySettings,
   ...prometheusSettings,
   ...redisSettings,
   ...telemetrySettings,

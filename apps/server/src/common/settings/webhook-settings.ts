@@ -26,6 +26,6 @@ export const webhookSettings = {
     expected: 'a comma-separated list of host names and IP addresses, without ports',
     parse: parseHosts,
     description:
-      'Webhook receivers that may have private addresses and use plain HTTP. All others must use HTTPS and public addresses.',
+      'Webhook receivers that may have private addresses, and use plain HTTP and OUTBOUND_PROXY. All others must use HTTPS and public addresses.',
   }),
 } as const;

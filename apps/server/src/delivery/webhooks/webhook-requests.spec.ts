@@ -1,4 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
+import { ScriptedProxy } from '../../../../../libs/client/test/scripted-proxy';
 import { WebhookReceiver } from '../../../../../test/support/delivery/webhook-receiver';
 import { WebhookRequests } from './webhook-requests';
 import type { HostResolver } from './webhook-targets';
@@ -60,6 +61,32 @@ describe('WebhookRequests', () => {
     }
     await expect(requests.post(urlAt('moved.test'), ...message)).resolves.toEqual({ result: 'validation-failed' });
     expect(receiver.received).toEqual([]);
+  });
+
+  describe('with an outbound proxy', () => {
+    let proxy: ScriptedProxy;
+    beforeEach(async () => {
+      proxy = await ScriptedProxy.start();
+      const settings = {
+        webhookAllowedHosts: ['hooks.test', 'near.test', '127.0.0.1'],
+        outboundProxy: `http://${proxy.host}`,
+        noProxy: 'near.test',
+      };
+      requests = new WebhookRequests(new WebhookTargets(resolver, settings));
+    });
+    afterEach(() => proxy.close());
+
+    it('uses it for allowed hosts, except for NO_PROXY and loopback', async () => {
+      for (const host of ['hooks.test', 'near.test', '127.0.0.1'])
+        await expect(requests.post(urlAt(host), ...message)).resolves.toEqual({ result: '204' });
+      expect(proxy.requests).toEqual([`POST ${urlAt('hooks.test')}`]);
+    });
+
+    it('reports the status with which it refuses a tunnel', async () => {
+      proxy.mode = 'refusing';
+      const url = urlAt('hooks.test').replace('http:', 'https:');
+      await expect(requests.post(url, ...message)).resolves.toEqual({ result: 'proxy-refused-407' });
+    });
   });
 
   it('times out after 15 seconds', async () => {

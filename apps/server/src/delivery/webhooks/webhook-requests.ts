@@ -1,8 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleDestroy } from '@nestjs/common';
-import type { ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
-import { Agent as HttpAgent, request as requestHttp } from 'node:http';
-import { Agent as HttpsAgent, request as requestHttps } from 'node:https';
+import type { IncomingMessage } from 'node:http';
+import { Agent as HttpAgent } from 'node:http';
+import { Agent as HttpsAgent } from 'node:https';
+import type { Agents } from '../../../../../libs/client/src/http/outgoing-request';
+import { beginRequest } from '../../../../../libs/client/src/http/outgoing-request';
+import { proxyAgents } from '../../common/http/outbound-proxy';
 import { release } from '../../common/release';
 import { Rejected } from '../../common/problems/rejected';
 import { ipLiteralOf } from './address.rules';
@@ -11,7 +14,6 @@ import { WebhookTargets } from './webhook-targets';
 
 /** Covers everything from the DNS lookup to the end of the response. */
 const timeoutMs = 15_000;
-const maxHeaderBytes = 16 * 1024;
 /** The connection is closed if the response body is longer. */
 const maxBodyBytes = 64 * 1024;
 const idleTimeoutMs = 4_000;
@@ -28,14 +30,15 @@ export interface AttemptResult {
 /** Sends a message to a receiver. Redirects are not followed. */
 @Injectable()
 export class WebhookRequests implements OnModuleDestroy {
-  readonly #inFlight = new Set<ClientRequest>();
+  readonly #inFlight = new Set<AbortController>();
   #isStopped = false;
-  readonly #agents = {
-    'http:': new HttpAgent({ keepAlive: true, maxFreeSockets: 1, timeout: idleTimeoutMs }),
-    'https:': new HttpsAgent({ keepAlive: true, maxFreeSockets: 1, timeout: idleTimeoutMs }),
-  };
+  /** These connect only to addresses that `targets` has checked. */
+  readonly #directAgents: Agents;
 
-  constructor(private readonly targets: WebhookTargets) {}
+  constructor(private readonly targets: WebhookTargets) {
+    const options = { keepAlive: true, maxFreeSockets: 1, timeout: idleTimeoutMs, lookup: targets.lookup };
+    this.#directAgents = { 'http:': new HttpAgent(options), 'https:': new HttpsAgent(options) };
+  }
 
   /**
    * Posts a message and never rejects. During shutdown the promise never resolves either, because an aborted request
@@ -59,17 +62,21 @@ export class WebhookRequests implements OnModuleDestroy {
 
   onModuleDestroy(): void {
     this.#isStopped = true;
-    for (const request of this.#inFlight) request.destroy();
-    for (const agent of Object.values(this.#agents)) agent.destroy();
+    for (const controller of this.#inFlight) controller.abort();
+    this.#directAgents['http:'].destroy();
+    this.#directAgents['https:'].destroy();
   }
 
   #send(url: URL, headers: Readonly<Record<string, string>>, body: string, isRetry = false): Promise<AttemptResult> {
-    const isSecure = url.protocol === 'https:';
-    const options: RequestOptions = {
+    const proxy = this.targets.proxyFor(url);
+    const controller = new AbortController();
+    const options = {
       method: 'POST',
-      agent: this.#agents[isSecure ? 'https:' : 'http:'],
-      lookup: this.targets.lookup,
-      maxHeaderSize: maxHeaderBytes,
+      proxy,
+      agents: proxy ? proxyAgents : this.#directAgents,
+      signal: controller.signal,
+      tls: {},
+      keepsProcessAlive: true,
       headers: {
         'content-type': 'application/json',
         'content-length': Buffer.byteLength(body),
@@ -78,23 +85,25 @@ export class WebhookRequests implements OnModuleDestroy {
       },
     };
     return new Promise((resolve) => {
-      const request = (isSecure ? requestHttps : requestHttp)(url, options);
-      const timer = setTimeout(() => request.destroy(Object.assign(new Error(), { code: 'timeout' })), timeoutMs);
-      this.#inFlight.add(request);
+      const request = beginRequest(url, options);
+      const timer = setTimeout(() => controller.abort(), timeoutMs);
+      this.#inFlight.add(controller);
+      const finish = (outcome: AttemptResult | Promise<AttemptResult>): void => {
+        clearTimeout(timer);
+        this.#inFlight.delete(controller);
+        resolve(outcome);
+      };
       request.once('response', (response) => {
         resolve({ result: String(response.statusCode), pauseMs: parseRetryAfter(response, Date.now()) });
         discard(response);
       });
-      request.once('error', (error: NodeJS.ErrnoException) => {
+      request.on('error', (error: NodeJS.ErrnoException) => {
+        if (controller.signal.aborted) return finish({ result: 'timeout' });
         // The receiver closed the idle connection before it saw the message, so retry once.
         const isStale = request.reusedSocket && error.code === 'ECONNRESET' && !isRetry;
-        resolve(isStale ? this.#send(url, headers, body, true) : { result: codeOf(error) });
+        finish(isStale ? this.#send(url, headers, body, true) : { result: codeOf(error) });
       });
-      request.once('close', () => {
-        clearTimeout(timer);
-        this.#inFlight.delete(request);
-        resolve({ result: 'closed' });
-      });
+      request.once('close', () => finish({ result: 'closed' }));
       request.end(body);
     });
   }

@@ -2,7 +2,9 @@ import { Inject, Injectable } from '@nestjs/common';
 import { Resolver, lookup } from 'node:dns/promises';
 import type { LookupFunction } from 'node:net';
 import { isIPv6 } from 'node:net';
+import { findOutboundProxy } from '../../common/http/outbound-proxy';
 import { reject, Rejected } from '../../common/problems/rejected';
+import type { ProxySettings } from '../../common/settings/proxy-settings';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { ipLiteralOf, isPublicAddress, withoutBrackets } from './address.rules';
@@ -37,16 +39,21 @@ export class WebhookTargets {
 
   constructor(
     private readonly resolver: HostResolver,
-    @Inject(SETTINGS) { webhookAllowedHosts }: Pick<Settings, 'webhookAllowedHosts'>,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'webhookAllowedHosts'> & ProxySettings,
   ) {
-    this.#allowedHosts = new Set(webhookAllowedHosts);
+    this.#allowedHosts = new Set(settings.webhookAllowedHosts);
   }
 
   /** Returns the normalized URL. Rejects if it is invalid, or if its host currently resolves to a forbidden address. */
   async requireAllowedUrl(text: string): Promise<string> {
-    const { hostname, href } = this.urlOf(text);
-    await this.addressesOf(hostname);
-    return href;
+    const url = this.urlOf(text);
+    if (!this.proxyFor(url)) await this.addressesOf(url.hostname);
+    return url.href;
+  }
+
+  /** A proxy resolves names itself, so the node cannot check the addresses. Only allowed hosts therefore use it. */
+  proxyFor(url: URL): URL | undefined {
+    return this.#allowedHosts.has(withoutBrackets(url.hostname)) ? findOutboundProxy(url, this.settings) : undefined;
   }
 
   urlOf(text: string): URL {
@@ -70,7 +77,8 @@ export class WebhookTargets {
         : isAllowed
           ? await this.resolver.resolveAllowedHost(hostname)
           : await this.resolver.resolve(hostname);
-    const hint = isAllowed ? '' : ` To use a private host, add it to ${allowedHostsSetting}.`;
+    const hostKind = this.settings.outboundProxy ? 'a private host or one behind the proxy' : 'a private host';
+    const hint = isAllowed ? '' : ` To use ${hostKind}, add it to ${allowedHostsSetting}.`;
     if (addresses.length === 0) reject('webhook-address-refused', `${hostname} could not be resolved.${hint}`);
     if (!isAllowed && !addresses.every(isPublicAddress))
       reject('webhook-address-refused', `${hostname} is or resolves to a non-public address.${hint}`);
