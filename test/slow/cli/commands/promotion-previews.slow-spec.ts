@@ -47,8 +47,16 @@ async function promoteWithPreview(status: number, preview: object, ...flags: rea
 describe('cg promote', () => {
   it('warns if the preview is rejected, and changes nothing with --strict', async () => {
     await shell.cg('set', 'app#/port', '1');
-    expect(await promoteWithPreview(413, { code: 'payload-too-large' }, '--strict')).toMatchObject({ code: 2 });
-    expect(await promoteWithPreview(413, { code: 'payload-too-large', detail: 'Too large.' })).toEqual({
+    expect(
+      await promoteWithPreview(413, { type: '/problems/payload-too-large', code: 'payload-too-large' }, '--strict'),
+    ).toMatchObject({ code: 2 });
+    expect(
+      await promoteWithPreview(413, {
+        type: '/problems/payload-too-large',
+        code: 'payload-too-large',
+        detail: 'Too large.',
+      }),
+    ).toEqual({
       code: 0,
       out: 'update app 2\n',
       err: like(/^Warning: Could not check for effects on secrets.*: Too large/),
