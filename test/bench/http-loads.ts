@@ -32,8 +32,8 @@ export class HttpLoads {
     return runLoad({ url, pid: this.pids, connections, duration: this.seconds });
   }
 
-  updates(): Promise<LoadStats> {
-    return this.#perConnection((n) => this.#update(n));
+  updates(extraFields: object = {}): Promise<LoadStats> {
+    return this.#perConnection((n) => this.#update(n, extraFields));
   }
 
   /** A typical admin UI mix, in which every fourth request is an update. */
@@ -81,14 +81,14 @@ export class HttpLoads {
     for (const { key, version } of items) this.#versions[Number(key.replace('config-', ''))] = version;
   }
 
-  #update(n: number): Request {
+  #update(n: number, extraFields: object = {}): Request {
     const { authorization, configs } = this.target;
     const expectedVersion = this.#versions[n] ?? 1;
     return {
       method: 'PUT',
       path: `${configs}/config-${n}`,
       headers: { ...json, authorization },
-      body: JSON.stringify({ content: sampleConfig(n + expectedVersion), expectedVersion }),
+      body: JSON.stringify({ content: { ...sampleConfig(n + expectedVersion), ...extraFields }, expectedVersion }),
       onResponse: (status, text) => {
         const { version, currentVersion = version } = JSON.parse(text) as { version?: number; currentVersion?: number };
         // A 409 means that the version moved through an update whose response was lost with the previous run's
