@@ -102,6 +102,26 @@ describe('incoming requests', () => {
     expect(signals.read()).toMatchObject({ responses: { all: 3, bad: 2 }, latency: { all: 1 } });
   });
 
+  const upgrade = 'GET / HTTP/1.1\r\nHost: test\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n';
+  const upload = 'POST / HTTP/1.1\r\nHost: test\r\nTransfer-Encoding: chunked\r\n\r\n';
+  it.each([
+    ['are good if the handler upgrades the socket', upgrade, 'HTTP/1.1 101 Switching Protocols\r\n\r\n', '', 0, 0],
+    ['fail if an upgrade gets no response', upgrade, '', '', 1, 0],
+    ['are refused if the body is malformed', upload, '', 'not a chunk\r\n', 0, 1],
+    ['fail if the caller leaves during the upload', upload, '', '9\r\npart', 1, 0],
+  ])('%s, also on a reused connection', async (_, head, rawReply, body, failed, refused) => {
+    const caller = connectSocket(Number(new URL(url).port), '127.0.0.1').on('error', ignore);
+    caller.write('GET / HTTP/1.1\r\nHost: test\r\n\r\n');
+    (await nextResponse()).end();
+    await once(caller, 'data');
+    caller.write(head);
+    const response = await nextResponse();
+    response.socket?.write(rawReply);
+    caller.end(body);
+    await once(response, 'close');
+    expect(signals.read()).toMatchObject({ responses: { all: 2, bad: failed }, refusals: { bad: refused } });
+  });
+
   it('leave room for as many listeners as without counting', async () => {
     const measureRoom = async (): Promise<number> => {
       const { response, closed } = await open();
@@ -144,6 +164,25 @@ describe('incoming requests', () => {
       latency: { all: 2 },
       probes: { all: 1, bad: 1 },
     });
+  });
+
+  itUnless(withoutChannels, 'fail after gRPC metadata only if the caller cancels at its deadline', async () => {
+    const http2Server = createHttp2Server();
+    const session = connect(await listen(http2Server));
+    const failures: unknown[] = [];
+    for (const timeout of [undefined, '1M', '2S', '2050m']) {
+      const call = session.request({ ':method': 'POST', 'grpc-timeout': timeout }).on('error', ignore);
+      const [stream] = (await once(http2Server, 'stream')) as [ServerHttp2Stream];
+      stream.resume().respond({}, { waitForTrailers: true });
+      await once(call, 'response');
+      clock.advance(2_000);
+      call.close(constants.NGHTTP2_CANCEL);
+      await once(stream, 'close');
+      failures.push(signals.read().responses?.bad);
+    }
+    session.close();
+    http2Server.close();
+    expect(failures).toEqual([0, 0, 1, 2]);
   });
 });
 
@@ -225,13 +264,29 @@ describe.each([
   });
 
   it.each([
-    ['AbortError', 0],
-    ['TimeoutError', 1],
-  ])('that end with %s count as %i failures', async (name, failures) => {
+    ['is closed', ''],
+    ['does not speak HTTP', 'SSH-2.0\r\n'],
+  ])('fail if the connection %s', async (_, reply) => {
+    const called = call(url).catch(ignore);
+    (await nextResponse()).socket?.end(reply);
+    await called;
+    expect(signals.read().calls).toEqual({ all: 1, bad: 1 });
+  });
+
+  it.each<[string, number, number, unknown]>([
+    ['no reason', 999, 0, undefined],
+    ['no reason', 1_000, 1, undefined],
+    ['a string', 0, 0, 'superseded'],
+    ['a string', 1_000, 1, 'superseded'],
+    ['an error', 0, 0, new Error('The other call won.')],
+    ['a TimeoutError', 0, 1, new DOMException('ended', 'TimeoutError')],
+    ['an error that names a timeout', 0, 1, new Error('Request timed out')],
+  ])('that are aborted with %s after %i ms count as %i failures', async (_, waitedMs, failures, reason) => {
     const controller = new AbortController();
     const called = call(url, controller.signal).catch(ignore);
     await nextResponse();
-    controller.abort(new DOMException('ended', name));
+    clock.advance(waitedMs);
+    controller.abort(reason);
     await called;
     expect(signals.read().calls).toEqual({ all: failures, bad: failures });
   });

@@ -1,30 +1,29 @@
 import type { EventEmitter } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
+import type { Socket } from 'node:net';
 import type { Clock } from '../common/clock';
 import type { Subscribers } from './channels';
 import { ProbeSeconds } from './probe-seconds';
+import { parseGrpcTimeoutMs, statusOf } from './response-status';
+import type { Exchange } from './response-status';
 import { classifyResponse, maxLatencyMs } from './signal-source';
 import type { SignalTotals } from './signal-source';
 import { Tally } from './tally';
 
-type Response = ServerResponse | ServerHttp2Stream;
-
 interface HttpMessage {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
-  readonly socket: EventEmitter;
+  readonly socket: Socket;
 }
 
 interface OpenRequest {
-  readonly response: Response;
+  readonly exchange: Exchange;
   readonly startedAt: number;
   readonly isProbe: boolean;
 }
 
 const maxOpenMs = 30_000;
-/** A request that gets no response counts like the error that a proxy would return for it. */
-const unansweredStatus = 504;
 /**
  * The User-Agent prefixes of health probes. Probes are counted separately from responses, because they would dilute the
  * failures of a quiet service, and get a 503 from one that starts or drains.
@@ -45,8 +44,6 @@ const probeAgents = [
 const scraperAgent = 'Prometheus';
 const probePattern = new RegExp(`^(?:${probeAgents.join('|')})`);
 const grpcHealthPath = '/grpc.health.v1.Health/';
-/** UNKNOWN, DEADLINE_EXCEEDED, UNIMPLEMENTED, INTERNAL, UNAVAILABLE and DATA_LOSS. */
-const grpcServerErrors: ReadonlySet<number> = new Set([2, 4, 12, 13, 14, 15]);
 
 /** Counts each request to this process's HTTP, HTTP/2 and gRPC servers once: when it ends, or after 30 s. */
 export class IncomingRequests {
@@ -65,20 +62,24 @@ export class IncomingRequests {
   /** The listeners for `node:diagnostics_channel`, by channel name. */
   readonly subscribers: Subscribers = {
     'http.server.request.start': ({ request, response, socket }: HttpMessage) => {
-      this.#start(socket, response, findUserAgent(request));
+      const asksForUpgrade = findHeader(request, 'Upgrade', 'upgrade') !== undefined;
+      const bytesBeforeUpgrade = asksForUpgrade ? socket.bytesWritten : undefined;
+      const exchange: Exchange = { protocol: 'http1', response, socket, bytesBeforeUpgrade };
+      this.#start(socket, exchange, findHeader(request, 'User-Agent', 'user-agent'));
     },
     'http.server.response.finish': ({ response, socket }: HttpMessage) => {
-      this.#finish(socket, response, response.statusCode);
+      this.#finish(socket, response);
     },
     'http2.server.stream.start': ({ stream, headers }: { stream: ServerHttp2Stream; headers: IncomingHttpHeaders }) => {
       const isServerPush = (stream.id ?? 0) % 2 === 0;
       const isHealthRoute = headers[':path']?.startsWith(grpcHealthPath);
+      const exchange: Exchange = { protocol: 'http2', response: stream, timeoutMs: parseGrpcTimeoutMs(headers) };
       // An HTTP/2 stream carries one request, so it acts as both the connection and the response.
-      if (!isServerPush) this.#start(stream, stream, headers['user-agent'], isHealthRoute);
+      if (!isServerPush) this.#start(stream, exchange, headers['user-agent'], isHealthRoute);
     },
     'http2.server.stream.close': ({ stream }: { stream: ServerHttp2Stream }) => {
       if (stream.aborted || stream.rstCode) this.#endUnfinished(this.#queues.get(stream) ?? []);
-      else this.#finish(stream, stream, statusOf(stream));
+      else this.#finish(stream, stream);
     },
   };
 
@@ -106,11 +107,11 @@ export class IncomingRequests {
     }
   }
 
-  #start(connection: EventEmitter, response: Response, userAgent = '', isHealthRoute = false): void {
+  #start(connection: EventEmitter, exchange: Exchange, userAgent = '', isHealthRoute = false): void {
     if (userAgent.startsWith(scraperAgent)) return;
     const isProbe = isHealthRoute || probePattern.test(userAgent);
     const queue = this.#queues.get(connection) ?? this.#addQueue(connection);
-    queue.push({ response, startedAt: this.clock.now(), isProbe });
+    queue.push({ exchange, startedAt: this.clock.now(), isProbe });
     this.#activeQueues.add(queue);
   }
 
@@ -126,12 +127,12 @@ export class IncomingRequests {
    * Responses finish in request order. One that is not first in its queue is skipped: it was counted as overdue, or
    * never queued.
    */
-  #finish(connection: EventEmitter, response: Response, status: number): void {
+  #finish(connection: EventEmitter, response: Exchange['response']): void {
     const queue = this.#queues.get(connection) ?? [];
     const request = queue[0];
-    if (request?.response !== response) return;
+    if (!request || request.exchange.response !== response) return;
     queue.shift();
-    this.#count(request, status, 'finished');
+    this.#count(request, 'finished');
   }
 
   /** Removes and counts the requests that started at or before `startedBy`, or all of them by default. */
@@ -139,18 +140,20 @@ export class IncomingRequests {
     while (queue[0] && queue[0].startedAt <= startedBy) {
       const request = queue[0];
       queue.shift();
-      this.#count(request, statusOf(request.response), 'unfinished');
+      this.#count(request, 'unfinished');
     }
   }
 
-  #count(request: OpenRequest, status: number, state: 'finished' | 'unfinished'): void {
+  #count(request: OpenRequest, state: 'finished' | 'unfinished'): void {
+    const elapsedMs = this.clock.now() - request.startedAt;
+    const status = statusOf(request.exchange, elapsedMs);
     if (request.isProbe) return this.#probes.record(this.clock.now(), status >= 400);
     const result = classifyResponse(status);
     this.#responses.add(result === 'bad');
     if (result !== 'bad') this.#refusals.add(result === 'refused');
     if (result === 'good' && state === 'finished') {
       this.#latency.all++;
-      this.#latency.totalMs += Math.min(this.clock.now() - request.startedAt, maxLatencyMs);
+      this.#latency.totalMs += Math.min(elapsedMs, maxLatencyMs);
     }
   }
 }
@@ -163,22 +166,10 @@ function prependListenerQuietly(emitter: EventEmitter, event: string, listener: 
 }
 
 /** Searches `rawHeaders`, where names and values alternate, to spare Node the cost of building the `headers` object. */
-function findUserAgent({ rawHeaders }: IncomingMessage): string | undefined {
+function findHeader({ rawHeaders }: IncomingMessage, usualName: string, lowercaseName: string): string | undefined {
   for (let n = 0; n < rawHeaders.length; n += 2) {
     const name = rawHeaders[n];
-    if (name === 'User-Agent' || name === 'user-agent') return rawHeaders[n + 1];
+    if (name === usualName || name === lowercaseName) return rawHeaders[n + 1];
   }
   return undefined;
-}
-
-/** Returns the HTTP status that was sent, or its equivalent. */
-function statusOf(response: Response | undefined): number {
-  // Another library may publish a message without a response on these channels. That must not crash the service.
-  if (!response?.headersSent) return unansweredStatus;
-  if ('statusCode' in response) return response.statusCode;
-  const { sentHeaders, sentTrailers } = response as Partial<ServerHttp2Stream>;
-  // The HTTP status of a gRPC response is 200 even if the call fails.
-  const grpcStatus = Number((sentTrailers ?? sentHeaders)?.['grpc-status'] ?? 0);
-  if (grpcStatus === 0) return Number(sentHeaders?.[':status']);
-  return grpcServerErrors.has(grpcStatus) ? 500 : 400;
 }

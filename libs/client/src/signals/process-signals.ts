@@ -13,7 +13,7 @@ export class ProcessSignals implements SignalSource {
   static readonly #shared = new WeakMap<Clock, ProcessSignals>();
 
   readonly #requests: IncomingRequests;
-  readonly #calls = new OutgoingCalls();
+  readonly #calls: OutgoingCalls;
   readonly #stalls = new Tally();
   readonly #subscriptions: readonly (() => void)[];
   #measuredAt: number;
@@ -22,6 +22,7 @@ export class ProcessSignals implements SignalSource {
 
   private constructor(private readonly clock: Clock) {
     this.#requests = new IncomingRequests(clock);
+    this.#calls = new OutgoingCalls(clock);
     this.#measuredAt = clock.now();
     const subscribers = Object.entries({ ...this.#requests.subscribers, ...this.#calls.subscribers });
     this.#subscriptions = subscribers.map(([channel, subscriber]) => subscribeSafely(channel, subscriber));

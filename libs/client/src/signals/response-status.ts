@@ -1,0 +1,66 @@
+import type { ServerResponse } from 'node:http';
+import type { IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
+import type { Socket } from 'node:net';
+
+interface Http1Exchange {
+  readonly protocol: 'http1';
+  /** Another library may publish a message without a response. That must not crash the service. */
+  readonly response: ServerResponse | undefined;
+  readonly socket: Socket;
+  /** The socket's `bytesWritten` when a request with an Upgrade header arrived. */
+  readonly bytesBeforeUpgrade: number | undefined;
+}
+
+interface Http2Exchange {
+  readonly protocol: 'http2';
+  readonly response: ServerHttp2Stream;
+  /** The time until the deadline of a gRPC call, or Infinity. */
+  readonly timeoutMs: number;
+}
+
+/** The response to an incoming request, with the facts about that request on which its status depends. */
+export type Exchange = Http1Exchange | Http2Exchange;
+
+/** A request that gets no response counts like the error that a proxy would return for it. */
+const unansweredStatus = 504;
+/** UNKNOWN, DEADLINE_EXCEEDED, UNIMPLEMENTED, INTERNAL, UNAVAILABLE and DATA_LOSS. */
+const grpcServerErrors: ReadonlySet<number> = new Set([2, 4, 12, 13, 14, 15]);
+const grpcUnitsMs: Readonly<Record<string, number>> = { H: 3_600_000, M: 60_000, S: 1_000, m: 1, u: 1e-3, n: 1e-6 };
+/** The caller's timer starts before its call arrives, so it can give up before the whole timeout has passed here. */
+const minShareOfTimeout = 0.8;
+
+export function parseGrpcTimeoutMs(headers: IncomingHttpHeaders): number {
+  const [, amount, unit = ''] = /^(\d+)(\w)$/.exec(String(headers['grpc-timeout'])) ?? [];
+  const unitMs = grpcUnitsMs[unit];
+  return unitMs === undefined ? Infinity : Number(amount) * unitMs;
+}
+
+/** Returns the HTTP status that was sent, or its equivalent. */
+export function statusOf(exchange: Exchange, elapsedMs: number): number {
+  return exchange.protocol === 'http1' ? http1StatusOf(exchange) : http2StatusOf(exchange, elapsedMs);
+}
+
+/** WebSocket libraries and Node's parser write their responses directly to the socket. */
+function http1StatusOf({ response, socket, bytesBeforeUpgrade }: Http1Exchange): number {
+  if (response?.headersSent) return response.statusCode;
+  if (bytesBeforeUpgrade !== undefined && socket.bytesWritten > bytesBeforeUpgrade) return 101;
+  return isMalformedRequest(socket.errored) ? 400 : unansweredStatus;
+}
+
+/** A body that merely ends early is excluded, because its sender may have given up on a handler that hangs. */
+function isMalformedRequest(error: NodeJS.ErrnoException | null): boolean {
+  const code = String(error?.code);
+  return code.startsWith('HPE_') && code !== 'HPE_INVALID_EOF_STATE';
+}
+
+function http2StatusOf({ response, timeoutMs }: Http2Exchange, elapsedMs: number): number {
+  if (!response.headersSent) return unansweredStatus;
+  const { sentHeaders, sentTrailers, closed } = response as Partial<ServerHttp2Stream>;
+  // The HTTP status of a gRPC response is 200 even if the call fails.
+  const sentGrpcStatus = (sentTrailers ?? sentHeaders)?.['grpc-status'];
+  const hasMissedDeadline = closed && sentGrpcStatus === undefined && elapsedMs >= minShareOfTimeout * timeoutMs;
+  if (hasMissedDeadline) return unansweredStatus;
+  const grpcStatus = Number(sentGrpcStatus ?? 0);
+  if (grpcStatus === 0) return Number(sentHeaders?.[':status']);
+  return grpcServerErrors.has(grpcStatus) ? 500 : 400;
+}
