@@ -1,9 +1,13 @@
 import { PageError } from './download-page';
-import { type AgentPaths, type Family, isFailedProbe, isStream, purposeOf } from './families';
+import { type Family, isFailedProbe, isStream } from './families';
+import { type AgentPaths, purposeOf, routeOf } from './routes';
 import { metricNameOf, type Sample, SampleParser } from './sample';
 import { emptyTally, type Tally } from './tally';
 
 type SampleHandler = (sample: Sample) => void;
+
+/** An exporter that reports raw paths can have any number of routes. */
+export const maxProbeRoutes = 20;
 
 /**
  * Sums up one scrape of a Prometheus metrics page, line by line. A family is a request counter with an optional timer
@@ -13,10 +17,13 @@ type SampleHandler = (sample: Sample) => void;
 export class PageSummary {
   /** When the service's process started, or 0 if the page does not say. */
   processStart = 0;
+  /** The first routes whose requests count as probes. */
+  readonly probeRoutes = new Set<string>();
   /** The handlers by metric name. A timer's `_count` has two if it is also the family's counter. */
   readonly #handlers = new Map<string, readonly SampleHandler[]>();
   readonly #tallies = new Map<Family, Tally>();
   readonly #familiesOnPage = new Set<Family>();
+  readonly #labelNames = new Map<Family, ReadonlySet<string>>();
   readonly #parser = new SampleParser();
   #lineNumber = 0;
 
@@ -34,6 +41,11 @@ export class PageSummary {
 
   tallyOf(family: Family): Tally {
     return this.#tallies.get(family) ?? emptyTally();
+  }
+
+  /** Returns the labels that occur in any series. They are collected only for a family with required labels. */
+  labelNamesOf(family: Family): ReadonlySet<string> {
+    return this.#labelNames.get(family) ?? new Set();
   }
 
   addLine(line: string): void {
@@ -55,10 +67,12 @@ export class PageSummary {
   }
 
   #register(family: Family): void {
-    const { counter, timer } = family;
+    const { counter, timer, exceptionCounter, requiredLabels } = family;
     const tally = emptyTally();
     this.#tallies.set(family, tally);
     this.#on(counter, (sample) => this.#count(family, tally, sample));
+    if (exceptionCounter) this.#on(exceptionCounter, ({ value }) => (tally.bad += value));
+    if (requiredLabels) this.#collectLabelNames(family);
     if (timer === undefined) return;
     const unitMs = timer.endsWith('_milliseconds') ? 1 : 1_000;
     this.#on(`${timer}_count`, (sample) => {
@@ -69,13 +83,23 @@ export class PageSummary {
     });
   }
 
+  #collectLabelNames(family: Family): void {
+    const names = new Set<string>();
+    this.#labelNames.set(family, names);
+    this.#on(family.counter, ({ labels }) => {
+      for (const name of labels.keys()) names.add(name);
+    });
+  }
+
   #count(family: Family, tally: Tally, { labels, value }: Sample): void {
     const result = family.classify(labels);
     if (result === undefined) return;
     this.#familiesOnPage.add(family);
     const purpose = purposeOf(family, labels, this.paths);
     if (purpose === 'work') tally[result] += value;
-    if (purpose === 'probe') tally[isFailedProbe(result, labels) ? 'badProbes' : 'goodProbes'] += value;
+    if (purpose !== 'probe') return;
+    if (this.probeRoutes.size < maxProbeRoutes) this.probeRoutes.add(routeOf(family, labels));
+    tally[isFailedProbe(result, labels) ? 'badProbes' : 'goodProbes'] += value;
   }
 
   /**

@@ -60,6 +60,15 @@ export class SampleParser {
   }
 }
 
+/** Returns the value of the first of these labels that is set, or the empty string. */
+export function findLabel(labels: Labels, names: readonly string[]): string {
+  for (const name of names) {
+    const value = labels.get(name);
+    if (value) return value;
+  }
+  return '';
+}
+
 export function unescapeLabel(text: string): string {
   if (!text.includes('\\')) return text;
   return text.replace(/\\([\\"n])/g, (_, character: string) => (character === 'n' ? '\n' : character));

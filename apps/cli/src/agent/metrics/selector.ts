@@ -10,7 +10,24 @@ interface Matcher {
   readonly label: string;
   readonly expected: string | RegExp;
   readonly isNegated: boolean;
+  /** Whether it only asks if the label is set, as `error_type!=""` does. */
+  readonly testsPresence: boolean;
 }
+
+/** PromQL's regular expressions (RE2) have these named classes, as in `[[:digit:]]`. JavaScript's do not. */
+const namedClasses: ReadonlyMap<string, string> = new Map([
+  ['[:alnum:]', '0-9A-Za-z'],
+  ['[:alpha:]', 'A-Za-z'],
+  ['[:digit:]', '0-9'],
+  ['[:lower:]', 'a-z'],
+  ['[:space:]', '\\t-\\r '],
+  ['[:upper:]', 'A-Z'],
+  ['[:word:]', '\\w'],
+  ['[:xdigit:]', '0-9A-Fa-f'],
+]);
+const classOrEscape = /\[:\^?[a-z]+:\]|\\x\{|\\./g;
+/** JavaScript would accept these parts of RE2, but read them as literal characters. */
+const unsupportedSyntax = /^(\[:|\\[aACpPQEz]|\\x\{)/;
 
 export class SelectorError extends Error {
   constructor(expected: string, offset: number) {
@@ -25,6 +42,12 @@ export function matches({ matchers }: Selector, labels: Labels): boolean {
     const isMatch = typeof expected === 'string' ? value === expected : expected.test(value);
     return isMatch !== isNegated;
   });
+}
+
+/** Returns the labels that the metric must have. A label whose presence is tested may appear only with a failure. */
+export function requiredLabelsOf({ matchers }: Selector): readonly string[] {
+  const optional = new Set(matchers.filter(({ testsPresence }) => testsPresence).map(({ label }) => label));
+  return matchers.map(({ label }) => label).filter((label) => !optional.has(label));
 }
 
 /** Parses comma-separated selectors. Throws a `SelectorError`. */
@@ -53,11 +76,22 @@ function parseMatcher(scanner: Scanner): Matcher {
   const quoted = requireToken(scanner, /"(?:[^"\\]|\\.)*"/y, 'a value in double quotes');
   const value = unescapeLabel(quoted.slice(1, -1));
   const isNegated = operator.startsWith('!');
-  if (!operator.endsWith('~')) return { label, expected: value, isNegated };
+  const isPattern = operator.endsWith('~');
+  const expected = isPattern ? parsePattern(value, scanner.position - quoted.length) : value;
+  const testsPresence = value === '' || (isPattern && value === '.+');
+  return { label, expected, isNegated, testsPresence };
+}
+
+function parsePattern(pattern: string, offset: number): RegExp {
+  const source = pattern.replace(classOrEscape, (token) => {
+    const translated = namedClasses.get(token) ?? token;
+    if (unsupportedSyntax.test(translated)) throw new SelectorError(`a regular expression without ${token}`, offset);
+    return translated;
+  });
   try {
-    return { label, expected: new RegExp(`^(?:${value})$`, 's'), isNegated };
+    return new RegExp(`^(?:${source})$`, 's');
   } catch {
-    throw new SelectorError('a valid regular expression', scanner.position - quoted.length);
+    throw new SelectorError('a valid regular expression', offset);
   }
 }
 

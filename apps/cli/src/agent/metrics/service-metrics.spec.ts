@@ -94,22 +94,108 @@ describe('the metrics of a service', () => {
     },
   );
 
-  it.each(['code="500"', 'code!="200"', 'code=~"5..|20", method="get",', 'code!~"2.*",absent=""'])(
-    'counts the outcome with the bad series {%s}',
-    async (matchers) => {
-      start(`api_requests_total{${matchers}}`);
-      expect(await scrape('', recorded('go-promhttp-instrumented'))).toEqual({
-        outcomes: { api_requests_total: count(16, 3) },
-      });
-      expect(lines).toEqual([like('no api_requests_total yet'), 'Measuring outcomes with api_requests_total.']);
+  it.each([
+    'code="500"',
+    'code!="200"',
+    'code=~"5[[:digit:]]{2}"',
+    'code=~"5..|20", method="get",',
+    'code!~"2.*",absent=""',
+  ])('counts the outcome with the bad series {%s}', async (matchers) => {
+    start(`api_requests_total{${matchers}}`);
+    expect(await scrape('', recorded('go-promhttp-instrumented'))).toEqual({
+      outcomes: { api_requests_total: count(16, 3) },
+    });
+    expect(lines).toEqual([like('no api_requests_total yet'), 'Measuring outcomes with api_requests_total.']);
+  });
+
+  it.each(['code=~"5.."', 'code!="200"'])(
+    'does not measure the outcome {%s} if no series has the label',
+    async (bad) => {
+      start(`jobs_total{${bad}}`);
+      const jobs = (failed: number): string => `jobs_total{status="500",queue="mail"} ${failed}\n`;
+      expect(await scrape(jobs(0), jobs(9))).toEqual({});
+      expect(lines).toEqual([expect.stringMatching(/not measured.*no label code\. Its labels: status, queue\./)]);
+      expect(await scrape(jobs(12) + requests(1))).toEqual({ responses: count(1, 0), refusals: count(1, 0) });
     },
   );
+
+  it.each(['error!=""', 'error=~".+"', 'error="timeout",error!=""'])(
+    'measures the outcome {%s} before a failure has added the label',
+    async (bad) => {
+      start(`jobs_total{${bad}}`);
+      expect(await scrape('jobs_total 1', 'jobs_total 5')).toEqual({ outcomes: { jobs_total: count(4, 0) } });
+    },
+  );
+
+  it.each([
+    'uri="/orders/{id}/ready"',
+    'route="/orders/:id/ready"',
+    'url_rule="/hosts/<int:id>/ping"',
+    'path="/orders/42/ready"',
+    'uri="/health/{patient}"',
+    'uri="/orders/ready",method="POST"',
+    'uri="/status",http_request_method="PUT"',
+    'uri="/events/live"',
+    'uri="/vote/up"',
+    'service="health"',
+  ])('counts {%s} as work', async (labels) => {
+    const { responses, probes } = await scrape('', `http_requests_total{code="500",${labels}} 9`);
+    expect([responses, probes]).toEqual([count(9, 9), undefined]);
+  });
+
+  it.each([
+    '/actuator/health/**',
+    '/actuator/health/{*path}',
+    '/api/health/live',
+    '/api/v1/ready',
+    '/up',
+    '/-/healthy',
+    'health_check:health_check_home',
+  ])('counts %s as a probe, and logs that once', async (route) => {
+    const page = ['get', 'HEAD'].map((method) => `http_requests_total{code="200",method="${method}",uri="${route}"} 9`);
+    expect(await scrape('', page.join('\n'), page.join('\n'))).toEqual({ ...idle, probes: count(8, 0) });
+    expect(lines.filter((line) => line.includes('health probes'))).toEqual([like(route)]);
+  });
+
+  // These pages are not recorded. Their names and labels are those in each exporter's source code.
+  it.each(
+    Object.entries({
+      Quarkus: `
+        http_server_requests_seconds_count{method="GET",outcome="SUCCESS",status="200",uri="/orders"} 4
+        http_server_requests_seconds_sum{method="GET",outcome="SUCCESS",status="200",uri="/orders"} 0.2
+        http_server_requests_seconds_count{method="GET",outcome="CLIENT_ERROR",status="RESET",uri="/orders"} 3
+        http_server_requests_seconds_sum{method="GET",outcome="CLIENT_ERROR",status="RESET",uri="/orders"} 90`,
+      "Micrometer's gRPC interceptor": `
+        grpc_server_processing_duration_seconds_count{method="Get",methodType="UNARY",service="Shop",statusCode="OK"} 4
+        grpc_server_processing_duration_seconds_sum{method="Get",methodType="UNARY",service="Shop",statusCode="OK"} 0.2
+        grpc_server_processing_duration_seconds_sum{methodType="BIDI_STREAMING",service="Shop",statusCode="OK"} 60
+        grpc_server_processing_duration_seconds_count{method="Get",service="Shop",statusCode="DEADLINE_EXCEEDED"} 3
+        grpc_server_processing_duration_seconds_count{method="Check",service="grpc.health.v1.Health",statusCode="OK"} 9`,
+      'prometheus-net': `
+        http_requests_received_total{code="200",method="GET",controller="Orders",action="Get",endpoint="orders"} 4
+        http_requests_received_total{code="500",method="GET",controller="Orders",action="Get",endpoint="orders"} 3
+        http_requests_received_total{code="200",method="GET",controller="",action="",endpoint="/healthz"} 9
+        http_request_duration_seconds_sum{code="200",method="GET",endpoint="orders"} 0.2
+        http_request_duration_seconds_count{code="200",method="GET",endpoint="orders"} 4`,
+      "Ruby's Rack collector": `
+        http_server_requests_total{code="200",method="get",path="/orders/:id"} 4.0
+        http_server_request_duration_seconds_sum{method="get",path="/orders/:id"} 0.2
+        http_server_request_duration_seconds_count{method="get",path="/orders/:id"} 4.0
+        http_server_exceptions_total{exception="KeyError"} 3.0`,
+    }),
+  )('counts the failures and the latency of %s', async (_, page) => {
+    expect(await scrape('', page)).toMatchObject({ responses: count(7, 3), latency: latency(4, 200) });
+  });
 
   it('uses one HTTP family, adds gRPC, and logs the choice once', async () => {
     const grpc = recorded('go-grpc-middleware').replaceAll('grpc.health.v1.Health', 'shop.Orders');
     const page = requests(100) + recorded('django') + grpc;
     expect(await scrape('', page, page)).toMatchObject({ responses: count(43, 8), refusals: count(35, 1) });
-    expect(lines).toEqual([like('HTTP responses with django_'), like('gRPC responses with grpc_server_')]);
+    expect(lines).toEqual([
+      like('health probes'),
+      like('HTTP responses with django_'),
+      like('gRPC responses with grpc_server_'),
+    ]);
   });
 
   it('reads milliseconds and calls without a response, and skips streams, NaN and its own requests', async () => {

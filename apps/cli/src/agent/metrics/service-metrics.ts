@@ -6,8 +6,9 @@ import type { HealthCheck } from '../health-check';
 import type { MetricsSettings } from '../settings/agent-settings';
 import { CounterResets } from './counter-resets';
 import { downloadPage, PageError } from './download-page';
-import { type AgentPaths, type Family, knownFamilies, outcomeFamily } from './families';
-import { PageSummary } from './page-summary';
+import { type Family, knownFamilies, outcomeFamily } from './families';
+import { maxProbeRoutes, PageSummary } from './page-summary';
+import type { AgentPaths } from './routes';
 import { RunningTotals } from './running-totals';
 import { emptyTally, increaseOf } from './tally';
 
@@ -25,6 +26,9 @@ const noFamilyProblem =
 const describeJumps = ({ counter }: Family): string =>
   `${counter} goes up and down. It must be a counter that covers all worker processes. ` +
   'For gunicorn or uvicorn, use multiprocess mode (PROMETHEUS_MULTIPROC_DIR).';
+const describeMissingLabel = ({ counter }: Family, missing: string, labels: ReadonlySet<string>): string =>
+  `${counter} is not counted, because it has no label ${missing}. Its labels: ${[...labels].join(', ') || 'none'}. ` +
+  `Correct --outcome, or add ${missing}!="" to it if only failures have that label.`;
 
 interface Reading {
   readonly page: PageSummary;
@@ -42,6 +46,7 @@ export class ServiceMetrics implements SignalSource {
   readonly #paths: AgentPaths;
   readonly #totals = new RunningTotals();
   readonly #seenFamilies = new Set<Family>();
+  readonly #seenProbeRoutes = new Set<string>();
   readonly #resets = new CounterResets();
   #previous: Reading | undefined;
   #isMeasured = false;
@@ -95,9 +100,11 @@ export class ServiceMetrics implements SignalSource {
     this.#resets.observe(previous.page, current.page, current.at);
 
     const chosen = chooseFamilies(current.page);
-    this.#logChoice(chosen);
-    const usable = chosen.filter((family) => this.#resets.isStable(family, current.at));
-    const problems = chosen.filter((family) => !usable.includes(family)).map(describeJumps);
+    this.#logProbeRoutes(current.page);
+    const usable = chosen.filter((family) => this.#findProblem(family, current) === undefined);
+    const problems = chosen.flatMap((family) => this.#findProblem(family, current) ?? []);
+    this.#logChoice(usable);
+    this.#warnAboutAbsentOutcomes(current.page);
     if (chosen.length === 0) return this.#markUnmeasuredAfterGrace(noFamilyProblem);
     if (usable.length === 0) return this.#markUnmeasured(problems.join(' '));
 
@@ -108,6 +115,13 @@ export class ServiceMetrics implements SignalSource {
     // zero. If the service never comes up, the agent's --health check rejects the change instead.
     const periodStart = previous.isServiceStarting ? current : previous;
     this.#addIncreases(usable, periodStart, current);
+  }
+
+  #findProblem(family: Family, { page, at }: Reading): string | undefined {
+    if (!this.#resets.isStable(family, at)) return describeJumps(family);
+    const labels = page.labelNamesOf(family);
+    const missing = family.requiredLabels?.find((label) => !labels.has(label));
+    return missing === undefined ? undefined : describeMissingLabel(family, missing, labels);
   }
 
   /** Even an increase of zero creates the family's signals, so that an idle service is reported as measured. */
@@ -126,7 +140,19 @@ export class ServiceMetrics implements SignalSource {
       if (!this.#seenFamilies.has(family)) this.log.info(`Measuring ${family.subject} with ${family.counter}.`);
       this.#seenFamilies.add(family);
     }
-    const missing = this.#families.filter((family) => family.subject === 'outcomes' && !this.#seenFamilies.has(family));
+  }
+
+  #logProbeRoutes({ probeRoutes }: PageSummary): void {
+    const seen = this.#seenProbeRoutes;
+    const added = [...probeRoutes].filter((route) => !seen.has(route));
+    if (added.length === 0 || seen.size >= maxProbeRoutes) return;
+    for (const route of added) seen.add(route);
+    this.log.info(`Counting as health probes, not as responses: ${added.join(', ')}`);
+  }
+
+  #warnAboutAbsentOutcomes(page: PageSummary): void {
+    const outcomes = this.#families.filter(({ subject }) => subject === 'outcomes');
+    const missing = outcomes.filter((family) => !page.has(family) && !this.#seenFamilies.has(family));
     this.log.warnIfNew(
       'outcomes',
       missing.map(

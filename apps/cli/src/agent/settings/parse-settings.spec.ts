@@ -234,6 +234,8 @@ describe('--metrics and --outcome', () => {
     [{ outcome: 'jobs{result=error}' }, 'double quotes at position 13'],
     [{ outcome: 'a{b="c"' }, 'a comma or } at position 8'],
     [{ outcome: 'a{b=~"("}' }, 'regular expression at position 6'],
+    [{ outcome: 'a{b=~"[[:^digit:]]"}' }, 'without [:^digit:] at position 6'],
+    [{ outcome: 'a{b=~"\\\\pL+"}' }, 'without \\p at position 6'],
     [{ outcome: 'a{b="c"} > 1' }, 'the end at position 10'],
     [{ outcome: 'a{b="c"},a{b="d"}' }, 'names a twice'],
     [{ outcome: `${'a'.repeat(65)}{b="c"}` }, 'up to 64 characters'],
