@@ -26,6 +26,7 @@ RUN micromamba create --yes --quiet --prefix /opt/postgresql --override-channels
 FROM ${NODE_IMAGE}
 LABEL org.opencontainers.image.title="Config Guardian" \
       org.opencontainers.image.licenses="Apache-2.0"
+RUN apt-get update && apt-get install --yes --no-install-recommends tini && rm -r /var/lib/apt/lists/*
 WORKDIR /app
 COPY --from=postgresql /opt/postgresql /opt/postgresql
 COPY --from=dependencies /app/node_modules node_modules
@@ -33,8 +34,8 @@ COPY --from=build /app/dist dist
 COPY --from=build /app/package.json /app/LICENSE /app/NOTICE ./
 COPY --from=build /app/scripts/probe.mjs scripts/probe.mjs
 COPY --from=build /app/dist/apps/cli/cg.js /usr/local/bin/cg
-# The node writes only here, so the root file system can be read-only.
-RUN install -d -o 1000 -g 1000 -m 0700 /data
+# The node writes only here, so the root file system can be read-only. OpenShift assigns any UID, in group 0.
+RUN install -d -o 1000 -g 0 -m 0770 /data
 ENV NODE_ENV=production \
     DATA_DIR=/data \
     POSTGRES_DIR=/opt/postgresql \
@@ -46,4 +47,5 @@ EXPOSE 8080 7400
 USER 1000:1000
 STOPSIGNAL SIGTERM
 HEALTHCHECK --interval=10s --timeout=5s --start-period=60s CMD ["node", "scripts/probe.mjs", "/health"]
-CMD ["node", "dist/apps/server/src/main.js"]
+# Node cannot reap the orphans of a killed PostgreSQL. With -s, tini also works under another init.
+CMD ["tini", "-s", "--", "node", "dist/apps/server/src/main.js"]

@@ -13,7 +13,8 @@ x-logging: &logging
 
 x-node: &node
   image: config-guardian:${CONFIG_GUARDIAN_VERSION:-local}
-  build: .
+  # The image is built locally, so never look for its name in a registry.
+  pull_policy: never
   restart: unless-stopped
   read_only: true
   tmpfs: [/tmp]
@@ -87,6 +88,8 @@ services:
 
   node-1:
     <<: *node
+    # The other nodes use this image, because parallel builds of one tag can fail.
+    build: .
     environment:
       <<: *node-environment
       NODE_ID: node-1
@@ -203,7 +206,7 @@ services:
       - loki:/loki
     networks: [monitoring]
 
-  # Runs as root, without capabilities, because Docker's log files belong to root.
+  # Runs as root, without capabilities, because Docker's log files belong to root. Group 473 owns its data directory.
   alloy:
     image: grafana/alloy:v1.10.1
     restart: unless-stopped
@@ -211,7 +214,7 @@ services:
     tmpfs: [/tmp]
     cap_drop: [ALL]
     security_opt: ['no-new-privileges:true']
-    user: '0:0'
+    user: '0:473'
     command: [run, --disable-reporting, --storage.path=/var/lib/alloy/data, /etc/alloy/config.alloy]
     volumes:
       - ./deploy/config.alloy:/etc/alloy/config.alloy:ro
@@ -257,6 +260,8 @@ services:
   # Stateless replicas that keep their log in a shared PostgreSQL: docker compose --profile shared up balancer.
   replica:
     <<: *node
+    image: config-guardian-replica:${CONFIG_GUARDIAN_VERSION:-local}
+    build: .
     profiles: [shared]
     deploy:
       replicas: 3

@@ -18,6 +18,8 @@ jobs:
     timeout-minutes: 10
     permissions:
       contents: write
+      # release-please creates labels for its pull request.
+      issues: write
       pull-requests: write
     outputs:
       released: ${{ steps.release.outputs.release_created }}

@@ -3033,7 +3033,7 @@ metadata:
     helm.sh/chart: "config-guardian-0.7.0"
     app.kubernetes.io/component: member
   annotations:
-    checksum/pods: "28516685ab13f5c84e8e9b109794dc98e3fe3533b728af2d3d7839f5e2fe752a"
+    checksum/pods: "a29128d5ed60b68fdfa1fce130fc9fd4cfd87e6808ec2b8746e01b51d548a265"
 spec:
   replicas: 3
   serviceName: config-guardian-peers
@@ -3149,7 +3149,9 @@ spec:
               else
                 export NODE_ID="${renamed:-$NODE_ID}" CLUSTER_JOIN=config-guardian-0.config-guardian-peers.config.svc.cluster.local:7400,config-guardian-1.config-guardian-peers.config.svc.cluster.local:7400,config-guardian-2.config-guardian-peers.config.svc.cluster.local:7400
               fi
-              exec node dist/apps/server/src/main.js
+              # Images before 0.7.0 have no init.
+              if command -v tini >/dev/null; then set -- tini -s --; fi
+              exec "$@" node dist/apps/server/src/main.js
           envFrom:
             - configMapRef:
                 name: config-guardian

@@ -72,6 +72,17 @@ describe('docker-compose.yml', () => {
     }
   });
 
+  it('builds each local image in one service, because parallel builds of a tag fail', () => {
+    const local = Object.values(compose.services).filter(({ image }) => image.startsWith('config-guardian'));
+    const built = local.filter(({ build }) => build !== undefined).map(({ image }) => image);
+    expect(built).toEqual([...new Set(local.map(({ image }) => image))]);
+    for (const [, node] of nodes) expect(node).toMatchObject({ pull_policy: 'never' });
+  });
+
+  it("runs Alloy as the owner of Docker's logs, and in the group of its data directory", () => {
+    expect(compose.services['alloy']).toMatchObject({ user: '0:473', cap_drop: ['ALL'] });
+  });
+
   it('requires each secret from the environment', () => {
     const text = readFileSync(join(root, 'docker-compose.yml'), 'utf8');
     expect(() => interpolate(text, {})).toThrow('is not set');

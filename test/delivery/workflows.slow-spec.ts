@@ -121,6 +121,16 @@ describe('a release', () => {
     for (const file of files) expect(installation).toContain(`\`${file.replace('$VERSION', 'VERSION')}\``);
   });
 
+  it('lets release-please open and label its pull request', () => {
+    const permissions = { contents: 'write', issues: 'write', 'pull-requests': 'write' };
+    expect(readReleaseJobs()['version']).toMatchObject({ permissions });
+  });
+
+  it.each(['staging', 'production'])('lets %s pull the image from a private registry', (environment) => {
+    const values: unknown = parse(readFileSync(join('helm', 'config-guardian', 'ci', `${environment}.yaml`), 'utf8'));
+    expect(values).toMatchObject({ imagePullSecrets: [{ name: 'registry' }] });
+  });
+
   it('runs the pull request checks first', () => {
     const { test, version } = readReleaseJobs();
     expect([test?.uses, version?.needs]).toEqual(['./.github/workflows/ci.yml', 'test']);

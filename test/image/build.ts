@@ -68,6 +68,8 @@ export class ImageBuild {
   }
 
   #run(stage: Stage, { text }: Step, workdir: string): void {
+    // This would change the machine instead of the stage. `.ci/install nightly` installs the same packages.
+    if (text.startsWith('apt-get ')) return;
     this.commands.push(text);
     const { PATH, HOME, NODE_EXTRA_CA_CERTS, npm_config_cache: cache } = process.env;
     execFileSync('sh', ['-c', this.#localize(stage, text)], {
@@ -86,6 +88,6 @@ export class ImageBuild {
     const currentIds = [process.getuid?.() ?? 0, process.getgid?.() ?? 0];
     return currentIds[0] === 0
       ? localized
-      : localized.replaceAll('-o 1000 -g 1000', `-o ${currentIds[0]} -g ${currentIds[1]}`);
+      : localized.replaceAll('-o 1000 -g 0', `-o ${currentIds[0]} -g ${currentIds[1]}`);
   }
 }

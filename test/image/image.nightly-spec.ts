@@ -117,7 +117,7 @@ describeUnless(withoutTools('npm'), "the Dockerfile's commands, run in a clean d
   });
 
   itUnless(
-    withoutMicromamba,
+    withoutMicromamba ?? withoutTools('tini'),
     'produce a node that serves with its bundled PostgreSQL, passes the health check and shuts down cleanly',
     async () => {
       const env = variables(await freePort());

@@ -1,3 +1,4 @@
+imagePullSecrets: [{ name: registry }]
 secret: { existingSecret: config-guardian-secrets }
 secretsKeys: true
 serviceMonitor: { enabled: true, labels: { release: prometheus } }

@@ -1,8 +1,8 @@
 import { chmodSync, readFileSync, statSync } from 'node:fs';
-import { homedir } from 'node:os';
 import { join } from 'node:path';
 import type { Server } from './send-request';
 import { abortCommand } from '../terminal/command-error';
+import { findHomeFolder } from '../files/home-folder';
 import { makeFolder } from '../files/make-folder';
 import { replaceFile } from '../files/replace-file';
 import { systemErrorReason } from '../files/system-error';
@@ -21,15 +21,16 @@ type Profiles = Readonly<Record<string, Session>>;
 
 /** Stores the user's sessions in a file that only they can read. */
 export class SessionStore {
-  readonly #folder: string;
-  readonly #file: string;
+  readonly #configHome: string | undefined;
 
   constructor(env: NodeJS.ProcessEnv) {
-    this.#folder = join(env['XDG_CONFIG_HOME'] || join(homedir(), '.config'), 'config-guardian');
-    this.#file = join(this.#folder, 'logins.json');
+    const home = findHomeFolder();
+    const defaultConfigHome = home === undefined ? undefined : join(home, '.config');
+    this.#configHome = env['XDG_CONFIG_HOME'] || defaultConfigHome;
   }
 
   get(profile: string): Session | undefined {
+    if (this.#configHome === undefined) return undefined;
     const profiles = this.#read();
     return Object.hasOwn(profiles, profile) ? profiles[profile] : undefined;
   }
@@ -55,9 +56,19 @@ export class SessionStore {
     }
   }
 
+  get #folder(): string {
+    const configHome = this.#configHome ?? failToSave('This user has no home directory. Set HOME or XDG_CONFIG_HOME.');
+    return join(configHome, 'config-guardian');
+  }
+
+  get #file(): string {
+    return join(this.#folder, 'logins.json');
+  }
+
   async #lock(): Promise<() => Promise<void>> {
+    const folder = this.#folder;
     try {
-      makeFolder(this.#folder, { mode: 0o700 });
+      makeFolder(folder, { mode: 0o700 });
     } catch (error) {
       failToSave((error as Error).message);
     }
@@ -73,7 +84,7 @@ export class SessionStore {
         onCompromised: () => undefined,
       });
     } catch (error) {
-      return failToSave(`Cannot write to ${this.#folder}: ${systemErrorReason(error as Error)}.`);
+      return failToSave(`Cannot write to ${folder}: ${systemErrorReason(error as Error)}.`);
     }
   }
 

@@ -13,12 +13,23 @@ export function prepareDataDirectory(path: string): void {
     unlinkSync(probe);
   } catch (error) {
     const [reason] = (error as Error).message.split(', ');
+    const isDenied = (error as NodeJS.ErrnoException).code === 'EACCES';
     throw new InvalidSettingError(
       'DATA_DIR',
       `${JSON.stringify(path)} (${reason})`,
-      'a directory that this user can create and write to',
+      `a directory that this user can create and write to${isDenied ? `. ${ownershipAdvice(directory)}` : ''}`,
     );
   }
+}
+
+/** Names the user by number, because a container's user names mean nothing on its host. */
+function ownershipAdvice(directory: string): string {
+  const uid = process.geteuid?.();
+  const command = existsSync(directory) ? `chown -R ${uid}` : `install -d -m 0700 -o ${uid}`;
+  return (
+    `The node runs as UID ${uid}. Choose another directory, or run as root: ${command} ${directory} ` +
+    "(for a container's bind mount, use the path on the host)"
+  );
 }
 
 /**

@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { constants, homedir } from 'node:os';
+import { constants } from 'node:os';
 import { resolve } from 'node:path';
 import { isJsonObject, jsonText, tokensOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { parseDurationMs } from '../../terminal/define-command';
+import { findHomeFolder } from '../../files/home-folder';
 import { abortCommand } from '../../terminal/command-error';
 import { isKey } from '../../api/config-path';
 import { canonicalPath } from '../../files/link-target';
@@ -265,7 +266,16 @@ const parsePath = (input: RawOption | undefined): string | undefined => {
  * Expands a leading `~`. Shells usually do not expand it after an equals sign, and the agent would otherwise create a
  * directory named `~`, which is dangerous to delete.
  */
-const expandHome = (path: string): string => path.replace(/^~(?=\/)/, homedir());
+function expandHome(path: string): string {
+  if (!path.startsWith('~/')) return path;
+  const home =
+    findHomeFolder() ??
+    abortCommand(
+      'failed',
+      `Cannot expand ${path}: this user has no home directory. Set HOME, or use an absolute path.`,
+    );
+  return home + path.slice('~'.length);
+}
 
 /** Accepts a list or a comma-separated string. */
 const parseList = (input: RawOption | undefined): readonly string[] =>

@@ -31,6 +31,12 @@ const invalidHostCodes: ReadonlySet<string> = new Set([
   'ENOTFOUND',
 ]);
 
+/** Browsers refuse to open an address that stands for all interfaces. */
+const loopbackByWildcard: ReadonlyMap<string, string> = new Map([
+  ['0.0.0.0', '127.0.0.1'],
+  ['::', '::1'],
+]);
+
 /** Starts the node and its HTTP server, and arranges a graceful shutdown on a stop signal. */
 export async function startNode(settings: Settings, signals: StopSignals): Promise<void> {
   requireValidPeerCertificate(settings);
@@ -126,7 +132,8 @@ function announceKey(path: string): void {
 }
 
 function printBanner(settings: Settings, port: number, login: string, isNew: boolean): void {
-  const { host, tlsCert, dataDir, consensus } = settings;
+  const { tlsCert, dataDir, consensus } = settings;
+  const host = loopbackByWildcard.get(settings.host) ?? settings.host;
   const url = `${tlsCert === null ? 'http' : 'https'}://${host.includes(':') ? `[${host}]` : host}:${port}`;
   const data =
     consensus === 'database' ? 'the database in DATABASE_URL' : `${resolve(dataDir)}${isNew ? ' (new)' : ''}`;

@@ -6,6 +6,7 @@ import type { OpenRequests } from '../../common/http/server/open-requests';
 import { flushLog } from '../../common/log-destination';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import { tryTransferLeadership } from '../../storage/consensus/log/leadership-transfer';
+import { NodeDatabase } from '../../storage/database/node-database';
 import { ReadWorkers } from '../../delivery/read/workers/read-workers';
 import { StoppedNodes } from '../../delivery/instances/stopped-nodes';
 import { Watchers } from '../../delivery/read/watch/watchers';
@@ -19,6 +20,11 @@ const transferTimeoutMs = 1_500;
 const drainTimeoutMs = 3_000;
 const finalResponsesTimeoutMs = 200;
 const shutdownTimeoutMs = 9_000;
+/**
+ * In a container, the kernel kills the embedded PostgreSQL when the node exits. It therefore gets all the time that the
+ * earlier steps leave, except for a second in which telemetry and logs are flushed.
+ */
+const databaseDeadlineMs = shutdownTimeoutMs - 1_000;
 
 /**
  * Shuts down gracefully: transfers leadership, stops accepting connections, finishes in-flight requests, then closes
@@ -41,6 +47,7 @@ export async function stopNode(
   forceExitTimer.unref();
   logger.log(`received ${signal}; shutting down with ${requests.size} requests in flight`);
   try {
+    app.get(NodeDatabase, { strict: false }).setStopDeadline(startedAt + databaseDeadlineMs);
     await stepDown(app.get(ConsensusNode, { strict: false }), logger);
     // Watchers would otherwise keep the server open for a long time.
     app.get(Watchers, { strict: false }).stop();

@@ -25,7 +25,7 @@ const startupWaitMs = 60_000;
 const reservedConnections = { raft: 2, database: 5 } as const;
 const minPoolSize = 2;
 const poolStopTimeoutMs = 500;
-const serverStopTimeoutMs = 1_500;
+const defaultServerStopTimeoutMs = 10_000;
 
 /** Resolves to false on timeout. A later rejection is ignored, because nothing awaits it any more. */
 async function finishesWithin(milliseconds: number, work: Promise<unknown>): Promise<boolean> {
@@ -48,6 +48,7 @@ export class NodeDatabase {
   #embedded: Promise<EmbeddedPostgres> | undefined;
   #dataSource: DataSource | undefined;
   #adaptivePool: AdaptivePool | undefined;
+  #stopDeadline: number | undefined;
   readonly #stopping = new AbortController();
 
   constructor(
@@ -118,14 +119,21 @@ export class NodeDatabase {
     await embedded?.stop();
   }
 
-  /** Does not wait for a hung query or server, because everything that the node acknowledged is in its log. */
+  /** Sets the time, on the clock of `performance.now()`, until which `stop` waits for the embedded server. */
+  setStopDeadline(deadline: number): void {
+    this.#stopDeadline = deadline;
+  }
+
+  /** Gives up on a hung query or server, because everything that the node acknowledged is in its log. */
   async stop(): Promise<void> {
     this.#stopping.abort();
     if (this.#dataSource?.isInitialized && !(await finishesWithin(poolStopTimeoutMs, this.#dataSource.destroy())))
       this.logger.warn(`database connections did not close within ${poolStopTimeoutMs} ms; abandoning them`);
+    const deadline = this.#stopDeadline ?? performance.now() + defaultServerStopTimeoutMs;
+    const serverStopTimeoutMs = Math.max(0, Math.round(deadline - performance.now()));
     if (!(await finishesWithin(serverStopTimeoutMs, this.#stopServer())))
       this.logger.warn(
-        `embedded PostgreSQL did not stop within ${serverStopTimeoutMs} ms; it will stop after the node, and any ` +
+        `embedded PostgreSQL did not stop within ${serverStopTimeoutMs} ms; exiting without it, and any ` +
           'missing writes will be replayed from the log at the next start',
       );
   }

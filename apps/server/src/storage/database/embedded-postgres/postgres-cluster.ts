@@ -99,6 +99,13 @@ export async function runInitdb(
     await rm(staging, { recursive: true, force: true });
     if (messageOf(error).includes('No space left on device'))
       throw new EmbeddedPostgresError('not-writable', diskFullMessage(dirname(staging)), error);
+    if (messageOf(error).includes('could not look up effective user ID'))
+      throw new EmbeddedPostgresError(
+        'init-failed',
+        `The embedded PostgreSQL needs a user name, but UID ${account.uid ?? process.geteuid?.()} is not in ` +
+          `/etc/passwd. Add it there, run the node as a listed user (1000 in the image), ${externalDatabaseHint}.`,
+        error,
+      );
     throw new EmbeddedPostgresError(
       'init-failed',
       `initdb failed to create the cluster in ${staging}: ${messageOf(error)}`,
