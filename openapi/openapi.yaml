@@ -4189,7 +4189,7 @@ paths:
         - Requests
   /v1/requests/{requestId}/seen:
     post:
-      description: An emergency change stays flagged until another user acknowledges it. Requires the `editor` role.
+      description: Acknowledges it for the projects that you may review. It stays flagged until a user other than its author has done so for each of its projects. Requires the `editor` role.
       operationId: confirmEmergency
       parameters:
         - $ref: "#/components/parameters/requestId"

@@ -44,6 +44,7 @@ import { deletionSteps } from './golden-deletion-steps';
 import { environmentSteps } from './golden-environment-steps';
 import { schemaOwnerSteps } from './golden-owner-steps';
 import { schemaRestoreSteps, formerUserSteps, userRestoreSteps, webhookRestoreSteps } from './golden-restore-steps';
+import { acknowledgementSteps } from './golden-acknowledgement-steps';
 import { rotationSteps, undoWindowSteps } from './golden-rotation-steps';
 import { keptSecretSteps, secretSteps, templateSteps } from './golden-secret-steps';
 import { commentSteps } from './golden-comment-steps';
@@ -419,4 +420,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...rotationSteps,
   ...teamsSteps,
   ...undoWindowSteps,
+  ...acknowledgementSteps,
 ];

@@ -1,4 +1,7 @@
-import { acknowledgeEmergency } from '../../apps/server/src/changes/change-requests/commands/acknowledge-emergency.command';
+import {
+  acknowledgeEmergency,
+  acknowledgeEmergencyV2,
+} from '../../apps/server/src/changes/change-requests/commands/acknowledge-emergency.command';
 import { addComment } from '../../apps/server/src/changes/change-requests/comments/commands/add-comment.command';
 import { deleteComment } from '../../apps/server/src/changes/change-requests/comments/commands/delete-comment.command';
 import { approveChangeRequest } from '../../apps/server/src/changes/change-requests/commands/approve-change-request.command';
@@ -278,10 +281,12 @@ export const changeRequestGenerators: readonly ProposalGenerator[] = [
     as: context.pick.of(['failed', 'withdrawn'] as const),
     problem: text(context.pick, 'problem'),
   })),
-  generatorFor(acknowledgeEmergency, (context) => {
-    const emergencies = [...context.state.of(changeRequests).all()].filter(({ emergency }) => emergency !== null);
-    return { requestId: emergencies.length > 0 ? context.pick.of(emergencies).id : 'nothing', note: null };
-  }),
+  ...[acknowledgeEmergency, acknowledgeEmergencyV2].map((command) =>
+    generatorFor(command, (context) => {
+      const emergencies = [...context.state.of(changeRequests).all()].filter(({ emergency }) => emergency !== null);
+      return { requestId: emergencies.length > 0 ? context.pick.of(emergencies).id : 'nothing', note: null };
+    }),
+  ),
   generatorFor(addComment, (context) => {
     context.remember('comment', { index: context.index + 1 });
     return { ...aCommentScope(context), text: text(context.pick, 'words') };

@@ -123,9 +123,14 @@ export const approveCommand = (): Command =>
         }
         const decided = await decide(context, isEmergency ? 'seen' : 'approve', request, note);
         if (yes) out.differences(decided, description);
-        out.message(isEmergency ? 'Acknowledged the emergency change.' : describeApproval(decided));
+        out.message(isEmergency ? describeAcknowledgement(decided) : describeApproval(decided));
       }),
     );
+
+const describeAcknowledgement = ({ isSeen }: ChangeRequestDetails): string =>
+  isSeen
+    ? 'Acknowledged the emergency change.'
+    : 'Acknowledged the emergency change for your projects. It stays flagged until its other projects acknowledge it.';
 
 /** Fails if the change request has all its approvals but will not be published. */
 function describeApproval(request: ChangeRequestDetails): string {

@@ -39,6 +39,8 @@ const successMessages: Readonly<Record<Decision, string>> = {
 /** Says whether an approval also made the change live. */
 function reportDecision(decision: Decision, request: ChangeRequestDetail): void {
   if (decision === 'reject' && request.rotation) return notifySuccess('Rotation rejected. Its value was deleted.');
+  if (decision === 'seen' && !request.isSeen)
+    return notifySuccess('Acknowledged for your projects. It stays flagged until its other projects acknowledge it.');
   if (decision !== 'approve') return notifySuccess(successMessages[decision]);
   if (request.state === 'published') return notifySuccess('Change request approved and published.');
   if (request.rollout?.state === 'running') return notifySuccess('Change request approved. Its rollout has started.');

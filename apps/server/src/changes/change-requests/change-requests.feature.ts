@@ -1,6 +1,6 @@
 import type { Feature } from '../../storage/consensus/command.registry';
 import { changeRequestItems } from './rules/change-request-items.table';
-import { acknowledgeEmergency } from './commands/acknowledge-emergency.command';
+import { acknowledgeEmergency, acknowledgeEmergencyV2 } from './commands/acknowledge-emergency.command';
 import { addComment } from './comments/commands/add-comment.command';
 import { approveChangeRequest } from './commands/approve-change-request.command';
 import { deleteComment } from './comments/commands/delete-comment.command';
@@ -32,6 +32,7 @@ export const changeRequestsFeature: Feature = {
     withdrawChangeRequest,
     stopChangeRequest,
     acknowledgeEmergency,
+    acknowledgeEmergencyV2,
     addComment,
     deleteComment,
     openRotation,

@@ -78,8 +78,10 @@ export function enforceEmergencyLimit(state: StateView, { actorId }: Caller, pro
   const recordsEmergencies = writeRulesOf(state, projectId) !== undefined;
   if (!recordsEmergencies) return;
   let count = 0;
-  for (const { emergency, createdBy } of changeRequestsOf(state, projectId))
-    if (emergency !== null && createdBy === actorId) count += 1;
+  for (const changeRequest of changeRequestsOf(state, projectId)) {
+    const isOwnEmergency = changeRequest.emergency !== null && changeRequest.createdBy === actorId;
+    if (isOwnEmergency && !isAcknowledgedIn(changeRequest, projectId)) count += 1;
+  }
   if (count >= maxUnacknowledgedEmergencies)
     reject(
       'too-many-emergencies',
@@ -174,6 +176,10 @@ export function requireReviewer(
 /** Maps each approver's ID to the approval's scope: the projects that the user could review at the time. */
 export const approvalScopesOf = ({ approvalScopes }: ChangeRequestEntity): Record<string, readonly string[]> =>
   JSON.parse(approvalScopes ?? '{}') as Record<string, readonly string[]>;
+
+/** An emergency change has no approvals, so its scopes hold the acknowledgements. Unlike approvals, they never lapse. */
+export const isAcknowledgedIn = (emergency: ChangeRequestEntity, projectId: string): boolean =>
+  Object.values(approvalScopesOf(emergency)).some((scope) => scope.includes(projectId));
 
 export interface ProjectApprovals {
   readonly projectId: string;

@@ -25,7 +25,7 @@ import { ChangeRequestPublisher } from '../publishing/change-request-publisher';
 import { ChangeRequestReader } from '../reading/change-request-reader';
 import { RequestDto, RequestWithChangesDto } from '../input/change-request.dto';
 import { ChangeRequestsService } from './change-requests.service';
-import { acknowledgeEmergency } from '../commands/acknowledge-emergency.command';
+import { acknowledgeEmergencyV2 } from '../commands/acknowledge-emergency.command';
 import { approveChangeRequest } from '../commands/approve-change-request.command';
 import { editChangeRequest } from '../commands/edit-change-request.command';
 import { openChangeRequest, openChangeRequestV2 } from '../commands/open-change-request.command';
@@ -310,12 +310,14 @@ export class ChangeRequestsController {
 
   @Post(':requestId/seen')
   @HttpCode(200)
-  @Executes(acknowledgeEmergency)
+  @Executes(acknowledgeEmergencyV2)
   @ApiOptionalBody(ConfirmRequestDto)
   @ApiOperation({
     operationId: 'confirmEmergency',
     summary: 'Acknowledge an emergency change',
-    description: 'An emergency change stays flagged until another user acknowledges it. Requires the `editor` role.',
+    description:
+      'Acknowledges it for the projects that you may review. It stays flagged until a user other than its author ' +
+      'has done so for each of its projects. Requires the `editor` role.',
   })
   @WritesChangeRequest()
   acknowledge(
@@ -323,6 +325,6 @@ export class ChangeRequestsController {
     @OptionalBody(ConfirmRequestDto) dto: object,
     @Ctx() context: RequestContext,
   ) {
-    return this.changeRequests.review(acknowledgeEmergency, id, dto, context);
+    return this.changeRequests.review(acknowledgeEmergencyV2, id, dto, context);
   }
 }

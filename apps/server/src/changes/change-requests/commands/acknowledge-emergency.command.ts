@@ -1,4 +1,5 @@
 import {
+  approvalScopesOf,
   closeChangeRequest,
   hasRequiredRoles,
   recordEvent,
@@ -6,9 +7,18 @@ import {
   requireChangeRequest,
   requireListedApprover,
 } from '../../../content/write-gate/change-request.rules';
+import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import type { Caller } from '../../../common/caller';
 import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
-import { anyUser } from '../../../access/users/users.permissions';
+import type { StateView } from '../../../storage/consensus/state/state';
+import { anyUser, requireActor } from '../../../access/users/users.permissions';
+import {
+  acknowledgeableProjectsOf,
+  acknowledgementsByProject,
+  unacknowledgedProjectsOf,
+} from '../rules/acknowledgement.rules';
 import type { ChangeRequestResult } from '../rules/write-change-request.rules';
 import { changeRequestAuditNote, resultOf } from '../rules/write-change-request.rules';
 
@@ -24,10 +34,7 @@ export const acknowledgeEmergency = defineCommand<Acknowledgement, ChangeRequest
   since: 3,
   requires: anyUser,
   apply(state, { requestId, note }, context) {
-    const changeRequest = requireChangeRequest(state, context, requestId);
-    if (changeRequest.emergency === null)
-      reject('request-not-ready', 'It was no emergency, so there is nothing to confirm.');
-    if (changeRequest.createdBy === context.actorId) reject('forbidden', 'Somebody else has to look at an emergency.');
+    const changeRequest = requireEmergencyOfOtherUser(state, context, requestId);
     const requiredRoles = requiredRolesOf(state, changeRequest);
     if (!hasRequiredRoles(state, context, requiredRoles))
       reject('forbidden', 'This needs the role editor in each of its projects.');
@@ -39,3 +46,41 @@ export const acknowledgeEmergency = defineCommand<Acknowledgement, ChangeRequest
   },
   audit: ({ requestId }, result) => changeRequestAuditNote('confirm emergency', requestId, result),
 });
+
+/** Acknowledges the change for the projects that the user may review. The last project closes the change request. */
+export const acknowledgeEmergencyV2 = defineCommand<Acknowledgement, ChangeRequestResult>({
+  ...acknowledgeEmergency,
+  version: 2,
+  since: acknowledgementsByProject.since,
+  before: { command: acknowledgeEmergency, payload: (payload) => payload },
+  apply(state, { requestId, note }, context) {
+    const changeRequest = requireEmergencyOfOtherUser(state, context, requestId);
+    const projects = acknowledgeableProjectsOf(state, context, changeRequest);
+    if (projects.length === 0) {
+      requireListedApprover(state, context, unacknowledgedProjectsOf(state, changeRequest));
+      reject(
+        'forbidden',
+        'This needs the editor role in a project that has not yet acknowledged the emergency change.',
+      );
+    }
+
+    const { id: userId } = requireActor(state, context);
+    const scopes = approvalScopesOf(changeRequest);
+    const scope = [...(scopes[userId] ?? []), ...projects.map(({ projectId }) => projectId)];
+    const approvalScopes = JSON.stringify({ ...scopes, [userId]: scope });
+    const acknowledged = { ...changeRequest, approvalScopes, modIndex: context.index };
+    const result = resultOf(state, acknowledged);
+    recordEvent(state, acknowledged, projects, { type: 'seen', note }, context);
+    if (unacknowledgedProjectsOf(state, acknowledged).length > 0) state.of(changeRequests).put(acknowledged);
+    else closeChangeRequest(state, acknowledged, 'published', context);
+    return result;
+  },
+});
+
+function requireEmergencyOfOtherUser(state: StateView, caller: Caller, requestId: string): ChangeRequestEntity {
+  const changeRequest = requireChangeRequest(state, caller, requestId);
+  if (changeRequest.emergency === null)
+    reject('request-not-ready', 'It was no emergency, so there is nothing to confirm.');
+  if (changeRequest.createdBy === caller.actorId) reject('forbidden', 'Somebody else has to look at an emergency.');
+  return changeRequest;
+}

@@ -7,6 +7,7 @@ import { actorName } from '../../../access/roles/actor-name.rules';
 import { groupRoles, roles } from '../../../access/roles/roles.table';
 import { userGroups } from '../../../access/users/user-groups.table';
 import { users } from '../../../access/users/users.table';
+import { mayAcknowledge } from '../rules/acknowledgement.rules';
 import { maxListedApprovers, type ApproversDto, type ProjectApproversDto } from './approvers.dto';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import {
@@ -15,7 +16,6 @@ import {
   missingApprovalsOf,
   requiredRolesOf,
   reviewableProjectsOf,
-  mayReviewAll,
 } from '../../../content/write-gate/change-request.rules';
 import type { ProjectApprovals, RequiredRole } from '../../../content/write-gate/change-request.rules';
 
@@ -40,13 +40,14 @@ function* administratorIdsOf(state: StateView): Generator<string> {
 
 /** Returns whether this is an emergency change that nobody can acknowledge, because no other user may review it. */
 export function isUnreviewableEmergency(state: StateView, changeRequest: ChangeRequestEntity): boolean {
-  const { emergency, projectId, createdBy } = changeRequest;
+  const { emergency, createdBy } = changeRequest;
   if (emergency === null) return false;
   const requiredRoles = requiredRolesOf(state, changeRequest);
   // A deleted project grants no roles, even to the author. Its reviewers return if it is restored, so keep waiting.
   if (!hasRequiredRoles(state, { actorId: createdBy }, requiredRoles)) return false;
-  const userIds = [...memberIdsOf(state, projectId), ...administratorIdsOf(state)];
-  return !userIds.some((userId) => userId !== createdBy && mayReviewAll(state, { actorId: userId }, requiredRoles));
+  const memberIds = requiredRoles.flatMap(({ projectId }) => [...memberIdsOf(state, projectId)]);
+  const userIds = new Set([...memberIds, ...administratorIdsOf(state)]);
+  return ![...userIds].some((actorId) => mayAcknowledge(state, { actorId }, changeRequest));
 }
 
 /** Finds the users who could approve, for each project that still needs approvals and that the caller can see. */

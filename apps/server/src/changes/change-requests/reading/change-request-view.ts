@@ -11,6 +11,7 @@ import { activeRolloutOf, publicStateOf } from '../../../content/write-gate/roll
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import { checksOf, ignoreOf, stagesOf } from '../../../content/write-gate/stages.rules';
 import { requireActor } from '../../../access/users/users.permissions';
+import { mayAcknowledge } from '../rules/acknowledgement.rules';
 import { mayEdit, mayReopen, mayWithdraw } from '../rules/author-access.rules';
 import type { ChangeRequestAction, PersonDto, RequestDto } from '../input/change-request.dto';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
@@ -27,7 +28,6 @@ import {
   projectApprovalsOf,
   reviewableProjectsOf,
   rolloutStartDelayMs,
-  mayReviewAll,
 } from '../../../content/write-gate/change-request.rules';
 import type { ClosedRequestEntity } from '../../../content/write-gate/tables/closed-request.entity';
 import { configsOwnedBy } from '../../../content/write-gate/temporary-values.rules';
@@ -223,12 +223,10 @@ function availableActions(
   const hasRoles = hasRequiredRoles(state, caller, requiredRoles);
   const isAuthor = authorsOf(changeRequest).has(actorId);
   if (isLive) return hasRoles ? ['expire'] : [];
-  // API tokens cannot acknowledge, approve or reject.
-  const mayAcknowledge =
-    changeRequest.emergency !== null && mayReviewAll(state, caller, requiredRoles) && !isAuthor && !token;
-  if (changeRequest.state === 'published') return mayAcknowledge ? ['seen'] : [];
+  if (changeRequest.state === 'published') return mayAcknowledge(state, caller, changeRequest) ? ['seen'] : [];
   const isEditable = !changeRequest.rotation && mayEdit(state, caller, changeRequest);
   const reviewable = reviewableProjectsOf(state, caller, requiredRoles);
+  // API tokens cannot approve or reject.
   const mayReview = reviewable.length > 0 && !token && changeRequest.state !== 'rejected';
   const mayApprove = mayReview && !isAuthor && !isOutdated && !hasLostProject(changeRequest);
   const actions: readonly (readonly [ChangeRequestAction, boolean])[] = [
