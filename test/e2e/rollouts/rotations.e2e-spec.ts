@@ -30,14 +30,32 @@ const pendingValues = () => [
   ...suite.world.app.get(ConsensusService).state.of(pendingSecrets).list('byProject', [suite.shop.id]),
 ];
 
+async function createRotatedSecret(): Promise<void> {
+  const { world, shop, menu } = suite;
+  editor = await world.aMember(shop, 'editor');
+  path = `/v1/projects/${shop.id}/secrets/db`;
+  for (const value of ['first', 'current']) await put({ value, keepPrevious: true }).expect(200);
+  await menu.put({ $secret: 'db' });
+}
+
+describe('an unprotected secret', () => {
+  beforeEach(createRotatedSecret);
+
+  it('keeps its rollout if a second rotation repeats the current value', async () => {
+    await suite.rollouts.connect({ instance: 'only' });
+    // A rotation that is not published immediately must not confirm a guess.
+    await open({ value: 'current', stages: longStages });
+    const { id } = await open({ stages: longStages, publishOnApproval: true });
+
+    expectProblem(await rotate({ value: 'current' }), 400, 'validation-failed');
+    expect(await get(`/v1/requests/${id}`)).toMatchObject({ state: 'approved', rollout: { state: 'running' } });
+  });
+});
+
 describe('a protected secret', () => {
   beforeEach(async () => {
-    const { world, shop, menu, requests } = suite;
-    editor = await world.aMember(shop, 'editor');
-    path = `/v1/projects/${shop.id}/secrets/db`;
-    for (const value of ['first', 'current']) await put({ value, keepPrevious: true }).expect(200);
-    await menu.put({ $secret: 'db' });
-    await requests.protect(shop, { secrets: true }).expect(200);
+    await createRotatedSecret();
+    await suite.requests.protect(suite.shop, { secrets: true }).expect(200);
   });
 
   it('changes after an approval, and the change can be undone once', async () => {

@@ -132,7 +132,7 @@ export class SecretsService {
     // The version comes first, or a wrong version would let an editor test guesses without rotating the secret.
     requireVersion(current, expectedVersion ?? null);
     if (this.values.tryDecrypt(current) !== value) return;
-    const message = `is already the value of ${secret.name}. Nothing was changed, so you can still undo the last rotation`;
+    const message = `is already the value of ${secret.name}. The secret was not changed, so you can still undo the last rotation`;
     reject('validation-failed', { errors: [{ pointer: '/value', message }] });
   }
 

@@ -4,6 +4,7 @@ import type { RequestContext } from '../../../common/http/request-context';
 import { SecretValues } from '../../../content/secret-values/secret-values';
 import type { SecretName } from '../../../content/secrets/commands/put-secret.command';
 import { SecretsService } from '../../../content/secrets/secrets.service';
+import { approvalsNeeded } from '../../../content/write-gate/change-request.rules';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { validateAndPropose } from '../../../storage/consensus/validate-and-propose';
 import type { OpenRotation } from '../commands/open-rotation.command';
@@ -43,10 +44,19 @@ export class RotationWriter {
         context.warningReport?.record(findHaltedRotations(this.consensus.state, secret.projectId, secret.name));
       if (keepPrevious) this.secrets.requireCurrentDecryptable(secret);
       const sealed = await this.secrets.preparePending(secret, requestId, dto.value);
-      return { ...secret, requestId, sealed, note: dto.note || null, keepPrevious, ...options };
+      const payload = { ...secret, requestId, sealed, note: dto.note || null, keepPrevious, ...options };
+      // Opening withdraws the author's earlier rotation, so a publication that would fail is rejected before that.
+      if (keepPrevious && this.#isPublishedOnOpening(payload, context))
+        this.secrets.requireNotRepeated(secret, { value: dto.value });
+      return payload;
     };
     const { result } = await validateAndPropose(this.consensus, openRotation, buildPayload, context);
     return result.id;
+  }
+
+  #isPublishedOnOpening(payload: OpenRotation, context: RequestContext): boolean {
+    if (payload.stages || approvalsNeeded(this.consensus.state, [payload]) > 0) return false;
+    return this.consensus.dryRun(openRotation, payload, context).status === 'applied';
   }
 
   async publish(requestId: string, context: RequestContext): Promise<void> {
