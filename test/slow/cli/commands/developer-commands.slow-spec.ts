@@ -1,6 +1,8 @@
 import { connect } from '../../../../libs/client/src';
+import { replace, ValueChanges } from '../../../support/changes/value-changes';
 import { CommandLine, waitForExit, like } from '../../../support/cli/command-line';
 import { eventually } from '../../../support/common/eventually';
+import { Rollouts } from '../../../support/delivery/rollouts';
 import { describeUnless, withoutTools } from '../../../support/runner/skip-reasons';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import type { TestProject, World } from '../../../support/node/world';
@@ -112,6 +114,28 @@ describe('development commands', () => {
       expect(await shell.cg('wait', 'app', '--version', '2', '--timeout', '4m')).toMatchObject({ code: 0 });
     } finally {
       await client.close();
+    }
+  });
+
+  it('wait names an instance that is gone after a halt', async () => {
+    await createConfig('menu', { port: 1 });
+    const rollouts = new Rollouts(world, project);
+    const dead = await rollouts.connect({ instance: 'dead' });
+    const client = await connect({ urls: world.url, apiKey: project.apiKey, app: 'shop', waitMs: 60_000 });
+    try {
+      const stages = [{ percent: 100, seconds: 3_600 }];
+      const id = await new ValueChanges(world, project).open([replace('/port', 2)], { stages });
+      await eventually(async () => (await rollouts.start(id)).status === 201);
+      await rollouts.holdersOf(id);
+      await dead.reject('The service has exited.');
+      await dead.leave();
+
+      expect(await shell.cg('wait', 'menu', '--timeout', '4m')).toMatchObject({
+        code: 0,
+        err: like(/^The connected instances have version 1.*\n {2}Not connected after the halt .*: shop\/dead\./),
+      });
+    } finally {
+      await Promise.all([client.close(), rollouts.close()]);
     }
   });
 

@@ -1,4 +1,5 @@
-import { listBlockers } from './wait-for-version.command';
+import type { Rollout } from '../change-requests/stages/rollout';
+import { describeArrival, listBlockers } from './wait-for-version.command';
 import type { Instances } from './wait-for-version.command';
 
 const createInstance = (instance: string, overrides: object = {}): Instances['items'][number] => ({
@@ -43,6 +44,30 @@ describe('listBlockers', () => {
     ]);
     expect(blockers([createInstance('a')], { startingNodes: ['node-2'] })).toEqual([
       'node-2 has just started, and instances may still reconnect to it',
+    ]);
+  });
+});
+
+describe('describeArrival', () => {
+  const haltOf = (instance: string, failing: readonly string[] = []) =>
+    ({
+      requestId: '3f0b3c0e',
+      apps: [{ app: 'shop', instances: [{ instance }] }],
+      recovery: { failing },
+    }) as unknown as Rollout;
+
+  it('reports all instances once those of a halted rollout are back', () => {
+    expect(describeArrival('it', [createInstance('a')], [haltOf('a')])).toEqual([
+      'All instances have it (1 instance).',
+    ]);
+  });
+
+  it('names connected instances that have not recovered, or report a problem', () => {
+    const items = [createInstance('a'), createInstance('b', { problem: '--health fails' })];
+    expect(describeArrival('it', items, [haltOf('a', ['shop/a'])])).toEqual([
+      'The connected instances have it (2 instances).',
+      expect.stringContaining('Still failing after the halt of rollout 3f0b3c0e: shop/a.'),
+      'shop b reports a problem: --health fails',
     ]);
   });
 });

@@ -5,6 +5,9 @@ import { formatCount } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
+import { warnAboutFailedCheck } from '../change-requests/failed-checks';
+import { describeFormerHolders, fetchRecentHalts } from '../change-requests/stages/former-holders';
+import type { Rollout } from '../change-requests/stages/rollout';
 import { defineCommand, parseDurationMs, withContext, parsePositiveInteger } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import { escapeControls, hangingIndent } from '../../terminal/terminal-text';
@@ -48,15 +51,14 @@ export const waitCommand = (): Command =>
           for (;;) {
             const instances = await api.get<Instances>(`/v1/projects/${project.id}/instances`, { key });
             const blockers = listBlockers(instances, modIndex);
-            if (blockers.length === 0)
-              return out.message(
-                hangingIndent([
-                  `All instances have version ${targetVersion} of ${key} (${formatCount(instances.items.length, 'instance')}).`,
-                  ...instances.items.flatMap(({ app, instance, refused }) =>
-                    refused ? [`${app} ${instance} will not receive further updates: its API key is rejected`] : [],
-                  ),
-                ]),
+            if (blockers.length === 0) {
+              const halts = await fetchRecentHalts(api, project.id, key).catch(
+                warnAboutFailedCheck({ out }, 'halted rollouts'),
               );
+              return out.message(
+                hangingIndent(describeArrival(`version ${targetVersion} of ${key}`, instances.items, halts ?? [])),
+              );
+            }
             if (Date.now() > deadline)
               abortCommand(
                 'differs',
@@ -67,6 +69,24 @@ export const waitCommand = (): Command =>
         });
       }),
     );
+
+/** A missing instance does not fail the command, because one with another name may have replaced it. */
+export function describeArrival(
+  version: string,
+  items: Instances['items'],
+  halts: readonly Rollout[],
+): readonly string[] {
+  const formerHolders = halts.flatMap((rollout) => describeFormerHolders(rollout, items));
+  const subject = formerHolders.length === 0 ? 'All instances' : 'The connected instances';
+  return [
+    `${subject} have ${version} (${formatCount(items.length, 'instance')}).`,
+    ...formerHolders.map(escapeControls),
+    ...items.flatMap(({ app, instance, refused, problem }) => {
+      if (refused) return `${app} ${instance} will not receive further updates: its API key is rejected`;
+      return problem === undefined ? [] : `${app} ${instance} reports a problem: ${escapeControls(problem)}`;
+    }),
+  ];
+}
 
 /** A version whose content was pruned or erased can no longer be read, but it is still listed. */
 async function findLogIndex(api: Api, project: Project, key: string, version: number): Promise<number> {
