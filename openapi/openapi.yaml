@@ -11880,6 +11880,8 @@ components:
           type: string
           enum:
             - shared-name
+            - expiry-due
+            - schedule-due
           example: shared-name
         apps:
           example:
@@ -11887,6 +11889,10 @@ components:
           type: array
           items:
             type: string
+        requestId:
+          type: string
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+          description: The change request whose expiry or schedule is due.
         message:
           type: string
           example: All processes of billing share one instance name.
@@ -11903,7 +11909,7 @@ components:
           items:
             $ref: "#/components/schemas/StageDto"
         warnings:
-          description: Why the stages would protect less than they seem to.
+          description: Why the rollout may be halted, or protect less than its stages suggest.
           type: array
           items:
             $ref: "#/components/schemas/RolloutWarningDto"
@@ -15283,6 +15289,23 @@ components:
         dryRun:
           type: boolean
           description: If true, returns the diff and any errors without applying the changes. Defaults to `false`.
+    PendingRotationDto:
+      type: object
+      properties:
+        requestId:
+          type: string
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+        state:
+          type: string
+          enum:
+            - waiting
+            - running
+            - halted
+          example: running
+          description: "`waiting` until it is published or its rollout starts. A paused rollout counts as `running`."
+      required:
+        - requestId
+        - state
     SecretDto:
       type: object
       properties:
@@ -15327,6 +15350,11 @@ components:
           format: date-time
           example: 2026-02-07T12:00:00.000Z
           description: When the kept previous value expires. Absent if the last rotation cannot be undone.
+        pendingRotations:
+          description: The change requests that can still rotate this secret. Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/PendingRotationDto"
         usedBy:
           example:
             - checkout

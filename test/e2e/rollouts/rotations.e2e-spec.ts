@@ -6,6 +6,7 @@ import { pendingSecrets } from '../../../apps/server/src/content/secret-values/s
 import { ReportTexts } from '../../../apps/server/src/delivery/instances/report-texts';
 import { webhooks } from '../../../apps/server/src/delivery/webhooks/webhooks.table';
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
+import { replace } from '../../support/changes/value-changes';
 import { CommandLine, like } from '../../support/cli/command-line';
 import { eventually } from '../../support/common/eventually';
 import { expectProblem } from '../../support/http/problem';
@@ -49,6 +50,47 @@ describe('an unprotected secret', () => {
 
     expectProblem(await rotate({ value: 'current' }), 400, 'validation-failed');
     expect(await get(`/v1/requests/${id}`)).toMatchObject({ state: 'approved', rollout: { state: 'running' } });
+  });
+
+  it('is listed with its pending rotation, until that is outdated', async () => {
+    const { rollouts, shop } = suite;
+    const listed = async () => (await get(`/v1/projects/${shop.id}/secrets`)).items[0].pendingRotations;
+    await rollouts.connect({ instance: 'only' });
+    const { id: requestId } = await open({ stages: longStages });
+    expect(await listed()).toEqual([{ requestId, state: 'waiting' }]);
+    await rollouts.start(requestId);
+    expect(await listed()).toEqual([{ requestId, state: 'running' }]);
+    await rollouts.control(requestId, 'halt');
+    expect(await listed()).toEqual([{ requestId, state: 'halted' }]);
+    await put({ value: 'newer' }).expect(200);
+    expect(await listed()).toBeUndefined();
+  });
+
+  it('is rotated by cg after a warning about each expiry and schedule that would halt the rollout', async () => {
+    const { world, rollouts, requests, menu, shop } = suite;
+    const inHours = (hours: number): string => new Date(Date.now() + hours * 3_600_000).toISOString();
+    const change = (title: string, fields: object) => menu.open([replace(`/${title}`, 2)], { title, ...fields });
+    await menu.put({ password: { $secret: 'db' }, sale: 1, launch: 1, later: 1, rejected: 1 });
+    await change('sale', { until: inHours(2) });
+    await change('launch', { publishAt: inHours(2) });
+    await change('later', { publishAt: inHours(5) });
+    await requests.decide(await change('rejected', { publishAt: inHours(2) }), 'reject', editor);
+    await rollouts.connect({ instance: 'only' });
+    const unrelated = { keys: ['other'], stages: longStages };
+    expect(
+      (await world.asAdmin('post', `/v1/projects/${shop.id}/rollout-previews`).send(unrelated)).body.warnings,
+    ).toEqual([]);
+
+    const shell = CommandLine.in(world, shop);
+    try {
+      const { err } = await shell.with({}, 'newer', 'secret', 'set', 'db', '--stages', '100%/180m', '--detach');
+      expect(err).toMatch(/Warning: .*"sale" expires at .* changes menu, and halts this rollout.*Started rollout/s);
+      expect(err).toMatch(/Warning: .*"launch" is scheduled for .*Started rollout/s);
+      expect(err).not.toMatch(/"later"|"rejected"/);
+      expect((await shell.cg('secret', 'list')).err).toMatch(/db has a running rotation: change request \w{8}/);
+    } finally {
+      shell.remove();
+    }
   });
 });
 

@@ -160,7 +160,8 @@ export function decideRequest(requestId: string, { decision, hash, note }: Decis
 export function cacheRequest(changeRequest: ChangeRequestDetail): void {
   queryClient.setQueryData(changeRequestQuery(changeRequest.id).queryKey, changeRequest);
   void queryClient.invalidateQueries({ queryKey: ['requests'] });
-  if (changeRequest.state === 'published')
+  // The list of secrets also shows unpublished rotations.
+  if (changeRequest.state === 'published' || changeRequest.rotation)
     for (const projectId of changeRequest.projectIds)
       void queryClient.invalidateQueries({ queryKey: ['project', projectId] });
 }

@@ -47,12 +47,17 @@ export const rolloutQuery = (requestId: string) =>
   });
 
 /** The warnings about a rollout of these configs. Requires the editor role. */
-export const rolloutWarningsQuery = (projectId: string, keys: readonly string[]) =>
+export const rolloutWarningsQuery = (
+  projectId: string,
+  keys: readonly string[],
+  stages: ApiSchemas['PreviewRolloutDto']['stages'],
+) =>
   queryOptions({
-    queryKey: ['project', projectId, 'rollout-warnings', keys],
+    queryKey: ['project', projectId, 'rollout-warnings', keys, stages],
+    staleTime: 0,
     retry: false,
     queryFn: async ({ signal }) => {
-      const request = { params: { path: { projectId } }, body: { keys: [...keys], unstaged: true }, signal };
+      const request = { params: { path: { projectId } }, body: { keys: [...keys], stages, unstaged: true }, signal };
       const { warnings = [] } = await dataOf(api.POST('/v1/projects/{projectId}/rollout-previews', request));
       return warnings;
     },

@@ -1,4 +1,5 @@
 import type { Page } from 'playwright-core';
+import { replace, ValueChanges } from '../../../support/changes/value-changes';
 import type { ConsoleUser } from '../../../support/console/console-page';
 import { field, publish } from '../../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../../support/console/console-suite';
@@ -47,6 +48,20 @@ describeConsole('secrets in the console', () => {
     properties: { password: { type: 'string', format: 'password', minLength: 4 } },
   };
 
+  it('warns before a staged rotation that an expiry would halt it', async () => {
+    const { page } = user;
+    await world.asAdmin('put', `/v1/projects/${project.id}/secrets/db`).send({ value: 'old' }).expect(200);
+    const menu = new ValueChanges(world, project);
+    await menu.create({ password: { $secret: 'db' }, discount: 0 }, (await world.aSchema({})).id);
+    await menu.open([replace('/discount', 20)], { title: 'Sale', until: new Date(Date.now() + 1_200_000) });
+
+    await user.open(`/projects/${project.id}/secrets`);
+    await page.getByRole('button', { name: 'Rotate: db' }).click();
+    await page.getByLabel('Value', { exact: true }).fill('new');
+    await page.getByRole('button', { name: 'Roll out in stages' }).click();
+    expect(await page.getByText('"Sale" expires at').textContent()).toContain('halts this rollout');
+  });
+
   it('protects secrets, rotates one through a listed approver, and undoes that in an emergency', async () => {
     const { page } = user;
     const approver = await world.aMember(project, 'editor');
@@ -65,7 +80,7 @@ describeConsole('secrets in the console', () => {
     await page.getByLabel('Value', { exact: true }).fill('new');
     await page.getByText('Requires 1 approval from').waitFor();
     await page.getByLabel('Value', { exact: true }).press('Enter');
-    await page.getByRole('link', { name: 'View change request' }).click();
+    await page.getByRole('link', { name: 'rotation waiting' }).click();
     await page.getByText('0 connected instances may read it.').waitFor();
     expect(await user.a11yViolations()).toEqual([]);
     expect(await readAsService('login')).toBe('old');

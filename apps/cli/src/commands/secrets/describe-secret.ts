@@ -1,5 +1,6 @@
 import { findSecretReferences } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
+import { shortId } from '../change-requests/change-request';
 import { findRequest } from '../change-requests/find-request';
 import { describeTiming, listPendingIfPossible, nameRequest } from '../change-requests/remaining-requests';
 import type { Context } from '../shared/command';
@@ -41,6 +42,22 @@ export async function suggestStaging(
     'This rotation skips approvals and stages. To use them, run: ' +
       `cg secret set ${quoteForShell(name)} ${safeguards?.stages ? '--stages' : '--request'}${targetFlags}`,
   );
+}
+
+export const describePendingRotations = ({ name, pendingRotations = [] }: Secret): readonly string[] =>
+  pendingRotations.map(
+    ({ requestId, state }) => `${name} has a ${state} rotation: change request ${shortId({ id: requestId })}.`,
+  );
+
+export async function warnAboutPendingRotations(
+  { api, out }: SecretContext,
+  project: Project,
+  name: string,
+): Promise<void> {
+  // A warning must not prevent a rotation.
+  const secrets = await listSecrets(api, project).catch(() => []);
+  for (const line of secrets.filter((secret) => secret.name === name).flatMap(describePendingRotations))
+    out.message(`Warning: ${line} A new change request by its author withdraws it, and a new value outdates it.`);
 }
 
 /** Reports which configs and instances get the new value, or how to reference the secret if no config uses it. */

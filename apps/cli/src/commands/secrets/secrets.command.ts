@@ -12,10 +12,12 @@ import { hangingIndent } from '../../terminal/terminal-text';
 import type { Project } from '../../api/find-project';
 import { loadUserNames } from '../shared/user-names';
 import {
+  describePendingRotations,
   describePendingUses,
   warnAboutUnresolvedReferences,
   reportSecretUsage,
   suggestStaging,
+  warnAboutPendingRotations,
 } from './describe-secret';
 import { readSecret } from './read-secret';
 import type { Secret } from '../shared/secrets';
@@ -49,6 +51,7 @@ const listCommand = (): Command =>
         BY: await loadUserNames(api, items, (item) => [item.updatedBy, item.updatedByName]),
         'USED BY': ({ usedBy }) => usedBy.join(' '),
       });
+      for (const line of items.flatMap(describePendingRotations)) out.message(line);
       for (const secret of items) await warnAboutUnresolvedReferences(context, project, secret);
       await reportMissingSecrets(context, project, items);
     }),
@@ -134,6 +137,7 @@ async function setSecret(context: Context, name: string, options: SetOptions): P
   if (options.note !== undefined && !isRequest) abortCommand('failed', '--note needs --request or --stages.');
   const project = await context.currentProject();
   if (!create && !isRequest) await suggestStaging(context, project, name);
+  if (!create) await warnAboutPendingRotations(context, project, name);
   const value = await readSecret(name, file, out);
   if (isRequest) return requestRotation(context, project, { name, value }, options);
   const path = `${secretsPath(project)}/${encodeURIComponent(name)}`;

@@ -13,6 +13,7 @@ import { IgnoreFields } from './stages/ignored-signals';
 import { CheckFields, StageFields } from './stages/plan-fields';
 import { fromPlan, toPlan, validatePlan } from './stages/rollout-plan';
 import type { RolloutPlan } from './stages/rollout-plan';
+import { RolloutWarnings } from './stages/rollout-warnings';
 import { isExplained, SafeguardNotices, StagesRequired, useSafeguardErrors } from './stages/safeguard-notices';
 import { useStartRollout } from './stages/start-rollout';
 import { Approvers } from './approvers';
@@ -77,6 +78,8 @@ interface PublishActionsProps {
    * are offered only after the server has required them.
    */
   readonly canRollOut?: boolean;
+  /** The configs that a rollout would cover, for the warnings about it. */
+  readonly rolloutKeys?: readonly string[] | undefined;
   /** Set if `buildRequest` returns several change requests that have their own stages. None of them is started. */
   readonly isSplit?: boolean;
   /** Replaces the notice that this project requires stages. */
@@ -253,6 +256,9 @@ export function PublishActions({
           <StageFields plan={plan} onChange={setEditedPlan} error={failure} autoFocus={wantsStages} />
           <CheckFields plan={plan} onChange={setEditedPlan} error={failure} required={safeguards?.checks} />
           <IgnoreFields plan={plan} onChange={setEditedPlan} />
+          {props.rolloutKeys && !isScheduled && validatePlan(plan) === undefined && (
+            <RolloutWarnings projectId={projectId} keys={props.rolloutKeys} stages={fromPlan(plan).stages} />
+          )}
         </>
       )}
       {isScheduled && (

@@ -86,6 +86,7 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
       scheduling="none"
       needsApproval={protectsSecrets}
       canRollOut={isUsed}
+      rolloutKeys={existing?.usedBy}
       // A project's required stages apply only to protected secrets.
       isExemptFromStages={!protectsSecrets}
     />
@@ -114,6 +115,11 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
       )}
       {existing?.undoableUntil && (
         <Text size="sm">This discards the value that the last rotation kept. To get it back, undo first.</Text>
+      )}
+      {existing?.pendingRotations && (
+        <Text size="sm">
+          Another rotation is pending. A new change request by its author withdraws it, and a new value outdates it.
+        </Text>
       )}
       {isUsed && (
         <Text size="sm">

@@ -1,11 +1,12 @@
 import { Alert } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { ChangeRequestDetail } from '../../api/change-requests';
-import { isActive, rolloutQuery, rolloutWarningsQuery } from '../../api/rollouts';
+import { isActive, rolloutQuery } from '../../api/rollouts';
 import { formatIgnored } from '../../editing/publishing/stages/ignored-signals';
 import { CheckList } from '../../editing/publishing/stages/plan-fields';
 import { RolloutLink } from '../../editing/publishing/stages/rollout-link';
 import { formatStages } from '../../editing/publishing/stages/rollout-plan';
+import { RolloutWarnings } from '../../editing/publishing/stages/rollout-warnings';
 import { BlockedRequest } from '../../editing/publishing/stages/safeguard-notices';
 import { StartFailure } from '../../editing/publishing/stages/start-rollout';
 import { Icon } from '../../ui/icons';
@@ -26,12 +27,15 @@ export function RequestRollout({ request }: { readonly request: ChangeRequestDet
   const { data: lastAttempt } = useRolloutOf(request);
   const rollout = request.rollout ?? (lastAttempt?.state === 'halted' ? lastAttempt : undefined);
   const link = <RolloutLink rollout={{ projectId: projectIds[0] ?? '', requestId }}>View rollout</RolloutLink>;
+  const keys = request.rotation?.usedBy ?? items.map(({ key }) => key);
   const isUpToUser = request.actions.some((action) => action === 'approve' || action === 'start');
   if (state === 'published') return stages && <p>Published by a rollout. {link}</p>;
   return (
     <>
       <StartFailure request={request} />
-      {stages && isUpToUser && <RolloutWarnings request={request} />}
+      {stages && isUpToUser && (
+        <RolloutWarnings projectId={projectIds[0] ?? ''} keys={keys} stages={stages} ownRequestId={requestId} />
+      )}
       <BlockedRequest errors={items.flatMap(({ errors }) => errors)} />
       {rollout && isActive(rollout) && (
         <Alert color="orange" py="xs" icon={<Icon name="rollouts" />} role="status">
@@ -48,17 +52,6 @@ export function RequestRollout({ request }: { readonly request: ChangeRequestDet
       )}
     </>
   );
-}
-
-/** A failed preview shows nothing, because starting the rollout reports the same error. */
-function RolloutWarnings({ request: { projectIds, items } }: { readonly request: ChangeRequestDetail }) {
-  const keys = items.map(({ key }) => key);
-  const { data: warnings = [] } = useQuery(rolloutWarningsQuery(projectIds[0] ?? '', keys));
-  return warnings.map(({ code, message }) => (
-    <Alert key={code} color="orange" py="xs" icon={<Icon name="alert" />} role="status">
-      <UserText>{message}</UserText>
-    </Alert>
-  ));
 }
 
 /** Entries for the list of a change request's facts. */

@@ -93,6 +93,7 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
           projectId={current.projectId}
           label="Publish"
           canRollOut
+          rolloutKeys={[key]}
           onPublish={(intent) => publish.mutate({ text, note, ...intent })}
           isPublishing={publish.isPending}
           error={

@@ -108,6 +108,7 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
         projectId={projectId}
         label="Roll back"
         canRollOut
+        rolloutKeys={[key]}
         // Within the undo window it needs no stages, which only the server can tell.
         previewErrors={[]}
         onPublish={publish.mutate}

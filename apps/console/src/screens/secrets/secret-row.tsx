@@ -5,6 +5,7 @@ import { UndoRotationButton } from '../../editing/secret-inputs/undo-rotation-bu
 import { PublishTarget } from '../../editing/publishing/connected-instances';
 import { ClampedText } from '../../ui/clamped-text';
 import { ConfirmButton } from '../../ui/confirm-button';
+import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
 import { RepublishNotice } from './republish-notice';
@@ -27,6 +28,17 @@ export function SecretRow({ secret, missingIn, canEdit, onRotate }: SecretRowPro
       <td>
         <ClampedText text={name} isCode />
         {missingIn.length > 0 && <div className="aside">missing in {missingIn.join(', ')}</div>}
+        {secret.pendingRotations?.map(({ requestId, state }) => (
+          <div key={requestId} className="aside">
+            <TextLink
+              to="/projects/$projectId/requests/$requestId"
+              params={{ projectId, requestId }}
+              underline="always"
+            >
+              rotation {state}
+            </TextLink>
+          </div>
+        ))}
       </td>
       <td data-label="Used by">
         <SecretUsages projectId={projectId} keys={usedBy} />

@@ -6,6 +6,8 @@ import { maxVersion } from '../schemas/expected-version';
 import { secretNamePattern } from '../secret-values/secret.rules';
 import { ChangeIntentDto } from '../write-gate/change-intent.dto';
 import { WarningsProperty } from '../../common/http/warnings.dto';
+import { pendingRotationStates } from './pending-rotations.rules';
+import type { PendingRotationSummary } from './pending-rotations.rules';
 
 export const secretNameProperty = { pattern: secretNamePattern.source, maxLength: 255, example: 'db-password' };
 
@@ -42,6 +44,18 @@ export class PutSecretDto extends PickType(ChangeIntentDto, ['emergency']) {
 
 export class UndoSecretDto extends PickType(PutSecretDto, ['expectedVersion', 'emergency']) {}
 
+export class PendingRotationDto {
+  @ApiProperty({ example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2' })
+  readonly requestId: string;
+
+  @ApiProperty({
+    enum: pendingRotationStates,
+    example: 'running',
+    description: '`waiting` until it is published or its rollout starts. A paused rollout counts as `running`.',
+  })
+  readonly state: PendingRotationSummary['state'];
+}
+
 /** A secret's metadata, without its value. */
 export class SecretDto extends StampedDto {
   @ApiProperty({ example: '9b1d3c52-6a0f-4d0e-8a55-1f6f4f1f0a11' })
@@ -59,6 +73,12 @@ export class SecretDto extends StampedDto {
     description: 'When the kept previous value expires. Absent if the last rotation cannot be undone.',
   })
   readonly undoableUntil?: string;
+
+  @ApiPropertyOptional({
+    type: [PendingRotationDto],
+    description: 'The change requests that can still rotate this secret. Absent if there are none.',
+  })
+  readonly pendingRotations?: readonly PendingRotationDto[];
 
   @ApiProperty({
     type: [String],

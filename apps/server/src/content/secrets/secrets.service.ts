@@ -20,9 +20,6 @@ import { SchemaChecks } from '../schemas/schema-checks';
 import { validateAndPropose } from '../../storage/consensus/validate-and-propose';
 import { enforceIntentLimits } from '../write-gate/change-intent';
 import type { Emergency } from '../write-gate/change-intent.rules';
-import { activeRolloutOf } from '../write-gate/rollout.rules';
-import { changeRequests } from '../write-gate/tables/change-request.table';
-import { rollouts } from '../write-gate/tables/rollouts.table';
 import { findEmergencyRejection, writeRulesOf } from '../write-gate/write-policy.rules';
 import { deleteSecret } from './commands/delete-secret.command';
 import {
@@ -44,9 +41,10 @@ import {
   secretOf,
   secretVersionsOf,
 } from '../secret-values/secret.rules';
-import { pendingSecrets, secrets } from '../secret-values/secrets.table';
+import { secrets } from '../secret-values/secrets.table';
 import { FutureUsage } from './future-usage';
-import { authorizeDirectWrite, isInUndoWindow, protectsSecrets, rotationOf } from './secret-protection.rules';
+import { pendingRotationsOf } from './pending-rotations.rules';
+import { authorizeDirectWrite, isInUndoWindow, protectsSecrets } from './secret-protection.rules';
 import type { PutSecretDto, SecretDto, UndoSecretDto } from './secrets.dto';
 import { findHaltedRotations } from './halted-rotations';
 
@@ -158,22 +156,17 @@ export class SecretsService {
    * A user who wants to undo a running or halted rotation would reverse the published one before it instead. That
    * restores a value which has probably been revoked.
    */
-  #requireNoUnpublishedRotation(
-    { projectId, name, version }: SecretEntity,
-    { emergency }: UndoSecretDto,
-    context: RequestContext,
-  ): void {
+  #requireNoUnpublishedRotation(secret: SecretEntity, { emergency }: UndoSecretDto, context: RequestContext): void {
     const { state } = this.consensus;
-    for (const { requestId } of state.of(pendingSecrets).list('byProject', [projectId])) {
-      const rotation = rotationOf(state.of(changeRequests).get(requestId) ?? {});
-      if (rotation?.name !== name || rotation.replacedVersion !== version) continue;
-      if (activeRolloutOf(state, requestId))
+    const { projectId, name } = secret;
+    for (const { requestId, state: rotationState } of pendingRotationsOf(state, secret)) {
+      if (rotationState === 'waiting') continue;
+      if (rotationState === 'running')
         reject(
           'rollout-running',
           `The new value of ${name} is still in a rollout, so an undo would reverse the rotation before it. ` +
             `To return to the published value, run "cg rollout halt ${requestId}" instead.`,
         );
-      if (state.of(rollouts).get(requestId)?.state !== 'halted') continue;
       if (!emergency)
         reject(
           'rollout-not-ready',
@@ -282,7 +275,14 @@ export class SecretsService {
     const nameOf = (userId: string | null) => actorName(state, context, userId, [row.projectId]);
     const names = { createdByName: nameOf(row.createdBy), updatedByName: nameOf(row.updatedBy) };
     const undoableUntil = keptValueOf(state, row, this.consensus.now)?.expiresAt;
-    return { ...metadata, undoableUntil, ...(usage.get(row.name) ?? { usedBy: [], namedBy: [] }), ...names };
+    const pendingRotations = pendingRotationsOf(state, row);
+    return {
+      ...metadata,
+      undoableUntil,
+      ...(pendingRotations.length > 0 && { pendingRotations }),
+      ...(usage.get(row.name) ?? { usedBy: [], namedBy: [] }),
+      ...names,
+    };
   }
 }
 

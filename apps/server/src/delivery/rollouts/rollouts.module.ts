@@ -6,6 +6,7 @@ import { ProjectsModule } from '../../access/projects/projects.module';
 import { ReadModule } from '../read/read.module';
 import { SecretValuesModule } from '../../content/secret-values/secret-values.module';
 import { CandidateFrames } from './conductor/candidate-frames';
+import { DueChanges } from './api/due-changes';
 import { EvidenceReader } from './api/evidence-reader';
 import { EvidenceRecorder } from './conductor/evidence-recorder';
 import { HealthReports } from './api/health-reports';
@@ -26,6 +27,7 @@ import { SafeguardsController } from './api/safeguards.controller';
   controllers: [HealthReportsController, RolloutPreviewsController, RolloutsController, SafeguardsController],
   providers: [
     CandidateFrames,
+    DueChanges,
     EvidenceReader,
     EvidenceRecorder,
     HealthReports,

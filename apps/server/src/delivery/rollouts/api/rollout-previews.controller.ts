@@ -2,6 +2,8 @@ import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { Reads } from '../../../common/http/api-docs';
+import { Ctx } from '../../../common/http/decorators';
+import type { RequestContext } from '../../../common/http/request-context';
 import { LongRunning } from '../../../common/http/response.interceptor';
 import { bodyProblems } from '../../../content/schemas/body-problems';
 import { AllowApiTokens, Requires } from '../../../storage/consensus/access.decorators';
@@ -27,7 +29,11 @@ export class RolloutPreviewsController {
     description: 'Checks the stages, the instances and the Prometheus checks. Requires the `editor` role.',
   })
   @Reads(RolloutPreviewDto, { problems: [...bodyProblems, ...startProblems, 'project-not-found'] })
-  preview(@Param('projectId') projectId: string, @Body() dto: PreviewRolloutDto): Promise<RolloutPreviewDto> {
-    return this.rollouts.preview(projectId, dto);
+  preview(
+    @Param('projectId') projectId: string,
+    @Body() dto: PreviewRolloutDto,
+    @Ctx() context: RequestContext,
+  ): Promise<RolloutPreviewDto> {
+    return this.rollouts.preview(projectId, dto, context);
   }
 }

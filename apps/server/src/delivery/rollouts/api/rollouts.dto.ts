@@ -71,6 +71,9 @@ export class RolloutWarningDto {
   @ApiProperty({ type: [String], example: ['billing'] })
   readonly apps: readonly string[];
 
+  @ApiPropertyOptional({ ...requestIdExample, description: 'The change request whose expiry or schedule is due.' })
+  readonly requestId?: string;
+
   @ApiProperty({ example: 'All processes of billing share one instance name.' })
   readonly message: string;
 }
@@ -79,7 +82,10 @@ export class RolloutPreviewDto {
   @ApiProperty({ type: [StageDto], description: 'The stages that the rollout would have.' })
   readonly stages: readonly StageDto[];
 
-  @ApiProperty({ type: [RolloutWarningDto], description: 'Why the stages would protect less than they seem to.' })
+  @ApiProperty({
+    type: [RolloutWarningDto],
+    description: 'Why the rollout may be halted, or protect less than its stages suggest.',
+  })
   readonly warnings: readonly RolloutWarningDto[];
 }
 

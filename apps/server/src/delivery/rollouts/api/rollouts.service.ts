@@ -32,6 +32,7 @@ import { stageOf } from '../rule/progress.rules';
 import type { AppProgress } from '../rule/progress.rules';
 import { RolloutChecks } from '../conductor/rollout-checks';
 import { RolloutConductor } from '../conductor/rollout-conductor';
+import { DueChanges } from './due-changes';
 import { RolloutReader } from './rollout-reader';
 import { InstancesService } from '../../instances/instances.service';
 import { RolloutSurvey } from '../conductor/rollout-survey';
@@ -62,6 +63,7 @@ export class RolloutsService implements OnModuleInit {
     private readonly checks: RolloutChecks,
     private readonly conductor: RolloutConductor,
     private readonly reader: RolloutReader,
+    private readonly dueChanges: DueChanges,
   ) {}
 
   onModuleInit(): void {
@@ -81,16 +83,23 @@ export class RolloutsService implements OnModuleInit {
   }
 
   /** Rejects if the safeguards, the instances or the checks would keep this rollout from starting now. */
-  async preview(projectId: string, { keys, unstaged = false, ...dto }: PreviewRolloutDto): Promise<RolloutPreviewDto> {
+  async preview(
+    projectId: string,
+    { keys, unstaged = false, ...dto }: PreviewRolloutDto,
+    { deadline }: RequestContext,
+  ): Promise<RolloutPreviewDto> {
     this.consensus.requireSupported(startRollout);
     const safeguards = safeguardsOf(this.consensus.state, projectId);
     const stages = serializeStages(dto.stages) ?? safeguards?.stages ?? JSON.stringify(defaultStages);
     if (safeguards && !allowsStages(safeguards, stages)) throw stagesRequiredError(safeguards);
     const ignore = serializeIgnore(this.consensus.state, dto.ignore);
     const changeRequest = { id: randomUUID(), projectId, stages, checks: serializeChecks(dto.checks), ignore };
-    if (keys.length > 0) await this.#cutFirstStage(changeRequest, keys, unstaged);
-    const audience = keys.length > 0 ? await this.survey.audienceOf({ projectId, keys }) : undefined;
-    return { stages: stagesOf(changeRequest) ?? [], warnings: audience?.warnings ?? [] };
+    const planned = { projectId, keys, stages: stagesOf(changeRequest) ?? [] };
+    if (keys.length === 0) return { stages: planned.stages, warnings: [] };
+    await this.#cutFirstStage(changeRequest, keys, unstaged);
+    const audience = await this.survey.audienceOf({ projectId, keys });
+    const dueChanges = await this.dueChanges.findWarnings(planned, deadline);
+    return { stages: planned.stages, warnings: [...audience.warnings, ...dueChanges] };
   }
 
   async control(

@@ -3,11 +3,13 @@ import { listNames } from '../../../common/problems/list-names';
 import { groupBy, instancesOf } from '../rule/evidence.rules';
 import type { InstanceName } from '../rule/evidence.rules';
 
-export const warningCodes = ['shared-name'] as const;
+export const warningCodes = ['shared-name', 'expiry-due', 'schedule-due'] as const;
 
 export interface RolloutWarning {
   readonly code: (typeof warningCodes)[number];
   readonly apps: readonly string[];
+  /** The change request that would halt the rollout. */
+  readonly requestId?: string;
   readonly message: string;
 }
 
