@@ -10779,6 +10779,9 @@ components:
           example: 1
           description: The feature level that all members support. It is raised after an upgrade.
           format: int64
+        clockWarning:
+          type: string
+          description: Present if log time is more than a minute ahead of this node's clock.
         members:
           description: The members of the current Raft configuration.
           type: array

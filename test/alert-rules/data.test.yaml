@@ -390,6 +390,26 @@ tests:
               summary: 'Log timestamps are 2m 0s ahead of the clock on a.'
               description: 'A node has the wrong time. Sessions and API key grace periods expire early while the leader has a fast clock.'
               runbook_url: docs/runbook.md#configguardianlogtimeahead
+  - name: 'fires for a large lead of log time even after the clocks agree again'
+    interval: 1m
+    input_series:
+      - series: 'config_guardian_log_time_ahead_seconds{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '7200x5'
+      - series: 'config_guardian_clock_behind_seconds{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '0x5'
+      - series: 'config_guardian_log_time_ahead_seconds{job="config-guardian",namespace="prod",service="cg",instance="b"}'
+        values: '120x5'
+      - series: 'config_guardian_clock_behind_seconds{job="config-guardian",namespace="prod",service="cg",instance="b"}'
+        values: '0x5'
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: ConfigGuardianLogTimeAhead
+        exp_alerts:
+          - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, severity: warning }
+            exp_annotations:
+              summary: 'Log timestamps are 2h 0m 0s ahead of the clock on a.'
+              description: 'A node has the wrong time. Sessions and API key grace periods expire early while the leader has a fast clock.'
+              runbook_url: docs/runbook.md#configguardianlogtimeahead
   - name: 'fires once per cluster for an expiry that keeps failing'
     interval: 1m
     input_series:

@@ -357,11 +357,14 @@ groups:
           description: 'It keeps using the old certificate until that expires. Its logs give the reason.'
           runbook_url: docs/runbook.md#configguardiancertificaterefused
       - alert: ConfigGuardianLogTimeAhead
-        # The log stays ahead for a while after a clock is corrected, so do not fire once the clocks agree.
+        # The log stays ahead for a while after a clock is corrected, so do not fire once the clocks agree,
+        # unless it needs hours to catch up.
         expr: |-
           config_guardian_log_time_ahead_seconds{job="config-guardian"} > 5
             unless on (namespace, service, instance)
           config_guardian_clock_behind_seconds{job="config-guardian"} < 2
+            or
+          config_guardian_log_time_ahead_seconds{job="config-guardian"} > 900
         for: 2m
         labels:
           severity: warning

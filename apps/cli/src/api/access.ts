@@ -71,8 +71,8 @@ class TokenAccess implements Credentials {
     return `Bearer ${this.token}`;
   }
 
-  async renew(): Promise<boolean> {
-    return abortCommand('login-needed', `${this.server.url} rejected CG_TOKEN: the token is unknown or has expired.`);
+  async renew({ message }: ApiError): Promise<boolean> {
+    return abortCommand('login-needed', `${this.server.url} rejected CG_TOKEN: ${message}`);
   }
 }
 

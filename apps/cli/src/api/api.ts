@@ -17,7 +17,7 @@ export interface Credentials {
   readonly server: Server;
   authorization(): Promise<string>;
   /** Called after a node's 401. Resolves with true if the request should be retried with new credentials. */
-  renew(): Promise<boolean>;
+  renew(rejection: ApiError): Promise<boolean>;
 }
 
 export type Query = Readonly<Record<string, string | number | boolean | undefined>>;
@@ -146,7 +146,7 @@ export class Api {
       if (!(response instanceof ConnectionError)) {
         if (response.status < 300) return parseResponse<Body>(response, this.url);
         const apiError = new ApiError(response, this.url);
-        if (apiError.status === 401 && !isRenewed && (await this.access.renew())) {
+        if (apiError.status === 401 && !isRenewed && (await this.access.renew(apiError))) {
           isRenewed = true;
           continue;
         }
@@ -183,7 +183,7 @@ export class Api {
     try {
       return await open();
     } catch (error) {
-      if (error instanceof ApiError && error.status === 401 && (await this.access.renew())) return open();
+      if (error instanceof ApiError && error.status === 401 && (await this.access.renew(error))) return open();
       throw error;
     }
   }

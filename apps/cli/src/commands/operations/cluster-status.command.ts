@@ -30,6 +30,7 @@ async function showStatus(context: Context, urls: readonly string[]): Promise<vo
       ...problems.map((problem) => `  ${problem}`),
     ]),
   ]);
+  if (cluster?.clockWarning) process.exitCode = exitCodes.differs;
   if (!hasProblems && !cluster?.members.some((member) => nodeHealthOf(member, cluster) !== 'healthy')) return;
   if (!hasUrls && !cluster) context.out.message('If only this node is affected, use another one: cg login URL');
   const allUrls = cluster?.members.map(({ apiAddress }) => apiAddress).join(' ') ?? 'URL...';

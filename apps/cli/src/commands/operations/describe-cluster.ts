@@ -24,6 +24,7 @@ export function describeCluster(cluster: Cluster): readonly string[] {
   return [
     ...formatTable([['NODE', 'ROLE', 'STATUS', 'INDEX', 'VERSION', 'URL'], ...rows]),
     `Cluster version ${cluster.clusterVersion}. ${describeAvailability(cluster)}`,
+    ...(cluster.clockWarning ? [cluster.clockWarning] : []),
     ...cluster.members.flatMap(({ id, encryption }) =>
       encryption?.status === 'mismatch' || encryption?.status === 'cannot-decrypt' ? `${id}: ${encryption.detail}` : [],
     ),

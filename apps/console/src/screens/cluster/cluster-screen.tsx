@@ -1,3 +1,4 @@
+import { Alert } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { formatCount, nodeHealthOf } from '@config-guardian/values';
 import { api, dataOf } from '../../api/client';
@@ -28,6 +29,11 @@ export function ClusterScreen() {
           : `Connected to ${data.nodeId}. Leader: ${data.leaderId === data.nodeId ? 'this node' : data.leaderId}. The cluster has ${formatCount(data.members.length, 'node')}.`)
       }
     >
+      {data?.clockWarning && (
+        <Alert color="orange" mb="md">
+          {data.clockWarning}
+        </Alert>
+      )}
       <QueryView query={clusterQuery}>
         {({ members, commitIndex, nodeId, leaderId }) => (
           <Table columns={['Node', 'Role', 'Status', 'Version']} hasActions>

@@ -76,17 +76,19 @@ export function problemDocument(
   };
 }
 
+type CauseFinder = (rejection: Rejected, status: number) => string | undefined;
+
 /** Translates all errors to HTTP responses. Anything other than an expected rejection becomes `internal-error`. */
 @Catch()
 export class ProblemDetailsFilter implements ExceptionFilter {
   /**
-   * `databaseFault` describes a transient database error, and returns undefined for other errors. `outageCause` returns
-   * a known fault of the node, if there is one. It is added to every 503 and 504, whose own detail is only a symptom.
+   * `databaseFault` describes a transient database error, and returns undefined for other errors. `findCause` returns
+   * a known fault of the node that explains a rejection, whose own detail is then only a symptom.
    */
   constructor(
     private readonly logger: PinoLogger,
     private readonly databaseFault: (error: unknown) => string | undefined = () => undefined,
-    private readonly outageCause: () => string | undefined = () => undefined,
+    private readonly findCause: CauseFinder = () => undefined,
   ) {}
 
   catch(error: unknown, host: ArgumentsHost): void {
@@ -95,7 +97,7 @@ export class ProblemDetailsFilter implements ExceptionFilter {
     const rejection = error instanceof Rejected ? error : this.#translate(error, request);
     if (rejection.code === 'internal-error')
       this.logger.error({ err: error, ...requestLogFields(request) }, 'unexpected exception');
-    sendProblem(request, response, rejection, this.outageCause);
+    sendProblem(request, response, rejection, this.findCause);
   }
 
   #translate(error: unknown, request: ContextRequest): Rejected {
@@ -114,24 +116,22 @@ function accountForWrites(rejection: Rejected, { context }: Partial<ContextReque
   return new Rejected('outcome-unknown', { detail, retryAfterSeconds: 1, changesets: rejection.detail.changesets });
 }
 
-function withCause(rejection: Rejected, outageCause?: () => string | undefined): Rejected {
+function withCause(rejection: Rejected, findCause?: CauseFinder): Rejected {
   const { code, detail } = rejection;
-  if (code === 'schema-changed' || problems[code].status < 503) return rejection;
-  const cause = outageCause?.();
+  if (code === 'schema-changed') return rejection;
+  const cause = findCause?.(rejection, problems[code].status);
   if (cause === undefined) return rejection;
-  return new Rejected(code, { ...detail, detail: `${detail.detail ?? problems[code].explanation} ${cause}` });
+  return new Rejected(code, {
+    ...detail,
+    detail: `${inCurrentWording(detail.detail ?? problems[code].explanation)} ${cause}`,
+  });
 }
 
-export function sendProblem(
-  request: Request,
-  response: Response,
-  failure: Rejected,
-  outageCause?: () => string | undefined,
-): void {
+export function sendProblem(request: Request, response: Response, failure: Rejected, findCause?: CauseFinder): void {
   // The node already responded to this request during shutdown.
   if (response.writableEnded) return;
   if (response.headersSent) return void response.destroy();
-  const rejection = withCause(accountForWrites(failure, request as Partial<ContextRequest>), outageCause);
+  const rejection = withCause(accountForWrites(failure, request as Partial<ContextRequest>), findCause);
   // The query string is omitted, because it may contain secrets.
   const requestId = (request as Partial<ContextRequest>).context?.requestId ?? '';
   const mistake = rejection.code === 'schema-changed' ? undefined : describeMistake(rejection.code, request);

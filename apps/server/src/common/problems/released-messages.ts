@@ -137,6 +137,16 @@ export function inCurrentWording(message: string): string {
 export const noteInCurrentWording = (note: string): string =>
   note.startsWith('It was to be published at ') ? note : inCurrentWording(note);
 
+const timePassedPatterns = [
+  '/publishAt: must be in the future.',
+  '/until: must be after now.',
+  'Its end, %, has passed.',
+  'The token % expired at %: its user can make another one.',
+].map(toPattern);
+
+/** Whether a command was rejected because log time has passed a point in time. */
+export const isDueToLogTime = (message: string): boolean => timePassedPatterns.some((pattern) => pattern.test(message));
+
 type ParsedNote =
   | { readonly kind: 'unreverted-keys'; readonly keys: readonly string[] }
   | { readonly kind: 'item-error'; readonly position: number }

@@ -20,6 +20,8 @@ import { ConsoleModule } from '../../access/console/console.module';
 import { ConfigsModule } from '../../content/configs/configs.module';
 import { ConsensusModule } from '../../storage/consensus/consensus.module';
 import type { ConsensusOptions } from '../../storage/consensus/consensus.options';
+import { isDueToLogTime } from '../../common/problems/released-messages';
+import { describeLogTimeLead } from '../../storage/consensus/log/log-time-lead';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import { diskFullMessage } from '../../storage/database/database-disk';
@@ -100,9 +102,10 @@ export class AppModule implements OnModuleDestroy {
         {
           provide: APP_FILTER,
           useFactory: (logger: PinoLogger, node: ConsensusNode) =>
-            new ProblemDetailsFilter(logger, describeDatabaseFailure, () =>
-              node.isDatabaseDiskFull ? diskFullMessage : undefined,
-            ),
+            new ProblemDetailsFilter(logger, describeDatabaseFailure, (rejection, status) => {
+              if (isDueToLogTime(rejection.message)) return describeLogTimeLead(node.clock.aheadMs);
+              return status >= 503 && node.isDatabaseDiskFull ? diskFullMessage : undefined;
+            }),
           inject: [PinoLogger, ConsensusNode],
         },
         { provide: APP_GUARD, useClass: AccessGuard },

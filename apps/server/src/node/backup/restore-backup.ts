@@ -8,6 +8,7 @@ import { changeRequests, changeRequestTimers } from '../../content/write-gate/ta
 import { newestClusterVersion } from '../../common/release';
 import type { NamedSecret } from '../../common/settings/login-settings';
 import type { CommandRegistry } from '../../storage/consensus/command.registry';
+import { describeLogTimeLead } from '../../storage/consensus/log/log-time-lead';
 import type { NodeIdentity } from '../../storage/consensus/persister/meta';
 import { sharedOwner } from '../../storage/consensus/shared-database/shared-state';
 import { installSnapshot, InvalidSnapshotError } from '../../storage/consensus/snapshots/install-snapshot';
@@ -118,12 +119,12 @@ function toVerifiedBackup(
         throw error instanceof InvalidSnapshotError ? new InvalidBackupError(error.message) : error;
       });
       const { undecryptable } = await new KeyInventory(registry.encryptedColumns, keyring).scan(machine.state);
-      const warning = describeUndecryptable(undecryptable, keyring.keyIds);
       const warnings = [
-        ...(warning === undefined ? [] : [warning]),
+        describeUndecryptable(undecryptable, keyring.keyIds),
+        describeLogTimeLead(backup.lastAtMs - Date.now()),
         ...describeMissingPeppers(machine.state, peppers),
         ...describeRollouts(machine.state),
-      ];
+      ].filter((warning) => warning !== undefined);
       return { index, stateHash: machine.hash, rows, clusterId: identity.clusterId, warnings };
     },
   };

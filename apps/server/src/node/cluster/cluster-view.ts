@@ -4,6 +4,7 @@ import type { ReadConsistency } from '../../common/http/request-context';
 import { releaseOf } from '../../common/release';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { describeLogTimeLead } from '../../storage/consensus/log/log-time-lead';
 import { KeyComparison } from '../../storage/encryption/key-comparison';
 import type { ClusterDto, MemberDto } from './cluster.dto';
 import { clusterMembers } from './cluster-members.table';
@@ -40,6 +41,7 @@ export class ClusterView {
       flushedIndex: this.node.persister.status().flushedIndex,
       stateHash: this.consensus.stateHash,
       clusterVersion: this.consensus.state.clusterVersion,
+      clockWarning: describeLogTimeLead(this.node.clock.aheadMs),
       members: members.map((member) => this.#toMemberDto(member, leaderId, progress)),
     };
   }

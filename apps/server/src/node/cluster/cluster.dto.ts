@@ -157,6 +157,9 @@ export class ClusterDto {
   })
   readonly clusterVersion: number;
 
+  @ApiPropertyOptional({ description: "Present if log time is more than a minute ahead of this node's clock." })
+  readonly clockWarning?: string;
+
   @ApiProperty({ type: [MemberDto], description: 'The members of the current Raft configuration.' })
   readonly members: MemberDto[];
 }
