@@ -527,6 +527,10 @@ paths:
   /v1/watch:
     get:
       description: |-
+        Swagger UI cannot show a stream. Try it in a terminal:
+
+            curl -N http://127.0.0.1:8080/v1/watch -H 'X-API-Key: API_KEY'
+
         Streams changes as server-sent events. Each event's `id` is its log index. A heartbeat with a comment and the current `id` is sent at least every 15 seconds.
 
         A `change` event contains `{key, version, content}`, or `{key, version, deleted: true}` for a deletion. A `changes` event contains an array of these, if one log entry changed several configs.
@@ -534,6 +538,8 @@ paths:
         A `resync` event is sent first if the changes after Last-Event-ID are no longer available. Its data, `{index, items: [{key, version, content}]}`, replaces everything that the client has.
 
         The stream ends if the API key is revoked, the node stops, or the client stops reading. Reconnect to any node with Last-Event-ID.
+
+        A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, with `X-Config-Rollouts: 1`, receive it.
       operationId: watchByHeader
       parameters:
         - $ref: "#/components/parameters/consistency"
@@ -560,6 +566,17 @@ paths:
                 event: change
                 data: {"key":"app.settings","version":3,"content":{"port":8080}}
 
+              x-events:
+                change:
+                  $ref: "#/components/schemas/ChangeEventDto"
+                changes:
+                  type: array
+                  items:
+                    $ref: "#/components/schemas/ChangeEventDto"
+                resync:
+                  $ref: "#/components/schemas/ReadSnapshotDto"
+                candidates:
+                  $ref: "#/components/schemas/CandidatesEventDto"
         "400":
           $ref: "#/components/responses/validation-failed-81c09"
         "401":
@@ -580,6 +597,10 @@ paths:
   /v1/watch/{apiKey}:
     get:
       description: |-
+        Swagger UI cannot show a stream. Try it in a terminal:
+
+            curl -N http://127.0.0.1:8080/v1/watch/API_KEY
+
         Streams changes as server-sent events. Each event's `id` is its log index. A heartbeat with a comment and the current `id` is sent at least every 15 seconds.
 
         A `change` event contains `{key, version, content}`, or `{key, version, deleted: true}` for a deletion. A `changes` event contains an array of these, if one log entry changed several configs.
@@ -587,6 +608,8 @@ paths:
         A `resync` event is sent first if the changes after Last-Event-ID are no longer available. Its data, `{index, items: [{key, version, content}]}`, replaces everything that the client has.
 
         The stream ends if the API key is revoked, the node stops, or the client stops reading. Reconnect to any node with Last-Event-ID.
+
+        A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, with `X-Config-Rollouts: 1`, receive it.
       operationId: watchByPath
       parameters:
         - $ref: "#/components/parameters/apiKey"
@@ -614,6 +637,17 @@ paths:
                 event: change
                 data: {"key":"app.settings","version":3,"content":{"port":8080}}
 
+              x-events:
+                change:
+                  $ref: "#/components/schemas/ChangeEventDto"
+                changes:
+                  type: array
+                  items:
+                    $ref: "#/components/schemas/ChangeEventDto"
+                resync:
+                  $ref: "#/components/schemas/ReadSnapshotDto"
+                candidates:
+                  $ref: "#/components/schemas/CandidatesEventDto"
         "400":
           $ref: "#/components/responses/validation-failed-81c09"
         "401":
@@ -634,6 +668,10 @@ paths:
     get:
       description: |-
         For users and their tools. Services should watch with an API key instead. Available to all project members.
+
+        Swagger UI cannot show a stream. Try it in a terminal:
+
+            curl -N http://127.0.0.1:8080/v1/projects/PROJECT_ID/watch -H 'Authorization: Bearer ACCESS_TOKEN'
 
         Streams changes as server-sent events. Each event's `id` is its log index. A heartbeat with a comment and the current `id` is sent at least every 15 seconds.
 
@@ -671,6 +709,15 @@ paths:
                 event: change
                 data: {"key":"app.settings","version":3,"content":{"port":8080}}
 
+              x-events:
+                change:
+                  $ref: "#/components/schemas/ChangeEventDto"
+                changes:
+                  type: array
+                  items:
+                    $ref: "#/components/schemas/ChangeEventDto"
+                resync:
+                  $ref: "#/components/schemas/ReadSnapshotDto"
         "400":
           $ref: "#/components/responses/validation-failed-81c09"
         "401":
@@ -786,12 +833,35 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/CreateConfigDto"
-            example:
-              key: database.primary
-              schemaId: the ID of a schema
-              content:
-                host: db.internal
-                port: 5432
+            examples:
+              Minimal:
+                description: In `schemaId`, enter a schema's `id`.
+                value:
+                  key: database.primary
+                  schemaId: SCHEMA_ID
+                  content:
+                    host: db.internal
+                    port: 5432
+              With the existing secret db-password:
+                description: In `schemaId`, enter a schema's `id`.
+                value:
+                  key: database.orders
+                  schemaId: SCHEMA_ID
+                  content:
+                    host: db.internal
+                    port: 5432
+                    password:
+                      $secret: db-password
+              With that secret in a template:
+                description: In `schemaId`, enter a schema's `id`.
+                value:
+                  key: database.reports
+                  schemaId: SCHEMA_ID
+                  content:
+                    host: db.internal
+                    port: 5432
+                    url:
+                      $template: postgres://shop:{{secret db-password | url}}@db.internal/shop
       responses:
         "201":
           description: Created
@@ -923,11 +993,30 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/UpdateConfigDto"
-            example:
-              content:
-                host: db.internal
-                port: 5433
-              expectedVersion: 1
+            examples:
+              Minimal:
+                description: In `expectedVersion`, enter the current `version`.
+                value:
+                  content:
+                    host: db.internal
+                    port: 5433
+                  expectedVersion: 1
+              Switch to another schema:
+                description: In `expectedVersion`, enter the current `version`. In `schemaId`, enter a schema's `id`.
+                value:
+                  content:
+                    host: db.internal
+                    port: 5433
+                  expectedVersion: 1
+                  schemaId: SCHEMA_ID
+              Bypass approval in an emergency:
+                description: In `expectedVersion`, enter the current `version`.
+                value:
+                  content:
+                    host: db.internal
+                    port: 5433
+                  expectedVersion: 1
+                  emergency: Checkout is down.
       responses:
         "200":
           description: OK
@@ -1053,6 +1142,12 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/ContentDto"
+            examples:
+              Minimal:
+                value:
+                  content:
+                    host: db.internal
+                    port: 5432
       responses:
         "200":
           description: OK
@@ -1385,9 +1480,18 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/RollbackDto"
-            example:
-              targetVersion: 1
-              expectedVersion: 2
+            examples:
+              Minimal:
+                description: In `expectedVersion`, enter the current `version`.
+                value:
+                  targetVersion: 1
+                  expectedVersion: 2
+              With that version's schema:
+                description: In `expectedVersion`, enter the current `version`.
+                value:
+                  targetVersion: 1
+                  expectedVersion: 2
+                  withSchema: true
       responses:
         "200":
           description: OK
@@ -1456,6 +1560,22 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/UpdateSchemaDto"
+            examples:
+              Minimal:
+                description: In `expectedVersion`, enter the current `version`.
+                value:
+                  content:
+                    type: object
+                    properties:
+                      host:
+                        type: string
+                      port:
+                        type: integer
+                        minimum: 1
+                        maximum: 65535
+                    required:
+                      - host
+                  expectedVersion: 1
       responses:
         "200":
           description: OK
@@ -1636,6 +1756,12 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/RestoreSchemaDto"
+            examples:
+              Minimal:
+                value: {}
+              With another name:
+                value:
+                  name: database-restored
       responses:
         "200":
           description: OK
@@ -1694,6 +1820,20 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/SchemaContentDto"
+            examples:
+              Minimal:
+                value:
+                  content:
+                    type: object
+                    properties:
+                      host:
+                        type: string
+                      port:
+                        type: integer
+                        minimum: 1
+                        maximum: 65535
+                    required:
+                      - host
       responses:
         "200":
           description: OK
@@ -1792,10 +1932,13 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/AddMemberDto"
-            example:
-              id: node-4
-              raftAddress: 10.0.0.4:7400
-              apiAddress: http://10.0.0.4:8080
+            examples:
+              Minimal:
+                description: In `id`, enter the node's ID. In `raftAddress`, enter its RAFT_ADVERTISE. In `apiAddress`, enter its API_ADVERTISE.
+                value:
+                  id: NODE_ID
+                  raftAddress: node.example.com:7400
+                  apiAddress: https://node.example.com:8443
       responses:
         "200":
           description: OK
@@ -2007,8 +2150,13 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/TransferLeadershipDto"
-            example:
-              to: node-2
+            examples:
+              Minimal:
+                value: {}
+              To a specific node:
+                description: In `to`, enter the node's ID.
+                value:
+                  to: NODE_ID
       responses:
         "200":
           description: OK
@@ -2116,8 +2264,17 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/CreateWebhookDto"
-            example:
-              url: https://hooks.example.com/config
+            examples:
+              Minimal:
+                description: In `url`, enter your receiver's URL.
+                value:
+                  url: https://hooks.example.com/config
+              Slack, for all environments:
+                description: In `url`, enter your receiver's URL.
+                value:
+                  url: https://hooks.example.com/config
+                  format: slack
+                  includeEnvironments: true
       responses:
         "201":
           description: Created
@@ -2228,8 +2385,17 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/UpdateWebhookDto"
-            example:
-              enabled: true
+            examples:
+              Enable:
+                value:
+                  enabled: true
+              Disable:
+                value:
+                  enabled: false
+              Choose events:
+                value:
+                  events:
+                    - config.changed
       responses:
         "200":
           description: OK
@@ -2674,6 +2840,15 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/RetentionDto"
+            examples:
+              Turn on:
+                value:
+                  versions: 100
+                  days: 30
+              Turn off:
+                value:
+                  versions: null
+                  days: null
       responses:
         "200":
           description: OK
@@ -2729,6 +2904,16 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/EraseDto"
+            examples:
+              Dry run:
+                value:
+                  versions:
+                    - 1
+                  dryRun: true
+              Erase permanently:
+                value:
+                  versions:
+                    - 1
       responses:
         "200":
           description: OK
@@ -2787,6 +2972,29 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/HealthReportDto"
+            examples:
+              Healthy:
+                description: In `client`, enter the stream's X-Config-Client header. In `rollout`, enter the change request's `id`. In `attempt`, enter the one from the `candidates` event.
+                value:
+                  app: shop
+                  instance: shop-1
+                  client: CLIENT_ID
+                  rollout: REQUEST_ID
+                  attempt: 9876543210
+                  status: healthy
+                  used: true
+                  uptimeMs: 60000
+                  healthyMs: 5000
+              Reject the change:
+                description: In `client`, enter the stream's X-Config-Client header. In `rollout`, enter the change request's `id`. In `attempt`, enter the one from the `candidates` event.
+                value:
+                  app: shop
+                  instance: shop-1
+                  client: CLIENT_ID
+                  rollout: REQUEST_ID
+                  attempt: 9876543210
+                  status: rejected
+                  reason: The database refused the connection.
       responses:
         "204":
           description: Recorded, or the rollout has ended
@@ -2830,6 +3038,22 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/PreviewRolloutDto"
+            examples:
+              Minimal:
+                value:
+                  keys:
+                    - database.primary
+              With your own stages:
+                value:
+                  keys:
+                    - database.primary
+                  stages:
+                    - percent: 10
+                      seconds: 600
+                    - percent: 50
+                      seconds: 600
+                    - percent: 100
+                      seconds: 600
       responses:
         "200":
           description: OK
@@ -2943,6 +3167,18 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/StartRolloutDto"
+            examples:
+              Minimal:
+                description: In `requestId`, enter the change request's `id`. In `hash`, enter the change request's `hash`.
+                value:
+                  requestId: REQUEST_ID
+                  hash: "0000000000000000000000000000000000000000000000000000000000000000"
+              Publish if no instance is connected:
+                description: In `requestId`, enter the change request's `id`. In `hash`, enter the change request's `hash`.
+                value:
+                  requestId: REQUEST_ID
+                  hash: "0000000000000000000000000000000000000000000000000000000000000000"
+                  unstaged: true
       responses:
         "201":
           description: Created
@@ -3058,6 +3294,9 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/ControlRolloutDto"
+            examples:
+              Minimal:
+                value: {}
       responses:
         "200":
           description: OK
@@ -3114,6 +3353,9 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/ControlRolloutDto"
+            examples:
+              Minimal:
+                value: {}
       responses:
         "200":
           description: OK
@@ -3170,6 +3412,12 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/ControlRolloutDto"
+            examples:
+              Minimal:
+                value: {}
+              With a reason:
+                value:
+                  note: Orders are failing.
       responses:
         "200":
           description: OK
@@ -3226,6 +3474,12 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/FinishRolloutDto"
+            examples:
+              Minimal:
+                value: {}
+              Skip required stages in an emergency:
+                value:
+                  emergency: Checkout is down.
       responses:
         "200":
           description: OK
@@ -3325,6 +3579,21 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/SetSafeguardsDto"
+            examples:
+              Size guard only:
+                value:
+                  sizeGuard: true
+              Required stages only:
+                value:
+                  stages:
+                    - percent: 10
+                      seconds: 600
+                    - percent: 50
+                      seconds: 600
+                    - percent: 100
+                      seconds: 600
+              Turn all off:
+                value: {}
       responses:
         "200":
           description: OK
@@ -3418,6 +3687,21 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/SetProtectionDto"
+            examples:
+              Minimal:
+                value:
+                  approvals: 1
+              Listed approvers:
+                description: In `approvers`, enter an existing user's email address.
+                value:
+                  approvals: 1
+                  approvers:
+                    - user@example.com
+              Secrets too, and no emergencies:
+                value:
+                  approvals: 1
+                  secrets: true
+                  emergency: nobody
       responses:
         "200":
           description: OK
@@ -3603,6 +3887,91 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/CreateRequestDto"
+            examples:
+              A trial rollout of a few seconds:
+                description: In `projectId`, enter a project's `id`.
+                value:
+                  title: Move the database to port 6432
+                  items:
+                    - projectId: PROJECT_ID
+                      key: database.primary
+                      operation: patch
+                      patch:
+                        - op: replace
+                          path: /port
+                          value: 6432
+                  stages:
+                    - percent: 50
+                      seconds: 2
+                    - percent: 100
+                      seconds: 2
+              Minimal:
+                description: In `projectId`, enter a project's `id`.
+                value:
+                  title: Move the database to port 6433
+                  items:
+                    - projectId: PROJECT_ID
+                      key: database.primary
+                      operation: patch
+                      patch:
+                        - op: replace
+                          path: /port
+                          value: 6433
+              A rollout with a Prometheus check:
+                description: In `projectId`, enter a project's `id`.
+                value:
+                  title: Move the database to port 6434
+                  items:
+                    - projectId: PROJECT_ID
+                      key: database.primary
+                      operation: patch
+                      patch:
+                        - op: replace
+                          path: /port
+                          value: 6434
+                  stages:
+                    - percent: 10
+                      seconds: 600
+                    - percent: 50
+                      seconds: 600
+                    - percent: 100
+                      seconds: 600
+                  checks:
+                    - name: queue
+                      query: queue_length{pod=~"$holders"}
+                      max: 100
+              Scheduled:
+                description: In `projectId`, enter a project's `id`.
+                value:
+                  title: Move the database to port 6435
+                  items:
+                    - projectId: PROJECT_ID
+                      key: database.primary
+                      operation: patch
+                      patch:
+                        - op: replace
+                          path: /port
+                          value: 6435
+                  publishAt: 2099-01-31T09:00:00Z
+              Temporary:
+                description: In `projectId`, enter a project's `id`.
+                value:
+                  title: Move the database to port 6436
+                  items:
+                    - projectId: PROJECT_ID
+                      key: database.primary
+                      operation: patch
+                      patch:
+                        - op: replace
+                          path: /port
+                          value: 6436
+                  until: 2099-01-31T17:00:00Z
+              A promotion:
+                description: In `projectId`, enter an environment's `id`.
+                value:
+                  title: Promote to production
+                  promotion:
+                    projectId: ENVIRONMENT_ID
       responses:
         "201":
           description: Created
@@ -3710,6 +4079,19 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/EditRequestDto"
+            examples:
+              Minimal:
+                description: In `projectId`, enter a project's `id`.
+                value:
+                  title: Move the database to port 6437
+                  items:
+                    - projectId: PROJECT_ID
+                      key: database.primary
+                      operation: patch
+                      patch:
+                        - op: replace
+                          path: /port
+                          value: 6437
       responses:
         "200":
           description: OK
@@ -3774,6 +4156,11 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/DecideRequestDto"
+            examples:
+              Minimal:
+                description: In `hash`, enter the change request's `hash`.
+                value:
+                  hash: "0000000000000000000000000000000000000000000000000000000000000000"
       responses:
         "200":
           description: OK
@@ -3830,6 +4217,12 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/DecideRequestDto"
+            examples:
+              Minimal:
+                description: In `hash`, enter the change request's `hash`.
+                value:
+                  hash: "0000000000000000000000000000000000000000000000000000000000000000"
+                  note: The new port is not open yet.
       responses:
         "200":
           description: OK
@@ -3886,6 +4279,13 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/WithdrawRequestDto"
+            examples:
+              Minimal:
+                value: {}
+              Only if it has not been edited:
+                description: In `hash`, enter the change request's `hash`.
+                value:
+                  hash: "0000000000000000000000000000000000000000000000000000000000000000"
       responses:
         "200":
           description: OK
@@ -3942,6 +4342,11 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/DecideRequestDto"
+            examples:
+              Minimal:
+                description: In `hash`, enter the change request's `hash`.
+                value:
+                  hash: "0000000000000000000000000000000000000000000000000000000000000000"
       responses:
         "200":
           description: OK
@@ -4006,6 +4411,11 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/DecideRequestDto"
+            examples:
+              Minimal:
+                description: In `hash`, enter the change request's `hash`.
+                value:
+                  hash: "0000000000000000000000000000000000000000000000000000000000000000"
       responses:
         "200":
           description: OK
@@ -4072,6 +4482,11 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/DecideRequestDto"
+            examples:
+              Minimal:
+                description: In `hash`, enter the change request's `hash`.
+                value:
+                  hash: "0000000000000000000000000000000000000000000000000000000000000000"
       responses:
         "200":
           description: OK
@@ -4136,6 +4551,9 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/ExpireRequestDto"
+            examples:
+              Minimal:
+                value: {}
       responses:
         "200":
           description: OK
@@ -4200,6 +4618,9 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/ConfirmRequestDto"
+            examples:
+              Minimal:
+                value: {}
       responses:
         "200":
           description: OK
@@ -4297,6 +4718,10 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/AddCommentDto"
+            examples:
+              Minimal:
+                value:
+                  text: Is the new port open in the firewall?
       responses:
         "200":
           description: OK
@@ -4420,6 +4845,13 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/PreviewApproversDto"
+            examples:
+              Minimal:
+                description: In `projectId`, enter a project's `id`.
+                value:
+                  changes:
+                    - projectId: PROJECT_ID
+                      operation: update
       responses:
         "200":
           description: OK
@@ -4515,6 +4947,20 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/CreateRotationDto"
+            examples:
+              Minimal:
+                value:
+                  value: n3w-s3cret
+              In stages:
+                value:
+                  value: n3w-s3cret
+                  stages:
+                    - percent: 10
+                      seconds: 600
+                    - percent: 50
+                      seconds: 600
+                    - percent: 100
+                      seconds: 600
       responses:
         "201":
           description: Created
@@ -4618,8 +5064,10 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/CreateEnvironmentDto"
-            example:
-              name: production
+            examples:
+              Minimal:
+                value:
+                  name: production
       responses:
         "201":
           description: Created
@@ -4684,8 +5132,25 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/PromoteDto"
-            example:
-              dryRun: true
+            examples:
+              Dry run:
+                value:
+                  dryRun: true
+              All configs:
+                value: {}
+              Some configs:
+                value:
+                  keys:
+                    - database.primary
+              From the environment staging:
+                value:
+                  from: staging
+              With an override of staging:
+                value:
+                  from: staging
+                  include:
+                    - key: database.primary
+                      pointer: /port
       responses:
         "200":
           description: OK
@@ -4842,16 +5307,83 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/CreateChangesetDto"
-            example:
-              title: Move the database
-              items:
-                - projectId: the ID of a project
-                  key: database.primary
-                  operation: update
-                  content:
-                    host: db.internal
-                    port: 5433
-                  expectedVersion: 1
+            examples:
+              Minimal:
+                description: In `projectId`, enter a project's `id`.
+                value:
+                  title: Move the database to port 5434
+                  items:
+                    - projectId: PROJECT_ID
+                      key: database.primary
+                      operation: patch
+                      patch:
+                        - op: replace
+                          path: /port
+                          value: 5434
+              Dry run:
+                description: In `projectId`, enter a project's `id`.
+                value:
+                  title: Move the database to port 5435
+                  items:
+                    - projectId: PROJECT_ID
+                      key: database.primary
+                      operation: patch
+                      patch:
+                        - op: replace
+                          path: /port
+                          value: 5435
+                  dryRun: true
+              Update one config and create another:
+                description: In `projectId`, enter a project's `id`. In `expectedVersion`, enter the current `version`. In `schemaId`, enter a schema's `id`.
+                value:
+                  title: Add a replica
+                  items:
+                    - projectId: PROJECT_ID
+                      key: database.primary
+                      operation: update
+                      content:
+                        host: db.internal
+                        port: 5433
+                      expectedVersion: 1
+                    - projectId: PROJECT_ID
+                      key: database.replica
+                      operation: create
+                      schemaId: SCHEMA_ID
+                      content:
+                        host: db.internal
+                        port: 5432
+              Roll back:
+                description: In `projectId`, enter a project's `id`. In `expectedVersion`, enter the current `version`.
+                value:
+                  title: Move the database back
+                  items:
+                    - projectId: PROJECT_ID
+                      key: database.primary
+                      operation: rollback
+                      targetVersion: 1
+                      expectedVersion: 2
+              Undo, with the items from its preview:
+                description: In `reverts`, enter the log index of a change. In `projectId`, enter a project's `id`. In `expectedVersion`, enter the current `version`.
+                value:
+                  title: Undo the move
+                  reverts: 1234567890
+                  items:
+                    - projectId: PROJECT_ID
+                      key: database.primary
+                      operation: update
+                      content:
+                        host: db.internal
+                        port: 5432
+                      expectedVersion: 2
+              Delete:
+                description: In `projectId`, enter a project's `id`. In `expectedVersion`, enter the current `version`.
+                value:
+                  title: Remove the database
+                  items:
+                    - projectId: PROJECT_ID
+                      key: database.primary
+                      operation: delete
+                      expectedVersion: 1
       responses:
         "200":
           description: The result of a dry run.
@@ -4964,6 +5496,12 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/RevertChangesetDto"
+            examples:
+              Minimal:
+                value: {}
+              Dry run:
+                value:
+                  dryRun: true
       responses:
         "200":
           description: The result of a dry run.
@@ -5083,6 +5621,18 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/PutSecretDto"
+            examples:
+              Minimal:
+                value:
+                  value: s3cret
+              Create, but never overwrite:
+                value:
+                  value: s3cret
+                  expectedVersion: 0
+              Rotate, and allow an undo:
+                value:
+                  value: n3w-s3cret
+                  keepPrevious: true
       responses:
         "200":
           description: OK
@@ -5193,6 +5743,9 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/UndoSecretDto"
+            examples:
+              Minimal:
+                value: {}
       responses:
         "200":
           description: OK
@@ -5304,6 +5857,30 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/CreateSchemaDto"
+            examples:
+              Minimal:
+                value:
+                  name: database-connection
+                  content:
+                    type: object
+                    properties:
+                      host:
+                        type: string
+                      port:
+                        type: integer
+                        minimum: 1
+                        maximum: 65535
+                    required:
+                      - host
+                      - port
+              Owned by a project:
+                description: In `projectId`, enter a project's `id`.
+                value:
+                  name: flags
+                  projectId: PROJECT_ID
+                  content:
+                    additionalProperties:
+                      type: boolean
       responses:
         "201":
           description: Created
@@ -5452,6 +6029,12 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/ContentDto"
+            examples:
+              Minimal:
+                value:
+                  content:
+                    host: db.internal
+                    port: 5432
       responses:
         "200":
           description: OK
@@ -5503,6 +6086,12 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/GrantLoginDto"
+            examples:
+              Minimal:
+                description: In `code`, enter the code that the client shows.
+                value:
+                  code: "000000000000000"
+                  machine: laptop
       responses:
         "200":
           description: OK
@@ -5559,6 +6148,11 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/TakeLoginDto"
+            examples:
+              Minimal:
+                description: In `secret`, enter the secret from which the code was derived.
+                value:
+                  secret: SECRET_____________________________________
       responses:
         "200":
           description: OK
@@ -5647,9 +6241,21 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/CreateTokenDto"
-            example:
-              name: deploy from CI
-              role: editor
+            examples:
+              Minimal:
+                value:
+                  name: my scripts
+              Restricted to a project and role:
+                description: In `projectId`, enter a project's `id`.
+                value:
+                  name: deploy from CI
+                  projectId: PROJECT_ID
+                  role: editor
+                  expiresInDays: 30
+              For backups only:
+                value:
+                  name: nightly backup
+                  scope: backup
       responses:
         "201":
           description: Created
@@ -5804,6 +6410,11 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/SetGroupRoleDto"
+            examples:
+              Minimal:
+                value:
+                  group: shop-developers
+                  role: editor
       responses:
         "201":
           description: Created
@@ -5862,6 +6473,10 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/GroupRoleChangeDto"
+            examples:
+              Minimal:
+                value:
+                  role: viewer
       responses:
         "200":
           description: OK
@@ -6013,9 +6628,10 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/CreateProjectDto"
-            example:
-              name: shop
-              description: Settings for the shop
+            examples:
+              Minimal:
+                value:
+                  name: shop
       responses:
         "201":
           description: Created
@@ -6126,8 +6742,13 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/UpdateProjectDto"
-            example:
-              description: Settings for the shop and its checkout
+            examples:
+              Describe:
+                value:
+                  description: Settings for the shop
+              Rename:
+                value:
+                  name: web-shop
       responses:
         "200":
           description: OK
@@ -6256,6 +6877,12 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/RegenerateApiKeyDto"
+            examples:
+              Keep the old key for an hour:
+                value:
+                  gracePeriodSeconds: 3600
+              Revoke the old key now:
+                value: {}
       responses:
         "200":
           description: OK
@@ -6314,6 +6941,16 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/CreateApiKeyDto"
+            examples:
+              Minimal:
+                value:
+                  name: checkout
+              Limited to some configs:
+                value:
+                  name: orders
+                  configs:
+                    - orders
+                    - database.*
       responses:
         "201":
           description: Created
@@ -6628,9 +7265,17 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/GrantRoleDto"
-            example:
-              email: ada@example.com
-              role: editor
+            examples:
+              By email address:
+                description: In `email`, enter an existing user's email address.
+                value:
+                  email: user@example.com
+                  role: editor
+              By user ID:
+                description: In `userId`, enter a user's `id`.
+                value:
+                  userId: USER_ID
+                  role: editor
       responses:
         "201":
           description: Created
@@ -6695,6 +7340,10 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/ChangeRoleDto"
+            examples:
+              Minimal:
+                value:
+                  role: viewer
       responses:
         "200":
           description: OK
@@ -6842,9 +7491,12 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/LoginDto"
-            example:
-              email: admin@example.com
-              password: the contents of DATA_DIR/admin-password
+            examples:
+              Minimal:
+                description: In `password`, enter your password.
+                value:
+                  email: admin@example.com
+                  password: PASSWORD
       responses:
         "200":
           description: OK
@@ -6892,6 +7544,11 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/RefreshTokenDto"
+            examples:
+              Minimal:
+                description: In `refreshToken`, enter the one from your last login or refresh.
+                value:
+                  refreshToken: REFRESH_TOKEN
       responses:
         "200":
           description: OK
@@ -6937,6 +7594,11 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/RefreshTokenDto"
+            examples:
+              Minimal:
+                description: In `refreshToken`, enter the one from your last login or refresh.
+                value:
+                  refreshToken: REFRESH_TOKEN
       responses:
         "204":
           description: Done
@@ -6973,10 +7635,12 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/CreateUserDto"
-            example:
-              email: ada@example.com
-              password: correct horse battery staple
-              name: Ada Lovelace
+            examples:
+              Minimal:
+                description: In `password`, enter a new password.
+                value:
+                  email: editor@example.com
+                  password: NEW_PASSWORD
       responses:
         "201":
           description: Created
@@ -7070,6 +7734,16 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/EndSessionsDto"
+            examples:
+              One session:
+                description: In `currentPassword`, enter your password. In `sessionId`, enter an `id` from your list of sessions.
+                value:
+                  currentPassword: PASSWORD
+                  sessionId: ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff
+              All sessions:
+                description: In `currentPassword`, enter your password.
+                value:
+                  currentPassword: PASSWORD
       responses:
         "204":
           description: Done
@@ -7158,10 +7832,12 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/CreateUserDto"
-            example:
-              email: ada@example.com
-              password: correct horse battery staple
-              name: Ada Lovelace
+            examples:
+              Minimal:
+                description: In `password`, enter a new password.
+                value:
+                  email: new.user@example.com
+                  password: NEW_PASSWORD
       responses:
         "201":
           description: Created
@@ -7268,8 +7944,18 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/UpdateUserDto"
-            example:
-              name: Ada King
+            examples:
+              Rename:
+                value:
+                  name: New name
+              Change your password:
+                description: In `password`, enter a new password. In `currentPassword`, enter your password.
+                value:
+                  password: NEW_PASSWORD
+                  currentPassword: PASSWORD
+              Make a system administrator:
+                value:
+                  isAdmin: true
       responses:
         "200":
           description: OK
@@ -7389,6 +8075,12 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/RestoreUserDto"
+            examples:
+              Minimal:
+                value: {}
+              With another email address:
+                value:
+                  email: restored@example.com
       responses:
         "200":
           description: OK
@@ -7633,6 +8325,18 @@ paths:
             schema:
               type: string
               format: binary
+            examples:
+              Minimal:
+                value: |
+                  format: 1
+                  schemas:
+                    limits:
+                      type: object
+                  configs:
+                    limits:
+                      schema: limits
+                      content:
+                        maxItems: 50
       responses:
         "200":
           description: OK
@@ -7788,6 +8492,19 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/ReplaceDto"
+            examples:
+              Minimal:
+                value:
+                  find: db.internal
+                  replace: db2.internal
+              Whole words in one project:
+                description: In `projectIds`, enter a project's `id`.
+                value:
+                  find: "5432"
+                  replace: "5433"
+                  whole: true
+                  projectIds:
+                    - PROJECT_ID
       responses:
         "200":
           description: OK
@@ -8135,6 +8852,9 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/ProposeUndoDto"
+            examples:
+              Minimal:
+                value: {}
       responses:
         "200":
           description: OK
@@ -8183,6 +8903,17 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/RestoreDto"
+            examples:
+              To a point in time:
+                description: In `at`, enter a time at which the project existed.
+                value:
+                  at: 2026-01-31T12:00:00Z
+              One config, to just after a change:
+                description: In `index`, enter the log index of a change.
+                value:
+                  index: 1234567890
+                  keys:
+                    - database.primary
       responses:
         "200":
           description: OK
@@ -8235,6 +8966,22 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/AppliedDto"
+            examples:
+              Minimal:
+                description: In `client`, enter the stream's X-Config-Client header. In `index`, enter the log index of a change.
+                value:
+                  app: shop
+                  instance: shop-1
+                  client: CLIENT_ID
+                  index: 1234567890
+              Shutting down:
+                description: In `client`, enter the stream's X-Config-Client header. In `index`, enter the log index of a change.
+                value:
+                  app: shop
+                  instance: shop-1
+                  client: CLIENT_ID
+                  index: 1234567890
+                  leaving: true
       responses:
         "204":
           description: Recorded
@@ -8320,6 +9067,12 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/RestoreProjectDto"
+            examples:
+              Minimal:
+                value: {}
+              With another name:
+                value:
+                  name: shop-restored
       responses:
         "200":
           description: OK
@@ -8695,17 +9448,8 @@ info:
   description: |-
     A configuration service in which every change is validated against a JSON Schema, versioned and audited.
 
-    **Try it on this page**
-
-    1. Open `POST /v1/auth/login` below, enter the password and press *Execute*. On first start, the node created the user
-       `admin@example.com` and wrote the password to the file `admin-password` in its data directory (`DATA_DIR`, by default
-       `./data`). Copy the `accessToken` from the response.
-    2. Press **Authorize**, paste it under *bearer*, then press *Authorize* and *Close*. It is valid for 15 minutes.
-    3. Create a project (`POST /v1/projects`) and a schema (`POST /v1/schemas`). Use their IDs to create a config
-       (`POST /v1/projects/{projectId}/configs`). Read it as a service would, with the project's `apiKey`
-       (`GET /v1/read/{apiKey}/{key}`).
-
     Errors are RFC 9457 problem documents whose `type` links to a page that says what to do ([full list](./problems)).
+    A risky write succeeds with `warnings`; add `strict=true` to reject it instead, and `accept=CODE,CODE` to allow specific risks.
     To generate a client, use [openapi.json](./openapi.json).
   version: 0.7.0
   contact: {}
@@ -9108,6 +9852,152 @@ components:
         - version
         - state
         - propertySources
+    ChangeEventDto:
+      type: object
+      properties:
+        key:
+          type: string
+          example: app.settings
+        version:
+          type: integer
+          example: 3
+          format: int64
+        content:
+          description: The new content. Omitted for a deletion.
+          example:
+            port: 8080
+          x-any-json: true
+          x-nullable: true
+          x-go-type: json.RawMessage
+          x-go-type-skip-optional-pointer: true
+        deleted:
+          type: boolean
+          description: True for a deletion, and otherwise omitted.
+      required:
+        - key
+        - version
+    OfferedCutDto:
+      type: object
+      properties:
+        app:
+          type: string
+        cut:
+          type: integer
+          format: int64
+          description: The highest rank that uses the candidates.
+        reportCut:
+          type: integer
+          format: int64
+          nullable: true
+          description: Instances above this rank report only a rejection.
+      required:
+        - app
+        - cut
+        - reportCut
+    CounterPeriodsDto:
+      type: object
+      properties:
+        warmUpMs:
+          type: integer
+          format: int64
+        beforeMs:
+          type: integer
+          format: int64
+      required:
+        - warmUpMs
+        - beforeMs
+    SignalWindowsDto:
+      type: object
+      properties:
+        warmUpMs:
+          type: integer
+          format: int64
+        recentMs:
+          type: integer
+          format: int64
+        totalMs:
+          type: integer
+          format: int64
+      required:
+        - warmUpMs
+        - recentMs
+        - totalMs
+    OfferedCandidateDto:
+      type: object
+      properties:
+        key:
+          type: string
+          example: app.settings
+        content:
+          description: Any JSON value, exactly as it was accepted.
+          example:
+            port: 8080
+          x-any-json: true
+          x-nullable: true
+          x-go-type: json.RawMessage
+          x-go-type-skip-optional-pointer: true
+      required:
+        - key
+        - content
+    OfferedRolloutDto:
+      type: object
+      properties:
+        id:
+          type: string
+          description: Send this as `rollout` in health reports.
+        attempt:
+          type: integer
+          format: int64
+          description: Send this as `attempt` in health reports.
+        everyone:
+          type: boolean
+          description: Whether every instance uses the candidates, regardless of `cuts`.
+        cuts:
+          type: array
+          items:
+            $ref: "#/components/schemas/OfferedCutDto"
+        reportMs:
+          type: integer
+          format: int64
+          description: The interval between health reports.
+        counters:
+          description: The periods for `counters` in health reports.
+          allOf:
+            - $ref: "#/components/schemas/CounterPeriodsDto"
+        signals:
+          description: The periods for `signals` in health reports.
+          allOf:
+            - $ref: "#/components/schemas/SignalWindowsDto"
+        halted:
+          type: boolean
+          description: True after a halt, while the instance should report its recovery.
+        candidates:
+          description: The values to try. Empty for a control.
+          type: array
+          items:
+            $ref: "#/components/schemas/OfferedCandidateDto"
+      required:
+        - id
+        - attempt
+        - everyone
+        - cuts
+        - reportMs
+        - candidates
+    CandidatesEventDto:
+      type: object
+      properties:
+        index:
+          type: integer
+          format: int64
+          description: The log index that the node had applied.
+        rollouts:
+          description: Replaces the rollouts of the previous event.
+          type: array
+          items:
+            $ref: "#/components/schemas/OfferedRolloutDto"
+      required:
+        - index
+        - rollouts
     ConfigItemDto:
       type: object
       properties:

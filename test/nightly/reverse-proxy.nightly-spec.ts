@@ -132,7 +132,7 @@ describeUnless(
       await documentation.authorize(world.admin.accessToken);
       const [response] = await Promise.all([
         documentation.page.waitForResponse(`${url}/v1/projects`),
-        documentation.execute('createProject', { edit: () => ({ name: 'billing' }) }),
+        documentation.execute('createProject', { replace: { shop: 'billing' } }),
       ]);
       expect(response.headers()['location']).toContain('/cfg/v1/projects/');
     });

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { chromium } from 'playwright-core';
-import { eventually, waitTimeoutMs } from '../common/eventually';
+import { waitTimeoutMs } from '../common/eventually';
 import type { SkipReason } from '../runner/skip-reasons';
 
 /** The headless shell comes first, because it is about 25% faster. */
@@ -22,6 +22,14 @@ export const withoutChromium: SkipReason =
  */
 export const launchChromium = (args: readonly string[] = []): Promise<Browser> =>
   chromium.launch({ executablePath: chromiumPath, chromiumSandbox: false, args: ['--disable-gpu', ...args] });
+
+interface OperationInput {
+  readonly parameters?: Readonly<Record<string, string>>;
+  /** The name of the example to choose instead of the prefilled one. */
+  readonly example?: string;
+  /** The text to type over each placeholder of the body. */
+  readonly replace?: Readonly<Record<string, string>>;
+}
 
 /** Drives Swagger UI in a real browser by clicking and typing. */
 export class DocumentationPage {
@@ -59,18 +67,13 @@ export class DocumentationPage {
     return this.browser.close();
   }
 
-  /** Scrolls to an operation and opens it. In a list this long, Swagger UI renders only the rows near the viewport. */
+  /** Finds an operation with the filter and opens it. Swagger UI renders only the rows near the viewport. */
   async expand(operationId: string): Promise<Locator> {
-    const operation = this.page.locator(`[id$="-${operationId}"].opblock`);
-    const scrollOn = `new Promise((resolve) => {
-      const isAtEnd = scrollY + innerHeight >= document.documentElement.scrollHeight - 1;
-      scrollTo(0, isAtEnd ? 0 : scrollY + innerHeight / 2);
-      requestAnimationFrame(() => requestAnimationFrame(resolve));
-    })`;
-    await eventually(`${operationId} is rendered`, async () => {
-      await this.page.evaluate(scrollOn);
-      return (await operation.count()) > 0;
-    });
+    const filter = this.page.locator('.operation-filter-input');
+    await filter.fill(operationId);
+    // Without Enter, the filter applies after a delay, and can replace the row in the middle of the click.
+    await filter.press('Enter');
+    const operation = this.page.locator(`[id$="-${operationId}"].opblock`).first();
     await operation.locator('.opblock-summary-control').click();
     return operation;
   }
@@ -78,15 +81,16 @@ export class DocumentationPage {
   /** Fills in an operation, presses Execute and reads the response from the page. */
   async execute(
     operationId: string,
-    { parameters = {}, edit }: { parameters?: Readonly<Record<string, string>>; edit?: (body: object) => object } = {},
+    { parameters = {}, example, replace = {} }: OperationInput = {},
   ): Promise<{ status: string; body: Record<string, unknown> }> {
     const operation = await this.expand(operationId);
     for (const [name, value] of Object.entries(parameters)) {
       await operation.locator(`tr[data-param-name="${name}"] input`).fill(value);
     }
-    if (edit) {
+    if (example) await operation.locator('.opblock-section-request-body .examples-select select').selectOption(example);
+    for (const [placeholder, value] of Object.entries(replace)) {
       const text = operation.locator('textarea.body-param__text');
-      await text.fill(JSON.stringify(edit(JSON.parse(await text.inputValue()) as object), null, 2));
+      await text.fill((await text.inputValue()).replaceAll(placeholder, () => value));
     }
     await operation.getByRole('button', { name: 'Execute' }).click();
     const response = operation.locator('.live-responses-table');

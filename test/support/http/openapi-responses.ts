@@ -111,6 +111,18 @@ export function checkResponse(method: string, url: string, { status, type, text 
     );
 }
 
+/** Throws if the OpenAPI document does not describe this event of a watch. */
+export function checkEvent(url: string, event: string, data: unknown): void {
+  const stream = operationOf('get', url)?.definition.responses[200]?.content?.['text/event-stream'];
+  const schema = (stream as { 'x-events'?: Record<string, object> } | undefined)?.['x-events']?.[event];
+  if (!schema) throw new UndocumentedResponse(`${url} sent the event ${event}, which openapi.yaml does not document`);
+  const validate = validatorOf(`${url} ${event}`, schema);
+  if (!validate(data))
+    throw new UndocumentedResponse(
+      `${url} sent a ${event} event that openapi.yaml does not allow: ${ajv.errorsText(validate.errors)}`,
+    );
+}
+
 function validatorOf(key: string, schema: object): ValidateFunction {
   const cached = compiled.get(key);
   if (cached) return cached;

@@ -1,4 +1,5 @@
-import { Kbd, Modal } from '@mantine/core';
+import { Anchor, Kbd, Modal, Text } from '@mantine/core';
+import { nodeUrl } from '../api/urls';
 
 const shortcuts = [
   ['Ctrl+K', 'Search configs, projects, schemas and screens'],
@@ -26,6 +27,13 @@ export function KeyboardShortcuts({ onClose }: { onClose: () => void }) {
           ))}
         </tbody>
       </table>
+      <Text mt="md">
+        To automate your work, try the REST API in the{' '}
+        <Anchor underline="always" href={`${nodeUrl}/docs`}>
+          API documentation
+        </Anchor>
+        .
+      </Text>
     </Modal>
   );
 }

@@ -1,43 +1,5 @@
 import type { OpenAPIObject } from '@nestjs/swagger';
-
-const database = { host: 'db.internal', port: 5432 };
-const user = { email: 'ada@example.com', password: 'correct horse battery staple', name: 'Ada Lovelace' };
-
-/**
- * Example bodies that work on /docs as they are, or after one obvious edit. Bodies generated from field examples would
- * contain nonexistent IDs and versions, and mutually exclusive fields.
- */
-const exampleBodies: Readonly<Record<string, unknown>> = {
-  login: { email: 'admin@example.com', password: 'the contents of DATA_DIR/admin-password' },
-  createUser: user,
-  registerUser: user,
-  updateUser: { name: 'Ada King' },
-  grantRole: { email: 'ada@example.com', role: 'editor' },
-  createProject: { name: 'shop', description: 'Settings for the shop' },
-  updateProject: { description: 'Settings for the shop and its checkout' },
-  createConfig: { key: 'database.primary', schemaId: 'the ID of a schema', content: database },
-  updateConfig: { content: { ...database, port: 5433 }, expectedVersion: 1 },
-  createChangeset: {
-    title: 'Move the database',
-    items: [
-      {
-        projectId: 'the ID of a project',
-        key: 'database.primary',
-        operation: 'update',
-        content: { ...database, port: 5433 },
-        expectedVersion: 1,
-      },
-    ],
-  },
-  createEnvironment: { name: 'production' },
-  promote: { dryRun: true },
-  createToken: { name: 'deploy from CI', role: 'editor' },
-  createWebhook: { url: 'https://hooks.example.com/config' },
-  updateWebhook: { enabled: true },
-  addMember: { id: 'node-4', raftAddress: '10.0.0.4:7400', apiAddress: 'http://10.0.0.4:8080' },
-  transferLeadership: { to: 'node-2' },
-  rollbackConfig: { targetVersion: 1, expectedVersion: 2 },
-};
+import { exampleBodies, placeholders } from './openapi-example-bodies';
 
 type Operation = NonNullable<OpenAPIObject['paths'][string]['get']>;
 
@@ -47,13 +9,30 @@ export function operationsOf(document: OpenAPIObject): readonly Operation[] {
   );
 }
 
-/** Adds the example bodies to their operations. Throws for an unknown operation, so that a rename is noticed. */
+/**
+ * Adds the example bodies to their operations. Without them, Swagger UI would combine the examples of all fields, some
+ * of which are mutually exclusive. Throws for an unknown operation, so that a rename is noticed.
+ */
 export function addExampleBodies(document: OpenAPIObject): void {
   const operations = new Map(operationsOf(document).map((operation) => [operation.operationId, operation]));
-  for (const [operationId, example] of Object.entries(exampleBodies)) {
+  for (const [operationId, examples] of Object.entries(exampleBodies)) {
     const body = operations.get(operationId)?.requestBody;
-    const media = body && 'content' in body ? body.content['application/json'] : undefined;
-    if (!media) throw new Error(`${operationId} has an example body but does not accept JSON`);
-    media.example = example;
+    for (const [name, value] of Object.entries(examples)) {
+      const type = typeof value === 'string' ? 'application/yaml' : 'application/json';
+      const media = body && 'content' in body ? body.content[type] : undefined;
+      if (!media) throw new Error(`${operationId} has an example body but does not accept ${type}`);
+      const description = [...new Set(instructionsFor(value))].join(' ');
+      media.examples = { ...media.examples, [name]: { ...(description && { description }), value } };
+    }
   }
+}
+
+/** Returns a sentence for each field that the reader must fill in. */
+function instructionsFor(value: unknown, field = ''): readonly string[] {
+  if (field === 'expectedVersion' && value !== 0) return ['In `expectedVersion`, enter the current `version`.'];
+  if (Array.isArray(value)) return value.flatMap((item) => instructionsFor(item, field));
+  if (typeof value === 'object' && value !== null)
+    return Object.entries(value).flatMap(([name, child]) => instructionsFor(child, name));
+  const placeholder = Object.values(placeholders).find((candidate) => candidate.value === value);
+  return placeholder ? [`In \`${field}\`, enter ${placeholder.replacement}.`] : [];
 }

@@ -5,6 +5,7 @@ import { parse } from 'yaml';
 import { inlineComponents } from './openapi-components';
 import { operationsOf } from './openapi-examples';
 import { documentForPage } from './openapi-page';
+import { operationOrder, tagOrder } from './openapi-page-layout';
 
 const text = readFileSync(join(__dirname, '../../../../../openapi/openapi.yaml'), 'utf8');
 const document = inlineComponents(parse(text) as OpenAPIObject);
@@ -32,6 +33,17 @@ describe('the document served to /docs', () => {
   it('has no parameter examples, which Swagger UI would send as values', () => {
     expect(parameterExamples(document).length).toBeGreaterThan(0);
     expect(parameterExamples(documentForPage(document))).toEqual([]);
+  });
+
+  it('gives every tag a position, and orders only operations that exist', () => {
+    const operations = operationsOf(documentForPage(document));
+    expect(new Set(operations.flatMap(({ tags }) => tags))).toEqual(new Set(tagOrder));
+    expect(operationOrder.filter((id) => !operations.some(({ operationId }) => operationId === id))).toEqual([]);
+  });
+
+  it('moves activity to its own tag without renaming the classes of generated clients', () => {
+    expect(documentForPage(document).paths['/v1/activity']?.get?.tags).toEqual(['Activity']);
+    expect(document.paths['/v1/activity']?.get?.tags).toEqual(['Changesets']);
   });
 
   it('contains no placeholder domain', () => {

@@ -1,6 +1,8 @@
 import type { OpenAPIObject } from '@nestjs/swagger';
+import { exampleNodeUrl } from '../../delivery/read/watch/watch.docs';
 import { inlineComponents } from './openapi-components';
 import { operationsOf } from './openapi-examples';
+import { addPageSections, operationOrder, tagOrder } from './openapi-page-layout';
 
 /** Builds a function that runs in the browser. It is sent as source text, so it cannot use anything from this file. */
 // oxlint-disable-next-line typescript/no-implied-eval -- The source is constant and runs only in the browser.
@@ -19,6 +21,30 @@ const findOperations = browserFunction(
       group.update('operations', (all) => all.filter((operation) => words.every((word) => textOf(name, operation).includes(word)))))
     .filter((group) => group.get('operations').size > 0);`,
 );
+
+/** Puts the node's real URL into the commands on the page. Only the browser knows a proxy's host and subpath. */
+const updateSpec = browserFunction(
+  'update',
+  `
+  const nodeUrl = new URL('.', location.origin + location.pathname).href.slice(0, -1);
+  return (text) => update(text.replaceAll('${exampleNodeUrl}', () => nodeUrl));`,
+);
+
+/** Removes the Execute button from event streams, because Swagger UI shows nothing until a response has ended. */
+const allowTryItOutFor = browserFunction(
+  '',
+  `return (state, path, method) => !state.hasIn(['json', 'paths', path, method, 'responses', '200', 'content', 'text/event-stream']);`,
+);
+
+/** Sorts by position in `order`, with unlisted entries last. `nameExpression` gives the name of `entry`. */
+const sorter = (order: readonly string[], nameExpression: string): unknown =>
+  browserFunction(
+    'a, b',
+    `
+  const order = ${JSON.stringify(order)};
+  const rank = (entry) => order.indexOf(${nameExpression}) + 1 || order.length + 1;
+  return rank(a) - rank(b);`,
+  );
 
 /**
  * Keeps the access token across reloads until the tab is closed. API keys are never stored, because they are
@@ -53,24 +79,14 @@ export const pageStyle = `
   .swagger-ui .headers-wrapper tbody td:is(td, :first-of-type) { padding-block: 0 }
   .swagger-ui :is(.responses-inner, .execute-wrapper, .table-container) { padding-block: 8px }
   .swagger-ui .opblock-description-wrapper { padding-block: 8px }
-  .swagger-ui textarea.body-param__text { field-sizing: content; min-height: 6rem; max-height: 15rem }
+  .swagger-ui textarea.body-param__text { field-sizing: content; min-height: 6rem; max-height: 30rem }
+  .swagger-ui .example__section-header { display: none }
+  .swagger-ui .example, .swagger-ui .example__section { margin-block: 0 }
+  .swagger-ui .header-col { padding-inline-end: 1em !important }
+  .swagger-ui .info { margin-block: 24px 0 }
+  .swagger-ui .info li { margin-block: 6px }
   .swagger-ui .responses-inner .highlight-code > * { max-height: 13rem }
 `;
-
-/** The tags that newcomers need first, in order. The rest follow alphabetically. */
-const firstTags = [
-  'Authentication',
-  'Users',
-  'Projects',
-  'Roles',
-  'Schemas',
-  'Configs',
-  'Changesets',
-  'Environments',
-  'Read',
-  'Cluster',
-  'Audit',
-];
 
 /** Swagger UI options. Tags are reordered here, because linters require the document to list them alphabetically. */
 export function pageOptions(): Readonly<Record<string, unknown>> {
@@ -80,14 +96,15 @@ export function pageOptions(): Readonly<Record<string, unknown>> {
     docExpansion: 'list',
     defaultModelsExpandDepth: 0,
     filter: true,
-    plugins: [{ fn: { opsFilter: findOperations } }],
+    plugins: [
+      {
+        fn: { opsFilter: findOperations },
+        statePlugins: { spec: { wrapActions: { updateSpec }, wrapSelectors: { allowTryItOutFor } } },
+      },
+    ],
     onComplete,
-    tagsSorter: browserFunction(
-      'a, b',
-      `
-  const rank = (tag) => (${JSON.stringify(firstTags)}.indexOf(tag) + 1 || Infinity);
-  return rank(a) === rank(b) ? a.localeCompare(b) : rank(a) - rank(b);`,
-    ),
+    tagsSorter: sorter(tagOrder, 'entry'),
+    operationsSorter: sorter(operationOrder, "entry.getIn(['operation', 'operationId'])"),
   };
 }
 
@@ -110,5 +127,28 @@ export function documentForPage(document: OpenAPIObject): OpenAPIObject {
       delete response.headers;
     }
   }
+  showEventSchemas(copy);
+  showFileExamples(copy);
+  addPageSections(copy);
   return copy;
+}
+
+/** Swagger UI ignores `x-events`, so the page shows each event as a field of the response's schema. */
+function showEventSchemas(document: OpenAPIObject): void {
+  for (const { responses } of operationsOf(document)) {
+    const response = responses['200'];
+    const stream = response && 'content' in response ? response.content?.['text/event-stream'] : undefined;
+    if (!stream || !('x-events' in stream)) continue;
+    const properties = stream['x-events'] as Record<string, object>;
+    stream.schema = { type: 'object', description: 'The `data` of each type of event.', properties };
+  }
+}
+
+/** A file picker cannot show an example, so YAML gets a text box and comes first. JSON keeps its file picker. */
+function showFileExamples(document: OpenAPIObject): void {
+  for (const { requestBody } of operationsOf(document)) {
+    if (!requestBody || !('content' in requestBody)) continue;
+    const { 'application/yaml': yaml, ...others } = requestBody.content;
+    if (yaml) requestBody.content = { 'application/yaml': { ...yaml, schema: { type: 'string' } }, ...others };
+  }
 }

@@ -13,17 +13,8 @@ import { mergeUnions } from './openapi-unions';
 
 const description = `A configuration service in which every change is validated against a JSON Schema, versioned and audited.
 
-**Try it on this page**
-
-1. Open \`POST /v1/auth/login\` below, enter the password and press *Execute*. On first start, the node created the user
-   \`admin@example.com\` and wrote the password to the file \`admin-password\` in its data directory (\`DATA_DIR\`, by default
-   \`./data\`). Copy the \`accessToken\` from the response.
-2. Press **Authorize**, paste it under *bearer*, then press *Authorize* and *Close*. It is valid for 15 minutes.
-3. Create a project (\`POST /v1/projects\`) and a schema (\`POST /v1/schemas\`). Use their IDs to create a config
-   (\`POST /v1/projects/{projectId}/configs\`). Read it as a service would, with the project's \`apiKey\`
-   (\`GET /v1/read/{apiKey}/{key}\`).
-
 Errors are RFC 9457 problem documents whose \`type\` links to a page that says what to do ([full list](./problems)).
+A risky write succeeds with \`warnings\`; add \`strict=true\` to reject it instead, and \`accept=CODE,CODE\` to allow specific risks.
 To generate a client, use [openapi.json](./openapi.json).`;
 
 const tags: Readonly<Record<string, string>> = {

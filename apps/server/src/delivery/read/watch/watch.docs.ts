@@ -1,8 +1,16 @@
 import { applyDecorators } from '@nestjs/common';
-import { ApiHeader, ApiOperation, ApiResponse } from '@nestjs/swagger';
+import { ApiExtraModels, ApiHeader, ApiOperation, ApiResponse, getSchemaPath } from '@nestjs/swagger';
 import { ageHeader } from '../../../common/http/api-docs';
 import { Problems } from '../../../common/http/problem-docs';
 import type { ProblemCode } from '../../../common/problems/problems';
+import { ReadSnapshotDto } from '../read.dto';
+import { CandidatesEventDto, ChangeEventDto } from './watch-events.dto';
+
+/** The URL in documented commands. The /docs page replaces it with the URL at which the reader reaches the node. */
+export const exampleNodeUrl = 'http://127.0.0.1:8080';
+
+const curlHint = (pathAndOptions: string): string =>
+  `Swagger UI cannot show a stream. Try it in a terminal:\n\n    curl -N ${exampleNodeUrl}${pathAndOptions}`;
 
 const description = [
   "Streams changes as server-sent events. Each event's `id` is its log index. A heartbeat with a comment and the " +
@@ -15,6 +23,18 @@ const description = [
     'with Last-Event-ID.',
 ].join('\n\n');
 
+const candidatesDescription =
+  'A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, ' +
+  'with `X-Config-Rollouts: 1`, receive it.';
+
+/** The schema of each event's data. OpenAPI 3.0 has no keyword for this, so it is published as `x-events`. */
+const memberEvents = {
+  change: { $ref: getSchemaPath(ChangeEventDto) },
+  changes: { type: 'array', items: { $ref: getSchemaPath(ChangeEventDto) } },
+  resync: { $ref: getSchemaPath(ReadSnapshotDto) },
+};
+const serviceEvents = { ...memberEvents, candidates: { $ref: getSchemaPath(CandidatesEventDto) } };
+
 const example = ['id: 42', 'event: change', 'data: {"key":"app.settings","version":3,"content":{"port":8080}}', '', ''];
 
 /** Documents one watch route. */
@@ -24,9 +44,15 @@ export function WatchRoute(options: {
   readonly inPath: boolean;
 }) {
   const { operationId, summary, inPath } = options;
+  const hint = curlHint(inPath ? '/v1/watch/API_KEY' : "/v1/watch -H 'X-API-Key: API_KEY'");
   return applyDecorators(
-    ApiOperation({ operationId, summary, description, security: inPath ? [] : [{ apiKey: [] }] }),
-    EventStreamResponse('invalid-api-key', 'config-not-permitted'),
+    ApiOperation({
+      operationId,
+      summary,
+      description: [hint, description, candidatesDescription].join('\n\n'),
+      security: inPath ? [] : [{ apiKey: [] }],
+    }),
+    EventStreamResponse(serviceEvents, 'invalid-api-key', 'config-not-permitted'),
   );
 }
 
@@ -36,16 +62,20 @@ export const MemberWatchRoute = () =>
     ApiOperation({
       operationId: 'watchProject',
       summary: 'Watch the configs of a project',
-      description:
-        'For users and their tools. Services should watch with an API key instead. Available to all project ' +
-        `members.\n\n${description}\n\nThe stream also ends when the access token expires. Reconnect with a new ` +
-        'one.',
+      description: [
+        'For users and their tools. Services should watch with an API key instead. Available to all project members.',
+        curlHint("/v1/projects/PROJECT_ID/watch -H 'Authorization: Bearer ACCESS_TOKEN'"),
+        description,
+        'The stream also ends when the access token expires. Reconnect with a new one.',
+      ].join('\n\n'),
     }),
-    EventStreamResponse('unauthenticated', 'token-expired', 'forbidden', 'project-not-found'),
+    EventStreamResponse(memberEvents, 'unauthenticated', 'token-expired', 'forbidden', 'project-not-found'),
   );
 
-function EventStreamResponse(...codes: readonly ProblemCode[]) {
+function EventStreamResponse(events: object, ...codes: readonly ProblemCode[]) {
+  const stream = { schema: { type: 'string' }, example: example.join('\n'), 'x-events': events };
   return applyDecorators(
+    ApiExtraModels(ChangeEventDto, CandidatesEventDto),
     ApiHeader({
       name: 'Last-Event-ID',
       required: false,
@@ -71,7 +101,7 @@ function EventStreamResponse(...codes: readonly ProblemCode[]) {
         },
         ...ageHeader,
       },
-      content: { 'text/event-stream': { schema: { type: 'string' }, example: example.join('\n') } },
+      content: { 'text/event-stream': stream },
     }),
     Problems(
       'secrets-key-missing',
