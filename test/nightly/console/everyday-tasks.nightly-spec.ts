@@ -116,10 +116,10 @@ describeConsole('everyday tasks on a phone', () => {
     await page.getByLabel('Maximum').fill('5');
     await person.tap(page.getByRole('checkbox', { name: 'host is required' }));
     const form = page.getByRole('region', { name: 'Form preview' });
-    await form.getByText('an integer, 5 or less').waitFor();
+    await form.getByText('a number, 5 or less').waitFor();
     expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
     await person.press('Save schema');
-    await page.getByText('an integer, 5 or less').waitFor();
+    await page.getByText('a number, 5 or less').waitFor();
     expect(await page.locator('.cm-editor').count()).toBe(0);
     await person.press('Create config');
     await page.getByRole('heading', { level: 1, name: key }).waitFor();
@@ -129,8 +129,8 @@ describeConsole('everyday tasks on a phone', () => {
       projectId: shop.id,
       content: {
         type: 'object',
-        properties: { host: { type: 'string' }, retries: { type: 'integer', maximum: 5 } },
-        required: ['retries'],
+        properties: { host: { type: 'string' }, retries: { type: 'number', maximum: 5 } },
+        required: ['host'],
       },
     });
     expect(person.taps).toBe(11);

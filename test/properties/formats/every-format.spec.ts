@@ -44,8 +44,10 @@ describe.each(['json', 'yaml'] as const)('values in %s files', (extension) => {
       const patched = JSON.parse(base) as object;
       expect(applyPatch(patched, JSON.parse(jsonText(patch)) as never).every((error) => error === null)).toBe(true);
       expect(patched).toEqual(JSON.parse(mine));
-      const { content = null } = mergeDocuments(before, other, one);
-      const expected = mergeDocuments(parseStored(base), parseStored(theirs), parseStored(mine)).content ?? null;
+      const { content = null } = mergeDocuments({ base: before, ours: one, theirs: other });
+      const expected =
+        mergeDocuments({ base: parseStored(base), ours: parseStored(mine), theirs: parseStored(theirs) }).content ??
+        null;
       expect(isSame(throughFile(jsonText(content)), expected)).toBe(true);
     });
     fc.assert(property, { numRuns: cases(20) });

@@ -2,16 +2,14 @@ import {
   isJsonObject,
   isSameJsonValue,
   jsonText,
-  mergeDocuments,
-  mergeLists,
+  mergeConcurrentEdits,
   mergeTextContents,
-  overridesIn,
   pointerOf,
   splitLines,
   tokensOf,
   valueAt,
 } from '@config-guardian/values';
-import type { JsonValue, LineConflict, MaybeJson } from '@config-guardian/values';
+import type { LineConflict, MaybeJson, MergeSides } from '@config-guardian/values';
 import { exactValueOf } from './json-changes';
 import { applyEdits, removeValue, setValue } from './json-edits';
 import type { Path, JsonNode } from './json-tree';
@@ -63,7 +61,7 @@ export function merge(
     exactValueOf(versions.mine),
     exactValueOf(versions.theirs),
   ];
-  const { local, conflicts } = mergeContents(base, theirs, mine);
+  const { local, conflicts } = mergeContents({ base, ours: mine, theirs });
   const repeated = new Map<string, Conflict>();
   for (const path of writtenPaths) {
     const tokens = tokensOf(path) ?? [];
@@ -85,58 +83,26 @@ export function merge(
   return { local, conflicts: [...conflicts, ...repeated.values()] };
 }
 
-function mergeContents(base: JsonValue, theirs: JsonValue, mine: JsonValue): Merge {
-  const text = mergeTextContents(base, mine, theirs);
-  if (!text) return mergeValues(base, theirs, mine);
+function mergeContents(sides: MergeSides): Merge {
+  const text = mergeTextContents(sides);
+  if (!text) return mergeValues(sides);
   return {
-    local: isSameJsonValue(text.content, theirs) ? [] : [{ pointer: '', value: jsonText(text.content) }],
+    local: isSameJsonValue(text.content, sides.theirs) ? [] : [{ pointer: '', value: jsonText(text.content) }],
     conflicts: text.conflicts.map((lines) => ({ pointer: '', lines })),
   };
 }
 
-function mergeValues(base: JsonValue, theirs: JsonValue, mine: JsonValue): Merge {
-  const { content, conflicts: conflictingPaths } = mergeDocuments(base, theirs, mine);
-  const isInConflict = (pointer: string): boolean =>
-    conflictingPaths.some((location) => `${pointer}/`.startsWith(`${location.pointer}/`));
-  const local = overridesIn(theirs, content)
-    .filter(({ pointer }) => !isInConflict(pointer))
-    .map(({ pointer, value }): LocalChange => ({ pointer, value: toText(value) }));
-  const conflicts: Conflict[] = [];
-  const addConflict = (
-    location: Pick<Conflict, 'pointer' | 'positions'>,
-    baseValue: MaybeJson,
-    theirValue: MaybeJson,
-    myValue: MaybeJson,
-  ): void =>
-    void conflicts.push({ ...location, base: toText(baseValue), mine: toText(myValue), theirs: toText(theirValue) });
-  for (const { pointer, value, parentValue } of conflictingPaths) {
-    const tokens = tokensOf(pointer) ?? [];
-    const before = valueAt(base, tokens);
-    const list = mergeLists(before, parentValue, value);
-    if (!list) {
-      addConflict({ pointer }, before, parentValue, value);
-      continue;
-    }
-    local.push({ pointer, value: jsonText(list.items) });
-    for (const entry of list.conflicts) {
-      const entryPointer = `${pointer}/${entry.index}`;
-      if (!list.isInPlace) {
-        addConflict({ pointer: entryPointer, positions: [tokens.length] }, entry.base, entry.theirs, entry.mine);
-        continue;
-      }
-      const inner = mergeValues(entry.base, entry.theirs, entry.mine);
-      local.push(...inner.local.map((each) => ({ ...each, pointer: entryPointer + each.pointer })));
-      for (const { pointer: innerPointer, positions = [], ...sides } of inner.conflicts) {
-        const innerPositions = positions.map((position) => position + tokens.length + 1);
-        conflicts.push({
-          pointer: entryPointer + innerPointer,
-          positions: [tokens.length, ...innerPositions],
-          ...sides,
-        });
-      }
-    }
-  }
-  return { local, conflicts };
+function mergeValues(sides: MergeSides): Merge {
+  const { changes, conflicts } = mergeConcurrentEdits(sides);
+  return {
+    local: changes.map(({ pointer, value }) => ({ pointer, value: toText(value) })),
+    conflicts: conflicts.map(({ base, ours, theirs, ...location }) => ({
+      ...location,
+      base: toText(base),
+      mine: toText(ours),
+      theirs: toText(theirs),
+    })),
+  };
 }
 
 const toText = (value: MaybeJson): string | undefined => (value === undefined ? undefined : jsonText(value));

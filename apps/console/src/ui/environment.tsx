@@ -1,39 +1,24 @@
-import { isProductionName } from '@config-guardian/values';
+import { compareEnvironments, isProductionName, stageOfEnvironment } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/client';
 import { UserText } from './user-text';
 
 type Project = ApiSchemas['ProjectDto'];
 
-const stagePatterns: readonly (readonly [RegExp, string])[] = [
-  [/stag|pre|uat|accept/i, 'orange'],
-  [/test|qa|dev|sandbox|local/i, 'teal'],
-];
+const stageColours = { base: 'indigo', development: 'teal', staging: 'orange', production: 'red' };
 const fallbackColours = ['grape', 'cyan', 'pink', 'lime', 'violet'];
 
 /** The colour depends only on the name, so it is the same everywhere: production is always red. */
-export function colourOf({ environment }: Pick<Project, 'environment'>): string {
-  if (!environment) return 'indigo';
-  if (isProductionName(environment)) return 'red';
-  const [, colour] = stagePatterns.find(([pattern]) => pattern.test(environment)) ?? [];
-  const sum = [...environment].reduce((total, letter) => total + (letter.codePointAt(0) ?? 0), 0);
-  return colour ?? fallbackColours[sum % fallbackColours.length] ?? 'grape';
+function colourOf({ environment }: Pick<Project, 'environment'>): string {
+  const stage = stageOfEnvironment(environment);
+  if (stage !== 'unknown') return stageColours[stage];
+  const sum = [...(environment ?? '')].reduce((total, letter) => total + (letter.codePointAt(0) ?? 0), 0);
+  return fallbackColours[sum % fallbackColours.length] ?? 'grape';
 }
 
-/** The stage colours in promotion order. Other colours imply no stage. */
-const stageColours = ['indigo', 'teal', 'orange', 'red'];
-
-/** The environment's position in the promotion order, with production last. `NaN` if the name matches no known stage. */
-export const stageOf = (project: Pick<Project, 'environment'>): number =>
-  stageColours.includes(colourOf(project)) ? stageColours.indexOf(colourOf(project)) : NaN;
-
-const stageRank = (project: Pick<Project, 'environment'>): number =>
-  project.environment === null ? 0 : stageOf(project) || 0.5;
-
-/** Base project first, then environments with no recognizable stage, then the stages up to production. Ties go by name. */
 export const byStage = (a: Pick<Project, 'environment'>, b: Pick<Project, 'environment'>): number =>
-  stageRank(a) - stageRank(b) || environmentNameOf(a).localeCompare(environmentNameOf(b), 'en', { numeric: true });
+  compareEnvironments(a.environment, b.environment);
 
-export const isProduction = (project: Pick<Project, 'environment'>): boolean => colourOf(project) === 'red';
+export const isProduction = ({ environment }: Pick<Project, 'environment'>): boolean => isProductionName(environment);
 
 /** The environment's name, or `base` for the base project. */
 export const environmentNameOf = ({ environment }: Pick<Project, 'environment'>): string => environment ?? 'base';

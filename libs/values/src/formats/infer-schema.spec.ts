@@ -17,3 +17,7 @@ it.each([
 ])('infers only the types of %s', (json, schema) => {
   expect(inferSchema(parseStored(json))).toEqual(schema);
 });
+
+it('treats $template as a field of plain data', () => {
+  expect(inferSchema([{ $template: 'a' }], { isPlainData: true })).toMatchObject({ items: { type: 'object' } });
+});

@@ -1,22 +1,22 @@
 import type { JsonObject, JsonValue } from '../json/json-value';
 import { isJsonArray, isJsonObject } from '../json/json-value';
-import { referencedSecretName } from '../json/secret-references';
-import { textOf } from '../json/templates';
+import { isSecretOrTemplate } from '../json/secret-references';
 
 /**
  * Infers a JSON Schema that the value satisfies. It has only types: no field is required, and other fields are allowed.
  * Every number is a `number`, because a sample of 1 does not rule out 1.5. A null says nothing about the intended type,
- * so it allows any value.
+ * so it allows any value. With `isPlainData`, `$template` is an ordinary field.
  */
-export const inferSchema = (value: JsonValue): JsonObject => schemaOf([value]);
+export const inferSchema = (value: JsonValue, { isPlainData = false } = {}): JsonObject =>
+  schemaOf([value], isPlainData);
 
 /** Returns one schema for all values that appear in the same position, such as the items of an array. */
-function schemaOf(samples: readonly JsonValue[]): JsonObject {
-  const types = [...new Set(samples.map(typeOf))];
+function schemaOf(samples: readonly JsonValue[], isPlainData: boolean): JsonObject {
+  const types = [...new Set(samples.map((sample) => typeOf(sample, isPlainData)))];
   if (types.every((type) => type === 'null')) return {};
   const samplesByField = new Map<string, JsonValue[]>();
   for (const sample of samples) {
-    if (typeOf(sample) !== 'object') continue;
+    if (typeOf(sample, isPlainData) !== 'object') continue;
     for (const [name, field] of Object.entries(sample as JsonObject)) {
       const fieldSamples = samplesByField.get(name) ?? [];
       fieldSamples.push(field);
@@ -27,15 +27,17 @@ function schemaOf(samples: readonly JsonValue[]): JsonObject {
   return {
     type: types.length === 1 ? (types[0] ?? null) : types,
     ...(samplesByField.size > 0 && {
-      properties: Object.fromEntries([...samplesByField].map(([name, fields]) => [name, schemaOf(fields)])),
+      properties: Object.fromEntries(
+        [...samplesByField].map(([name, fields]) => [name, schemaOf(fields, isPlainData)]),
+      ),
     }),
-    ...(items.length > 0 && { items: schemaOf(items) }),
+    ...(items.length > 0 && { items: schemaOf(items, isPlainData) }),
   };
 }
 
-function typeOf(value: JsonValue): string {
+function typeOf(value: JsonValue, isPlainData: boolean): string {
   if (value === null) return 'null';
-  if (textOf(value) !== undefined || referencedSecretName(value) !== undefined) return 'string';
+  if (typeof value === 'string' || isSecretOrTemplate(value, isPlainData)) return 'string';
   if (isJsonArray(value)) return 'array';
   if (isJsonObject(value)) return 'object';
   return typeof value === 'boolean' ? 'boolean' : 'number';

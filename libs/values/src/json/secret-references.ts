@@ -35,9 +35,9 @@ export function* findSecretReferences(value: JsonValue, pointer = ''): Generator
     for (const [field, inner] of Object.entries(value)) yield* findSecretReferences(inner, appendToken(pointer, field));
 }
 
-/** Whether the value is an object that services receive as a string. */
-export const isSecretOrTemplate = (value: JsonValue | undefined): boolean =>
-  referencedSecretName(value) !== undefined || templateText(value) !== undefined;
+/** Whether the value is an object that services receive as a string. Plain data has no templates. */
+export const isSecretOrTemplate = (value: JsonValue | undefined, isPlainData = false): boolean =>
+  referencedSecretName(value) !== undefined || (!isPlainData && templateText(value) !== undefined);
 
 /** Returns the secrets that a text would use if it were a template. */
 export const placeholderNames = (text: string): readonly string[] =>

@@ -20,23 +20,19 @@ export type Edit =
   /** Adjacent changed lines of a multiline string. Here, `pointer` is only a label that tells such blocks apart. */
   | { readonly kind: 'lines'; readonly pointer: string };
 
-/** Returns undefined unless the contents merge by lines. `mergeTextContents` takes the ancestor, ours, then theirs. */
-const mergeByLines = (content: MaybeJson, { from, to }: ContentChange) => mergeTextContents(from, content, to);
-
-/** `mergeDocuments` takes the ancestor, theirs, then ours. */
-const mergeByFields = (content: MaybeJson, { from, to }: ContentChange) => mergeDocuments(from, to, content);
-
 /** Content contains a change if merging the change into it causes no conflict and alters nothing. */
 export function containsChange(content: MaybeJson, change: ContentChange): boolean {
-  const merged = mergeByLines(content, change) ?? mergeByFields(content, change);
+  const sides = { base: change.from, ours: content, theirs: change.to };
+  const merged = mergeTextContents(sides) ?? mergeDocuments(sides);
   return merged.conflicts.length === 0 && isSameJsonValue(merged.content, content);
 }
 
 /** Returns the parts of the change that the content has too: those on which both sides of the merge agree. */
 export function findContainedEdits(content: MaybeJson, change: ContentChange): readonly Edit[] {
-  const textMerge = mergeByLines(content, change);
+  const sides = { base: change.from, ours: content, theirs: change.to };
+  const textMerge = mergeTextContents(sides);
   if (textMerge) return textMerge.agreedPaths.map((pointer) => ({ kind: 'lines', pointer }));
-  return mergeByFields(content, change).agreed.map(({ pointer, value }) =>
+  return mergeDocuments(sides).agreed.map(({ pointer, value }) =>
     value === undefined ? { kind: 'removal', pointer } : { kind: 'value', pointer, value },
   );
 }

@@ -123,7 +123,7 @@ export function followBase(inverse: Inverse, oldBase: MaybeJson, newBase: MaybeJ
     });
     return toFields(entries) ?? inverse;
   }
-  const { content } = mergeDocuments(oldBase, newBase, inverse.value);
+  const { content } = mergeDocuments({ base: oldBase, ours: inverse.value, theirs: newBase });
   return content === undefined ? {} : { ...inverse, value: content };
 }
 

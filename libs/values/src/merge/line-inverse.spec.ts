@@ -77,7 +77,8 @@ it.each([
 ])('gives up only the %s line to a pending edit that changes it in the same way', (_, edited, temporary, result) => {
   const original = 'a\nb\nc\nd';
   for (const overwrites of [false, true]) {
-    const { agreedPaths } = mergeTextContents(original, edited, temporary, { overwrites }) ?? {};
+    const { agreedPaths } =
+      mergeTextContents({ base: original, ours: edited, theirs: temporary }, { overwrites }) ?? {};
     expect(undo(original, temporary, temporary, agreedPaths)).toEqual([result, true]);
   }
 });
@@ -104,7 +105,10 @@ it('keeps apart the equal lines of two temporary changes', () => {
 it('never mixes certificates, but merges the lines around them', () => {
   expect(undo(`a\n${pem('abc')}`, `A\n${pem('AbC')}`, `A\n${pem('AbX')}`)).toEqual([`a\n${pem('AbX')}`, true]);
   expect(undo(pem('abc'), pem('AbC'), `# new\n${pem('AbC')}`)).toEqual([`# new\n${pem('abc')}`, false]);
-  expect(mergeTextContents(pem('abc'), pem('Abc'), pem('abC'))).toMatchObject({ content: pem('Abc'), conflicts: [{}] });
+  expect(mergeTextContents({ base: pem('abc'), ours: pem('Abc'), theirs: pem('abC') })).toMatchObject({
+    content: pem('Abc'),
+    conflicts: [{}],
+  });
 });
 
 it('treats a string inside an object as one value', () => {
@@ -121,8 +125,10 @@ it('merges templates by lines, but never with plain text or an object', () => {
     '{"$template":"{{secret a}}\\n"}',
   );
   expect(undo(original, changed, { $template: current })).toEqual([{ $template: current }, true]);
-  expect(mergeTextContents(changed, original, { $template: current })).toBeUndefined();
-  expect(mergeDocuments({ a: 1 }, { a: 1, b: 2 }, { $template: current }).content).toEqual({ $template: current });
+  expect(mergeTextContents({ base: changed, ours: original, theirs: { $template: current } })).toBeUndefined();
+  expect(mergeDocuments({ base: { a: 1 }, ours: { $template: current }, theirs: { a: 1, b: 2 } }).content).toEqual({
+    $template: current,
+  });
 });
 
 it('returns to the promoted text, not to the one it replaced', () => {

@@ -7,7 +7,11 @@ import type { MaybeJson } from './merge-documents';
 import { mergeDocuments, overridesIn } from './merge-documents';
 
 const merge = (base: string, parent: string, derived: string) => {
-  const { content, conflicts, agreed } = mergeDocuments(parseStored(base), parseStored(parent), parseStored(derived));
+  const { content, conflicts, agreed } = mergeDocuments({
+    base: parseStored(base),
+    ours: parseStored(derived),
+    theirs: parseStored(parent),
+  });
   const pointers = (overrides: typeof conflicts) => overrides.map(({ pointer }) => pointer);
   return { content: jsonText(content), conflicts: pointers(conflicts), agreed: pointers(agreed) };
 };
@@ -96,7 +100,7 @@ describe('mergeDocuments', () => {
   it('matches a flat table model', () => {
     fc.assert(
       fc.property(fixedShapeDocument, fixedShapeDocument, fixedShapeDocument, (base, parent, derived) => {
-        const { content, conflicts, agreed } = mergeDocuments(base, parent, derived);
+        const { content, conflicts, agreed } = mergeDocuments({ base, ours: derived, theirs: parent });
         const [baseLeaves, parentLeaves, derivedLeaves] = [base, parent, derived].map((value) => leaves(value));
         const expected = new Map<string, string>();
         const expectedOverrides: Record<'conflicts' | 'agreed', string[]> = { conflicts: [], agreed: [] };
@@ -128,11 +132,11 @@ describe('mergeDocuments', () => {
   it('is idempotent, and keeps each override until the parent has the same value', () => {
     fc.assert(
       fc.property(anyDocument, anyDocument, anyDocument, (base, parent, derived) => {
-        const first = mergeDocuments(base, parent, derived);
-        const second = mergeDocuments(parent, parent, first.content);
+        const first = mergeDocuments({ base, ours: derived, theirs: parent });
+        const second = mergeDocuments({ base: parent, ours: first.content, theirs: parent });
         expect(second).toMatchObject({ conflicts: [], agreed: [] });
         expect(overridesIn(first.content, second.content)).toEqual([]);
-        expect(jsonText(mergeDocuments(base, parent, base).content)).toBe(jsonText(parent));
+        expect(jsonText(mergeDocuments({ base, ours: base, theirs: parent }).content)).toBe(jsonText(parent));
         const remaining = overridesIn(parent, first.content).map(({ pointer }) => pointer);
         for (const { pointer } of first.conflicts)
           expect(
@@ -144,12 +148,12 @@ describe('mergeDocuments', () => {
   });
 
   it('handles a missing document', () => {
-    expect(mergeDocuments({ a: 1 }, undefined, { a: 1 }).content).toBeUndefined();
-    expect(mergeDocuments({ a: 1 }, undefined, { a: 2 })).toMatchObject({
+    expect(mergeDocuments({ base: { a: 1 }, ours: { a: 1 }, theirs: undefined }).content).toBeUndefined();
+    expect(mergeDocuments({ base: { a: 1 }, ours: { a: 2 }, theirs: undefined })).toMatchObject({
       content: { a: 2 },
       conflicts: [{ pointer: '' }],
     });
-    expect(mergeDocuments(undefined, { a: 1 }, { b: 1 })).toMatchObject({
+    expect(mergeDocuments({ base: undefined, ours: { b: 1 }, theirs: { a: 1 } })).toMatchObject({
       content: { b: 1 },
       conflicts: [{ pointer: '' }],
     });

@@ -8,6 +8,9 @@ import { StructuralIds } from '../diff/structural-ids';
 /** Undefined for a missing value. */
 export type MaybeJson = JsonValue | undefined;
 
+/** The input of a three-way merge: `ours` and `theirs` both derive from `base`. */
+export type MergeSides<Value = MaybeJson> = Readonly<Record<'base' | 'ours' | 'theirs', Value>>;
+
 /** A value in an environment that differs from its parent's. */
 export interface Override {
   /** A JSON Pointer into the content. */
@@ -28,9 +31,8 @@ export interface Merged {
 }
 
 /**
- * Three-way merge that keeps an environment's overrides on top of the parent's current value. `base` is the parent
- * value that the environment's value (`derived`) was derived from. Concurrent edits of one config merge the same way,
- * with `parent` as the version that the other user published.
+ * Three-way merge in which `ours` wins conflicts. In a promotion, `ours` is the environment's value and `theirs` the
+ * parent's. For concurrent edits, `theirs` is the version that the other user published.
  *
  * Objects are merged field by field, also those that both sides added. Any other value is replaced as a whole, and so
  * is a document that both sides created. The result has the parent's fields in the parent's order, then the fields that
@@ -42,7 +44,7 @@ export interface Merged {
  * The state machine calls this function, `mergeBaseOf`, `hasFields` and `fieldOf` through `inverse.ts`. Once format 4
  * is released, their results must not change.
  */
-export function mergeDocuments(base: MaybeJson, parent: MaybeJson, derived: MaybeJson, permanent = derived): Merged {
+export function mergeDocuments({ base, ours, theirs }: MergeSides, permanent = ours): Merged {
   const ids = new StructuralIds();
   const conflicts: Override[] = [];
   const agreed: Override[] = [];
@@ -77,7 +79,7 @@ export function mergeDocuments(base: MaybeJson, parent: MaybeJson, derived: Mayb
       (matchesParent ? agreed : conflicts).push({ pointer, value, parentValue });
     return matchesParent ? parentValue : value;
   };
-  const content = merge(base, parent, derived, permanent, '');
+  const content = merge(base, theirs, ours, permanent, '');
   return { content, conflicts, agreed };
 }
 

@@ -34,5 +34,5 @@ it.each([
   ['one copy of a line that both appended', 'a\nb\nc\nx', 'a\nb\nc\nx', 'a\nb\nc\nx'],
   ['nothing of a text that we replaced', 'x\ny\nz', 'a\nnew\nb\nc', 'x\ny\nz'],
 ])('an overwriting merge keeps %s', (_, ours, theirs, merged) => {
-  expect(mergeTextContents('a\nb\nc', ours, theirs, { overwrites: true })?.content).toBe(merged);
+  expect(mergeTextContents({ base: 'a\nb\nc', ours, theirs }, { overwrites: true })?.content).toBe(merged);
 });

@@ -3,7 +3,7 @@ import type { LineEdit } from '../diff/line-diff';
 import type { JsonValue } from '../json/json-value';
 import { textOf } from '../json/templates';
 import { linesPath } from './line-inverse';
-import type { MaybeJson } from './merge-documents';
+import type { MergeSides } from './merge-documents';
 import { mergesByLines, pemRange, textLike } from './text-values';
 
 /** Lines that both sides changed in different ways. */
@@ -149,9 +149,7 @@ export function mergePreferringOurs(
 
 /** Merges whole contents by lines. Returns undefined unless they are all strings or all templates, with a line feed. */
 export function mergeTextContents(
-  base: MaybeJson,
-  ours: MaybeJson,
-  theirs: MaybeJson,
+  { base, ours, theirs }: MergeSides,
   options: MergeOptions = {},
 ): ({ readonly content: JsonValue } & Omit<MergedLines, 'text'>) | undefined {
   if (!mergesByLines(base, ours, theirs)) return undefined;

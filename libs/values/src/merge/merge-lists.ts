@@ -2,15 +2,12 @@ import { alignItems } from '../diff/item-alignment';
 import { StructuralIds } from '../diff/structural-ids';
 import { isJsonArray, isJsonObject } from '../json/json-value';
 import type { JsonObject } from '../json/json-value';
-import type { MaybeJson } from './merge-documents';
+import type { MaybeJson, MergeSides } from './merge-documents';
 
 /** An entry that both sides changed. */
-interface ConflictingEntry {
+interface ConflictingEntry extends MergeSides {
   /** The entry's index in the merged list, which holds the `theirs` version. */
   readonly index: number;
-  readonly base: JsonObject;
-  readonly theirs: JsonObject;
-  readonly mine: JsonObject;
 }
 
 interface MergedList {
@@ -33,27 +30,27 @@ const isObjectList = (value: MaybeJson): value is Entries =>
  * caller then treats the list as one value. Lists of scalars are never merged, because their positions may be
  * meaningful together.
  */
-export function mergeLists(base: MaybeJson, theirs: MaybeJson, mine: MaybeJson): MergedList | undefined {
-  if (!isObjectList(base) || !isObjectList(theirs) || !isObjectList(mine)) return undefined;
+export function mergeLists({ base, ours, theirs }: MergeSides): MergedList | undefined {
+  if (!isObjectList(base) || !isObjectList(theirs) || !isObjectList(ours)) return undefined;
   const ids = new StructuralIds();
-  const [theirEdits, myEdits] = [theirs, mine].map((side) => trackEdits(ids, base, side)) as [ListEdits, ListEdits];
+  const [theirEdits, ourEdits] = [theirs, ours].map((side) => trackEdits(ids, base, side)) as [ListEdits, ListEdits];
   const added = new Set([...theirEdits.added.values()].flat().map((entry) => ids.idOf(entry)));
-  if ([...myEdits.added.values()].flat().some((entry) => added.has(ids.idOf(entry)))) return undefined;
+  if ([...ourEdits.added.values()].flat().some((entry) => added.has(ids.idOf(entry)))) return undefined;
   const items: JsonObject[] = [];
   const conflicts: ConflictingEntry[] = [];
   for (let index = 0; index <= base.length; index++) {
-    items.push(...(theirEdits.added.get(index) ?? []), ...(myEdits.added.get(index) ?? []));
-    const [baseEntry, theirEntry, myEntry] = [base[index], theirEdits.baseEntries[index], myEdits.baseEntries[index]];
+    items.push(...(theirEdits.added.get(index) ?? []), ...(ourEdits.added.get(index) ?? []));
+    const [baseEntry, theirEntry, ourEntry] = [base[index], theirEdits.baseEntries[index], ourEdits.baseEntries[index]];
     if (baseEntry === undefined) break;
     const isUnchangedByThem = ids.isSame(theirEntry, baseEntry);
-    const entry = isUnchangedByThem ? myEntry : theirEntry;
-    if (!isUnchangedByThem && !ids.isSame(myEntry, baseEntry) && !ids.isSame(myEntry, theirEntry)) {
-      if (theirEntry === undefined || myEntry === undefined) return undefined;
-      conflicts.push({ index: items.length, base: baseEntry, theirs: theirEntry, mine: myEntry });
+    const entry = isUnchangedByThem ? ourEntry : theirEntry;
+    if (!isUnchangedByThem && !ids.isSame(ourEntry, baseEntry) && !ids.isSame(ourEntry, theirEntry)) {
+      if (theirEntry === undefined || ourEntry === undefined) return undefined;
+      conflicts.push({ index: items.length, base: baseEntry, theirs: theirEntry, ours: ourEntry });
     }
     if (entry) items.push(entry);
   }
-  return { items, conflicts, isInPlace: theirEdits.isInPlace && myEdits.isInPlace };
+  return { items, conflicts, isInPlace: theirEdits.isInPlace && ourEdits.isInPlace };
 }
 
 interface ListEdits {

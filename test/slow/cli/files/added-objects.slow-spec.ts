@@ -68,3 +68,13 @@ describe('cg edit of an object that is also added while the editor is open', () 
     expect([content, until]).toEqual([{ n: 1, delivery: { city: 'Oslo' } }, expect.any(String)]);
   });
 });
+
+it.each([
+  ['merges concurrent additions to a list', '', 0, [{ id: 1 }, { id: 2 }, { id: 3 }]],
+  ['does not merge into a temporary list', '--until +1h', 1, [{ id: 1 }, { id: 2 }]],
+])('cg edit %s', async (_name, options, code, teas) => {
+  await menu.patch([{ op: 'add', path: '/teas', value: [{ id: 1 }] }]).expect(201);
+  const editor = `cg set 'menu#/teas' '[{"id":1},{"id":2}]' ${options}; echo '{"n":1,"teas":[{"id":1},{"id":3}]}' > "$1"`;
+  expect(await shell.bash('cg edit menu', { EDITOR: 'editor' }, { editor })).toMatchObject({ code });
+  expect(await menu.content()).toEqual({ n: 1, teas });
+});

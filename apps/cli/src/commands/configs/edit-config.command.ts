@@ -4,8 +4,10 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
+  applyMergedEdits,
   formatOfFileName,
   isSameJsonValue,
+  mergeConcurrentEdits,
   mergeDocuments,
   mergeTextContents,
   pluralize,
@@ -185,16 +187,17 @@ function mergeConcurrentChange(current: StoredConfig, original: StoredConfig, ed
       'differs',
       `Nothing was changed: your edit conflicts with version ${version}, which also changed ${part}.`,
     );
-  const text = mergeTextContents(original.content, edited, current.content);
+  const sides = { base: original.content, ours: edited, theirs: current.content };
+  const text = mergeTextContents(sides);
   if (text) {
     const lines = text.conflicts.map(({ line }) => line);
     if (lines.length === 0) return text.content;
     return abortWithConflict(`${pluralize(lines.length, 'line')} ${lines.join(', ')} of ${key}`);
   }
-  // The response does not say which values are temporary, so any added object may be.
-  const permanent = current.until ? null : current.content;
-  const { content = null, conflicts } = mergeDocuments(original.content, current.content, edited, permanent);
-  if (conflicts.length === 0) return content;
+  const merged = mergeConcurrentEdits(sides);
+  // Merging into a temporary list or added object would end its expiry, and the response does not say which those are.
+  const { conflicts } = current.until ? mergeDocuments(sides, null) : merged;
+  if (conflicts.length === 0) return applyMergedEdits(current.content, merged);
   return abortWithConflict(conflicts.map(({ pointer }) => `${key}${pointer && `#${pointer}`}`).join(', '));
 }
 

@@ -22,11 +22,11 @@ export type MergeOutcome = MergedFile | { readonly conflicts: readonly string[] 
 export function mergeEdits(format: FormatName, base: Buffer, edited: Buffer, imported: Buffer): MergeOutcome {
   try {
     const [before, local, source] = [read(format, base), read(format, edited), read(format, imported)];
-    const text = format === 'text' ? mergeText(before, local, source) : undefined;
+    const text = format === 'text' ? mergeText({ base: before, ours: local, theirs: source }) : undefined;
     if (text?.conflicts.length) return { conflicts: text.conflicts.map(({ line }) => `line ${line}`) };
     const { content = null, conflicts: allConflicts = [] } = text
       ? { content: text.content }
-      : mergeDocuments(before, source, local);
+      : mergeDocuments({ base: before, ours: local, theirs: source });
     const secrets = allConflicts.flatMap(({ pointer, value, parentValue }) =>
       secretInPlaceOf(parentValue, value, pointer),
     );

@@ -1,4 +1,4 @@
-import { isProductionName } from '@config-guardian/values';
+import { compareEnvironments } from '@config-guardian/values';
 import { Option } from 'commander';
 import { ApiError } from '../../api/api-error';
 import type { Context } from './command';
@@ -6,13 +6,8 @@ import { abortCommand } from '../../terminal/command-error';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { type Project, listVisibleProjects } from '../../api/find-project';
 
-/** Environments have no stored order, so hints assume the order of creation, with production last. */
 export const inPromotionOrder = (environments: readonly Project[]): readonly Project[] =>
-  environments.toSorted(
-    (a, b) =>
-      Number(isProductionName(a.name)) - Number(isProductionName(b.name)) ||
-      Date.parse(a.createdAt) - Date.parse(b.createdAt),
-  );
+  environments.toSorted((a, b) => compareEnvironments(a.environment, b.environment));
 
 /** Lists the project's environments in which the user has a role. */
 export async function listEnvironments(

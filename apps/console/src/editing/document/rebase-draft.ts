@@ -25,11 +25,8 @@ export async function rebaseDraft(
   if (draftOf(draftKey)?.text !== draft?.text) return rebaseDraft(draftKey, version, edit);
   let current = draft?.text ?? pretty(published);
   if (original !== published) {
-    const { content = null, conflicts } = mergeDocuments(
-      parseStored(original),
-      parseStored(published),
-      parseStored(current),
-    );
+    const sides = { base: parseStored(original), ours: parseStored(current), theirs: parseStored(published) };
+    const { content = null, conflicts } = mergeDocuments(sides);
     if (conflicts.length > 0)
       throw new Error(`Version ${baseVersion} of ${key} conflicts with your draft. Merge it in the editor.`);
     current = pretty(jsonText(content));

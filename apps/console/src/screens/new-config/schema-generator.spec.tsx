@@ -30,13 +30,13 @@ describe('SchemaGenerator', () => {
       (await screen.findByRole<HTMLInputElement>('checkbox', { name: 'port is required' })).checked;
 
     const first = renderGenerator('{"port":80}');
-    expect(await isRequired()).toBe(true);
+    expect(await isRequired()).toBe(false);
     await first.user.click(screen.getByRole('checkbox', { name: 'port is required' }));
     first.unmount();
     const second = renderGenerator('{"port":80}');
-    expect(await isRequired()).toBe(false);
+    expect(await isRequired()).toBe(true);
     second.unmount();
     renderGenerator('{"port":80,"host":"shop"}');
-    expect(await isRequired()).toBe(true);
+    expect(await isRequired()).toBe(false);
   });
 });

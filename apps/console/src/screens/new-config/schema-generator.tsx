@@ -1,3 +1,4 @@
+import { inferSchema, jsonText, parseStored } from '@config-guardian/values';
 import { Group, Stack, TextInput } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
@@ -8,10 +9,9 @@ import type { DraftKey } from '../../editing/document/drafts';
 import { draftOf, deleteDraft } from '../../editing/document/drafts';
 import { JsonText } from '../../json/json-text';
 import type { JsonNode } from '../../json/json-tree';
-import { parseJson, textOf } from '../../json/json-tree';
+import { textOf } from '../../json/json-tree';
 import { withSecretPlaceholders } from '../../json/secret-references';
 import { SchemaEditor } from '../../editing/schema-table/schema-editor';
-import { schemaFromValues } from '../../editing/schema-table/schema-from-values';
 import type { SchemaSearch } from '../../editing/schema-table/schema-search';
 import { useIsPlainData } from '../../ui/plain-data-context';
 import { Screen } from '../../ui/screen';
@@ -58,16 +58,14 @@ export function SchemaGenerator(props: SchemaGeneratorProps) {
   const [search, setSearch] = useState<SchemaSearch>({});
   const isPlainData = useIsPlainData();
   const [{ editSession, previewValues }] = useState(() => {
-    // Services receive a string in place of each secret reference, so infer a string there.
-    const resolved = withSecretPlaceholders(textOf(values), isPlainData);
-    const inferred = JSON.stringify(schemaFromValues([parseJson(resolved).root ?? values]));
+    const inferred = jsonText(inferSchema(parseStored(textOf(values)), { isPlainData }));
     const version = hashSchema(inferred);
     // The draft keeps the user's edits to this generated schema across a reload. A draft of a schema that was
     // generated from other values would hide the new schema, so delete such a draft.
     if (draftOf(draftKey)?.baseVersion !== version) deleteDraft(draftKey);
     return {
       editSession: new EditSession(draftKey, { version, content: new JsonText(inferred) }),
-      previewValues: resolved,
+      previewValues: withSecretPlaceholders(textOf(values), isPlainData),
     };
   });
   const { text, parsed } = useSubject(editSession.document.view);

@@ -35,7 +35,7 @@ function* describeTemporaryLists(remote: StoredConfig, fileContent: JsonValue): 
   const { key, content: temporaryContent, permanentContent } = remote;
   if (permanentContent === undefined) return;
   // A three-way merge, with `permanentContent` as the ancestor, finds the paths that both sides changed differently.
-  const { conflicts } = mergeDocuments(permanentContent, temporaryContent, fileContent);
+  const { conflicts } = mergeDocuments({ base: permanentContent, ours: fileContent, theirs: temporaryContent });
   for (const { pointer, value: localValue, parentValue: serverValue } of conflicts) {
     if (!Array.isArray(localValue) || !Array.isArray(serverValue)) continue;
     const [localText, serverText] = formatShortValuePair(localValue, serverValue);

@@ -178,19 +178,20 @@ export function overlayEdits(
   target: JsonValue,
   permanent = target,
 ): JsonValue {
-  // The preferred side is the second argument of `mergeText`, but the third of `mergeDocuments`.
-  const merged = mergeText(edits.from, edits.to, target) ?? mergeDocuments(edits.from, target, edits.to, permanent);
+  const sides = { base: edits.from, ours: edits.to, theirs: target };
+  const merged = mergeText(sides) ?? mergeDocuments(sides, permanent);
   return merged.content ?? null;
 }
 
 /** Merges text by lines, and other content by fields. */
 function mergeBothSides(base: JsonValue, local: LocalConfig, remote: StoredConfig): Outcome {
   const conflict: Conflict = { kind: 'conflict', key: remote.key, local, remote };
-  const mergedText = mergeText(base, local.value, remote.content);
+  const sides = { base, ours: local.value, theirs: remote.content };
+  const mergedText = mergeText(sides);
   if (mergedText?.conflicts.length === 0) return toMergedOutcome(base, local, remote, mergedText.content);
   // Line numbers are useless for a string inside a JSON or YAML file, so its conflict is reported by path below.
   if (mergedText && local.format === 'text') return { ...conflict, conflictingLines: mergedText.conflicts };
-  const { content, conflicts } = mergeDocuments(base, remote.content, local.value, remote.permanentContent);
+  const { content, conflicts } = mergeDocuments(sides, remote.permanentContent);
   if (conflicts.length === 0) return toMergedOutcome(base, local, remote, content ?? null);
   const paths = conflicts.map(({ pointer, value, parentValue }) => ({
     pointer,

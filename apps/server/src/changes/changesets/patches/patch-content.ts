@@ -107,7 +107,7 @@ function isTextEdit(content: string, edited: JsonValue): boolean {
 /** Three-way merges a text edit into the current content. Returns undefined if the content is no longer text. */
 function mergeEdit(content: string, steps: readonly PatchStep[], guard: string, { overwrites = false } = {}) {
   const edited = applyPatch(fromTextGuard(guard), steps).document;
-  return mergeTextContents(fromTextGuard(guard), edited, parseStored(content), { overwrites });
+  return mergeTextContents({ base: fromTextGuard(guard), ours: edited, theirs: parseStored(content) }, { overwrites });
 }
 
 /** Fails if the edited lines have changed since, unless the edit is scheduled: then it overwrites them. */

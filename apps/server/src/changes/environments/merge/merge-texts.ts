@@ -92,7 +92,9 @@ function copyOverrides(request: MergeRequest, paths: readonly string[]): MergedT
 function mergeIncoming(request: MergeRequest, incoming: string | null): MergedTexts {
   const { ancestor, current, temporary, byLines } = request;
   const [ancestorValue, incomingValue, currentValue] = [ancestor, incoming, current].map(parseContent);
-  const lineMerge = byLines ? mergeTextContents(ancestorValue, currentValue, incomingValue) : undefined;
+  const lineMerge = byLines
+    ? mergeTextContents({ base: ancestorValue, ours: currentValue, theirs: incomingValue })
+    : undefined;
   if (lineMerge?.conflicts.length === 0)
     return { content: jsonText(lineMerge.content), keptOverrides: [], removedOverrides: [] };
   // Otherwise merge field by field. A string with conflicting lines counts as one override.
@@ -101,7 +103,7 @@ function mergeIncoming(request: MergeRequest, incoming: string | null): MergedTe
     content,
     conflicts: kept,
     agreed: removed,
-  } = mergeDocuments(ancestorValue, incomingValue, currentValue, permanent);
+  } = mergeDocuments({ base: ancestorValue, ours: currentValue, theirs: incomingValue }, permanent);
   return {
     content: content === undefined ? null : jsonText(content),
     keptOverrides: serializeOrCollapse(kept, incoming, request),
