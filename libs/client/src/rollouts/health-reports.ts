@@ -7,8 +7,7 @@ import type { Nodes } from '../http/nodes';
 import { toReportText } from '../common/report-text';
 import { SignalHistory } from '../signals/signal-history';
 import type { SignalSource } from '../signals/signal-source';
-import { TrialCounters } from './trial-counters';
-import type { LastHeld } from './trial-counters';
+import { type LastHeld, TrialCounters } from './trial-counters';
 import { sleep } from '../common/sleep';
 import type { Trial, Trials } from './trials';
 
@@ -23,11 +22,16 @@ export interface HealthReportDependencies {
   readonly clock: Clock;
 }
 
+interface Health {
+  readonly status: 'starting' | 'healthy' | 'rejected' | 'dropped';
+  readonly used: boolean;
+}
+
 interface ReportState {
   readonly counters: TrialCounters | undefined;
   healthySince?: number;
-  /** The status and use in the last report that a node accepted. */
-  delivered?: string;
+  /** The health in the last report that a node accepted. */
+  delivered?: Health;
   isDue: boolean;
   sending?: Promise<void> | undefined;
   cancelTimer?: () => void;
@@ -40,7 +44,9 @@ const retryDelayMs = 1_000;
 const closeTimeoutMs = 3_000;
 const maxReasonLength = 2_000;
 
-/** Reports how this instance fares with its candidates. Reports come from the event loop, so a hung process is silent. */
+const isRejected = (trial: Trial): boolean => trial.end?.status === 'rejected';
+
+/** Reports this instance's health during rollouts. Reports come from the event loop, so a hung process is silent. */
 export class HealthReports {
   readonly #states = new Map<Trial, ReportState>();
   readonly #abort = new AbortController();
@@ -82,9 +88,7 @@ export class HealthReports {
   get hasUndeliveredRejection(): boolean {
     // A new trial has no state while its listeners run, and a closed client has only the states.
     const trials = [...this.deps.trials.all, ...this.#states.keys()];
-    return trials.some(
-      (trial) => trial.end?.status === 'rejected' && this.#states.get(trial)?.delivered !== 'rejected',
-    );
+    return trials.some((trial) => isRejected(trial) && this.#states.get(trial)?.delivered?.status !== 'rejected');
   }
 
   /** Stops reporting. Waits up to three seconds for the delivery of rejections. */
@@ -92,7 +96,7 @@ export class HealthReports {
     this.#isClosing = true;
     this.#history?.stop();
     for (const { cancelTimer } of this.#states.values()) cancelTimer?.();
-    const rejections = [...this.#states].filter(([trial]) => trial.end?.status === 'rejected');
+    const rejections = [...this.#states].filter(([trial]) => isRejected(trial));
     if (rejections.length > 0) {
       const cancel = this.deps.clock.after(closeTimeoutMs, () => this.#abort.abort(), 'keep-process-alive');
       for (const [, { sending }] of rejections) await sending;
@@ -115,7 +119,7 @@ export class HealthReports {
     return { counters, isDue: true };
   }
 
-  /** With `reportsApplied`, a service that was told about the candidates is healthy once it has confirmed them. */
+  /** With `reportsApplied`, a service that was notified of the candidates is healthy once it has confirmed them. */
   #isHealthy({ candidates, index, isUnchanged }: Trial): boolean {
     const { applied, listeners } = this.deps;
     if (candidates.size === 0 || !applied.hasConfirmed(0)) return false;
@@ -123,29 +127,25 @@ export class HealthReports {
     return applied.hasConfirmed(index) || ![...candidates.keys()].some((key) => listeners.isNotifiedOf(key));
   }
 
-  #describe(trial: Trial, { healthySince }: ReportState): { readonly status: string; readonly used: boolean } {
+  #healthOf(trial: Trial, { healthySince }: ReportState): Health {
     return {
       status: trial.end?.status ?? (healthySince === undefined ? 'starting' : 'healthy'),
       used: trial.isRead || [...trial.candidates.keys()].some((key) => this.deps.listeners.uses(key)),
     };
   }
 
-  #summarize(trial: Trial, state: ReportState): string {
-    const { status, used } = this.#describe(trial, state);
-    return trial.end ? status : `${status} ${used}`;
-  }
-
   #needsReport(trial: Trial, state: ReportState): boolean {
     if (this.#abort.signal.aborted || this.#states.get(trial) !== state) return false;
     // The server judges a sample of a large app. Thousands of other holders would all report at the start of a stage.
-    if (trial.offer.reportMs === null && trial.end?.status !== 'rejected') return false;
-    return state.isDue || state.delivered !== this.#summarize(trial, state);
+    if (trial.offer.reportMs === null && !isRejected(trial)) return false;
+    const { status, used } = this.#healthOf(trial, state);
+    return state.isDue || state.delivered?.status !== status || (!trial.end && state.delivered.used !== used);
   }
 
   #send(trial: Trial, state: ReportState): void {
     if (!state.sending && this.#needsReport(trial, state)) state.sending = this.#sendUntilDelivered(trial, state);
     // A job may end right after its rejection, which can be waiting for an earlier report or a retry.
-    if (state.sending && trial.end?.status === 'rejected')
+    if (state.sending && isRejected(trial))
       state.allowExit ??= this.deps.clock.after(closeTimeoutMs, () => undefined, 'keep-process-alive');
     if (state.cancelTimer || trial.offer.reportMs === null || trial.end) return;
     state.cancelTimer = this.deps.clock.after(trial.offer.reportMs, () => {
@@ -170,17 +170,17 @@ export class HealthReports {
       try {
         const key = await apiKey.current();
         if (signal.aborted) return false;
-        const summary = this.#summarize(trial, state);
+        const health = this.#healthOf(trial, state);
         await requests.request(node, key, {
           method: 'POST',
           path: '/v1/watch/health',
           body: JSON.stringify(this.#toReport(trial, state)),
           timeoutMs: requestTimeoutMs,
           signal,
-          keepsProcessAlive: trial.end?.status === 'rejected',
+          keepsProcessAlive: isRejected(trial),
         });
         this.#lastNode = node;
-        state.delivered = summary;
+        state.delivered = health;
         state.isDue = false;
         return true;
       } catch {
@@ -196,7 +196,7 @@ export class HealthReports {
       ...this.deps.identity,
       rollout: offer.id,
       attempt: offer.attempt,
-      ...this.#describe(trial, state),
+      ...this.#healthOf(trial, state),
       uptimeMs: Math.floor(now - this.#startedAt),
       healthyMs: end ? 0 : Math.floor(now - (state.healthySince ?? now)),
       ...(end && { reason: toReportText(end.reason, maxReasonLength) }),

@@ -9,22 +9,23 @@ import type { Output, WriteOutcome } from './output';
 import { correctMode, logModeChange, mayBeNewer, renderFile, unlessMissing, formatVersion } from './output';
 import { Marker } from './marker';
 
-/**
- * A file that holds one config. The file is kept when the config is deleted, because the service still needs values.
- */
+/** A file is `inherited` until this agent has `adopted` it, and `cleaned` once abandoned temporary files are removed. */
+type Ownership = 'inherited' | 'adopted' | 'cleaned';
+
+/** The result of the last write. Only a write on trial can be undone; `replaced` is undefined if it created the file. */
+type LastWrite =
+  | { readonly kind: 'none' | 'final' }
+  | { readonly kind: 'trial'; readonly replaced: Buffer | undefined };
+
+/** A file that holds one config. It is kept when the config is deleted, because the service still needs values. */
 export class WrittenFile implements Output {
   readonly reloadMarker: Marker;
   readonly candidateMarker: Marker;
   holdsCandidate = false;
-  /** The content that the last write replaced, if that write was on trial. */
-  #replaced: { readonly bytes: Buffer | undefined } | undefined;
+  #ownership: Ownership = 'inherited';
+  #lastWrite: LastWrite = { kind: 'none' };
   #backupPath: string | undefined;
-  #hasRemovedTempFiles = false;
   #hasWarnedAboutMissingConfig = false;
-  /** Whether this agent has synced the file at least once. */
-  #hasSynced = false;
-  /** Whether the file existed after the last write. */
-  #shouldExist = false;
 
   constructor(
     private readonly file: FileSettings,
@@ -42,24 +43,35 @@ export class WrittenFile implements Output {
   }
 
   get paths(): readonly string[] {
-    return this.#shouldExist ? [this.file.path] : [];
+    // Do not check the disk here: a file that was deleted right after the write would look as if it had never existed.
+    return this.#lastWrite.kind === 'none' ? [] : [this.file.path];
   }
 
   async write(values: AgentValues, isOnTrial = false): Promise<WriteOutcome> {
-    this.#replaced = undefined;
-    this.#shouldExist = false;
-    const outcome = await this.#write(values, isOnTrial);
-    // Do not check the disk here: a file that was deleted right after the write would look as if it had never existed.
-    this.#shouldExist = outcome !== 'missing';
+    const { key, path } = this.file;
+    const version = formatVersion(key, values);
+    this.#lastWrite = { kind: 'none' };
+    this.holdsCandidate = values.get(key)?.isCandidate ?? false;
+    const text = renderFile(this.file, values, this.log);
+    // A file that the agent did not write may have any encoding.
+    const existing = await unlessMissing(path, readFile(path));
+    const outcome =
+      text === undefined
+        ? this.#handleMissingConfig(existing !== undefined, values)
+        : await this.#sync(text, existing, values, isOnTrial);
+    if (outcome === 'missing') return outcome;
+    const hasChanged = outcome === 'changed';
+    this.#lastWrite = hasChanged && isOnTrial ? { kind: 'trial', replaced: existing } : { kind: 'final' };
+    if (hasChanged) this.log.info(`Wrote ${path}: ${version}.`, { path, key, version: values.get(key)?.version });
     return outcome;
   }
 
   async undo(): Promise<void> {
-    if (!this.#replaced) return;
-    const { bytes } = this.#replaced;
-    this.#shouldExist = bytes !== undefined;
-    if (bytes === undefined) await rm(resolveLinkTarget(this.file.path), { force: true });
-    else await replaceDurably(this.file.path, bytes, this.mode);
+    if (this.#lastWrite.kind !== 'trial') return;
+    const { replaced } = this.#lastWrite;
+    this.#lastWrite = { kind: replaced ? 'final' : 'none' };
+    if (replaced) await replaceDurably(this.file.path, replaced, this.mode);
+    else await rm(resolveLinkTarget(this.file.path), { force: true });
   }
 
   endTrial(): void {
@@ -85,40 +97,35 @@ export class WrittenFile implements Output {
     this.#backupPath = backupPath;
   }
 
-  async #write(values: AgentValues, isOnTrial: boolean): Promise<WriteOutcome> {
-    const { key, path } = this.file;
-    const version = formatVersion(key, values);
-    this.holdsCandidate = values.get(key)?.isCandidate ?? false;
-    const text = renderFile(this.file, values, this.log);
-    // A file that the agent did not write may have any encoding.
-    const existing = await unlessMissing(path, readFile(path));
-    if (text === undefined) return this.#handleMissingConfig(existing !== undefined, values);
+  async #sync(
+    text: string,
+    existing: Buffer | undefined,
+    values: AgentValues,
+    isOnTrial: boolean,
+  ): Promise<WriteOutcome> {
+    const { path } = this.file;
     this.#hasWarnedAboutMissingConfig = false;
     const isSame = existing?.equals(Buffer.from(text)) ?? false;
-    if (
-      existing !== undefined &&
-      !isSame &&
-      !this.#hasSynced &&
-      !this.candidateMarker.isSet &&
-      mayBeNewer((await stat(path)).mtimeMs, values)
-    )
-      return 'kept';
-    this.#hasSynced = true;
-    if (isOnTrial && !isSame && existing && !this.candidateMarker.isSet) await this.#backUp(existing);
-    if (this.holdsCandidate || (isOnTrial && !isSame)) await this.candidateMarker.set();
-    if (isSame) {
-      await correctMode(this.log, path, this.mode);
-      return 'same';
+    const replacesValidContent = existing !== undefined && !isSame && !this.candidateMarker.isSet;
+    if (this.#ownership === 'inherited') {
+      if (replacesValidContent && mayBeNewer((await stat(path)).mtimeMs, values)) return 'kept';
+      this.#ownership = 'adopted';
     }
-    if (!this.#hasRemovedTempFiles) await removeAbandonedTempFiles(path);
-    this.#hasRemovedTempFiles = true;
+    if (isOnTrial && replacesValidContent) await this.#backUp(existing);
+    if (this.holdsCandidate || (isOnTrial && !isSame)) await this.candidateMarker.set();
+    if (isSame) await correctMode(this.log, path, this.mode);
+    else await this.#replace(text);
+    return isSame ? 'same' : 'changed';
+  }
+
+  async #replace(text: string): Promise<void> {
+    const { path } = this.file;
+    if (this.#ownership !== 'cleaned') await removeAbandonedTempFiles(path);
+    this.#ownership = 'cleaned';
     if (this.needsReload) await this.reloadMarker.set();
     const previousStats = await unlessMissing(path, stat(path));
     await replaceDurably(path, text, this.mode);
-    if (isOnTrial) this.#replaced = { bytes: existing };
     if (previousStats) logModeChange(this.log, path, previousStats.mode, this.mode);
-    this.log.info(`Wrote ${path}: ${version}.`, { path, key, version: values.get(key)?.version });
-    return 'changed';
   }
 
   #handleMissingConfig(fileExists: boolean, { status }: AgentValues): WriteOutcome {

@@ -23,7 +23,7 @@ interface ReadOptions {
   readonly format?: FormatName | undefined;
   /** Reads the input as text unless it has a known format, and returns it as a template. */
   readonly template?: true | undefined;
-  /** Release 0.3.0 lacks this flag, so no pipeline that has it relies on how that release read an invalid file. */
+  /** Turns off the fallback to release 0.3.0's parsing of invalid files, because that release lacks this flag. */
   readonly inferSchema?: true | undefined;
   /** Whether the value replaces a multiline string. Called only for a file whose name implies no format. */
   readonly replacesText?: () => Promise<boolean>;
@@ -33,17 +33,15 @@ interface ReadOptions {
 export async function readValue(
   text: string | undefined,
   file: string | undefined,
-  { format, template, inferSchema, replacesText }: ReadOptions = {},
+  options: ReadOptions = {},
 ): Promise<InputValue> {
   if (file !== undefined && text !== undefined) abortCommand('failed', 'Specify either a value or a file, not both.');
-  const chosenFormat = format ?? (template && (formatOfFileName(file ?? '') ?? 'text'));
-  const input =
-    file === undefined
-      ? readArgument(text, chosenFormat)
-      : await readFile(file, { format: chosenFormat, inferSchema, replacesText });
-  if (!template) return input;
-  const $template =
-    textOf(input.value) ??
+  const defaultFormat = options.template ? (formatOfFileName(file ?? '') ?? 'text') : undefined;
+  const format = options.format ?? defaultFormat;
+  const input = file === undefined ? readArgument(text, format) : await readFile(file, { ...options, format });
+  if (!options.template) return input;
+  const $template = textOf(input.value);
+  if ($template === undefined)
     abortCommand(
       'failed',
       '--template needs text, but the input was read as values. To store the whole file as a template, add --format ' +
@@ -54,8 +52,8 @@ export async function readValue(
 
 function readArgument(text: string | undefined, format: FormatName | undefined): InputValue {
   if (text === undefined) return abortCommand('failed', 'Specify a value, or a file with -f.');
-  if (format === undefined) return { value: parseValue(text), isUntyped: false };
-  if (text === '') abortCommand('failed', emptyValueMessage);
+  if (text === '') abortCommand('failed', 'The value is empty. For an empty string, use \'""\'.');
+  if (format === undefined) return { value: parseArgument(text), isUntyped: false };
   return parseFile('the value', Buffer.from(text), format);
 }
 
@@ -102,41 +100,37 @@ function parseFile(name: string, bytes: Buffer, requestedFormat: FormatName | un
 
 /** Release 0.3.0 read a file with one line, such as version.txt, as a single value without the line ending. */
 function readLegacyScalar(text: JsonValue): FileValue | undefined {
-  const [, line] = (typeof text === 'string' && /^(.+)(?:\r?\n)?$/.exec(text)) || [];
+  const line = typeof text === 'string' ? /^(.+)(?:\r?\n)?$/.exec(text)?.[1] : undefined;
   if (line === undefined) return undefined;
   try {
     const { value } = readConfigFile('', Buffer.from(line));
-    const isFaithful = value === line || jsonText(value) === line;
-    return isFaithful && value !== text ? { value, isUntyped: false } : undefined;
+    const isLossless = value === line || jsonText(value) === line;
+    return isLossless && value !== text ? { value, isUntyped: false } : undefined;
   } catch (error) {
     if (error instanceof FormatError) return undefined;
     throw error;
   }
 }
 
-const emptyValueMessage = 'The value is empty. For an empty string, use \'""\'.';
-
-/**
- * Matches a short commit hash such as 72044e0, which is kept as a string because JSON would parse it as the number
- * 72044.
- */
+/** A commit hash such as 72044e0 stays a string, although JSON would parse it as the number 72044. */
 const commitLikeNumber = /^(?=.{7,64}$)\d+e\d+$/;
 
 /** Shells strip quotes, so anything that is not JSON is treated as a string. */
-function parseValue(text: string): JsonValue {
-  if (text === '') abortCommand('failed', emptyValueMessage);
+function parseArgument(text: string): JsonValue {
   if (commitLikeNumber.test(text)) return text;
-  if (/^\s*[{["]/.test(text) || /^(?:-?\d[\d.eE+-]*|true|false|null)$/.test(text)) {
+  const mustBeJson = /^\s*[{["]/.test(text);
+  // 1.2.3 and 2026-01-31 match too, and become strings when parsing fails.
+  const mayBeJson = /^(?:-?\d[\d.eE+-]*|true|false|null)$/.test(text);
+  if (mustBeJson || mayBeJson) {
     try {
       return fileFormats.json.read(text);
     } catch (error) {
-      // 1.2.3 and 2026-01-31 look like numbers, but are strings.
-      if (error instanceof FormatError && /^\s*[{["]/.test(text))
+      if (!(error instanceof FormatError)) throw error;
+      if (mustBeJson)
         abortCommand('differs', [
           `The value is not valid JSON: ${error.message}`,
           ...(placeholderNames(text).length > 0 ? ['To store it as a template, add --template.'] : []),
         ]);
-      if (!(error instanceof FormatError)) throw error;
     }
   }
   const space = specialSpaceInName(text.charAt(0) + text.slice(-1));

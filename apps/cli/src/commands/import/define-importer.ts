@@ -2,8 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { formatCount } from '@config-guardian/values';
-import type { Context } from '../shared/command';
-import { withContext } from '../shared/command';
+import { type Context, withContext } from '../shared/command';
 import { type RiskOptions, refuseIfStrict, isStrict } from '../shared/risky-changes';
 import { abortCommand } from '../../terminal/command-error';
 import { quoteForShell } from '../../terminal/shell-quoting';
@@ -11,17 +10,14 @@ import { FormatError } from '../../files/file-format';
 import { parseConfigFile, parseDirectory } from '../gitops/directory/local-configs';
 import { importFolderName } from '../gitops/plan/proposed-schemas';
 import type { EarlierKeys } from './config-keys';
-import type { EntryForms } from './entry-forms';
-import { formsName, parseForms } from './entry-forms';
+import { type EntryForms, formsName, parseForms } from './entry-forms';
 import { readExport } from './export-file';
-import type { FolderFiles } from './folder-files';
-import { formatCommand, keysInReport, reportName, toFolderFiles } from './folder-files';
+import { type FolderFiles, formatCommand, keysInReport, reportName, toFolderFiles } from './folder-files';
 import type { ImportedConfig, ImportNote, ImportResult } from './import-result';
 import { warnAboutPlainPasswords } from './plain-passwords';
 import type { Verification, VerifyTarget } from './verification';
 import { readVerifyTarget, reportVerification } from './verification';
-import type { FolderChanges } from './write-folder';
-import { readIfExists, readLastCommand, writeFolder } from './write-folder';
+import { type FolderChanges, readIfExists, readLastCommand, writeFolder } from './write-folder';
 
 export interface ImportOptions extends RiskOptions {
   readonly out: string;
@@ -46,21 +42,16 @@ export interface Importer<Options, Result extends ImportResult> {
   verify(context: Context, url: string, target: VerifyTarget, result: Result, options: Options): Promise<Verification>;
 }
 
-/** The report has all of them. */
+/** Further notes appear only in the report file. */
 const maxPrintedNotes = 20;
 
 /** These options decide how a source is divided into configs, so they must be the same for every import into a folder. */
-const layoutFlags: ReadonlySet<string | undefined> = new Set([
-  '--depth',
-  '--keep-text',
-  '--namespace',
-  '--search-paths',
-]);
+const layoutFlags = new Set(['--depth', '--keep-text', '--namespace', '--search-paths']);
 
 const describeLayout = (command: Command): readonly string[] =>
   command.options.flatMap((option) => {
     const value = command.getOptionValue(option.attributeName()) as string | number | true | string[] | undefined;
-    if (!layoutFlags.has(option.long) || value === undefined) return [];
+    if (!layoutFlags.has(option.long ?? '') || value === undefined) return [];
     return value === true ? `${option.long}` : `${option.long} ${quoteForShell(String(value))}`;
   });
 
@@ -89,30 +80,30 @@ export const withImporter = <Options extends ImportOptions, Result extends Impor
           context.out.message(describeNotes(notes));
           refuseIfStrict(options);
         }
+
         const folder = toFolderFiles(command.name(), { ...result, notes }, describeLayout(command));
-        const earlier = new Map(
-          Object.keys(result.extraFiles ?? {}).map((name) => [
-            name,
-            readIfExists(join(directory, importFolderName, name))?.toString(),
-          ]),
-        );
+        const earlierFiles = readExtraFiles(directory, result);
         const changes = writeFolder(directory, folder, force);
-        const remainingNotes = [...result.notes, ...warnAboutPlainPasswords(withEdits(directory, folder, result))];
+        const editedConfigs = readEditedConfigs(directory, folder, result);
+        const remainingNotes = [...result.notes, ...warnAboutPlainPasswords(editedConfigs)];
         context.out.message([...describeNotes(remainingNotes), ...describeChanges(directory, result, changes)]);
-        await importer.afterWrite?.(context, result, options, earlier);
+        await importer.afterWrite?.(context, result, options, earlierFiles);
+
         if (url === undefined) {
-          context.out.object(
-            { configs: result.configs.map(({ key, source }) => ({ key, source })), notes: remainingNotes, ...changes },
-            '',
-          );
-          return context.out.message(
-            `To send the configs, run: cg apply ${quoteForShell(directory)}${context.targetFlags}`,
-          );
+          const configs = result.configs.map(({ key, source }) => ({ key, source }));
+          context.out.object({ configs, notes: remainingNotes, ...changes }, '');
+          const applyCommand = `cg apply ${quoteForShell(directory)}${context.targetFlags}`;
+          return context.out.message(`To send the configs, run: ${applyCommand}`);
         }
         const target = await readVerifyTarget(context, directory, options.apiKeyFile);
         reportVerification(context, target, await importer.verify(context, url, target, result, options));
       }),
     );
+
+function readExtraFiles(directory: string, { extraFiles = {} }: ImportResult): EarlierFiles {
+  const read = (name: string): string | undefined => readIfExists(join(directory, importFolderName, name))?.toString();
+  return new Map(Object.keys(extraFiles).map((name) => [name, read(name)]));
+}
 
 async function readLastImport(directory: string, command: Command): Promise<LastImport> {
   const formsPath = join(directory, formsName);
@@ -124,7 +115,7 @@ async function readLastImport(directory: string, command: Command): Promise<Last
 }
 
 /** Returns the configs as the folder has them now, where passwords may have been replaced with secrets. */
-const withEdits = (directory: string, folder: FolderFiles, { configs }: ImportResult): readonly ImportedConfig[] =>
+const readEditedConfigs = (directory: string, folder: FolderFiles, { configs }: ImportResult): ImportedConfig[] =>
   configs.flatMap((config, index) => {
     const file = folder.configFiles[index];
     const bytes = file && readIfExists(join(directory, file.name));

@@ -1,8 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { isDeepStrictEqual } from 'node:util';
 import { JsonText, templateFilters } from '@config-guardian/values';
-import type { InputError } from '../../common/problems/rejected';
-import { describeErrors, reject, Rejected } from '../../common/problems/rejected';
+import { describeErrors, type InputError, reject, Rejected } from '../../common/problems/rejected';
 import { ErrorList, maxErrors } from '../../common/problems/input-errors';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { ValidationError, ValidationResult } from '../schemas/validation/validation.types';
@@ -17,6 +16,8 @@ export interface ResolvedContent {
   /** The names and versions of the secrets, as JSON for the command payload. */
   readonly secrets: string;
 }
+
+type Validate = (content: JsonText) => Promise<ValidationResult>;
 
 /** Resolves secret references for schema validation without exposing their values. */
 @Injectable()
@@ -52,23 +53,12 @@ export class SecretValidation {
     projectId: string,
     original: string,
     hasTemplates: boolean,
-    validate: (content: JsonText) => Promise<ValidationResult>,
+    validate: Validate,
   ): Promise<ValidationResult> {
     if (!hasTemplates && !this.#hasReferences(projectId, original)) return validate(new JsonText(original));
     const content = hasTemplates ? hideTemplates(original) : original;
-    const result = await validate(new JsonText(resolveReferences(content, () => 'a secret')));
-    const secrets = secretsAt(content, result.errors);
-    const errors = this.#unresolvableErrors(projectId, original, hasTemplates);
-    // A truncated pointer may refer to a secret or to another value. To tell them apart, validate again with a
-    // different placeholder: errors about other values stay the same.
-    const isAmbiguous = ({ pointer }: ValidationError): boolean => secrets.has(pointer) && pointer.endsWith('…');
-    const secondErrors = result.errors.some(isAmbiguous)
-      ? (await validate(new JsonText(resolveReferences(content, () => 'secret')))).errors
-      : [];
-    const isNonSecretError = (error: ValidationError): boolean =>
-      !secrets.has(error.pointer) ||
-      (isAmbiguous(error) && secondErrors.some((other) => isDeepStrictEqual(other, error)));
-    errors.push(...result.errors.filter(isNonSecretError));
+    const schemaErrors = await findErrorsOutsideSecrets(content, validate);
+    const errors = [...this.#unresolvableErrors(projectId, original, hasTemplates), ...schemaErrors];
     return { valid: errors.length === 0, errors };
   }
 
@@ -80,9 +70,24 @@ export class SecretValidation {
   #unresolvableErrors(projectId: string, content: string, hasTemplates: boolean): ValidationError[] {
     const exists = (name: string): boolean => secretOf(this.consensus.state, projectId, name) !== undefined;
     const errors: ValidationError[] = [];
-    for (const error of findUnresolvable(content, hasTemplates, exists)) if (errors.push(error) > maxErrors) break;
+    for (const error of findUnresolvable(content, hasTemplates, exists)) {
+      errors.push(error);
+      if (errors.length > maxErrors) break;
+    }
     return errors;
   }
+}
+
+async function findErrorsOutsideSecrets(content: string, validate: Validate): Promise<readonly ValidationError[]> {
+  const validateWith = (placeholder: string) => validate(new JsonText(resolveReferences(content, () => placeholder)));
+  const { errors } = await validateWith('a secret');
+  const secrets = secretsAt(content, errors);
+  // A truncated pointer may refer to a secret or to another value. To tell them apart, validate again with a
+  // different placeholder: errors about other values stay the same.
+  const isAmbiguous = ({ pointer }: ValidationError): boolean => secrets.has(pointer) && pointer.endsWith('…');
+  const secondErrors = errors.some(isAmbiguous) ? (await validateWith('secret')).errors : [];
+  const isRepeated = (error: ValidationError): boolean => secondErrors.some((other) => isDeepStrictEqual(other, error));
+  return errors.filter((error) => (isAmbiguous(error) ? isRepeated(error) : !secrets.has(error.pointer)));
 }
 
 const missingSecretError = (pointer: string, name: string, where = ''): ValidationError => ({
@@ -153,19 +158,14 @@ export async function withRedactedErrors<Result>(content: string, validation: Pr
 }
 
 /** Replaces each error about a secret with one that names only the failed keyword. */
-export function redactSecretErrors<Error extends InputError>(
-  content: string,
-  errors: readonly Error[],
-): readonly Error[] {
+export function redactSecretErrors<Item extends InputError>(content: string, errors: readonly Item[]): readonly Item[] {
   const names = secretsAt(content, errors);
   return errors.map((error) => {
     const name = names.get(error.pointer ?? '');
     if (name === undefined) return error;
     const rule = error.keyword === undefined ? 'the schema' : `${JSON.stringify(error.keyword)} in the schema`;
     const { types: _types, pattern: _pattern, ...safeFields } = error;
-    return {
-      ...safeFields,
-      message: `is the secret ${JSON.stringify(name)}, whose value does not satisfy ${rule}`,
-    } as Error;
+    const message = `is the secret ${JSON.stringify(name)}, whose value does not satisfy ${rule}`;
+    return { ...safeFields, message } as Item;
   });
 }

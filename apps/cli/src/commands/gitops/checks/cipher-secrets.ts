@@ -7,12 +7,24 @@ import { listSecrets } from '../../shared/secrets';
 import type { Comparison } from '../comparison/compare-directory';
 import { importFolderName } from '../plan/proposed-schemas';
 
+/** The file in which the import records the secret name that it gave to each `{cipher}` value. */
 export const ciphersName = 'ciphers';
 
-/** The names of new `{cipher}` values, one on each line, until `--put-secrets` finds that the project does not use them. */
+/** The file that lists the secrets, one per line, that `--put-secrets` may still have to set. */
 export const pendingName = '.cg/pending-secrets';
 
-export const parseCiphers = (text: string): readonly Record<'cipher' | 'secretName' | 'path' | 'item', string>[] =>
+/** A line of the ciphers file. `path` and `item` distinguish copies of one ciphertext, which may be rotated separately. */
+export interface CipherEntry {
+  /** The checksum of the ciphertext. */
+  readonly cipher: string;
+  readonly secretName: string;
+  /** The config and the property, as a valid secret name. */
+  readonly path: string;
+  /** The checksum of the path and the enclosing list item, without list indexes. */
+  readonly item: string;
+}
+
+export const parseCiphers = (text: string): readonly CipherEntry[] =>
   text.split(/\r?\n/).flatMap((line) => {
     const [cipher = '', secretName, path = '', item = ''] = line.split('  ');
     return secretName === undefined ? [] : { cipher, secretName, path, item };
@@ -22,9 +34,10 @@ export const parseCiphers = (text: string): readonly Record<'cipher' | 'secretNa
 export async function describeOlderSecrets(api: Api, comparison: Comparison): Promise<readonly string[]> {
   const path = join(comparison.directory, pendingName);
   if (!existsSync(path)) return [];
-  const names = readFileSync(path, 'utf8').split(/\r?\n/);
+  const importedAt = statSync(path).mtimeMs;
+  const pendingNames = readFileSync(path, 'utf8').split(/\r?\n/);
   return (await listSecrets(api, comparison.project))
-    .filter(({ name, updatedAt }) => names.includes(name) && Date.parse(updatedAt) < statSync(path).mtimeMs)
+    .filter(({ name, updatedAt }) => pendingNames.includes(name) && Date.parse(updatedAt) < importedAt)
     .map(
       ({ name }) =>
         `Warning: The secret ${name} is older than the import, and did not get its {cipher} value. If that has changed, ` +
@@ -37,7 +50,8 @@ export async function describeReusedNames({ directory, commitRange }: Comparison
   const name = `${importFolderName}/${ciphersName}`;
   const path = join(directory, name);
   if (!commitRange || !existsSync(path)) return [];
-  const earlier = parseCiphers((await commitRange.git.readAt(commitRange.base, name))?.toString() ?? '');
+  const baseFile = await commitRange.git.readAt(commitRange.base, name);
+  const earlier = parseCiphers(baseFile?.toString() ?? '');
   return parseCiphers(readFileSync(path, 'utf8'))
     .filter(({ secretName, cipher }) => earlier.some((old) => old.secretName === secretName && old.cipher !== cipher))
     .map(

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { findSecretReferences, jsonText, tokensOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { parseCiphers } from '../../gitops/checks/cipher-secrets';
+import { type CipherEntry, parseCiphers } from '../../gitops/checks/cipher-secrets';
 import { readFiles } from '../../gitops/directory/local-configs';
 import { checksumOf } from '../write-folder';
 import type { SourcedProperty } from './documents';
@@ -17,18 +17,8 @@ export interface EncryptedValue {
   readonly property: SourcedProperty;
 }
 
-/** `path` and `item` distinguish copies of one ciphertext, whose secrets may have been rotated separately. */
-interface Fingerprint {
-  /** The checksum of the ciphertext. */
-  readonly cipher: string;
-  /** The config and the property, as a valid secret name. */
-  readonly path: string;
-  /** The checksum of the path and the enclosing list item, without list indexes. */
-  readonly item: string;
-}
-
+type Fingerprint = Omit<CipherEntry, 'secretName'>;
 type Usage = Fingerprint & Omit<EncryptedValue, 'secretName'>;
-type Entry = Fingerprint & { readonly secretName: string };
 
 /** Returns the secrets that the user has referenced in a folder, and the names that the paths of these references imply. */
 export function readReservedNames(directory: string, earlierCiphers: string): readonly string[] {
@@ -52,7 +42,7 @@ export function nameSecrets(
   const namesByProperty = new Map([...keptNames].map(([{ property }, name]) => [property, name]));
   const usedNames = new Set(keptNames.values());
   const earlierNames = new Set(earlier.map(({ secretName }) => secretName));
-  const isUnused = ({ secretName }: Entry): boolean => !usedNames.has(secretName);
+  const isUnused = ({ secretName }: CipherEntry): boolean => !usedNames.has(secretName);
   const firstFree = (stem: string): string => {
     let name = stem;
     for (let number = 2; usedNames.has(name) || earlierNames.has(name); number++) name = `${stem}-${number}`;
@@ -77,7 +67,7 @@ export function nameSecrets(
 }
 
 /** Pairs each usage with an entry for the same ciphertext, the closest matches first. */
-function matchEntries(usages: readonly Usage[], entries: readonly Entry[]): ReadonlyMap<Usage, string> {
+function matchEntries(usages: readonly Usage[], entries: readonly CipherEntry[]): ReadonlyMap<Usage, string> {
   const names = new Map<Usage, string>();
   const remaining = [...entries];
   for (const fields of [['item', 'path'], ['item'], ['path']] as const)
@@ -112,5 +102,5 @@ const findUsages = ({ key, properties }: MergedConfig): readonly Usage[] =>
     return { key, propertyName, property, cipher: hash(property.value), path, item };
   });
 
-const formatEntry = ({ cipher, secretName, path, item }: Entry): string =>
+const formatEntry = ({ cipher, secretName, path, item }: CipherEntry): string =>
   `${cipher}  ${secretName}  ${path}  ${item}\n`;
