@@ -41,15 +41,15 @@ export const problem = (status: number, code: string, fields: object = {}) =>
 
 /**
  * Mocks the node: responds to each request by method and path, e.g. `GET /v1/projects`. A function is called for each
- * request.
+ * request, with its body.
  */
 export function mockApi(responses: Readonly<Record<string, unknown>>): void {
-  jest.spyOn(globalThis, 'fetch').mockImplementation((url, { method = 'GET' } = {}) => {
+  jest.spyOn(globalThis, 'fetch').mockImplementation((url, { method = 'GET', body } = {}) => {
     const name = `${method} ${String(url).replace(/^.*?(?=\/v1\/)/, '')}`;
     if (!Object.hasOwn(responses, name))
       return Promise.resolve(Response.json({ detail: `no ${name}` }, { status: 404 }));
     const entry = responses[name];
-    const response = typeof entry === 'function' ? (entry as () => unknown)() : entry;
+    const response = typeof entry === 'function' ? (entry as (body: unknown) => unknown)(body) : entry;
     return Promise.resolve(
       response instanceof ProblemResponse
         ? Response.json({ type: `/problems/${response.body.code}`, ...response.body }, { status: response.body.status })
@@ -57,6 +57,12 @@ export function mockApi(responses: Readonly<Record<string, unknown>>): void {
     );
   });
 }
+
+/** A response of `mockApi` for `POST /v1/changesets`. Dry runs have no warnings, and only writes reach `write`. */
+export const withDryRun = (write: () => unknown) => (body: string) =>
+  JSON.parse(body).dryRun ? { items: [] } : write();
+
+export const publishedChangesets = () => postedBodies('/v1/changesets').filter(({ dryRun }) => !dryRun);
 
 /** The bodies that the console has posted to this path. */
 export const postedBodies = (path: string): readonly Record<string, unknown>[] =>

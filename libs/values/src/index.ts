@@ -30,14 +30,12 @@ export {
 export type { NumberRange } from './json/raw-numbers';
 export { parseJson, parseStored, UnrepresentableJson } from './json/parse-json';
 export type { ParseLimits } from './json/parse-json';
-export { findNewCiphers } from './json/cipher-values';
 export { scalarToString } from './json/scalar-text';
 export { maxPreviewLength, summarizeValue, valueKinds } from './json/value-summary';
 export type { ValueSummary } from './json/value-summary';
 export {
   referencedSecretName,
   findPlainReplacements,
-  findRespelledReplacements,
   findSecretReferences,
   isSecretOrTemplate,
   placeholderNames,

@@ -1,7 +1,6 @@
 import {
   findSecretPointers,
   findReplacedPlaintext,
-  findReplacedSecrets,
   formatSecretChange,
   formatSecretReferences,
   withSecretPlaceholders,
@@ -44,13 +43,4 @@ it('treats a template as a string', () => {
     before: 'template "a"',
     after: 'template "b"',
   });
-});
-
-it.each([
-  ['/smtp[0].password', '"{cipher}94"', ['/smtp/0/password']],
-  ['/smtp[0].password', '{"$secret":"smtp"}', []],
-  ['/smtp[0].user', '"ann"', []],
-])('compares a removed secret with the dotted property %s = %s', (pointer, after, expected) => {
-  const removal = { pointer: '/smtp', before: '[{"password":{"$secret":"smtp"}}]' };
-  expect(findReplacedSecrets([removal, { pointer, after }])).toEqual(expected);
 });

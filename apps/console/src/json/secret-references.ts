@@ -1,4 +1,4 @@
-import { findPlainReplacements, findRespelledReplacements, parseStored, pointerOf } from '@config-guardian/values';
+import { pointerOf } from '@config-guardian/values';
 import type { Change } from './json-changes';
 import type { Path, JsonNode } from './json-tree';
 import { itemsOf, fieldsOf, parseJson } from './json-tree';
@@ -85,21 +85,5 @@ export const findReplacedPlaintext = (changes: readonly Change[]): readonly stri
       ? pointer
       : [],
   );
-
-/** The pointers at which a plain value replaces a reference, or a template that uses a secret. */
-export function findReplacedSecrets(changes: readonly Change[]): readonly string[] {
-  if (!changes.some(({ before = '' }) => mayUseSecrets(before))) return [];
-  const parsed = changes.map(({ pointer, before = 'null', after = 'null' }) => ({
-    pointer,
-    before: parseStored(before),
-    after: parseStored(after),
-  }));
-  return [
-    ...parsed.flatMap(({ pointer, before, after }) =>
-      findPlainReplacements(before, after).map((site) => pointer + site.pointer),
-    ),
-    ...findRespelledReplacements(parsed).map(({ pointer }) => pointer),
-  ];
-}
 
 const nullNode: JsonNode = { node: { type: 'null', offset: 0, length: 0 }, source: '' };

@@ -15,6 +15,8 @@ it.each<[string, MaybeJson, JsonValue, readonly string[]]>([
   ['text in place of a template', { $template: 'a{{secret db}}' }, 'ab', ['secret-replaced ']],
   ['a secret that moves away', { a: secret }, { a: 'x', b: secret }, ['secret-replaced /a']],
   ['a respelled property', { db: { pin: secret } }, { 'db.pin': 'x' }, ['secret-replaced /db/pin']],
+  ['a respelled list', { db: [{ pin: secret }] }, { 'db[0].pin': 'x' }, ['secret-replaced /db/0/pin']],
+  ['a respelled reference', { db: [{ pin: secret }] }, { 'db[0].pin': secret, 'db[0].user': 'x' }, []],
   ['an entry before a secret', [secret], ['x', secret], []],
   ['a removed secret', { a: secret, b: 1 }, { b: 1 }, []],
   ['a reference that was plain data', { a: { $secret: 'unused' } }, { a: 'x' }, []],

@@ -156,7 +156,7 @@ describeConsole('rollouts in the console', () => {
     await page.getByRole('row', { name: /Rollout halted.*Halted for a rollback/, includeHidden: true }).waitFor();
     await user.navigate(configPath());
     await review(1);
-    await see(/one of the same values: Halted for a rollback/);
+    await see(/which was halted. Reason: Halted for a rollback/);
   });
 
   it('warns a reviewer whose approval cannot start the rollout', async () => {

@@ -1,24 +1,70 @@
+import { capWarnings, createWarning } from '@config-guardian/values';
+import type { Warning } from '@config-guardian/values';
 import { Alert, Button } from '@mantine/core';
-import { useQuery } from '@tanstack/react-query';
-import type { ChangeItem } from '../../api/change-requests';
-import { api, dataOf } from '../../api/client';
-import type { ApiSchemas } from '../../api/client';
+import type { DryRun } from '../../api/dry-run';
 import { messageOf } from '../../api/problem';
 import { formatPointer } from '../../json/pointer-labels';
 import { Icon } from '../../ui/icons';
 import { ScheduledTime } from '../../ui/scheduled-time';
 import { UserText } from '../../ui/user-text';
-import { ExpiryWarnings } from './expiry-warnings';
+import { PlaintextWarning } from './plaintext-warning';
+import { WriteWarnings } from './write-warnings';
 
-type Preview = Pick<ApiSchemas['DryRunItemDto'], 'projectId' | 'key' | 'affectedRequests'>;
+export const warningsOf = (dryRun: DryRun): readonly Warning[] =>
+  capWarnings([...dryRun.warnings, ...findOtherRevivals(dryRun)]);
+
+/** Shows all warnings of one dry run. */
+export function DryRunWarnings({ dryRun }: { dryRun: DryRun }) {
+  const { previews } = dryRun;
+  const warnings = warningsOf(dryRun).map((warning) => {
+    const detail = findDetail(warning, previews);
+    return detail ? { ...warning, message: `${warning.message} ${detail}` } : warning;
+  });
+  return (
+    <>
+      <DryRunFailure dryRun={dryRun} />
+      <WriteWarnings warnings={warnings} projectIds={previews.map(({ projectId }) => projectId)} />
+      <PlaintextWarning previews={previews} />
+      <AffectedRequestsWarning dryRun={dryRun} />
+    </>
+  );
+}
+
+/**
+ * An editor's rollback and a rollback to a point in time are plain updates to the server. It reports the temporary
+ * values that an update restores only in the item's preview.
+ */
+function findOtherRevivals({ previews, warnings }: DryRun): readonly Warning[] {
+  return previews.flatMap(({ projectId, key, expiryWarnings = [] }) =>
+    expiryWarnings
+      .filter(({ kind }) => kind === 'brings-back')
+      .map(({ requestId, message }) =>
+        createWarning('temporary-value-restored', { projectId, key, requestId }, message),
+      )
+      .filter(({ message }) => !warnings.some((other) => other.projectId === projectId && other.message === message)),
+  );
+}
+
+/** Returns the remedy in the console, or a fact that only the item's preview has. */
+function findDetail({ code, projectId, key, requestId }: Warning, previews: DryRun['previews']): string | undefined {
+  if (code === 'secret-rotated-since') return 'Undo its rotation or set it again on the Secrets page.';
+  const preview = previews.find((item) => item.projectId === projectId && item.key === key);
+  const haltReason = preview?.affectedRequests?.find(({ id }) => id === requestId)?.haltReason;
+  if (code === 'halted-change-repeated' && haltReason) return `Reason: ${haltReason}`;
+  const canUndo = preview?.expiryWarnings?.some((each) => each.requestId === requestId && each.undoIndex !== undefined);
+  if (code !== 'temporary-value-restored' || !canUndo) return undefined;
+  return 'To keep the expiry, undo the change that removed the value instead, under Activity.';
+}
 
 const maxListed = 10;
 
-/** Warns that a change touches values which open or scheduled change requests also change. */
-export function AffectedRequestsWarning({ previews }: { previews: readonly Preview[] }) {
-  const affected = previews.flatMap(({ projectId, key, affectedRequests = [] }) =>
-    affectedRequests.map((request) => ({ ...request, projectId, key })),
-  );
+/** Lists the open or scheduled change requests that change the same values, unless a warning already names them. */
+function AffectedRequestsWarning({ dryRun: { previews, warnings } }: { dryRun: DryRun }) {
+  const affected = previews
+    .flatMap(({ projectId, key, affectedRequests = [] }) =>
+      affectedRequests.map((request) => ({ ...request, projectId, key })),
+    )
+    .filter(({ id }) => !warnings.some(({ requestId }) => requestId === id));
   if (affected.length === 0) return null;
   return (
     <Alert color="orange" icon={<Icon name="alert" />} role="status" title="This affects pending change requests">
@@ -53,63 +99,16 @@ export function AffectedRequestsWarning({ previews }: { previews: readonly Previ
   );
 }
 
-/** Warns if the items undo only part of an approved change, unless they cannot be published anyway. */
-export function PartialUndoWarning({ previews }: { previews: readonly ApiSchemas['DryRunItemDto'][] }) {
-  if (previews.some(({ errors }) => errors.length > 0)) return null;
-  return [...new Set(previews.flatMap(({ partlyUndoes }) => partlyUndoes?.message ?? []))].map((warning) => (
-    <Alert key={warning} color="orange" icon={<Icon name="alert" />} role="status">
-      <UserText>{warning}</UserText>
-    </Alert>
-  ));
-}
-
-interface DryRun {
-  readonly previews: readonly ApiSchemas['DryRunItemDto'][];
-  /** Also set between automatic retries, because the user can publish in the meantime. */
-  readonly error: Error | null;
-  /** Undefined while an attempt is in progress. */
-  readonly retry: (() => void) | undefined;
-}
-
-/** Previews the items. Its warnings are advisory, so a failure does not block publishing. */
-export function useDryRun(items: readonly ChangeItem[]): DryRun {
-  const { data, failureReason, isFetching, refetch } = useQuery({
-    queryKey: ['dry run', items],
-    enabled: items.length > 0,
-    gcTime: 0,
-    queryFn: async ({ signal }) => {
-      const body = { title: 'Preview', items: [...items], dryRun: true };
-      return (await dataOf(api.POST('/v1/changesets', { body, signal }))) as ApiSchemas['ChangesetDryRunDto'];
-    },
-  });
-  return { previews: data?.items ?? [], error: failureReason, retry: isFetching ? undefined : () => void refetch() };
-}
-
-export function DryRunFailure({ dryRun: { error, retry } }: { dryRun: DryRun }) {
+function DryRunFailure({ dryRun: { error, retry } }: { dryRun: DryRun }) {
   if (!error) return null;
   return (
     <Alert color="orange" icon={<Icon name="alert" />} role="status" title="Could not check this change for warnings">
       <div>
         <UserText>{messageOf(error)}</UserText>
       </div>
-      <div>It may affect temporary values or pending change requests, or undo part of an approved change.</div>
       <Button mt="xs" size="xs" variant="default" loading={!retry} onClick={retry}>
         Check again
       </Button>
     </Alert>
-  );
-}
-
-/** Shows all warnings of one dry run. */
-export function DryRunWarnings({ items }: { items: readonly ChangeItem[] }) {
-  const dryRun = useDryRun(items);
-  const { previews } = dryRun;
-  return (
-    <>
-      <DryRunFailure dryRun={dryRun} />
-      <PartialUndoWarning previews={previews} />
-      <AffectedRequestsWarning previews={previews} />
-      <ExpiryWarnings previews={previews} />
-    </>
   );
 }

@@ -1,3 +1,4 @@
+import { formatCount } from '@config-guardian/values';
 import { Button, Group, TextInput } from '@mantine/core';
 import { useWindowEvent } from '@mantine/hooks';
 import { useMutation } from '@tanstack/react-query';
@@ -9,6 +10,8 @@ import { hasCode } from '../../api/problem';
 import type { InputError } from '../../api/problem';
 import { queryClient } from '../../api/queries';
 import { safeguardsQuery } from '../../api/rollouts';
+import { isRisk } from '../../api/dry-run';
+import type { DryRun } from '../../api/dry-run';
 import { IgnoreFields } from './stages/ignored-signals';
 import { CheckFields, StageFields } from './stages/plan-fields';
 import { fromPlan, toPlan, validatePlan } from './stages/rollout-plan';
@@ -19,6 +22,7 @@ import { useStartRollout } from './stages/start-rollout';
 import { Approvers } from './approvers';
 import type { PlannedChange } from './approvers';
 import { PublishTarget } from './connected-instances';
+import { DryRunWarnings, warningsOf } from './dry-run-warnings';
 import { PublishButton } from './publish-button';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
@@ -49,6 +53,8 @@ interface PublishActionsProps {
   /** Not needed if `scheduling` requires a time. */
   readonly onPublish?: (intent: WriteIntent) => void;
   readonly isPublishing?: boolean;
+  /** Its warnings are shown above the buttons. */
+  readonly dryRun?: DryRun;
   /** The error from the last attempt, if any. */
   readonly error?: unknown;
   /** Refreshes the preview after a write or a change request has failed with a version conflict. */
@@ -109,6 +115,7 @@ export function PublishActions({
 }: PublishActionsProps) {
   const targetIds = props.changes && targetIdsOf(props.changes);
   const {
+    dryRun,
     disabledReason,
     disabled = false,
     isValidated = true,
@@ -189,8 +196,16 @@ export function PublishActions({
   };
   const blockedReason = disabledReason ?? findInputError() ?? safeguardErrors.disabledReason;
   const isBlocked = disabled || blockedReason !== undefined;
-  const { trigger, isWaiting } = useDeferredAction(isValidated, () => {
+  const riskCount = dryRun ? warningsOf(dryRun).filter(isRisk).length : 0;
+  const showRisks = (): void =>
+    footer.current?.parentElement?.querySelector('[data-risks]')?.scrollIntoView({ block: 'center' });
+  const isChecked = isValidated && !dryRun?.isPending;
+  /** Recorded from the DOM event, because `PublishButton` may report the click later. */
+  const wasCheckedAtClick = useRef(false);
+  const { trigger, isWaiting } = useDeferredAction(isChecked, () => {
     if (isBlocked) return;
+    // The user submitted before the risks were known, so they have to decide again.
+    if (riskCount > 0 && !wasCheckedAtClick.current) return showRisks();
     const confirmation = safeguardErrors.isConfirmed && { confirm: true };
     if (isImmediate) return onPublish?.({ ...confirmation, ...(isEmergency && { emergency: reason.trim() }) });
     submitRequest.mutate({
@@ -248,6 +263,7 @@ export function PublishActions({
   };
   return (
     <>
+      {dryRun && <DryRunWarnings dryRun={dryRun} />}
       {needsStages &&
         !isEmergency &&
         (props.stagesNotice ?? <StagesRequired projectId={projectId} isRejected={wereStagesRequired} />)}
@@ -308,6 +324,12 @@ export function PublishActions({
       <Group justify="flex-end" gap="sm" className="foot" ref={footer}>
         <div className="audience">
           {children}
+          {/* The footer stays in view while a long dialog scrolls, but the warnings do not. */}
+          {riskCount > 0 && (
+            <Button variant="light" color="red" size="compact-xs" onClick={showRisks}>
+              {formatCount(riskCount, 'risk')}
+            </Button>
+          )}
           {isSplit && mode === 'normal' && (
             <div>Changes that need no rollout or approval are published immediately.</div>
           )}
@@ -346,7 +368,7 @@ export function PublishActions({
             Schedule…
           </Button>
         )}
-        <Group gap="xs" wrap="nowrap">
+        <Group gap="xs" wrap="nowrap" onClickCapture={() => (wasCheckedAtClick.current = isChecked)}>
           {isImmediate ? (
             <PublishButton
               {...buttonProps}

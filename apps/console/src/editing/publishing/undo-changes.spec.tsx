@@ -1,6 +1,6 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { screen } from '@testing-library/react';
-import { mockApi, postedBodies, problem, renderPage } from '../../../test/render-page';
+import { mockApi, postedBodies, problem, publishedChangesets, renderPage, withDryRun } from '../../../test/render-page';
 import { Notices } from '../../ui/notices';
 import { undoChanges } from './undo-changes';
 
@@ -11,7 +11,11 @@ describe('undoChanges', () => {
   afterEach(() => jest.restoreAllMocks());
 
   const undo = async (responses: Record<string, unknown>, successMessage: string) => {
-    mockApi({ 'POST /v1/activity/7/undo': plan, 'POST /v1/changesets': { id: 'c1' }, ...responses });
+    mockApi({
+      'POST /v1/activity/7/undo': plan,
+      'POST /v1/changesets': withDryRun(() => ({ id: 'c1' })),
+      ...responses,
+    });
     const page = renderPage(<Notices />);
     await undoChanges(() => [{ index: 7, title: 'Undo: Sale' }], {
       queryKeys: [],
@@ -24,23 +28,35 @@ describe('undoChanges', () => {
   it("sends the server's plan with reverts", async () => {
     await undo({}, 'All undone.');
     await screen.findByText('All undone.');
-    expect(postedBodies('/v1/changesets')).toMatchObject([{ title: 'Redo: Sale', items, reverts: 7 }]);
+    expect(publishedChangesets()).toMatchObject([{ title: 'Redo: Sale', items, reverts: 7 }]);
   });
 
   it('asks before a partial undo, and does not report it as a success', async () => {
     const leftAlone = [{ projectId: 'shop', key: 'menu', pointer: '/b', reason: 'changed' }];
     const { user } = await undo({ 'POST /v1/activity/7/undo': { ...plan, leftAlone } }, 'Not shown.');
     await screen.findByText('This change can only be undone in part: menu › b was changed later.');
-    expect(postedBodies('/v1/changesets')).toEqual([]);
+    expect(publishedChangesets()).toEqual([]);
     await user.click(screen.getByRole('button', { name: 'Undo the rest' }));
     await screen.findByText('Partly undone: menu › b was changed later.');
     expect(screen.queryByText('Not shown.')).toBeNull();
   });
 
+  it.each([
+    ['is risky', { items: [], warnings: [{ level: 'risk', message: 'This empties menu.' }] }, 'This empties menu.'],
+    ['could not be checked', problem(500, 'internal'), 'Could not check it for warnings.'],
+  ])('asks before an undo that %s', async (_name, dryRun, message) => {
+    const respond = jest.fn().mockReturnValueOnce(dryRun).mockReturnValue({ id: 'c1' });
+    const { user } = await undo({ 'POST /v1/changesets': respond }, 'All undone.');
+    await screen.findByText(message);
+    expect(postedBodies('/v1/changesets')).toMatchObject([{ dryRun: true, reverts: 7 }]);
+    await user.click(screen.getByRole('button', { name: 'Undo now' }));
+    await screen.findByText('All undone.');
+  });
+
   it('offers to request approval for the same plan', async () => {
     const { user } = await undo(
       {
-        'POST /v1/changesets': problem(403, 'approval-required'),
+        'POST /v1/changesets': withDryRun(() => problem(403, 'approval-required')),
         'POST /v1/requests': problem(409, 'too-many-requests'),
       },
       'Not shown.',

@@ -6,12 +6,14 @@ import { api, dataOf } from '../../api/client';
 import { hasCode, messageOf } from '../../api/problem';
 import { changesetQuery, queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
+import { fetchDryRun, isRisk } from '../../api/dry-run';
 import { formatPointer } from '../../json/pointer-labels';
 import { PublishTarget } from './connected-instances';
 import { notifyError, notifySuccess, notifyWarning } from '../../ui/notices';
 import { targetIdsOf } from './effective-changes';
 import { offerChangeRequest, truncateTitle } from './request-notices';
 import { undoTitle } from './undo-title';
+import { WriteWarnings } from './write-warnings';
 
 export type LeftAlone = ApiSchemas['LeftAloneDto'] | { readonly reason: 'project-deleted' };
 export type UndoPlan = Omit<ApiSchemas['ProposedUndoDto'], 'leftAlone'> & { readonly leftAlone: readonly LeftAlone[] };
@@ -88,12 +90,20 @@ export async function undoChanges(
         `Nothing was undone: ${leftAlone.length > 0 ? summarizeLeftAlone(leftAlone) : 'the change is undone already'}.`,
       );
     const isPartial = leftAlone.length > 0;
-    if (options.isTargetShown && !isPartial) return await applyUndos(undos, leftAlone, options);
+    // A failed check must not prevent an undo.
+    const dryRun = await fetchDryRun(undos.map(({ title, plan }) => toUndoBody(title, plan))).catch(() => undefined);
+    const risks = dryRun?.warnings.filter(isRisk);
+    if (options.isTargetShown && !isPartial && risks?.length === 0) return await applyUndos(undos, leftAlone, options);
     const targetIds = targetIdsOf(undos.flatMap(({ plan }) => plan.preview));
     notifyWarning(
       <>
         {isPartial ? `This change can only be undone in part: ${summarizeLeftAlone(leftAlone)}.` : 'The undo changes:'}
         {targetIds[0] && <PublishTarget projectId={targetIds[0]} targetIds={targetIds} />}
+        {risks ? (
+          <WriteWarnings warnings={risks} projectIds={targetIds} />
+        ) : (
+          <div>Could not check it for warnings.</div>
+        )}
       </>,
       { label: isPartial ? 'Undo the rest' : 'Undo now', run: () => void applyUndos(undos, leftAlone, options) },
     );

@@ -2,7 +2,6 @@
 import { fireEvent, screen } from '@testing-library/react';
 import { mockApi, problem, renderPage } from '../../../test/render-page';
 import { PutSecret } from './put-secret';
-import { PlaintextWarning } from './plaintext-warning';
 import { suggestSecretName } from './secret-name-input';
 
 describe('PutSecret', () => {
@@ -63,14 +62,4 @@ it('suggests an unused name based on the path', () => {
   expect(suggestSecretName(['db', 'password'], [])).toBe('db-password');
   expect(suggestSecretName(['servers', 0, 'api key'], ['servers-api-key'])).toBe('servers-api-key-2');
   expect(suggestSecretName([], [])).toBe('secret');
-});
-
-it('warns that a value replaced by a secret reference remains in the history', () => {
-  const before = { pointer: '/db/password', before: '"hunter2"' };
-  const { container } = renderPage(
-    <PlaintextWarning configs={[{ key: 'app', changes: [{ ...before, after: '"other"' }] }]} />,
-  );
-  expect(container.textContent).not.toContain('history');
-  renderPage(<PlaintextWarning configs={[{ key: 'app', changes: [{ ...before, after: '{"$secret":"db"}' }] }]} />);
-  expect(screen.getByRole('alert').textContent).toMatch(/remains in the history.*db › password/);
 });

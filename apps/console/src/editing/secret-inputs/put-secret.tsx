@@ -12,6 +12,7 @@ import { notifySuccess } from '../../ui/notices';
 import { SecretDialog } from './secret-dialog';
 import { validateSecretName, SecretNameInput } from './secret-name-input';
 import { SecretValueInput } from './secret-value-input';
+import { useStrictWrite } from './use-strict-write';
 
 interface PutSecretProps {
   readonly projectId: string;
@@ -38,11 +39,13 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
   // treats that name as a rotation, so that the user can open a change request.
   const [nameNeedingApproval, setNameNeedingApproval] = useState<string>();
   const { protectsSecrets } = useProtection(projectId);
-  const saveSecret = usePutSecret(projectId, ({ usedBy }) => {
+  const { warnings, sendStrictly } = useStrictWrite();
+  const onSaved = ({ usedBy }: Secret): void => {
     const consequence = usedBy.length === 0 ? '' : ` ${describeAffectedConfigs(usedBy)} a new version with this value.`;
     notifySuccess(`Saved secret ${name}.${consequence}`);
     onClose();
-  });
+  };
+  const saveSecret = usePutSecret(projectId, onSaved, existing && sendStrictly);
   const asksForName = fixedName === undefined;
   const canOpenChangeRequest = existing !== undefined || name === nameNeedingApproval;
   const isUsed = existing !== undefined && existing.usedBy.length > 0;
@@ -67,12 +70,15 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
   const openRotation: SendRequest = ({ stages, checks, ignore, publishOnApproval }, header) => {
     const params = { path: { projectId, name }, header };
     const body = { value, note, keepPrevious: shouldKeepPrevious, stages, checks, ignore, publishOnApproval };
-    return dataOf(api.POST('/v1/projects/{projectId}/secrets/{name}/rotations', { params, body }));
+    return sendStrictly((query) =>
+      dataOf(api.POST('/v1/projects/{projectId}/secrets/{name}/rotations', { params: { ...params, query }, body })),
+    );
   };
   // For a rotation, these buttons replace the dialog's own submit button and error message, and handle Enter.
   // They either write the secret directly (`save`) or open a change request (`openRotation`).
   const rotationActions = (
     <PublishActions
+      dryRun={{ previews: [], warnings }}
       projectId={projectId}
       label={label}
       disabledReason={disabledReason}

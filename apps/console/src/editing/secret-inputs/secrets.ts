@@ -4,6 +4,7 @@ import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import { fetchAllPages, queryClient } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
+import type { SendWrite } from './use-strict-write';
 
 /** A secret's metadata. The console never receives its value. */
 export type Secret = ApiSchemas['SecretDto'];
@@ -34,11 +35,17 @@ function cacheSecret(secret: Secret): void {
   );
 }
 
-export const usePutSecret = (projectId: string, onSaved: (secret: Secret) => void) =>
+export const usePutSecret = (
+  projectId: string,
+  onSaved: (secret: Secret) => void,
+  sendWrite: SendWrite = (send) => send({}),
+) =>
   useChange(
     ({ name, ...body }: SecretInput, header) => {
       const params = { path: { projectId, name }, header };
-      return dataOf(api.PUT('/v1/projects/{projectId}/secrets/{name}', { params, body })).catch((error: unknown) => {
+      return sendWrite((query) =>
+        dataOf(api.PUT('/v1/projects/{projectId}/secrets/{name}', { params: { ...params, query }, body })),
+      ).catch((error: unknown) => {
         // An urgent rotation must not wait for an upgrade to finish.
         if (body.keepPrevious && hasCode(error, 'cluster-upgrading'))
           throw new Error('The previous value cannot be kept during an upgrade. Turn that off to rotate now.');

@@ -5,6 +5,7 @@ import { useState } from 'react';
 import { hasCode } from '../../api/problem';
 import type { ChangeRequestDetail } from '../../api/change-requests';
 import { changeRequestQuery as requestQuery, closedStates } from '../../api/change-requests';
+import { WriteWarnings } from '../../editing/publishing/write-warnings';
 import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
 import { Screen } from '../../ui/screen';
@@ -56,6 +57,7 @@ function BackLink() {
 
 function RequestView({ request }: { request: ChangeRequestDetail }) {
   const { title, items, state, isLive, note, emergency } = request;
+  const isPending = !isLive && !closedStates.includes(state);
   /** Hash of the content that the user has reviewed. The server rejects a decision if the content has changed since. */
   const [reviewedHash, setReviewedHash] = useState(request.hash);
   return (
@@ -72,6 +74,7 @@ function RequestView({ request }: { request: ChangeRequestDetail }) {
     >
       <RequestRollout request={request} />
       <RequestProblem request={request} />
+      {isPending && <WriteWarnings warnings={request.warnings} projectIds={request.projectIds} />}
       {request.actions.includes('reopen') && <ReopenRequest request={request} />}
       <div className="request-page">
         <RequestDetails request={request} />
@@ -89,7 +92,7 @@ function RequestView({ request }: { request: ChangeRequestDetail }) {
           {request.rotation ? (
             <RequestedRotation projectId={request.projectIds[0] ?? ''} rotation={request.rotation} />
           ) : (
-            <RequestedChanges items={items} isPending={!isLive && !closedStates.includes(state)} />
+            <RequestedChanges items={items} isPending={isPending} />
           )}
           <RequestDiscussion request={request} />
         </div>

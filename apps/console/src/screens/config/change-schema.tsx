@@ -5,6 +5,7 @@ import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { checkAgainstSchema } from '../../api/content-check';
 import { useSubject } from '../../api/subject';
+import { useDryRun } from '../../api/dry-run';
 import type { EditSession } from '../../editing/document/edit-session';
 import { toBaseVersion } from '../../editing/document/edit-session';
 import { DiffView } from '../../editing/document/diff-view';
@@ -51,6 +52,8 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
     queryFn: ({ signal }) => checkAgainstSchema(schemaId ?? '', isPlainData)(text, signal),
   });
   const publication = { text, note, ...(schemaId !== null && { schemaId }) };
+  const request = buildPublishRequest(current, base.version, publication, `Change the schema of ${current.key}`);
+  const dryRun = useDryRun(validation.data?.length === 0 ? request.items : []);
   const publish = useMutation({
     mutationFn: (intent: WriteIntent) => publishText(current, base.version, { ...publication, ...intent }),
     onSuccess: (published) => {
@@ -99,6 +102,7 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
         )}
         <NoteInput value={note} onChange={setNote} />
         <PublishActions
+          dryRun={dryRun}
           projectId={projectId}
           label="Publish"
           onPublish={publish.mutate}
@@ -108,9 +112,7 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
           disabled={validation.data?.length !== 0}
           isValidated={isValidated}
           changes={[{ projectId, operation: 'update', changesSchema: true }]}
-          buildRequest={() =>
-            buildPublishRequest(current, base.version, publication, `Change the schema of ${current.key}`)
-          }
+          buildRequest={() => request}
           onRequested={() => {
             editSession.discard();
             onClose();

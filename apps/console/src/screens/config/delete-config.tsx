@@ -3,9 +3,9 @@ import { useDisclosure } from '@mantine/hooks';
 import { useNavigate } from '@tanstack/react-router';
 import { api, dataOf } from '../../api/client';
 import type { ApiSchemas } from '../../api/client';
+import { useDryRun } from '../../api/dry-run';
 import { useChange } from '../../ui/use-change';
 import type { EditSession } from '../../editing/document/edit-session';
-import { DryRunWarnings } from '../../editing/publishing/dry-run-warnings';
 import { PublishActions } from '../../editing/publishing/publish-actions';
 import { truncateTitle } from '../../editing/publishing/request-notices';
 import { undoChanges } from '../../editing/publishing/undo-changes';
@@ -33,6 +33,7 @@ export function DeleteConfig({ current, editSession }: DeleteConfigProps) {
   const navigate = useNavigate();
   const [isConfirming, dialog] = useDisclosure();
   const items = [{ projectId, key, operation: 'delete' as const, expectedVersion: version }];
+  const dryRun = useDryRun(isConfirming ? items : []);
   const remove = useChange(
     (emergency: string | undefined, header) => {
       const query = { expectedVersion: version, ...(emergency && { emergency }) };
@@ -66,28 +67,26 @@ export function DeleteConfig({ current, editSession }: DeleteConfigProps) {
           name={key}
           onClose={dialog.close}
           footer={(isConfirmed) => (
-            <>
-              <DryRunWarnings items={items} />
-              <PublishActions
-                projectId={projectId}
-                label="Delete"
-                color="red"
-                onPublish={({ emergency }) => remove.mutate(emergency)}
-                isPublishing={remove.isPending}
-                error={remove.error}
-                disabled={!isConfirmed}
-                changes={items}
-                buildRequest={() => ({
-                  title: truncateTitle(`Delete ${key}`),
-                  items,
-                })}
-                onRequested={dialog.close}
-                onBack={dialog.close}
-                backLabel="Cancel"
-              >
-                {null}
-              </PublishActions>
-            </>
+            <PublishActions
+              dryRun={dryRun}
+              projectId={projectId}
+              label="Delete"
+              color="red"
+              onPublish={({ emergency }) => remove.mutate(emergency)}
+              isPublishing={remove.isPending}
+              error={remove.error}
+              disabled={!isConfirmed}
+              changes={items}
+              buildRequest={() => ({
+                title: truncateTitle(`Delete ${key}`),
+                items,
+              })}
+              onRequested={dialog.close}
+              onBack={dialog.close}
+              backLabel="Cancel"
+            >
+              {null}
+            </PublishActions>
           )}
         />
       )}

@@ -3,6 +3,7 @@ import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { lazy, Suspense } from 'react';
 import { projectPermissionsQuery, revisionQuery, revisionsQuery } from '../../api/queries';
+import { useDryRun } from '../../api/dry-run';
 import type { DraftKey } from '../../editing/document/drafts';
 import { DryRunWarnings } from '../../editing/publishing/dry-run-warnings';
 import { notifyRejection } from '../../editing/publishing/request-notices';
@@ -29,6 +30,8 @@ export function MissingConfig({ draftKey: { projectId, key }, children }: Missin
     enabled: entryBeforeDeletion !== undefined && !removal,
   });
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  const canRestore = !removal && lastRevision && access?.permissions.includes('config.create');
+  const dryRun = useDryRun(canRestore ? buildRestoreRequest(lastRevision).items : []);
   const restore = useMutation({
     mutationFn: recreateConfig,
     onError: (error, deleted) => notifyRejection(error, () => buildRestoreRequest(deleted)),
@@ -49,10 +52,10 @@ export function MissingConfig({ draftKey: { projectId, key }, children }: Missin
               Create it again, or restore a version that remains with <code>cg restore</code>.
             </span>
           )}
-          {!removal && lastRevision && access?.permissions.includes('config.create') && (
+          {canRestore && (
             <>
-              <DryRunWarnings items={buildRestoreRequest(lastRevision).items ?? []} />
-              <Button onClick={() => restore.mutate(lastRevision)} loading={restore.isPending}>
+              <DryRunWarnings dryRun={dryRun} />
+              <Button onClick={() => restore.mutate(lastRevision)} loading={restore.isPending || dryRun.isPending}>
                 Restore version {lastRevision.version}
               </Button>
             </>

@@ -6,6 +6,7 @@ import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
 import { hasCode } from '../../api/problem';
 import { configQuery, queryClient } from '../../api/queries';
+import { useDryRun } from '../../api/dry-run';
 import type { BaseVersion, EditSession } from '../../editing/document/edit-session';
 import { toBaseVersion } from '../../editing/document/edit-session';
 import { DiffView } from '../../editing/document/diff-view';
@@ -57,6 +58,8 @@ async function saveSchema(
 export function PublishWithSchema({ current, editSession, generated, text, base, onClose }: PublishWithSchemaProps) {
   const { projectId, key } = current;
   const [savedSchema, setSavedSchema] = useState<SavedSchema>();
+  const draft = { operation: 'update', expectedVersion: base.version, content: new JsonText(text) } as const;
+  const dryRun = useDryRun(text === base.text ? [] : [{ projectId, key, ...draft }]);
   const preparePublication = async () => {
     const saved = await saveSchema(generated, savedSchema);
     setSavedSchema(saved);
@@ -90,6 +93,7 @@ export function PublishWithSchema({ current, editSession, generated, text, base,
         </Text>
       )}
       <PublishActions
+        dryRun={dryRun}
         projectId={projectId}
         label="Publish with this schema"
         onPublish={publish.mutate}

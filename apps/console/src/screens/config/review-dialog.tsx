@@ -8,12 +8,11 @@ import { DiffView } from '../../editing/document/diff-view';
 import { type EditSession, toBaseVersion } from '../../editing/document/edit-session';
 import type { Change } from '../../json/json-changes';
 import { patchBetween } from '../../api/json-patches';
+import { useDryRun } from '../../api/dry-run';
 import { JsonText } from '../../json/json-text';
 import { formatSecretChange } from '../../json/secret-references';
-import { DryRunWarnings } from '../../editing/publishing/dry-run-warnings';
 import { PublishActions } from '../../editing/publishing/publish-actions';
 import { truncateTitle } from '../../editing/publishing/request-notices';
-import { PlaintextWarning } from '../../editing/secret-inputs/plaintext-warning';
 import { formatChangePath, referenceSuffix } from '../../json/pointer-labels';
 import { ChangeList, schemaOf } from '../../ui/change-list';
 import { NoteInput } from '../../ui/note-input';
@@ -76,6 +75,7 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
     expectedVersion: base.version,
     content: new JsonText(text),
   };
+  const dryRun = useDryRun([item]);
   const isConflict = hasCode(publish.error, 'version-conflict');
   return (
     <Modal opened onClose={onClose} size="xl" title={`Publish ${current.key}`}>
@@ -85,11 +85,10 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
           schemas={latestSchema && [currentSchema, { ...currentSchema, version: latestSchema.version }]}
         />
         <DiffView areChangesListed before={base.text} after={text} labels={[`Version ${base.version}`, 'Your draft']} />
-        <PlaintextWarning configs={[{ key: current.key, changes }]} />
-        <DryRunWarnings items={[item]} />
         <NoteInput value={note} onChange={setNote} autoFocus />
         {retryReason && <Text role="status">{retryReason} Retrying…</Text>}
         <PublishActions
+          dryRun={dryRun}
           projectId={current.projectId}
           label="Publish"
           canRollOut

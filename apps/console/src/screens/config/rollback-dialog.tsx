@@ -4,12 +4,11 @@ import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { projectPermissionsQuery, revisionQuery, schemaQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
+import { useDryRun } from '../../api/dry-run';
 import { DiffView } from '../../editing/document/diff-view';
 import { toBaseVersion } from '../../editing/document/edit-session';
 import type { EditSession } from '../../editing/document/edit-session';
 import { changesBetween } from '../../json/json-changes';
-import { JsonText } from '../../json/json-text';
-import { DryRunWarnings } from '../../editing/publishing/dry-run-warnings';
 import { PublishActions } from '../../editing/publishing/publish-actions';
 import type { WriteIntent } from '../../editing/publishing/publish-actions';
 import { holdsPlainData, PlainDataContext } from '../../ui/plain-data-context';
@@ -60,6 +59,17 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
   const isIdentical = changes.length === 0 && !(includesSchema && isSchemaChanged(currentSchema, pastSchema));
   const schemaId = includesSchema && currentSchema.id !== pastSchema.id ? pastSchema.id : null;
   const publication = { text: after.text, note, ...(schemaId !== null && { schemaId }) };
+  const request = buildPublishRequest(
+    current,
+    current.version,
+    publication,
+    `Roll back ${key} to version ${after.version}`,
+  );
+  // A rollback item needs the admin role and keeps the schema. An update gets no warning about rotated secrets.
+  const isUpdate = !includesSchema || schemaId !== null;
+  const rollback = { operation: 'rollback', targetVersion: after.version, expectedVersion: current.version } as const;
+  const items = isUpdate ? request.items : [{ projectId, key, ...rollback }];
+  const dryRun = useDryRun(access && !isIdentical ? items : []);
   const publish = useMutation({
     mutationFn: (intent: WriteIntent) => rollBack(current, after, note, intent),
     onSuccess: (published) => {
@@ -69,7 +79,9 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
   });
   return (
     <Stack>
-      <RevisionSecretsWarning config={current} at={targetRevision.createdAt} text={after.text} />
+      {(isUpdate || isIdentical) && (
+        <RevisionSecretsWarning config={current} at={targetRevision.createdAt} text={after.text} />
+      )}
       {isIdentical ? (
         <Text>This version has the same content as the current one.</Text>
       ) : (
@@ -89,22 +101,10 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
           roll back the schema, so the values are validated against the current one.
         </Text>
       )}
-      {!isIdentical && (
-        <DryRunWarnings
-          items={[
-            {
-              projectId,
-              key,
-              operation: 'update',
-              expectedVersion: current.version,
-              content: new JsonText(after.text),
-            },
-          ]}
-        />
-      )}
       {hasDraft && <Text>Your unpublished draft is not affected.</Text>}
       {!isIdentical && <NoteInput value={note} onChange={setNote} autoFocus />}
       <PublishActions
+        dryRun={dryRun}
         projectId={projectId}
         label="Roll back"
         canRollOut
@@ -116,14 +116,7 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
         error={publish.error}
         disabled={isIdentical || access === undefined}
         changes={[{ projectId, operation: 'update', changesSchema: schemaId !== null }]}
-        buildRequest={() =>
-          buildPublishRequest(
-            current,
-            current.version,
-            publication,
-            `Roll back ${current.key} to version ${after.version}`,
-          )
-        }
+        buildRequest={() => request}
         onRequested={onClose}
         onBack={onClose}
       />

@@ -23,8 +23,6 @@ const maxUnfoldedItems = 6;
 const pageSize = 50;
 const unchangedGroup = 'No changed values';
 
-const hasWarning = (item: Item): boolean => wouldBeRejected(item) || Boolean(item.springWarnings?.length);
-
 /** Lists previewed changes by the name of their environment, production first, to be selected as a group or singly. */
 export function ItemList({ items, ...selection }: ItemListProps) {
   const infos = useProjectInfos(items.map(({ projectId }) => projectId));
@@ -52,7 +50,7 @@ export function ItemList({ items, ...selection }: ItemListProps) {
             </GroupCheckbox>
             <details
               className="chosen"
-              open={members.some(hasWarning) || (items.length <= maxUnfoldedItems && name !== unchangedGroup)}
+              open={members.some(wouldBeRejected) || (items.length <= maxUnfoldedItems && name !== unchangedGroup)}
             >
               <summary className="hint">Configs and changes</summary>
               <Previews items={members} {...selection} />

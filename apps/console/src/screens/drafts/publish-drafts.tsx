@@ -11,13 +11,12 @@ import { draftOf, deleteDraft } from '../../editing/document/drafts';
 import { rebaseDraft } from '../../editing/document/rebase-draft';
 import { changesBetween } from '../../json/json-changes';
 import { patchBetween } from '../../api/json-patches';
+import { useDryRun } from '../../api/dry-run';
 import { JsonText } from '../../json/json-text';
 import { parseJson } from '../../json/json-tree';
-import { DryRunWarnings, useDryRun } from '../../editing/publishing/dry-run-warnings';
 import { PublishActions } from '../../editing/publishing/publish-actions';
 import type { WriteIntent } from '../../editing/publishing/publish-actions';
 import { truncateTitle } from '../../editing/publishing/request-notices';
-import { PlaintextWarning, toChangedConfig } from '../../editing/secret-inputs/plaintext-warning';
 import type { ProjectFamily } from '../../ui/project-family';
 import { holdsPlainData } from '../../ui/plain-data-context';
 import { ChangeList } from '../../ui/change-list';
@@ -90,7 +89,8 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
   const approvals = useQueries({ queries: targets.map(({ id }) => projectProtectionQuery(id)) }).map(
     ({ data }) => data?.approvals ?? 0,
   );
-  const { previews } = useDryRun(selectedDrafts.map(toItem));
+  const dryRun = useDryRun(selectedDrafts.map(toItem));
+  const { previews } = dryRun;
   useEffect(() => {
     for (const item of previews) if (item.errors.some(({ currentVersion }) => currentVersion)) refetchConfig(item);
   }, [previews]);
@@ -209,8 +209,6 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
             together. Deselect its drafts to publish the others now.
           </Text>
         )}
-        <PlaintextWarning configs={previews.map(toChangedConfig)} />
-        <DryRunWarnings items={buildChangeset(selectedDrafts).items} />
         <Group align="flex-start">
           <TextInput
             label="Title"
@@ -233,6 +231,7 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
           // A confirmation of the size guard must not carry over to other drafts.
           key={`${drafts.length} ${[...excludedIds].join()}`}
           projectId={strictest.id}
+          dryRun={dryRun}
           changes={selectedDrafts.map(({ projectId }) => ({ projectId, operation: 'update' }))}
           label={publishLabel(selectedDrafts.length, drafts.length)}
           canRollOut={targets.length <= 1}

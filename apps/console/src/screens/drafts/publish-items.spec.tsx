@@ -1,6 +1,6 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { screen, waitFor } from '@testing-library/react';
-import { mockApi, postedBodies, problem, renderPage } from '../../../test/render-page';
+import { mockApi, postedBodies, problem, publishedChangesets, renderPage, withDryRun } from '../../../test/render-page';
 import type { ChangeItem } from '../../api/change-requests';
 import { JsonText } from '../../json/json-text';
 import { Notices } from '../../ui/notices';
@@ -53,7 +53,7 @@ describe('PublishItems', () => {
       ...projectRoutes,
       'GET /v1/projects/live': project('live', 'production'),
       'GET /v1/projects/shop': project('shop'),
-      'POST /v1/changesets': respond ?? { id: 'c1', index: 9 },
+      'POST /v1/changesets': withDryRun(respond ?? (() => ({ id: 'c1', index: 9 }))),
       'POST /v1/requests': { id: 'r1', state: 'open', projectIds: ['live'], approvals: [], approvalsNeeded: 1 },
     });
     const onClose = jest.fn();
@@ -105,10 +105,10 @@ describe('PublishItems', () => {
     await user.click(live as HTMLElement);
     await user.click(await enabledButton('Replace in 1 config'));
     await waitFor(() => expect(onClose).toHaveBeenCalledTimes(1));
-    expect(postedBodies('/v1/changesets')).toMatchObject([
+    expect(publishedChangesets()).toMatchObject([
       { title: 'Replace old with new', note: 'Replace old with new', items: [{ projectId: 'live', key: 'a' }] },
     ]);
-    expect(postedBodies('/v1/changesets')[0]?.items).toHaveLength(1);
+    expect(publishedChangesets()[0]?.items).toHaveLength(1);
   });
 
   const validPreviews = [preview('shop', 'a'), preview('live', 'a'), preview('live', 'b')];
@@ -128,7 +128,9 @@ describe('PublishItems', () => {
     await screen.findByText(/^This undoes only a part of the change/);
     await user.click(await enabledButton('Replace in 2 changes'));
     await screen.findByText('Partly undone: 1 config was not undone.');
-    expect(postedBodies('/v1/changesets')).toMatchObject([{ reverts: 7, items: [{ key: 'a' }, { key: 'a' }] }]);
+    const undo = { reverts: 7, items: [{ key: 'a' }, { key: 'a' }] };
+    expect(postedBodies('/v1/changesets').at(-2)).toMatchObject({ ...undo, dryRun: true });
+    expect(publishedChangesets()).toMatchObject([undo]);
   });
 
   it('warns if an undo turns values into overrides', async () => {
@@ -154,7 +156,7 @@ describe('PublishItems', () => {
     });
     await user.click(await enabledButton('Request approval'));
     await waitFor(() => expect(postedBodies('/v1/requests')).toHaveLength(1));
-    expect(postedBodies('/v1/changesets')).toEqual([]);
+    expect(publishedChangesets()).toEqual([]);
     expect(postedBodies('/v1/requests')).toMatchObject([
       {
         title: 'Replace old with new',

@@ -1,10 +1,9 @@
 import { findStagedProjects, formatCount, splitByStages, truncate } from '@config-guardian/values';
 import { Alert, Stack } from '@mantine/core';
 import type { QueryKey } from '@tanstack/react-query';
-import { useMutation, useQueries, useQuery } from '@tanstack/react-query';
+import { useMutation, useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
-import { projectProtectionQuery } from '../../api/change-requests';
 import type { ChangeItem } from '../../api/change-requests';
 import { api, dataOf } from '../../api/client';
 import type { ApiSchemas } from '../../api/client';
@@ -12,19 +11,13 @@ import { messageOf } from '../../api/problem';
 import { queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
 import { safeguardsQuery } from '../../api/rollouts';
-import {
-  AffectedRequestsWarning,
-  DryRunFailure,
-  PartialUndoWarning,
-  useDryRun,
-} from '../../editing/publishing/dry-run-warnings';
-import { ExpiryWarnings } from '../../editing/publishing/expiry-warnings';
+import { useChangesetsDryRun } from '../../api/dry-run';
 import { PublishActions } from '../../editing/publishing/publish-actions';
 import type { WriteIntent } from '../../editing/publishing/publish-actions';
 import { truncateTitle } from '../../editing/publishing/request-notices';
 import { describeLeftAlone, summarizeLeftAlone, undoChanges } from '../../editing/publishing/undo-changes';
 import type { LeftAlone, PastChange, UndoPlan } from '../../editing/publishing/undo-changes';
-import { PlaintextWarning, toChangedConfig } from '../../editing/secret-inputs/plaintext-warning';
+import { WriteWarnings } from '../../editing/publishing/write-warnings';
 import { isInProduction, useProjectInfos } from '../../editing/publishing/project-info';
 import { Icon } from '../../ui/icons';
 import { NoteInput } from '../../ui/note-input';
@@ -44,6 +37,7 @@ type ConfigRef = Pick<Item, 'projectId' | 'key'>;
 /** Changes proposed by the server, each with a dry-run preview. */
 export type Proposal = ApiSchemas['ProposedChangesDto'] &
   Partial<Pick<UndoPlan, 'reverts' | 'leftAlone' | 'newOverrides'>> &
+  Pick<ApiSchemas['ProposedReplacementDto'], 'warnings'> &
   Pick<ApiSchemas['RestorationDto'], 'changedSecrets' | 'skippedKeys'> & {
     /** For each item, the patch that a change request gets in its place, if there is one. */
     readonly patches?: readonly ChangeItem['patch'][];
@@ -99,6 +93,7 @@ export function PublishItems({ queryKey, fetchProposal, emptyMessage, intro, ...
             {proposal.skippedKeys?.length ? <SkippedConfigs keys={proposal.skippedKeys} /> : <p>{emptyMessage}</p>}
             <LeftAloneWarning leftAlone={proposal.leftAlone ?? []} />
             <ChangedSecretsWarning names={proposal.changedSecrets} />
+            <WriteWarnings warnings={proposal.warnings} />
           </Stack>
         ) : (
           <Stack>
@@ -185,6 +180,7 @@ function ItemSelection({
     changedSecrets = [],
     skippedKeys = [],
     patches,
+    warnings = [],
     batches = [items],
   },
   title,
@@ -244,12 +240,8 @@ function ItemSelection({
   const affectedQueryKeys = [...projectIds.map((id) => ['project', id]), ['activity'], ['found']];
   // Leaving a config out is a choice, except in an undo, where it leaves a state that never existed before.
   const omittedCount = previews.length - (isUndo ? selectedItems : selectableItems).length;
-  // The proposal's warnings describe all of its items, so a subset needs a dry run. A partial undo has its own warning.
-  const isSubset = selectedItems.length < previews.length;
-  const protections = useQueries({
-    queries: (isSubset && !isUndo ? affectedProjectIds : []).map(projectProtectionQuery),
-  });
-  const subsetDryRun = useDryRun(protections.some(({ data }) => data?.approvals) ? (selectedBatches[0] ?? []) : []);
+  const dryRun = useChangesetsDryRun(selectedBatches.map((batch) => ({ items: batch, ...(reverts && { reverts }) })));
+  const warnsOfPartialUndo = dryRun.warnings.some(({ code }) => code === 'undo-incomplete');
   const report = ({ changes, publishedItems, error }: Outcome): void => {
     const subject = describeItems(publishedItems);
     const failedCount = selectedItems.length - publishedItems.length;
@@ -294,13 +286,8 @@ function ItemSelection({
   return (
     <>
       <ItemList items={previews} isSelected={isSelected} onSelect={hasCheckboxes ? setSelected : undefined} />
-      <PlaintextWarning configs={selectedItems.map(toChangedConfig)} />
       <DeletionWarning items={selectedItems} />
-      <AffectedRequestsWarning previews={selectedItems} />
-      <ExpiryWarnings previews={selectedItems} />
-      <DryRunFailure dryRun={subsetDryRun} />
-      <PartialUndoWarning previews={isSubset ? subsetDryRun.previews : previews} />
-      {isUndo && omittedCount > 0 && selectedItems.length > 0 && (
+      {isUndo && omittedCount > 0 && selectedItems.length > 0 && !warnsOfPartialUndo && (
         <p className="error">
           This undoes only a part of the change. The result is a combination that was never published or approved.
         </p>
@@ -313,6 +300,7 @@ function ItemSelection({
       )}
       <NoteInput value={note} onChange={setNote} />
       <PublishActions
+        dryRun={{ ...dryRun, previews: selectedItems, warnings: [...warnings, ...dryRun.warnings] }}
         projectId={strictestProjectId}
         label={hasCheckboxes ? `${submitLabel} ${selectedCount}` : submitLabel}
         onPublish={publish.mutate}

@@ -1,5 +1,5 @@
 import { isJsonObject, jsonText, parseStored } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import type { JsonValue, Warning } from '@config-guardian/values';
 import type { ChangeItem } from '../../api/change-requests';
 import type { ApiSchemas } from '../../api/client';
 import { importConfigs } from '../../api/import';
@@ -17,6 +17,7 @@ interface ImportInput extends ProjectFile {
 export interface ImportPlan extends ImportInput {
   /** The changes, grouped by changeset. */
   readonly batches: readonly (readonly ApiSchemas['DryRunItemDto'][])[];
+  readonly writeWarnings: readonly Warning[];
   readonly newSchemas: readonly string[];
   /** The number of configs in the file, including those that change nothing. */
   readonly configCount: number;
@@ -26,10 +27,11 @@ const fieldsOf = (value: JsonValue = null): Readonly<Record<string, JsonValue>> 
 
 export async function planImport(input: ImportInput): Promise<ImportPlan> {
   const { projectId, json, onConflict } = input;
-  const { changesets, schemas } = await importConfigs(projectId, json, { dryRun: true, onConflict });
+  const { changesets, schemas, warnings = [] } = await importConfigs(projectId, json, { dryRun: true, onConflict });
   return {
     ...input,
     batches: changesets.flatMap((changeset) => ('valid' in changeset ? [changeset.items] : [])),
+    writeWarnings: warnings,
     newSchemas: schemas,
     configCount: Object.keys(fieldsOf(fieldsOf(parseStored(json))['configs'])).length,
   };

@@ -30,6 +30,7 @@ function renderPreview(...batches: ImportPlan['batches']) {
     projectId: 'shop',
     json: '{"format":1,"configs":{"a":{"content":1},"b":{"content":2},"unchanged":{"content":3}}}',
     warnings: [],
+    writeWarnings: [],
     onConflict: 'replace',
     batches,
     newSchemas: [],
@@ -50,15 +51,6 @@ function renderPreview(...batches: ImportPlan['batches']) {
 describe('the preview of an import', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  it('warns about each secret that becomes plain text, also in configs that are not shown yet', () => {
-    const secret = '{"$secret":"db"}';
-    const template = '{"$template":"{{secret db}}"}';
-    const others = Array.from({ length: 20 }, (_, n) => update(`other-${n}`));
-    renderPreview([...others, update('db', secret), update('kept', secret, template), update('url', template)]);
-    const warning = screen.getByRole('alert', { name: 'This replaces a secret with plain text' });
-    expect(warning.textContent).toContain('value of db › password, url › password, and the history');
-  });
-
   it('tells a template from the same value as plain data', () => {
     renderPreview([
       update('a', '1', '{"$template":"a"}'),
@@ -68,17 +60,6 @@ describe('the preview of an import', () => {
       'template "a"',
       '{"$template":"b"}',
     ]);
-  });
-
-  it('warns about new {cipher} values', () => {
-    renderPreview([update('db', '{"old":"{cipher}1"}', '{"old":"{cipher}1","new":"{cipher}2"}')]);
-    const warning = screen.getByRole('alert', { name: '{cipher} values are not decrypted' });
-    expect(warning.textContent).toContain('get db › password › new still encrypted');
-  });
-
-  it('shows which field hides another from Spring clients', () => {
-    renderPreview([{ ...update('a'), springWarnings: ['Spring clients get only /a.b.'] }]);
-    expect(screen.queryByText('Spring clients get only /a.b.')).not.toBeNull();
   });
 
   it('sends only the previewed configs with their versions, and explains a conflict', async () => {

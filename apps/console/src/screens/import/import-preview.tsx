@@ -4,13 +4,10 @@ import { useState } from 'react';
 import { formatCount } from '@config-guardian/values';
 import { Problem } from '../../api/problem';
 import { queryClient } from '../../api/queries';
-import { AffectedRequestsWarning } from '../../editing/publishing/dry-run-warnings';
-import { ExpiryWarnings } from '../../editing/publishing/expiry-warnings';
 import { PublishActions } from '../../editing/publishing/publish-actions';
 import type { WriteIntent } from '../../editing/publishing/publish-actions';
 import { undoChangesets } from '../../editing/publishing/undo-changes';
 import { canRollOut, ConfigPreview, needsApproval, wouldBeRejected } from '../promotion/config-preview';
-import { PlaintextWarning, toChangedConfig } from '../../editing/secret-inputs/plaintext-warning';
 import { NoteInput } from '../../ui/note-input';
 import { notifySuccess, notifyWarning } from '../../ui/notices';
 import { UserText } from '../../ui/user-text';
@@ -83,11 +80,9 @@ export function ImportPreview({ plan, onBack, onClose }: ImportPreviewProps) {
       {batches.length > 1 && (
         <Text size="sm">These configs are published as {batches.length} changesets, one after another.</Text>
       )}
-      <PlaintextWarning configs={items.map(toChangedConfig)} />
-      <AffectedRequestsWarning previews={items} />
-      <ExpiryWarnings previews={items} />
       <NoteInput value={note} onChange={setNote} />
       <PublishActions
+        dryRun={{ previews: items, warnings: plan.writeWarnings }}
         projectId={projectId}
         label="Import"
         onPublish={publish.mutate}

@@ -1,5 +1,5 @@
 import { formatOfFileName } from '@config-guardian/values';
-import { Box, Button, Group, Tabs, Text } from '@mantine/core';
+import { Button, Group, Tabs, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useMemo, useState } from 'react';
 import { checkAgainstSchema } from '../../api/content-check';
@@ -20,7 +20,6 @@ import { formatErrorWithPath } from '../../editing/form/errors/format-error';
 import { locateErrors } from '../../editing/form/errors/locate-errors';
 import type { ErrorsByPointer } from '../../editing/form/form-context';
 import { JsonText } from '../../json/json-text';
-import { PlaintextWarning } from '../../editing/secret-inputs/plaintext-warning';
 import { QueryView } from '../../ui/query-view';
 
 interface InitialContentProps {
@@ -39,6 +38,8 @@ export interface Validity {
   readonly disabledReason: string | undefined;
   /** False while the latest edit is being validated. */
   readonly isValidated: boolean;
+  /** The content that was last validated. It changes only when the user pauses typing. */
+  readonly text?: string | undefined;
 }
 
 /** Edits the content of a new config, as a form or as JSON. It starts with the fields that the schema requires. */
@@ -91,7 +92,10 @@ function ContentEditor({
         ? formatErrorWithPath(error)
         : undefined;
   const isValidated = !parsed.root || !isInputComplete || validation?.text === text;
-  useEffect(() => onValidated({ disabledReason, isValidated }), [disabledReason, isValidated, onValidated]);
+  useEffect(
+    () => onValidated({ disabledReason, isValidated, text: validation?.text }),
+    [disabledReason, isValidated, validation?.text, onValidated],
+  );
   return (
     <Tabs defaultValue="form" keepMounted={false}>
       <Tabs.List mb={4}>
@@ -116,11 +120,6 @@ function ContentEditor({
       <Tabs.Panel value="json">
         <JsonEditor document={document} label="Content as JSON" diagnostics={diagnostics} schema={bundle} />
       </Tabs.Panel>
-      {parsed.root && text.includes('{cipher}') && (
-        <Box mt="md">
-          <PlaintextWarning configs={[{ key: configKey, changes: [{ pointer: '', after: text }] }]} />
-        </Box>
-      )}
       {onGenerateSchema && acceptsAnything(bundle) && (
         <Group gap="sm" mt="lg">
           <Button variant="light" onClick={onGenerateSchema} disabled={!parsed.root || !isInputComplete}>

@@ -6,6 +6,7 @@ import { useEffect, useState } from 'react';
 import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
 import { queryClient } from '../../api/queries';
+import { useDryRun } from '../../api/dry-run';
 import type { EditSession } from '../../editing/document/edit-session';
 import { toBaseVersion } from '../../editing/document/edit-session';
 import { deleteDraft, saveDraft, useDraftText } from '../../editing/document/drafts';
@@ -109,6 +110,9 @@ export function NewConfigScreen() {
         ? 'Importing the file'
         : validity.disabledReason;
   const isValidated = !key || !schemaId || validity.isValidated;
+  const isKeyInvalid = /[^\w.-]/.test(key);
+  const content = validity.text && !disabledReason && !isKeyInvalid && new JsonText(validity.text);
+  const dryRun = useDryRun(content ? [{ projectId, key, operation: 'create', schemaId, content }] : []);
   const { contentRef, buttonRowProps } = useSteadyHeight();
   const { root } = editSession?.document.view.get().parsed ?? {};
   if (isGeneratingSchema && root)
@@ -151,7 +155,7 @@ export function NewConfigScreen() {
           autoFocus
           maxLength={255}
           styles={{ input: { fontFamily: 'var(--mantine-font-family-monospace)' } }}
-          error={/[^\w.-]/.test(key) && 'Use only letters a to z, digits, dots, dashes and underscores'}
+          error={isKeyInvalid && 'Use only letters a to z, digits, dots, dashes and underscores'}
           value={key}
           onChange={(event) => setKey(event.currentTarget.value)}
         />
@@ -196,6 +200,7 @@ export function NewConfigScreen() {
         )}
         <Stack {...buttonRowProps}>
           <PublishActions
+            dryRun={dryRun}
             projectId={projectId}
             label="Create config"
             onPublish={(intent) => create.mutate(intent, { onSuccess })}

@@ -1,4 +1,4 @@
-import { Alert, Checkbox } from '@mantine/core';
+import { Checkbox } from '@mantine/core';
 import type { ApiSchemas } from '../../api/client';
 import { formatContentError, formatErrorWithPath } from '../../editing/form/errors/format-error';
 import { changesBetween } from '../../json/json-changes';
@@ -7,7 +7,6 @@ import { isSafeguardError } from '../../editing/publishing/stages/safeguard-noti
 import { resolvesToString } from '../../json/secret-references';
 import { ChangeList, toChanges } from '../../ui/change-list';
 import { ErrorAlert } from '../../ui/error-alert';
-import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';
 
 type Item = ApiSchemas['ChangesetDryRunDto']['items'][number];
@@ -127,11 +126,6 @@ export function ConfigPreview({ item, isSelected, onSelect, isLocked = false }: 
       )}
       <div className={onSelect && 'chosen'}>
         {isLocked ? <RejectionReasons item={item} /> : <ItemChanges item={item} isSelected={isSelected} />}
-        {item.springWarnings?.map((warning) => (
-          <Alert key={warning} color="orange" icon={<Icon name="alert" />} role="status" mt="xs">
-            <UserText>{warning}</UserText>
-          </Alert>
-        ))}
       </div>
     </div>
   );

@@ -5,13 +5,10 @@ import { promote } from '../../api/promotions';
 import { queryClient } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
 import { useDrafts } from '../../editing/document/drafts';
-import { AffectedRequestsWarning } from '../../editing/publishing/dry-run-warnings';
-import { ExpiryWarnings } from '../../editing/publishing/expiry-warnings';
 import { PublishActions } from '../../editing/publishing/publish-actions';
 import type { WriteIntent } from '../../editing/publishing/publish-actions';
 import { truncateTitle } from '../../editing/publishing/request-notices';
 import { undoChangesets } from '../../editing/publishing/undo-changes';
-import { PlaintextWarning, toChangedConfig } from '../../editing/secret-inputs/plaintext-warning';
 import type { Project } from '../../ui/project-family';
 import { ErrorAlert } from '../../ui/error-alert';
 import { NoteInput } from '../../ui/note-input';
@@ -49,7 +46,8 @@ export function PromotionForm({ scope, onChooseBase, onPromoted, onClose }: Prom
   const [note, setNote] = useState('');
   const [visibleCount, setVisibleCount] = useState(pageSize);
   const hasDrafts = useDrafts(source.id).some(({ key }) => key === (configKey ?? key));
-  const { list, items, promotion, previews, previewError, subject } = usePromotion(scope, choices, keepConflicts);
+  const { list, items, promotion, dryRun, previewError, subject } = usePromotion(scope, choices, keepConflicts);
+  const { previews } = dryRun;
   const title = truncateTitle(`Promote ${subject} to ${target.environment}`);
   // The screens of the base project and the other environments also show the target's configs.
   const queryKeys = [['project']];
@@ -152,12 +150,10 @@ export function PromotionForm({ scope, onChooseBase, onPromoted, onClose }: Prom
         </span>
       )}
       {hasDrafts && <span>Your unpublished drafts are not included.</span>}
-      <PlaintextWarning configs={previews.map(toChangedConfig)} />
       <DeletionWarning items={previews} />
-      <AffectedRequestsWarning previews={previews} />
-      <ExpiryWarnings previews={previews} />
       <NoteInput value={note} onChange={setNote} />
       <PublishActions
+        dryRun={dryRun}
         projectId={previews.find(needsApproval)?.projectId ?? target.id}
         label={`Promote to ${target.environment}`}
         onPublish={publish.mutate}

@@ -1,7 +1,7 @@
 import { formatCount, toPromotionItem } from '@config-guardian/values';
 import { useQuery } from '@tanstack/react-query';
 import { previewPromotion } from '../../api/promotions';
-import { useDryRun } from '../../editing/publishing/dry-run-warnings';
+import { useDryRun } from '../../api/dry-run';
 import { subjectOf } from '../value-table/field-names';
 import { fetchDifferences } from './differences';
 import type { Choices, PromotionScope } from './differences';
@@ -33,16 +33,15 @@ export function usePromotion(scope: PromotionScope, choices: Choices, keepConfli
   const keys = configs.map(({ key }) => key);
   const include = keys.flatMap((key) => pointersOf(key).map((pointer) => ({ key, pointer })));
   const body = { from: source.id, keys, mergeText: true, keepConflicts, ...(include.length > 0 && { include }) };
-  // The list already holds the previews of a promotion without these options.
   const wholeDryRun = useQuery({
     ...frozen,
     queryKey: ['promotion', target.id, body],
-    enabled: include.length > 0 || (keepConflicts && keys.length > 0),
+    enabled: keys.length > 0,
     queryFn: () => previewPromotion(target.id, body),
   });
-  const wholePreviews = wholeDryRun.isEnabled
-    ? (wholeDryRun.data?.items ?? [])
-    : configs.flatMap(({ item }) => item ?? []);
+  // The list already holds the previews of a promotion without these options, but not the selection's warnings.
+  const hasOptions = include.length > 0 || keepConflicts;
+  const wholePreviews = hasOptions ? (wholeDryRun.data?.items ?? []) : configs.flatMap(({ item }) => item ?? []);
   // These versions make the promotion fail if a config has changed since the preview.
   const expected = wholePreviews
     .filter(({ projectId }) => projectId === target.id)
@@ -57,8 +56,12 @@ export function usePromotion(scope: PromotionScope, choices: Choices, keepConfli
     list,
     items,
     promotion: keys.length > 0 ? { ...body, expected, include: pinnedInclude } : undefined,
-    previews: [...fieldsDryRun.previews, ...wholePreviews],
-    previewError: fieldsDryRun.error ?? wholeDryRun.error,
+    dryRun: {
+      previews: [...fieldsDryRun.previews, ...wholePreviews],
+      warnings: [...fieldsDryRun.warnings, ...(wholeDryRun.data?.warnings ?? [])],
+      isPending: fieldsDryRun.isPending || (wholeDryRun.isLoading && !wholeDryRun.failureReason),
+    },
+    previewError: fieldsDryRun.error ?? wholeDryRun.failureReason,
     subject: keys.length > 0 ? describe(configNames, 'config') : describe(fieldNames, 'field'),
   };
 }

@@ -37,6 +37,7 @@ async function fetchReplacement(replacement: Replacement) {
     patches: patchesForReplacement(items, preview),
     batches: pages.map((page) => page.items),
     partialMatches: pages.flatMap(({ partialMatches }) => partialMatches),
+    warnings: pages.flatMap(({ warnings = [] }) => warnings),
     hasMore: false,
   };
 }
