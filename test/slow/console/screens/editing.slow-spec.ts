@@ -152,7 +152,7 @@ describeConsole('the web console', () => {
     const viewer: Session = await world.aMember(project, 'viewer');
     const visitor = await newUser();
     await visitor.signIn(viewer, `/projects/${project.id}/environments`);
-    await visitor.page.getByRole('columnheader', { name: 'Values' }).waitFor();
+    await visitor.page.getByRole('columnheader', { name: 'base' }).waitFor();
     await visitor.open(path);
     await visitor.page.getByText('Version 1 by admin').waitFor();
     await visitor.page.getByText('Editing requires the editor role').waitFor();
