@@ -39,6 +39,7 @@ export {
   findSecretReferences,
   isSecretOrTemplate,
   placeholderNames,
+  secretReplacingPlaintext,
 } from './json/secret-references';
 export type { SecretReferenceSite } from './json/secret-references';
 export { shortenPair, truncate } from './text/excerpts';

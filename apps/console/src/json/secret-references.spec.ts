@@ -44,3 +44,9 @@ it('treats a template as a string', () => {
     after: 'template "b"',
   });
 });
+
+it('finds plaintext that a template replaces, unless it already had the placeholder', () => {
+  const change = { pointer: '/url', after: '{"$template":"app:{{secret db}}"}' };
+  expect(findReplacedPlaintext([{ ...change, before: '"app:open"' }])).toEqual(['/url']);
+  expect(findReplacedPlaintext([{ ...change, before: '"app:{{secret db}}"' }])).toEqual([]);
+});

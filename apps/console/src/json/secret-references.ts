@@ -1,7 +1,13 @@
-import { pointerOf } from '@config-guardian/values';
+import {
+  isSecretOrTemplate,
+  type JsonValue,
+  pointerOf,
+  referencedSecretName,
+  secretReplacingPlaintext,
+  templateText,
+} from '@config-guardian/values';
 import type { Change } from './json-changes';
-import type { Path, JsonNode } from './json-tree';
-import { itemsOf, fieldsOf, parseJson } from './json-tree';
+import { itemsOf, fieldsOf, type JsonNode, parseJson, type Path } from './json-tree';
 import { referenceSuffix } from './pointer-labels';
 
 /**
@@ -12,22 +18,19 @@ const referencePattern = /\{\s*"\$(secret(?!"\s*:\s*"")|template)"\s*:\s*("[^"\\
 
 export const referenceTo = (name: string): string => JSON.stringify({ $secret: name });
 
-/** The name of the secret that a value references. */
-export function referencedSecret(json: JsonNode): string | undefined {
-  const [firstField, ...others] = fieldsOf(json);
-  const name: unknown = firstField?.name === '$secret' && others.length === 0 ? firstField.node.value : undefined;
-  return typeof name === 'string' && name !== '' ? name : undefined;
+/** Converts only a scalar or an object with one field, because the form checks every node of a large document. */
+function shallowValueOf(json: JsonNode | undefined): JsonValue | undefined {
+  const [field, ...others] = json ? fieldsOf(json) : [];
+  if (!field) return json?.node.value as JsonValue | undefined;
+  return others.length === 0 ? { [field.name]: (field.node.value ?? null) as JsonValue } : undefined;
 }
 
-/** The text of a value that is a template. */
-export function templateIn(json: JsonNode): string | undefined {
-  const [firstField, ...others] = fieldsOf(json);
-  const text: unknown = firstField?.name === '$template' && others.length === 0 ? firstField.node.value : undefined;
-  return typeof text === 'string' ? text : undefined;
-}
+export const referencedSecret = (json: JsonNode): string | undefined => referencedSecretName(shallowValueOf(json));
+
+export const templateIn = (json: JsonNode): string | undefined => templateText(shallowValueOf(json));
 
 /** Whether the value is a secret reference or a template, in whose place services receive a string. */
-export const resolvesToString = (json: JsonNode): boolean => (referencedSecret(json) ?? templateIn(json)) !== undefined;
+export const resolvesToString = (json: JsonNode): boolean => isSecretOrTemplate(shallowValueOf(json));
 
 export const containsTemplate = (text: string): boolean =>
   text.includes('"$template"') && [...text.matchAll(referencePattern)].some(([, kind]) => kind === 'template');
@@ -36,7 +39,7 @@ export const containsTemplate = (text: string): boolean =>
 export const mayUseSecrets = (text: string): boolean => /"\$(?:secret|template)"/.test(text);
 
 function* referencePointers(json: JsonNode, path: Path, isPlainData: boolean): Generator<string> {
-  if (isPlainData ? referencedSecret(json) !== undefined : resolvesToString(json)) yield pointerOf(path);
+  if (isSecretOrTemplate(shallowValueOf(json), isPlainData)) yield pointerOf(path);
   else {
     for (const [index, item] of itemsOf(json).entries()) yield* referencePointers(item, [...path, index], isPlainData);
     for (const field of fieldsOf(json)) yield* referencePointers(field, [...path, field.name], isPlainData);
@@ -78,12 +81,9 @@ export function formatSecretChange<Item extends Change>(
   };
 }
 
-/** The pointers at which a reference replaces a plaintext string, which remains in the history. */
+/** The pointers at which a secret replaces a plaintext string, which remains in the history. */
 export const findReplacedPlaintext = (changes: readonly Change[]): readonly string[] =>
-  changes.flatMap(({ pointer, before = '', after = '' }) =>
-    /^"./.test(before) && before !== '""' && referencedSecret(parseJson(after).root ?? nullNode) !== undefined
-      ? pointer
-      : [],
-  );
-
-const nullNode: JsonNode = { node: { type: 'null', offset: 0, length: 0 }, source: '' };
+  changes.flatMap(({ pointer, before = '', after = '' }) => {
+    const read = (text: string): JsonValue | undefined => shallowValueOf(parseJson(text).root);
+    return mayUseSecrets(after) && secretReplacingPlaintext(read(before), read(after)) ? pointer : [];
+  });

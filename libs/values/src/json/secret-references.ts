@@ -43,6 +43,15 @@ export const isSecretOrTemplate = (value: JsonValue | undefined, isPlainData = f
 export const placeholderNames = (text: string): readonly string[] =>
   [...findSecretReferences({ $template: text })].map(({ name }) => name);
 
+/** Returns the secret that a reference or template puts in place of a plain string, which remains in the history. */
+export function secretReplacingPlaintext(before?: JsonValue, after?: JsonValue): string | undefined {
+  if (typeof before !== 'string' || before === '') return undefined;
+  // A placeholder that the plain text already had exposed nothing.
+  const earlierNames = placeholderNames(before);
+  const templateNames = placeholderNames(templateText(after) ?? '');
+  return referencedSecretName(after) ?? templateNames.find((name) => !earlierNames.includes(name));
+}
+
 /** Finds the secret references in `before` that have a plain string, number or boolean in their place in `after`. */
 export const findPlainReplacements = (before: JsonValue, after: JsonValue): readonly SecretReferenceSite[] =>
   [...findSecretReferences(before)].filter(({ pointer }) => {

@@ -1,5 +1,5 @@
 import {
-  referencedSecretName,
+  secretReplacingPlaintext,
   findSecretReferences,
   templateText,
   tokensOf,
@@ -91,12 +91,7 @@ export function warnAboutExposedValues(
   changes: readonly Change[],
 ): void {
   for (const { pointer, before, after } of changes) {
-    if (typeof before !== 'string' || before === '') continue;
-    // A placeholder that the plain text already had exposed nothing.
-    const earlierNames = placeholderNames(before);
-    const name =
-      referencedSecretName(after) ??
-      placeholderNames(templateText(after) ?? '').find((used) => !earlierNames.includes(used));
+    const name = secretReplacingPlaintext(before, after);
     if (name === undefined) continue;
     const path = formatReferencePath({ key, pointer, name });
     out.message(
