@@ -8258,6 +8258,7 @@ paths:
               schema:
                 type: object
                 additionalProperties: true
+                x-go-type: json.RawMessage
             application/yaml:
               schema:
                 type: string
@@ -8319,8 +8320,9 @@ paths:
         content:
           application/json:
             schema:
-              type: string
-              format: binary
+              type: object
+              additionalProperties: true
+              x-go-type: json.RawMessage
           application/yaml:
             schema:
               type: string

@@ -120,7 +120,9 @@ class OperationBreaks {
   #contents(released: Content, current: Content | undefined, at: string, direction: Direction): readonly string[] {
     return Object.entries(released).flatMap(([type, { schema = {} }]) => {
       const now = current?.[type];
-      return now ? this.#schemas(schema, now.schema ?? {}, at, direction) : [`${at}: ${type} was removed`];
+      // Up to 0.6.0, the JSON object of an import was described as bytes.
+      const before = type === 'application/json' && schema.format === 'binary' ? { type: 'object' } : schema;
+      return now ? this.#schemas(before, now.schema ?? {}, at, direction) : [`${at}: ${type} was removed`];
     });
   }
 

@@ -144,7 +144,10 @@ export function Writes(
 
 const binaryContent = { schema: { type: 'string' as const, format: 'binary' } };
 
-const jsonContent = { schema: { type: 'object' as const, additionalProperties: true } };
+/** An export. Go clients keep its JSON text, because a map would round large integers. */
+export const jsonFileSchema = { type: 'object' as const, additionalProperties: true, 'x-go-type': 'json.RawMessage' };
+
+const jsonContent = { schema: jsonFileSchema };
 
 /** Documents a read route that streams its response. */
 export function ReadsStream(

@@ -1,4 +1,5 @@
 import type { OpenAPIObject } from '@nestjs/swagger';
+import { jsonFileSchema } from '../../common/http/api-docs';
 import { operationsOf } from './openapi-examples';
 
 /** The keywords of a schema that matter to client generators. */
@@ -38,6 +39,7 @@ export const referencedName = ({ $ref = '' }: Schema): string => $ref.replace('#
 
 /** Rewrites the constructs from which common generators make clients that fail, or that change the caller's data. */
 export function adaptSchemasToGenerators(document: OpenAPIObject): void {
+  describeJsonFiles(document);
   for (const parameter of parametersOf(document)) describeDefault(parameter.schema ?? {}, parameter);
   for (const schema of allSchemas(document)) {
     describeDefault(schema, schema);
@@ -48,6 +50,17 @@ export function adaptSchemasToGenerators(document: OpenAPIObject): void {
     if (schema.allOf || schema['x-any-json']) delete schema.type;
   }
   for (const schema of requestSchemas(document)) omitUnsetFields(schema);
+}
+
+/**
+ * Nest describes all media types of a body with one schema. For a JSON file that is described as bytes, clients would
+ * send the JSON encoding of their file object.
+ */
+function describeJsonFiles(document: OpenAPIObject): void {
+  for (const { requestBody = {} } of operationsOf(document)) {
+    const body = (requestBody as Message).content?.['application/json'];
+    if (body?.schema?.format === 'binary') body.schema = { ...jsonFileSchema };
+  }
 }
 
 /** Generated clients send a `default` that the caller never set, or require the field. */

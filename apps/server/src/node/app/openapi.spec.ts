@@ -121,6 +121,7 @@ describe('the OpenAPI document, for client generators', () => {
     'number of 32 bits': ({ type, format }) => type === 'number' && format !== 'double',
     'floating-point parameter': ({ type }, path) => type === 'number' && path.includes('/parameters/'),
     'default that a client would send': (schema) => 'default' in schema,
+    'JSON described as bytes': ({ format }, path) => format === 'binary' && path.endsWith('application/json/schema'),
     'type next to allOf': ({ type, allOf }) => type && allOf,
     'type on arbitrary JSON': (schema) => schema['x-any-json'] && schema.type,
     'union that Java cannot tell apart': ({ anyOf, oneOf }) => anyOf ?? (oneOf && !isIdOrIndex(oneOf)),
