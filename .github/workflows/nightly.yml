@@ -16,10 +16,25 @@ jobs:
       fail-fast: false
       matrix:
         part:
-          [simulators, fleets, clusters, cases, slow, nightly, model, drills, formats, interop, languages, kubernetes]
+          [
+            simulators,
+            fleets,
+            clusters,
+            cases,
+            slow,
+            nightly,
+            model,
+            drills,
+            formats,
+            interop,
+            languages,
+            generated,
+            kubernetes,
+          ]
         node: ['20.19', '24']
         exclude:
           - { part: simulators, node: '20.19' }
+          - { part: generated, node: '20.19' }
           - { part: kubernetes, node: '20.19' }
     steps:
       - uses: actions/checkout@v4

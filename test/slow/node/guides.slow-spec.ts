@@ -9,6 +9,7 @@ import { describeUnless, itUnless, withoutTools } from '../../support/runner/ski
 import { NodeProcess } from '../../support/node/node-process';
 
 const root = join(__dirname, '..', '..', '..');
+const clientStories = join(root, 'test/interop/generated/stories');
 const quickstart = 'docs/quickstart.md';
 const httpTutorial = 'docs/clients/http-tutorial.md';
 const cliLogin = parseSessionSteps(readGuide(quickstart)).slice(0, 1);
@@ -101,16 +102,16 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the manual, followed page b
       expectExampleToWork(reader, directory, name),
     );
 
-  itUnless(withoutTools('pyflakes3'), 'examples/python passes pyflakes', async () => {
-    expect(await reader.run([shellStep(`pyflakes3 '${root}/examples/python'\n`)])).toEqual(['']);
+  itUnless(withoutTools('pyflakes3'), 'examples/python and the client story pass pyflakes', async () => {
+    expect(await reader.run([shellStep(`pyflakes3 '${root}/examples/python' '${clientStories}'\n`)])).toEqual(['']);
   });
 
-  itUnless(withoutTools('gofmt'), 'examples/go passes gofmt', async () => {
-    expect(await reader.run([shellStep(`gofmt -s -d '${root}/examples/go'\n`)])).toEqual(['']);
+  itUnless(withoutTools('gofmt'), 'examples/go and the client story pass gofmt', async () => {
+    expect(await reader.run([shellStep(`gofmt -s -d '${root}/examples/go' '${clientStories}'\n`)])).toEqual(['']);
   });
 
-  itUnless(withoutTools('checkstyle'), 'examples/spring passes Checkstyle', async () => {
-    const step = shellStep(`checkstyle -c /google_checks.xml '${root}/examples/spring/src'\n`);
+  itUnless(withoutTools('checkstyle'), 'examples/spring and the client story pass Checkstyle', async () => {
+    const step = shellStep(`checkstyle -c /google_checks.xml '${root}/examples/spring/src' '${clientStories}'\n`);
     expect(await reader.run([step])).toEqual(['Starting audit...\nAudit done.\n']);
   });
 
