@@ -28,6 +28,7 @@ async function promoteWithPreview(status: number, preview: object, ...flags: rea
   const proxy = createServer((request, response) => {
     void buffer(request).then((body) => {
       const unknownParameter = {
+        type: '/problems/validation-failed',
         code: 'validation-failed',
         errors: [{ parameter: 'strict', message: 'is not recognized' }],
       };

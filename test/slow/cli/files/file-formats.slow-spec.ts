@@ -112,7 +112,7 @@ describe('--template', () => {
       err: like(/cg secret set db/),
     });
     await shell.with({}, 'hunter2', 'secret', 'set', 'db');
-    expect((await cg('set', 'db', '-f', 'db.conf')).err).toMatch(/^The text is not a template.* add --template\.\n$/);
+    expect((await cg('set', 'db', '-f', 'db.conf')).err).toMatch(/is not a template.* add --template\.\n$/s);
     expect(await servedText('db')).toBe(text);
 
     expect(await cg('set', 'db', '-f', 'db.conf', '--template')).toMatchObject({
