@@ -12,9 +12,10 @@ import { median, quantilesOf } from './load-run';
  * Measures what warnings cost: the rate of plain updates beside the last release without warnings, and how much longer
  * a strict write of 1 MB delays reads than a plain one. `npm run bench -- warnings [rounds]`
  */
-const rounds = Number(process.argv[2] ?? 15);
-const warmUpRounds = 4;
-const roundSeconds = 2;
+const rounds = Number(process.argv[2] ?? 40);
+/** V8 keeps optimizing the update path long after the first requests. */
+const warmUpRounds = 16;
+const roundSeconds = 1;
 const release = '0.6.0';
 const minRateRatio = 0.95;
 const maxExtraDelayMs = 100;
@@ -25,9 +26,10 @@ function contentOfSize(bytes: number): object {
   return { ...sampleConfig(0), services: Array.from({ length: bytes / entryBytes }, (_, n) => sampleConfig(n)) };
 }
 
-/** The secret makes the checks for risks parse the largest content too. */
+/** A secret makes even a plain write parse the contents. */
 const contents = {
   medium: contentOfSize(250_000),
+  mediumWithSecret: { ...contentOfSize(250_000), token: { $secret: 'token' } },
   large: { ...contentOfSize(1_000_000), token: { $secret: 'token' } },
 };
 
@@ -56,8 +58,8 @@ function smallUpdateRate(target: Target): () => Promise<number> {
   };
 }
 
-function mediumUpdateRate(target: Target): () => Promise<number> {
-  const update = updaterOf(target, 'medium');
+function mediumUpdateRate(target: Target, key: keyof typeof contents = 'medium'): () => Promise<number> {
+  const update = updaterOf(target, key);
   return async () => {
     const startedAt = performance.now();
     let count = 0;
@@ -67,13 +69,17 @@ function mediumUpdateRate(target: Target): () => Promise<number> {
 }
 
 /** Swaps the order in every round, because a node still writes to its database after its turn. */
-async function alternate(base: () => Promise<number>, tested: () => Promise<number>) {
+async function alternate(
+  base: () => Promise<number>,
+  tested: () => Promise<number>,
+  { warmUp = warmUpRounds, measured = rounds } = {},
+) {
   const results: Readonly<Record<'base' | 'tested', number>>[] = [];
-  for (let round = 0; round < warmUpRounds + rounds; round++)
+  for (let round = 0; round < warmUp + measured; round++)
     results.push(
       round % 2 === 0 ? { base: await base(), tested: await tested() } : { tested: await tested(), base: await base() },
     );
-  return results.slice(warmUpRounds);
+  return results.slice(warmUp);
 }
 
 async function compareRates(released: Target, current: Target): Promise<void> {
@@ -89,13 +95,24 @@ async function compareRates(released: Target, current: Target): Promise<void> {
   }
 }
 
+async function printRateWithSecret(released: Target, current: Target): Promise<void> {
+  const results = await alternate(
+    mediumUpdateRate(released, 'mediumWithSecret'),
+    mediumUpdateRate(current, 'mediumWithSecret'),
+    { warmUp: 2, measured: 10 },
+  );
+  print(`250 kB with a secret: ${median(results.map(({ base, tested }) => tested / base)).toFixed(2)} of ${release}`);
+}
+
 async function compareReadDelays(target: Target): Promise<void> {
   const update = updaterOf(target, 'large');
   const probe = await HealthProbe.of(target, {
     read: { path: '/v1/read/config-0', headers: { 'X-API-Key': target.apiKey } },
   });
   const delayOf = (query: string) => () => probe.maxLatencyDuring(() => update(query));
-  const results = await alternate(delayOf(''), delayOf('?strict=true')).finally(() => probe.close());
+  const results = await alternate(delayOf(''), delayOf('?strict=true'), { warmUp: 2, measured: 10 }).finally(() =>
+    probe.close(),
+  );
   const plainMs = median(results.map(({ base }) => base));
   const strictMs = median(results.map(({ tested }) => tested));
   print(
@@ -118,6 +135,7 @@ async function main(): Promise<void> {
     const released = await start('released', buildRelease(release, directory));
     const current = await start('current');
     await compareRates(released, current);
+    await printRateWithSecret(released, current);
     await compareReadDelays(current);
   } finally {
     await Promise.all(nodes.map((node) => node.stop()));

@@ -152,6 +152,11 @@ describe('strict and accept', () => {
     expect((await scene.send('get', `${scene.path}/configs`)).items).toHaveLength(1);
   });
 
+  it('checks a new config', async () => {
+    const body = { key: 'new', schemaId: schema.id, content: { $secret: 'db', note: 'typed' } };
+    await expectRisk(['post', `${scene.path}/configs`, body], 'reference-unresolved');
+  });
+
   it('checks a content that needs the worker thread', async () => {
     await expectRisk(await put({ password: 'typed', text: 'x'.repeat(20_000) }), 'secret-replaced');
   });
@@ -172,6 +177,8 @@ describe('a rollback', () => {
   it('is risky if a secret was rotated since', async () => {
     await scene.request(withHost('new'));
     await scene.send('put', `${scene.path}/secrets/db`, { value: 'second' });
+    const { code, err } = await shell.cg('rollback', 'app', '1', '--strict');
+    expect([code, codesPrintedIn(err)]).toEqual([2, ['secret-rotated-since']]);
     await expectRisk(await rollback(1), 'secret-rotated-since');
   });
 
@@ -214,6 +221,26 @@ describe('in a protected project', () => {
     expect(body.warnings).toMatchObject([{ projectId: scene.project.id }]);
   });
 
+  it('accepts the complete undo of an approved change that includes an unprotected project', async () => {
+    await protect();
+    const other = await MistakeScene.create(world, schema);
+    const opened = await scene.request(
+      {},
+      { items: [await scene.update(withHost('new')), await other.update(withHost('new'))] },
+    );
+    await scene.send(...(await approve(opened)));
+    await call(['post', `/v1/changesets/${opened.id}/revert`, {}], { strict: true }).expect(201);
+  });
+
+  it('warns that a rollback in the undo window halts a rollout', async () => {
+    await protect();
+    await scene.send(...(await approve(await scene.request(withHost('new')))));
+    const staged = await scene.request(withHost('newer'), { stages: longStages });
+    await approve(staged);
+    await scene.startRollout(staged.id);
+    await expectRisk(await rollback(1), 'rollout-interrupted');
+  });
+
   it('warns about undoing part of an approved change', async () => {
     await world.aConfig(scene.project, schema, 'mail', 1);
     await protect();
@@ -239,6 +266,23 @@ describe('around rollouts', () => {
     await expectRisk(await put(withHost('fix'), { emergency: 'Outage' }), 'rollout-interrupted');
   });
 
+  it('warns the author and the reviewers of a requested undo that it halts a rollout', async () => {
+    const { index } = await scene.send(...(await changeset(withHost('new'))));
+    await scene.startRollout((await scene.request(withHost('newer'), { stages: longStages })).id);
+    const { items, reverts } = await scene.send('post', `/v1/activity/${index}/undo`, {});
+    const undo = { title: 'Undo', items, reverts };
+    await expectRefusal(['post', '/v1/requests', undo], 'rollout-interrupted');
+    const { id } = await scene.send('post', '/v1/requests', { ...undo, publishAt: inAnHour() });
+    expect(codesOf(await scene.send('get', `/v1/requests/${id}`))).toEqual(['rollout-interrupted']);
+    await expectRefusal(['put', `/v1/requests/${id}`, undo], 'rollout-interrupted');
+  });
+
+  it('warns that a new value halts the rollout of a rotation', async () => {
+    const path = `${scene.path}/secrets/db`;
+    await scene.startRollout((await scene.send('post', `${path}/rotations`, { value: 'next', stages: longStages })).id);
+    await expectRisk(['put', path, { value: 'typed' }], 'rollout-interrupted');
+  });
+
   it('warns about any rotation without stages after a halted one, whatever its value', async () => {
     const path = `${scene.path}/secrets/db`;
     await scene.startAndHalt(
@@ -246,7 +290,9 @@ describe('around rollouts', () => {
     );
     await expectRefusal(['post', `${path}/rotations`, { value: 'typed' }], 'rotation-halted');
     await expectRefusal(['put', path, { value: 'typed' }], 'rotation-halted');
-    await expectRisk(['put', path, { value: 'other' }], 'rotation-halted');
+    await expectRefusal(['put', path, { value: 'other' }], 'rotation-halted');
+    const { code, err } = await shell.with({ CG_STRICT: '1' }, 'other', 'secret', 'set', 'db');
+    expect([code, codesPrintedIn(err)]).toEqual([0, ['rotation-halted']]);
     await call(['put', path, { value: 'next' }], { strict: true }).expect(200);
   });
 });

@@ -62,7 +62,8 @@ export function toCheckedWrite(
 ): CheckedWrite {
   const { projectId, key, baseVersion, planned } = item;
   const targetVersion = item.operation === 'rollback' ? item.targetVersion : undefined;
-  return { projectId, key, before, after, writtenPaths, targetVersion, baseVersion, planned };
+  const schemaId = 'schemaId' in item ? item.schemaId : undefined;
+  return { projectId, key, before, after, schemaId, writtenPaths, targetVersion, baseVersion, planned };
 }
 
 /** Returns the current version of the schema that the item would be validated against. */

@@ -18,8 +18,7 @@ import { isSameConfig } from '../../common/config-name';
 import { WriteWarnings } from '../../content/write-gate/write-warnings';
 import type { CheckedWrite } from '../../content/write-gate/warning-source';
 import type { ConfigName } from '../../common/config-name';
-import { hashValue } from '../../content/write-gate/write-policy.rules';
-import { undoableChanges } from '../../content/write-gate/tables/change-request.table';
+import { usesUndoWindow } from '../changesets/warnings/undo-window';
 
 /** Selects the approved changeset that created a config version. */
 const approvedChangesetSql = `SELECT c.id FROM config_revisions r JOIN changesets c ON c.index = r.mod_index
@@ -41,8 +40,11 @@ export class PartialUndos implements OnModuleInit {
     this.warnings.register({
       riskSubject: 'a partial undo',
       appliesTo: (write, { emergency, changeRequest }) =>
-        !emergency && !changeRequest && this.#reversesProtectedChange(write),
-      findInChange: (writes, { context }) => this.#findRisks(writes, context),
+        !emergency &&
+        !changeRequest &&
+        protectionOf(this.consensus.state, write.projectId) !== undefined &&
+        usesUndoWindow(this.consensus, write),
+      findInChange: (writes, { context }, allConfigs) => this.#findRisks(writes, allConfigs, context),
     });
   }
 
@@ -59,23 +61,18 @@ export class PartialUndos implements OnModuleInit {
     return results;
   }
 
-  #reversesProtectedChange({ projectId, key, after, planned }: CheckedWrite): boolean {
-    const { state } = this.consensus;
-    const undoable = protectionOf(state, projectId) && state.of(undoableChanges).find('config', projectId, key);
-    if (!undoable) return false;
-    const current = state.of(configs).get(projectId, key);
-    if (planned || !current) return true;
-    return undoable.replaced === hashValue(after === null ? undefined : { schemaId: current.schemaId, content: after });
-  }
-
-  async #findRisks(writes: readonly CheckedWrite[], context: RequestContext): Promise<readonly Warning[]> {
+  async #findRisks(
+    writes: readonly CheckedWrite[],
+    allConfigs: readonly ConfigName[],
+    context: RequestContext,
+  ): Promise<readonly Warning[]> {
     const warnings: Warning[] = [];
     const seenIds = new Set<string>();
     for (const write of writes) {
       const requestId = await this.#findApprovedChangeset(write, context);
       if (requestId === undefined || seenIds.has(requestId)) continue;
       seenIds.add(requestId);
-      const partialUndo = await this.#warnIfPartlyUndone(requestId, writes, context);
+      const partialUndo = await this.#warnIfPartlyUndone(requestId, allConfigs, context);
       if (partialUndo) warnings.push(createWarning('undo-incomplete', { ...write, requestId }, partialUndo.message));
     }
     return warnings;

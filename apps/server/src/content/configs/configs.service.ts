@@ -44,6 +44,7 @@ export type ConfigResponse = ConfigView & {
 
 interface ValidatedWrite extends ConfigName {
   readonly content: string;
+  readonly schemaId: string;
   readonly targetVersion?: number;
 }
 
@@ -157,10 +158,10 @@ export class ConfigsService {
   ): Promise<Executed<ConfigSummary>> {
     const prepare = async (): Promise<Payload> => {
       const payload = await validate();
-      const { projectId, key, content: after, targetVersion } = payload;
+      const { projectId, key, content: after, schemaId, targetVersion } = payload;
       const before = this.consensus.state.of(configs).get(projectId, key)?.content ?? null;
       try {
-        await this.warnings.check([{ projectId, key, before, after, targetVersion }], intent, context);
+        await this.warnings.check([{ projectId, key, before, after, schemaId, targetVersion }], intent, context);
       } catch (refusal) {
         // Accepting a risk would not help a write that has an error too, such as a version conflict.
         const outcome = this.consensus.dryRun(command, payload, context);

@@ -7,6 +7,8 @@ export interface CheckedWrite extends ConfigName {
   /** The contents as canonical JSON, or null if the config does not exist. */
   readonly before: string | null;
   readonly after: string | null;
+  /** Undefined if the config keeps its schema. */
+  readonly schemaId?: string | undefined;
   /** The paths that a patch names. */
   readonly writtenPaths?: readonly string[] | undefined;
   /** Set for a rollback. */
@@ -31,9 +33,11 @@ export interface Submission {
     /** The JSON list of the signals that its rollout ignores. */
     readonly ignore?: string | null;
   };
+  /** The server's plan for a change request that is an undo, whose stored items have no `planned`. */
+  readonly undoPlan?: readonly Pick<CheckedWrite, 'projectId' | 'key' | 'planned'>[];
 }
 
-export interface WarningScope extends Submission {
+export interface WarningScope extends Pick<Submission, 'emergency' | 'changeRequest'> {
   readonly includesHints: boolean;
   /** Its deadline is that of the checks, which leaves time for the write. */
   readonly context: RequestContext;
@@ -43,16 +47,20 @@ interface SourceMetadata {
   /** Completes the sentence "Could not check KEY for ...". Undefined if the source finds only hints. */
   readonly riskSubject?: string;
   /** Runs for every write, so it must neither parse contents nor query the database. */
-  appliesTo(write: CheckedWrite, scope: WarningScope): boolean;
+  appliesTo(write: CheckedWrite, scope: Omit<WarningScope, 'context'>): boolean;
 }
 
 export interface ConfigWarningSource extends SourceMetadata {
   findInConfig(write: CheckedWrite, scope: WarningScope): readonly Warning[] | Promise<readonly Warning[]>;
 }
 
-/** A rule about several configs together. It gets all writes that it applies to. */
+/** A rule about several configs together. It gets the writes that it applies to, and the names of all. */
 export interface ChangeWarningSource extends SourceMetadata {
-  findInChange(writes: readonly CheckedWrite[], scope: WarningScope): Promise<readonly Warning[]>;
+  findInChange(
+    writes: readonly CheckedWrite[],
+    scope: WarningScope,
+    allConfigs: readonly ConfigName[],
+  ): Promise<readonly Warning[]>;
 }
 
 /** Features register their sources with `WriteWarnings` at startup. */

@@ -3,10 +3,12 @@ import type { Warning } from '@config-guardian/values';
 import { beforeDeadline } from '../../common/deadline';
 import { reject } from '../../common/problems/rejected';
 import type { ChangeWarningSource, CheckedWrite, WarningScope, WarningSource } from './warning-source';
+import type { ConfigName } from '../../common/config-name';
 
 /** Collects the warnings of one change. It takes the writes one by one, because an import may not fit in memory. */
 export class WriteInspection {
   #warnings: readonly Warning[] = [];
+  readonly #configs: ConfigName[] = [];
   readonly #deferredWrites = new Map<ChangeWarningSource, [CheckedWrite, ...CheckedWrite[]]>();
   /** A source that failed is not run again, or an unavailable database would delay every item of an import. */
   readonly #failedSources = new Set<WarningSource>();
@@ -18,6 +20,7 @@ export class WriteInspection {
   ) {}
 
   async add(write: CheckedWrite): Promise<void> {
+    this.#configs.push({ projectId: write.projectId, key: write.key });
     const scope = this.createScope();
     for (const source of this.sources) {
       if (!source.appliesTo(write, scope)) continue;
@@ -30,7 +33,7 @@ export class WriteInspection {
   async finish(): Promise<readonly Warning[]> {
     for (const [source, writes] of this.#deferredWrites) {
       const scope = this.createScope();
-      await this.#run(source, writes[0], scope, () => source.findInChange(writes, scope));
+      await this.#run(source, writes[0], scope, () => source.findInChange(writes, scope, this.#configs));
     }
     return this.#warnings;
   }

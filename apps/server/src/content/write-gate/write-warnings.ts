@@ -8,6 +8,7 @@ import type { WarningsQuery } from '../../common/http/warnings.dto';
 import { TimeSlicer } from '../../common/time-slicer';
 import type { CheckedWrite, Submission, WarningScope, WarningSource } from './warning-source';
 import { WriteInspection } from './write-inspection';
+import { isSameConfig } from '../../common/config-name';
 
 /** The share of a request's remaining time that the checks may take. A plain write must not time out because of them. */
 const timeShares = { plain: 0.2, withHints: 0.6 } as const;
@@ -51,7 +52,19 @@ export class WriteWarnings {
 
   /** Records the warnings for the response. Rejects with `risky-change` if the request is strict. */
   async check(writes: readonly CheckedWrite[], submission: Submission, context: RequestContext): Promise<void> {
-    if (context.warningReport?.isOpen) context.warningReport.record(await this.find(writes, submission, context));
+    const report = context.warningReport;
+    if (!report?.isOpen) return;
+    report.record(
+      this.#needsInspection(writes, submission, context) ? await this.find(writes, submission, context) : [],
+    );
+  }
+
+  /** Spares the most frequent write, an ordinary update of one config, the setup of an inspection. */
+  #needsInspection(writes: readonly CheckedWrite[], submission: Submission, context: RequestContext): boolean {
+    const [write] = writes;
+    if (!write || writes.length > 1 || submission.changeRequest) return true;
+    const scope = { emergency: submission.emergency, includesHints: needsHints(submission, context) };
+    return this.#sources.some((source) => source.appliesTo(write, scope));
   }
 
   async find(
@@ -63,7 +76,8 @@ export class WriteWarnings {
     const inspection = this.#inspect(() => scope);
     const slicer = new TimeSlicer();
     for (const write of writes) {
-      await inspection.add(write);
+      const planned = submission.undoPlan?.find((item) => isSameConfig(item, write))?.planned;
+      await inspection.add(planned ? { ...write, planned } : write);
       if (slicer.isOver) await slicer.next();
     }
     return inspection.finish();
@@ -80,9 +94,13 @@ export class WriteWarnings {
   }
 }
 
-function toScope({ isDryRun, emergency, changeRequest }: Submission, context: RequestContext): WarningScope {
-  const includesHints = isDryRun === true || context.warningReport?.isStrict === true;
+const needsHints = ({ isDryRun }: Submission, { warningReport }: RequestContext): boolean =>
+  isDryRun === true || warningReport?.isStrict === true;
+
+function toScope(submission: Submission, context: RequestContext): WarningScope {
+  const { emergency, changeRequest } = submission;
+  const includesHints = needsHints(submission, context);
   const timeoutMs = context.deadline.remainingMs * timeShares[includesHints ? 'withHints' : 'plain'];
   const deadline = context.deadline.forStep(timeoutMs);
-  return { isDryRun, emergency, changeRequest, includesHints, context: { ...context, deadline } };
+  return { emergency, changeRequest, includesHints, context: { ...context, deadline } };
 }

@@ -341,10 +341,14 @@ export class ChangeRequestsService {
   ) {
     // Passing `guards` makes validation record what is at each patch's paths, so that publishing can detect conflicts.
     const guards = { isScheduled: metadata.publishAt !== null };
+    const undo =
+      metadata.reverts && context.warningReport?.isOpen
+        ? await this.undoPlans.verify(metadata.reverts, items, context)
+        : undefined;
     const validateItems = await this.writer.prepare(
       items.map((item) => (item.operation === 'patch' ? { ...item, guards } : this.#pinVersion(item))),
       context,
-      { changeRequest: metadata },
+      { changeRequest: metadata, undoPlan: undo?.items },
     );
     const prepare = async () => {
       const validated = await validateItems();

@@ -15,7 +15,7 @@ import { parseRolloutOptions } from '../input/parse-change-request';
 import { requireNoStages, requirePublishableRotation } from '../rules/rotation.rules';
 import type { PendingRotation } from '../rules/rotation.rules';
 import type { CreateRotationDto } from '../input/rotations.dto';
-import { findHaltedRotations } from '../../../content/secrets/halted-rotations';
+import { findRotationWarnings } from '../../../content/secrets/rotation-warnings';
 
 /**
  * Opens and publishes rotations: change requests that give a secret a new value. The value waits in `pendingSecrets`,
@@ -41,7 +41,7 @@ export class RotationWriter {
     const options = parseRolloutOptions(this.consensus.state, dto);
     const buildPayload = async (): Promise<OpenRotation> => {
       if (!options.stages)
-        context.warningReport?.record(findHaltedRotations(this.consensus.state, secret.projectId, secret.name));
+        context.warningReport?.record(findRotationWarnings(this.consensus.state, secret.projectId, secret.name));
       if (keepPrevious) this.secrets.requireCurrentDecryptable(secret);
       const sealed = await this.secrets.preparePending(secret, requestId, dto.value);
       const payload = { ...secret, requestId, sealed, note: dto.note || null, keepPrevious, ...options };
@@ -64,7 +64,7 @@ export class RotationWriter {
       const pendingRotation = requirePublishableRotation(this.consensus.state, context, requestId);
       requireNoStages(pendingRotation.changeRequest);
       const { projectId, name } = pendingRotation.pending;
-      context.warningReport?.record(findHaltedRotations(this.consensus.state, projectId, name));
+      context.warningReport?.record(findRotationWarnings(this.consensus.state, projectId, name));
       return this.preparePublication(pendingRotation);
     };
     await validateAndPropose(this.consensus, publishRotation, buildPayload, context);

@@ -49,9 +49,10 @@ import { loadReviewSummaries, withReviewSummary } from './review-summaries';
 import { removalMarkOf, type Removable } from '../../../content/configs/removed-versions.rules';
 import { loadHistory, withVisibleHistory, type StoredHistory } from './change-request-history';
 import { WriteWarnings } from '../../../content/write-gate/write-warnings';
-import type { CheckedWrite } from '../../../content/write-gate/warning-source';
+import type { CheckedWrite, Submission } from '../../../content/write-gate/warning-source';
 import { toCheckedWrite } from '../../changesets/dry-run-item';
-import { findHaltedRotations } from '../../../content/secrets/halted-rotations';
+import { findRotationWarnings } from '../../../content/secrets/rotation-warnings';
+import { UndoPlans } from '../../undo/undo-plans';
 
 const rootPointer = '';
 
@@ -90,6 +91,7 @@ export class ChangeRequestReader {
     private readonly writer: ChangesetWriter,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes' | 'maxDepth'>,
     private readonly warnings: WriteWarnings,
+    private readonly undoPlans: UndoPlans,
   ) {}
 
   async get(id: string, context: RequestContext): Promise<ChangeRequestResponse> {
@@ -136,10 +138,28 @@ export class ChangeRequestReader {
     context: RequestContext,
   ): Promise<readonly Warning[]> {
     const rotation = rotationOf(changeRequest);
-    if (!rotation) return this.warnings.find(writes, { changeRequest }, context);
+    if (!rotation) {
+      const undoPlan = await this.#planUndo(changeRequest, writes, context);
+      return this.warnings.find(writes, { changeRequest, undoPlan }, context);
+    }
     return changeRequest.stages
       ? []
-      : findHaltedRotations(this.consensus.state, changeRequest.projectId, rotation.name);
+      : findRotationWarnings(this.consensus.state, changeRequest.projectId, rotation.name);
+  }
+
+  async #planUndo(
+    { reverts }: ChangeRequestEntity,
+    writes: readonly CheckedWrite[],
+    context: RequestContext,
+  ): Promise<Submission['undoPlan']> {
+    if (!reverts) return undefined;
+    try {
+      return (await this.undoPlans.plan(await this.undoPlans.load(reverts, context), context, writes)).items;
+    } catch (error) {
+      // The undone change may be pruned, or hidden from this caller. Its items are then checked as ordinary writes.
+      if (error instanceof Rejected) return undefined;
+      throw error;
+    }
   }
 
   async #toItemViews(

@@ -8,10 +8,11 @@ import { keysOf, rolloutOfConfig } from '../../../content/write-gate/rollout.rul
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
-import type { CheckedWrite, WarningScope } from '../../../content/write-gate/warning-source';
+import type { CheckedWrite, WarningScope, Submission } from '../../../content/write-gate/warning-source';
 import { WriteWarnings } from '../../../content/write-gate/write-warnings';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
+import { usesUndoWindow } from './undo-window';
 
 const haltedItemsSql = `SELECT item.key, item.content AS candidate, revision.content AS original,
     COALESCE(item.content_removed, revision.content_removed) IS NOT NULL AS "isRemoved"
@@ -51,14 +52,15 @@ export class RolloutWarnings implements OnModuleInit {
     });
     this.warnings.register({
       riskSubject: 'running rollouts',
-      // Any other direct write is rejected with `rollout-running`.
-      appliesTo: ({ planned }, { emergency }) => Boolean(emergency) || planned !== undefined,
-      findInConfig: (write) => this.#findInterruption(write),
+      // Only an emergency or an undo can be written during a rollout.
+      appliesTo: (write, { emergency }) =>
+        Boolean(emergency) || write.planned !== undefined || usesUndoWindow(this.consensus, write),
+      findInConfig: (write, scope) => this.#findInterruption(write, scope),
     });
   }
 
   /** Editing or withdrawing a change request removes its rollout from the state. */
-  #haltedRequestsOf({ projectId, key }: CheckedWrite, { changeRequest }: WarningScope): readonly ChangeRequestEntity[] {
+  #haltedRequestsOf({ projectId, key }: CheckedWrite, { changeRequest }: Submission): readonly ChangeRequestEntity[] {
     const { state } = this.consensus;
     return [...state.of(rollouts).list('byProject', [projectId])]
       .filter((rollout) => rollout.state === 'halted' && keysOf(rollout).includes(key))
@@ -99,9 +101,12 @@ export class RolloutWarnings implements OnModuleInit {
     return [createWarning('halted-change-repeated', subject, `This repeats ${rollout}.`)];
   }
 
-  #findInterruption({ projectId, key, before, after }: CheckedWrite): readonly Warning[] {
+  #findInterruption(
+    { projectId, key, before, after }: CheckedWrite,
+    { changeRequest }: Submission,
+  ): readonly Warning[] {
     const rollout = rolloutOfConfig(this.consensus.state, projectId, key);
-    if (!rollout || before === after) return [];
+    if (!rollout || rollout.requestId === changeRequest?.id || before === after) return [];
     const { requestId, title } = rollout;
     const message = `${key} is in ${describeRollout(requestId, title)}, and this change halts it.`;
     return [createWarning('rollout-interrupted', { projectId, key, requestId }, message)];
