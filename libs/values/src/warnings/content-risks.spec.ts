@@ -13,6 +13,8 @@ it.each<[string, MaybeJson, JsonValue, readonly string[]]>([
   ['zero', 1, 0, []],
   ['a number in place of a secret', { pin: secret }, { pin: 1234 }, ['secret-replaced /pin']],
   ['text in place of a template', { $template: 'a{{secret db}}' }, 'ab', ['secret-replaced ']],
+  ['a template without its placeholder', { $template: 'a{{secret db}}' }, { $template: 'ab' }, ['secret-replaced ']],
+  ['an edited template', { $template: 'a{{secret db}}' }, { $template: 'b{{secret db}}' }, []],
   ['a secret that moves away', { a: secret }, { a: 'x', b: secret }, ['secret-replaced /a']],
   ['a respelled property', { db: { pin: secret } }, { 'db.pin': 'x' }, ['secret-replaced /db/pin']],
   ['a respelled list', { db: [{ pin: secret }] }, { 'db[0].pin': 'x' }, ['secret-replaced /db/0/pin']],

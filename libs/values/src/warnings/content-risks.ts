@@ -4,9 +4,14 @@ import type { Change } from '../diff/json-patch';
 import { appendToken, tokensOf, valueAt } from '../json/json-pointer';
 import { getOwnField, isJsonArray, isJsonObject } from '../json/json-value';
 import type { JsonValue } from '../json/json-value';
-import { findPlainReplacements, findRespelledReplacements, findSecretReferences } from '../json/secret-references';
+import {
+  findPlainReplacements,
+  findRespelledReplacements,
+  findSecretReferences,
+  placeholderNames,
+} from '../json/secret-references';
 import { isSameJsonValue } from '../json/json-equality';
-import { textOf } from '../json/templates';
+import { textOf, templateText } from '../json/templates';
 import type { MaybeJson } from '../merge/merge-documents';
 import { createWarning, formatConfigPath } from './warning';
 import type { Warning } from './warning';
@@ -52,7 +57,21 @@ export function findSecretRisks(write: ContentWrite, usedSecrets: ReadonlySet<st
   // The diff is the costly part, and most writes leave every reference where it is.
   const changes = changedSites.length === 0 ? [] : diffJson(before, after, { maxBytes: Infinity }).changes;
   const secretsByPointer = new Map(changedSites.map(({ pointer, name }) => [pointer, name]));
-  return [...findReplacedSecrets(write, changes, usedSecrets), ...findUnresolvedReferences(write, secretsByPointer)];
+  return [
+    ...findReplacedSecrets(write, changes, usedSecrets),
+    ...findPlainTemplates(write, secretsByPointer),
+    ...findUnresolvedReferences(write, secretsByPointer),
+  ];
+}
+
+/** A template that has lost all its placeholders is plain text too. */
+function findPlainTemplates(write: ContentWrite, secretsByPointer: ReadonlyMap<string, string>): readonly Warning[] {
+  return [...secretsByPointer].flatMap(([pointer, name]) => {
+    const text = templateText(valueAt(write.after, tokensOf(pointer) ?? []));
+    if (text === undefined || placeholderNames(text).length > 0) return [];
+    const message = `The template ${formatConfigPath(write.key, pointer)} stops using the secret ${name}, so all of it is plain text that project members can read.`;
+    return createWarning('secret-replaced', { ...write, pointer }, message);
+  });
 }
 
 /** Finds the secrets that a diff replaces with plain values. */

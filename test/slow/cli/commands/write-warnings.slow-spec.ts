@@ -114,7 +114,7 @@ describe('strict and accept', () => {
     const request = await put({});
     await call(request, { strict: true, accept: 'secret-replaced' }).expect(409);
     const { body: problem } = await call(request, { strict: true, accept: 'emptied' }).expect(400);
-    expect(problem.errors).toMatchObject([{ parameter: 'accept', message: expect.stringContaining('config-emptied') }]);
+    expect(problem.errors).toMatchObject([{ parameter: 'accept', message: expect.stringContaining('warning codes') }]);
     const { body } = await call(request, { strict: true, accept: 'secret-replaced,config-emptied' }).expect(200);
     expect(codesOf(body)).toEqual(['config-emptied']);
   });
@@ -150,6 +150,20 @@ describe('strict and accept', () => {
       expect(codesOf(body)).toEqual(['config-emptied', ...Array<string>(20).fill('cipher-unresolved')]);
     }
     expect((await scene.send('get', `${scene.path}/configs`)).items).toHaveLength(1);
+  });
+
+  it('repeats the warnings of a retried import', async () => {
+    const key = unique('retry');
+    const send = async () => codesOf((await call(importOf({ app: {} })).set('Idempotency-Key', key)).body);
+    expect([await send(), await send()]).toEqual([['config-emptied'], ['config-emptied']]);
+  });
+
+  it('ignores a temporary value that expires before the scheduled time', async () => {
+    await scene.request(withHost('standby'), { until: inAnHour() });
+    const { body } = await call(await changeRequest(withHost('new'), { publishAt: inAnHour() }), {
+      strict: true,
+    }).expect(201);
+    expect(body).not.toHaveProperty('warnings');
   });
 
   it('checks a new config', async () => {
@@ -335,6 +349,9 @@ describe('a promotion', () => {
     await anEnvironment('staging');
     await scene.request({ host: 'new' });
     const live = await anEnvironment('live');
+    const promotion = { projectId: live.id, from: 'staging' };
+    const { id } = await scene.send('post', '/v1/requests', { title: 'All', promotion, publishAt: inAnHour() });
+    expect(codesOf(await scene.send('get', `/v1/requests/${id}`))).toEqual(['promotion-outdated']);
     await expectRisk(['post', live.promotions, { from: 'staging', keys: ['app'] }], 'promotion-outdated');
   });
 });

@@ -22,7 +22,7 @@ import { loadProjectLabels, loadQualifiedNames } from '../projects/project-label
 import { confirmRepeats, isAboutRepeat } from '../change-requests/stages/halted-changes';
 import { requireOneRollout } from '../change-requests/stages/start-rollout';
 import { openSplitRequests } from './split-requests';
-import { findWarnings, hasCode, printHints } from '../change-requests/write-warnings';
+import { findWarnings, printHints, replacesSecret } from '../change-requests/write-warnings';
 
 /** Changes that the server has computed but not applied. */
 export type Proposal = ApiSchemas['ProposedChangesDto'];
@@ -107,7 +107,7 @@ export async function applyProposal(
       const warnings = await findWarnings(context, items, round.preview, options);
       const risks = [
         ...describeLostExpiries(round.preview, options),
-        ...printHints(context, warnings, { isRisk: hasCode('secret-replaced') }),
+        ...printHints(context, warnings, { isRisk: replacesSecret }),
       ];
       if (!isConfirmed) {
         out.message([...risks, ...warnings.filter(isAboutRepeat).map(formatWarning)]);

@@ -26,8 +26,11 @@ export const hasCode =
   ({ code }: Warning): boolean =>
     codes.some((each) => each === code);
 
+/** Release 0.6.0 accepts the cases without `secret`: a new unresolved reference, and a template without placeholders. */
 export const losesSecret = (warning: Warning): boolean =>
   hasCode('secret-replaced', 'reference-unresolved')(warning) && warning.secret !== undefined;
+
+export const replacesSecret = (warning: Warning): boolean => warning.code === 'secret-replaced' && losesSecret(warning);
 
 export const losesContent = (warning: Warning): boolean => hasCode('config-emptied')(warning) || losesSecret(warning);
 

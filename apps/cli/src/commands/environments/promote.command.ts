@@ -43,11 +43,11 @@ import {
 import { findBaseProject } from './environments.command';
 import { inPromotionOrder, listEnvironments } from '../shared/sibling-environments';
 import {
-  hasCode,
   lacksWarnings,
   printHints,
   warningsProbe,
   withLocalFallback,
+  replacesSecret,
 } from '../change-requests/write-warnings';
 import type { Query } from '../../api/api';
 
@@ -284,7 +284,7 @@ async function reviewPreview(
   warnAboutAffectedRequests(context, items);
   warnAboutExpiries(context, items, options);
   const isRisk = (warning: Warning): boolean =>
-    warning.projectId === environment.id && hasCode('secret-replaced', 'not-checked')(warning);
+    warning.projectId === environment.id && (replacesSecret(warning) || warning.code === 'not-checked');
   await confirmRisks([...describeLostExpiries(items, options), ...printHints(context, warnings, { isRisk })], options);
 }
 

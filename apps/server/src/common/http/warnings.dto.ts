@@ -64,6 +64,9 @@ export class WarningsQuery {
       .split(/[\s,]+/)
       .filter(Boolean),
   )
-  @IsIn(codes, { each: true, message: `must be a comma-separated list of these codes: ${codes.join(', ')}` })
+  @IsIn(codes, {
+    each: true,
+    message: 'must be comma-separated warning codes, such as config-emptied. WarningDto in /docs lists them',
+  })
   readonly accept?: readonly string[];
 }

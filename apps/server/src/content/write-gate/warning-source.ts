@@ -29,6 +29,7 @@ export interface Submission {
   /** Undefined for a direct write. It has no `id` while its items are being submitted. */
   readonly changeRequest?: {
     readonly id?: string;
+    readonly publishAt?: string | null;
     readonly until?: string | null;
     /** The JSON list of the signals that its rollout ignores. */
     readonly ignore?: string | null;

@@ -42,11 +42,11 @@ export class WriteWarnings {
     const report = new WarningReport(query);
     context.warningReport = report;
     const body = await write();
-    const isRepeatable = context.idempotencyKey !== null && context.deadline.hasProposed;
+    const isRepeatable = context.idempotencyKey !== null;
     const firstWarnings = isRepeatable ? this.#byCommandId.get(context.commandId) : undefined;
     const warnings = firstWarnings ?? report.warnings;
     if (warnings.length === 0) return body;
-    if (isRepeatable) this.#byCommandId.set(context.commandId, warnings);
+    if (isRepeatable && context.deadline.hasProposed) this.#byCommandId.set(context.commandId, warnings);
     return { ...body, warnings };
   }
 

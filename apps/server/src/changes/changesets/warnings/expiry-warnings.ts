@@ -100,7 +100,9 @@ export class ExpiryWarnings implements OnModuleInit {
       riskSubject: 'temporary values',
       appliesTo: (write) => temporaryValuesOf(this.consensus.state, write).length > 0,
       findInConfig: async (write, scope) =>
-        (await this.#findTakeovers(write)).flatMap((takeover) => describeTakeover(write, takeover, scope)),
+        (await this.#findTakeovers(write))
+          .filter(({ requestId }) => !this.#expiresBefore(requestId, scope.changeRequest?.publishAt))
+          .flatMap((takeover) => describeTakeover(write, takeover, scope)),
     });
     this.warnings.register({
       riskSubject: 'earlier temporary values',
@@ -155,6 +157,11 @@ export class ExpiryWarnings implements OnModuleInit {
       else warn(`This also promotes the values that ${change} promoted to ${item.key}, so they will no longer expire.`);
     }
     return warnings;
+  }
+
+  #expiresBefore(requestId: string, publishAt: string | null | undefined): boolean {
+    const until = this.consensus.state.of(changeRequests).get(requestId)?.until;
+    return Boolean(until && publishAt && until <= publishAt);
   }
 
   #mayRevive(write: CheckedWrite): boolean {

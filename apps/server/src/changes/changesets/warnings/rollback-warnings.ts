@@ -11,11 +11,12 @@ import { WriteWarnings } from '../../../content/write-gate/write-warnings';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { lastVersionOf } from '../changeset.rules';
+import { baseVersionOf } from '../../../content/configs/config-base.rules';
 
 const rollbackSql = `SELECT FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND version = $3 AND operation = 'rollback'`;
 
-/** Warns about a rollback that does not return to the state that its caller probably expects. */
+/** Warns about a return to an earlier version that its caller or reviewers probably do not expect. */
 @Injectable()
 export class RollbackWarnings implements OnModuleInit {
   constructor(
@@ -34,6 +35,20 @@ export class RollbackWarnings implements OnModuleInit {
         ...(await this.#findReversal(write, scope)),
       ],
     });
+    // A promotion reports this itself, but its change request stores only the items.
+    this.warnings.register({
+      riskSubject: 'older values',
+      appliesTo: (write, { changeRequest }) => changeRequest?.id !== undefined && this.#promotesOlderVersion(write),
+      findInConfig: (write) => [
+        createWarning('promotion-outdated', write, `${write.key} returns to older values of the base project.`),
+      ],
+    });
+  }
+
+  #promotesOlderVersion(write: CheckedWrite): boolean {
+    const { baseVersion, planned, targetVersion, before, after } = write;
+    if (!baseVersion || planned || targetVersion !== undefined || before === after) return false;
+    return baseVersion < (baseVersionOf(this.consensus.state, write) ?? 0);
   }
 
   async #findRotatedSecrets(write: CheckedWrite, { context }: WarningScope): Promise<readonly Warning[]> {
