@@ -97,7 +97,7 @@ export {
 export type { TemplateFilter, TemplatePart } from './json/templates';
 export { formatNames, formatOfFileName, isFormatName } from './formats/file-names';
 export type { FormatName } from './formats/file-names';
-export { inferSchema } from './formats/infer-schema';
+export { inferSchema } from './json/infer-schema';
 export { FileFormatError } from './formats/file-format-error';
 export { moveLines, textWriteOf } from './merge/inverse';
 export { mergeTextContents } from './merge/merge-lines';

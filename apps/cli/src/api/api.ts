@@ -194,12 +194,13 @@ export class Api {
   }
 }
 
+const lostWriteHint = 'The change may have been applied. Check before you retry.';
+
 function rethrowWithLostWriteHint(error: unknown): never {
+  // A proxy's error has no code, and the proxy may have forwarded the request before it gave up.
+  if (error instanceof ApiError && error.code === '' && error.status >= 500) error.message += ` ${lostWriteHint}`;
   if (!(error instanceof ConnectionError && error.wasConnected)) throw error;
-  throw new ConnectionError(
-    `${error.message.replace(/\.?$/, '.')} The change may have been applied. Check before you retry.`,
-    true,
-  );
+  throw new ConnectionError(`${error.message.replace(/\.?$/, '.')} ${lostWriteHint}`, true);
 }
 
 function toQueryString(query: Query): string {

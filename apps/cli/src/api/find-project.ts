@@ -85,7 +85,7 @@ export async function findEnvironment(api: Api, parent: Project, name: string): 
   return abortCommand(
     'failed',
     `${parent.name} has no environment "${name}". ` +
-      `${names === '' ? 'It has no environments.' : `Available environments: ${names}.`}`,
+      `${names === '' ? 'It has no environments that you can access.' : `Available environments: ${names}.`}`,
   );
 }
 

@@ -46,6 +46,12 @@ it("does not report a proxy's 404 as a missing resource", async () => {
   await expect(api.get('/v1/projects/shop')).rejects.toMatchObject({ status: 0, code: '' });
 });
 
+it("says that a write may have been applied after a proxy's server error", async () => {
+  gateway.response = htmlPage(502);
+  const api = await logIn();
+  await expect(api.change('DELETE', '/v1/projects/shop')).rejects.toThrow('may have been applied');
+});
+
 it('deletes a session that a node rejects', async () => {
   gateway.response = nodeProblem(401, 'unauthenticated');
   const api = await logIn();

@@ -2,7 +2,6 @@ export { decodeProperties, decodeText, isLatin1 } from './decode-text';
 export { editToml, lineOfToml } from './edit-toml';
 export { FileFormatError, UnsupportedValueError } from './file-format-error';
 export type { FileWarning } from './file-format-error';
-export { inferSchema } from './infer-schema';
 export { parseProperties, readProperties } from './read-properties';
 export type { PropertyEntry } from './read-properties';
 export { parseToml, readToml, rejectCarriageReturns } from './read-toml';

@@ -174,6 +174,7 @@ export async function describeRequest(api: Api, request: ChangeRequestDetails): 
     ...describeStaging(request).map((line) => `  ${line}`),
     `  ${explainState(request)}`,
     ...(emergency === null ? [] : [`  emergency change: ${emergency}`]),
+    ...(emergency !== null && !request.isSeen ? ['  not yet acknowledged in every project'] : []),
     ...describeNextAction(request).map((line) => `  ${line}`),
     // Expiry events have no actor. Edit events repeat the change request's note, so omit it.
     ...events.slice(1).map((event) => {

@@ -1,5 +1,4 @@
-import { type JsonValue, chooseSchemaName, isNameOrNumbered } from '@config-guardian/values';
-import { inferSchema } from '@config-guardian/values/formats';
+import { type JsonValue, chooseSchemaName, isNameOrNumbered, inferSchema } from '@config-guardian/values';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { hasActiveRequests } from '../change-requests/affected-requests';

@@ -62,6 +62,11 @@ describe('describeArrival', () => {
     ]);
   });
 
+  it('names a rollout that is still in progress', () => {
+    const lines = describeArrival('it', [createInstance('a')], [{ ...haltOf('b'), state: 'running' }]);
+    expect(lines.slice(1)).toEqual([expect.stringContaining('rollout 3f0b3c0e has not finished')]);
+  });
+
   it('names connected instances that have not recovered, or report a problem', () => {
     const items = [createInstance('a'), createInstance('b', { problem: '--health fails' })];
     expect(describeArrival('it', items, [haltOf('a', ['shop/a'])])).toEqual([

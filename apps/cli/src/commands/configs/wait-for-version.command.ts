@@ -6,7 +6,7 @@ import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { warnAboutFailedCheck } from '../change-requests/failed-checks';
-import { describeFormerHolders, fetchRecentHalts } from '../change-requests/stages/former-holders';
+import { describeFormerHolders, fetchUnfinishedRollouts } from '../change-requests/stages/former-holders';
 import type { Rollout } from '../change-requests/stages/rollout';
 import { defineCommand, parseDurationMs, withContext, parsePositiveInteger } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
@@ -15,6 +15,7 @@ import type { Project } from '../../api/find-project';
 import { requireKey } from '../../api/config-path';
 import { listRevisions } from '../shared/revisions';
 import { configUrlPath, requireConfig } from '../shared/stored-config';
+import { rolloutId } from '../change-requests/stages/rollout';
 
 /**
  * The running instances of a project's services. `lost` means that an instance disconnected without shutting down, and
@@ -52,11 +53,11 @@ export const waitCommand = (): Command =>
             const instances = await api.get<Instances>(`/v1/projects/${project.id}/instances`, { key });
             const blockers = listBlockers(instances, modIndex);
             if (blockers.length === 0) {
-              const halts = await fetchRecentHalts(api, project.id, key).catch(
-                warnAboutFailedCheck({ out }, 'halted rollouts'),
+              const rollouts = await fetchUnfinishedRollouts(api, project.id, key).catch(
+                warnAboutFailedCheck({ out }, 'rollouts'),
               );
               return out.message(
-                hangingIndent(describeArrival(`version ${targetVersion} of ${key}`, instances.items, halts ?? [])),
+                hangingIndent(describeArrival(`version ${targetVersion} of ${key}`, instances.items, rollouts ?? [])),
               );
             }
             if (Date.now() > deadline)
@@ -74,12 +75,20 @@ export const waitCommand = (): Command =>
 export function describeArrival(
   version: string,
   items: Instances['items'],
-  halts: readonly Rollout[],
+  rollouts: readonly Rollout[],
 ): readonly string[] {
-  const formerHolders = halts.flatMap((rollout) => describeFormerHolders(rollout, items));
+  const active = rollouts.find(({ state }) => state === 'running' || state === 'paused');
+  const formerHolders = rollouts
+    .filter((rollout) => rollout !== active)
+    .flatMap((rollout) => describeFormerHolders(rollout, items));
   const subject = formerHolders.length === 0 ? 'All instances' : 'The connected instances';
   return [
     `${subject} have ${version} (${formatCount(items.length, 'instance')}).`,
+    ...(active
+      ? [
+          `Warning: That is the published version. The rollout ${rolloutId(active)} has not finished, and only some instances may have its values.`,
+        ]
+      : []),
     ...formerHolders.map(escapeControls),
     ...items.flatMap(({ app, instance, refused, problem }) => {
       if (refused) return `${app} ${instance} will not receive further updates: its API key is rejected`;

@@ -1,6 +1,5 @@
 // Turns the result of an importer into the files of a folder, in memory.
-import { findSecretReferences, isSameJsonValue, templateText, textOf } from '@config-guardian/values';
-import { inferSchema } from '@config-guardian/values/formats';
+import { findSecretReferences, isSameJsonValue, templateText, textOf, inferSchema } from '@config-guardian/values';
 import { FormatError } from '../../files/file-format';
 import { renderConfigFile } from '../../files/file-formats';
 import type { FileMapping } from '../gitops/directory/file-mappings';

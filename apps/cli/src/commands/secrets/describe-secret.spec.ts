@@ -14,7 +14,7 @@ it.each([
   } as unknown as Parameters<typeof reportSecretUsage>[0];
   await reportSecretUsage(context, { id: 'shop' } as Project, { name: 'db', usedBy } as unknown as Secret);
   expect(messages.at(-2)).toContain(hint);
-  expect(messages.at(-1)).toContain('Before you revoke the previous value');
+  expect(messages.at(-1)).toContain('Before you revoke the replaced value');
 });
 
 it('does not fail a rotation if the lookup for a hint fails', async () => {

@@ -15,7 +15,7 @@ const maxListed = 10;
 
 /** Neither a rollout nor `cg wait` can see which password a connection pool uses. */
 export const reconnectHint =
-  'Before you revoke the previous value, check that your services have reconnected with the new one. ' +
+  'Before you revoke the replaced value, check that your services have reconnected with the current one. ' +
   'Open connections keep working even if it is wrong.';
 
 const formatKeys = (keys: readonly string[]): string =>

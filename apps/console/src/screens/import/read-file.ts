@@ -1,4 +1,11 @@
-import { jsonText, MalformedJson, parseJson, parseStored, UnrepresentableJson } from '@config-guardian/values';
+import {
+  jsonText,
+  MalformedJson,
+  parseJson,
+  parseStored,
+  UnrepresentableJson,
+  inferSchema,
+} from '@config-guardian/values';
 import type { FormatName, JsonValue } from '@config-guardian/values';
 import {
   decodeProperties,
@@ -6,7 +13,6 @@ import {
   FileFormatError,
   findEnvWarnings,
   guessTypes,
-  inferSchema,
   readEnv,
   readProperties,
   readToml,

@@ -9,12 +9,13 @@ type Instance = ApiSchemas['InstancesDto']['items'][number];
 /** Deployments rename instances, so older halts would mostly name instances that were replaced. */
 const maxHaltAgeMs = 24 * 3_600_000;
 
-export async function fetchRecentHalts(api: Api, projectId: string, key: string): Promise<readonly Rollout[]> {
+/** Returns the config's rollouts that are in progress or were halted recently. */
+export async function fetchUnfinishedRollouts(api: Api, projectId: string, key: string): Promise<readonly Rollout[]> {
   const newest = await api.get<Page<RolloutSummary>>('/v1/rollouts', { projectId }).catch(ignoreUnsupported);
-  const halts = (newest?.items ?? [])
-    .filter(({ state, keys }) => state === 'halted' && keys.includes(key))
-    .filter(({ endedAt }) => endedAt !== null && Date.now() - Date.parse(endedAt) < maxHaltAgeMs);
-  return Promise.all(halts.map(({ requestId }) => api.get<Rollout>(`/v1/rollouts/${requestId}`)));
+  const unfinished = (newest?.items ?? [])
+    .filter(({ state, keys }) => state !== 'finished' && keys.includes(key))
+    .filter(({ endedAt }) => endedAt === null || Date.now() - Date.parse(endedAt) < maxHaltAgeMs);
+  return Promise.all(unfinished.map(({ requestId }) => api.get<Rollout>(`/v1/rollouts/${requestId}`)));
 }
 
 /** Names the instances that had a halted change, and are missing from `connected` or have not recovered. */

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type JsonValue, chooseSchemaName, formatCount, isSameJsonValue } from '@config-guardian/values';
-import { guessTypes, inferSchema } from '@config-guardian/values/formats';
+import { type JsonValue, chooseSchemaName, formatCount, isSameJsonValue, inferSchema } from '@config-guardian/values';
+import { guessTypes } from '@config-guardian/values/formats';
 import { ApiError } from '../../../api/api-error';
 import type { ApiSchemas } from '../../../api/api-schemas';
 import type { Context } from '../../shared/command';

@@ -1,5 +1,5 @@
 import type { JsonValue } from '@config-guardian/values';
-import { inferSchema } from '@config-guardian/values/formats';
+import { inferSchema } from '@config-guardian/values';
 import { ciphersName } from '../../gitops/checks/cipher-secrets';
 import type { ImportedConfig, ImportNote, ImportResult } from '../import-result';
 import type { FileOwner } from './applications';

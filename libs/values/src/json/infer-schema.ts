@@ -1,6 +1,6 @@
-import type { JsonObject, JsonValue } from '../json/json-value';
-import { isJsonArray, isJsonObject } from '../json/json-value';
-import { isSecretOrTemplate } from '../json/secret-references';
+import type { JsonObject, JsonValue } from './json-value';
+import { isJsonArray, isJsonObject } from './json-value';
+import { isSecretOrTemplate } from './secret-references';
 
 /**
  * Infers a JSON Schema that the value satisfies. It has only types: no field is required, and other fields are allowed.

@@ -1,4 +1,4 @@
-import { parseStored } from '../json/parse-json';
+import { parseStored } from './parse-json';
 import { inferSchema } from './infer-schema';
 
 it.each([
