@@ -53,7 +53,7 @@ export function mockApi(responses: Readonly<Record<string, unknown>>): void {
     return Promise.resolve(
       response instanceof ProblemResponse
         ? Response.json({ type: `/problems/${response.body.code}`, ...response.body }, { status: response.body.status })
-        : Response.json(response),
+        : Response.json(response, { headers: { 'X-Config-Index': '1' } }),
     );
   });
 }

@@ -281,6 +281,16 @@ describe('a rejection', () => {
     expect(other.requests.at(-1)?.body).toContain('"leaving":true');
   });
 
+  it('reaches another node if a gateway returns 200', async () => {
+    const other = await fixture.startNode();
+    node.reportStatus = () => 200;
+    node.offer([rollout({ a: 2 })]);
+    const config = await connect();
+    config.reject('a', 'no');
+    await config.close();
+    expect(bodies('health', other).at(-1)).toMatchObject({ status: 'rejected' });
+  });
+
   it('that no node accepts replaces the goodbye', async () => {
     node.reportStatus = () => 503;
     node.offer([rollout({ a: 2 })]);

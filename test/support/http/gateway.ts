@@ -23,6 +23,12 @@ export const nodeProblem = (status: number, code: string): GatewayResponse => ({
   body: JSON.stringify({ type: `/problems/${code}`, code, detail: code }),
 });
 
+/** The headers that a relay passes on. `fetch` has decoded the body, so its length and encoding no longer apply. */
+export const relayedHeaders = ({ headers }: Response): Record<string, string> => ({
+  'Content-Type': headers.get('Content-Type') ?? '',
+  'X-Config-Index': headers.get('X-Config-Index') ?? '',
+});
+
 /** Starts a server for the current suite that returns `response` for every request. */
 export function setUpGateway(): { readonly url: string; response: GatewayResponse } {
   const gateway = { url: '', response: htmlPage(200) };

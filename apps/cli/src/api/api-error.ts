@@ -89,9 +89,12 @@ export class ApiError extends Error {
   }
 }
 
+/** Nodes of every release send this header with each successful response under `/v1/`. A proxy's own response lacks it. */
+export const hasIndexHeader = ({ headers }: Pick<ApiResponse, 'headers'>): boolean => 'x-config-index' in headers;
+
 /** Returns the body of a node's successful response. Throws `ApiError` for any other, such as a proxy's sign-in page. */
 export function parseResponse<Body>(response: ApiResponse, url: string): Body {
-  if (response.status >= 300) throw new ApiError(response, url);
+  if (response.status >= 300 || !hasIndexHeader(response)) throw new ApiError(response, url);
   try {
     return (response.status === 204 ? undefined : parseStored(response.text)) as Body;
   } catch {

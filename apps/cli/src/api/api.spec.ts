@@ -11,7 +11,7 @@ async function handle(request: IncomingMessage, response: ServerResponse): Promi
   receivedRequests.push({ key: request.headers['idempotency-key'], body: await text(request) });
   // The node accepts the write, but the response is lost.
   if (receivedRequests.length === 1) request.socket.destroy();
-  else response.end('{"version":2}');
+  else response.setHeader('X-Config-Index', 1).end('{"version":2}');
 }
 
 const server = createServer((request, response) => void handle(request, response));
@@ -62,11 +62,13 @@ describe('when the node crashes after accepting a write', () => {
     const restarted = createServer((_request, response) => {
       const isStarting = ++requestCount <= 3;
       response.statusCode = isStarting ? 503 : 200;
-      response.end(
-        isStarting
-          ? '{"type":"/problems/not-ready","code":"not-ready","title":"The node is starting."}'
-          : '{"version":2}',
-      );
+      response
+        .setHeader('X-Config-Index', 1)
+        .end(
+          isStarting
+            ? '{"type":"/problems/not-ready","code":"not-ready","title":"The node is starting."}'
+            : '{"version":2}',
+        );
     });
     await new Promise<void>((resolve) => void restarted.listen(port, '127.0.0.1', resolve));
     expect(await changed).toEqual({ version: 2 });

@@ -8,7 +8,7 @@ import type { Page } from './api-schemas';
 import type { Progress } from '../terminal/progress';
 import { withWriteInFlight } from '../terminal/signals';
 import { readEvents } from './event-stream';
-import { ApiError, parseResponse } from './api-error';
+import { ApiError, hasIndexHeader, parseResponse } from './api-error';
 import type { ApiResponse, ApiRequest, Server } from './send-request';
 import { openRequest, sendRequest, ConnectionError } from './send-request';
 
@@ -176,8 +176,7 @@ export class Api {
       const headers = { ...streamHeaders, Authorization: await this.access.authorization() };
       const stream = await openRequest(server, { ...request, headers, timeoutMs });
       const status = stream.statusCode ?? 0;
-      // No route of the API returns HTML.
-      if (status < 300 && !stream.headers['content-type']?.startsWith('text/html')) return stream;
+      if (status < 300 && isFromNode(stream, request.path)) return stream;
       throw new ApiError({ status, headers: stream.headers, text: await text(stream) }, server.url);
     };
     try {
@@ -192,6 +191,13 @@ export class Api {
     const Authorization = await this.access.authorization();
     return sendRequest(this.access.server, { ...request, headers: { ...request.headers, Authorization } });
   }
+}
+
+/** Routes outside `/v1/`, such as `/ready`, have no index, so only a web page reveals a proxy there. */
+function isFromNode(response: IncomingMessage, path: string): boolean {
+  return path.startsWith('/v1/')
+    ? hasIndexHeader(response)
+    : !response.headers['content-type']?.startsWith('text/html');
 }
 
 const lostWriteHint = 'The change may have been applied. Check before you retry.';

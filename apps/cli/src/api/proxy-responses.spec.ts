@@ -20,6 +20,8 @@ async function logIn(expiresAt = Number.MAX_SAFE_INTEGER): Promise<Api> {
 
 it.each([
   [htmlPage(200), 'whether the proxy requires its own sign-in'],
+  [jsonError(200), 'whether the proxy requires its own sign-in'],
+  [htmlPage(204), 'whether the proxy requires its own sign-in'],
   [htmlPage(401), 'A proxy denied access'],
   [jsonError(401), 'A proxy denied access'],
   [htmlPage(413), "Raise the proxy's limit"],

@@ -35,8 +35,8 @@ async function send(request: Request): Promise<Response> {
       body,
       redirect: 'manual',
     }).catch(rejectAsUnreachable(signal));
-    // No route of the API returns HTML.
-    if (response.headers.get('Content-Type')?.startsWith('text/html')) throw problemOf(response, undefined);
+    // Nodes send this header with every successful response. A proxy's own response lacks it.
+    if (response.ok && !response.headers.has('X-Config-Index')) throw problemOf(response, undefined);
     if (response.status !== 401 || attempt > 2 || !(await isTokenError(response))) return response;
     await login.renewRejectedToken(accessToken);
   }

@@ -40,9 +40,10 @@ export async function refreshHealth(): Promise<void> {
 }
 
 async function readHealth(response: Response): Promise<NodeHealth> {
-  if (response.ok) return { status: 'healthy' };
   const body: unknown = await response.json().catch(() => ({}));
-  const { checks = {} } = body as Readiness;
+  const { checks = {} } = (body ?? {}) as Readiness;
+  // A proxy's sign-in page may have the status 200 too.
+  if (response.ok && Object.keys(checks).length > 0) return { status: 'healthy' };
   if (checks['raft']?.status === 'unavailable') return { status: 'noQuorum' };
   const failing = Object.values(checks).find(({ status }) => status === 'unavailable');
   return { status: 'unready', reason: failing?.detail ?? problemOf(response, body).message };

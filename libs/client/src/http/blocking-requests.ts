@@ -34,7 +34,7 @@ const workerSource = `
   async function send({ options, tunnel, body }) {
     const connection = tunnel ? await openTunnel(tunnel) : { agent: false };
     const [{ statusCode }] = await once(begin({ ...options, ...connection }).end(body), 'response');
-    if (statusCode >= 300) throw new Error('the request was rejected');
+    if (statusCode !== 204) throw new Error('no node accepted the report');
   }
 
   const deliveries = groups.map((alternatives) => Promise.any(alternatives.map(send)));

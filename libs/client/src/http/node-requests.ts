@@ -82,11 +82,12 @@ export class NodeRequests {
     throw toResponseError(this.#nameOf(node), response, await this.#readBody(response, maxProblemBytes));
   }
 
-  /** Resolves with the complete response if its status code is 2xx or 304. */
+  /** Resolves with the complete response if it has a node's status: 204 for a report, and 200 or 304 for a read. */
   async request(node: URL, apiKey: string, request: NodeRequest): Promise<NodeResponse> {
     const response = await this.#send(node, apiKey, request);
     const { statusCode: status = 0, headers } = response;
-    const isSuccess = (status >= 200 && status < 300 && !isWebPage(response)) || status === 304;
+    const successStatuses = request.method === 'POST' ? [204] : [200, 304];
+    const isSuccess = successStatuses.includes(status) && !isWebPage(response);
     const body = await this.#readBody(response, isSuccess ? Infinity : maxProblemBytes);
     if (!isSuccess) throw toResponseError(this.#nameOf(node), response, body);
     return { status, headers, body };

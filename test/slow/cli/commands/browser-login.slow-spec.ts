@@ -13,6 +13,7 @@ import { ScriptedProxy } from '../../../../libs/client/test/scripted-proxy';
 import { describeUnless, withoutTools } from '../../../support/runner/skip-reasons';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import type { Session, World } from '../../../support/node/world';
+import { relayedHeaders } from '../../../support/http/gateway';
 
 let world: World;
 let ada: Session;
@@ -217,7 +218,7 @@ async function startOlderNode(): Promise<Server> {
       headers: { 'Content-Type': headers['content-type'] ?? '' },
       body: await text(request),
     });
-    response.writeHead(callback.status, { 'Content-Type': callback.headers.get('content-type') ?? '' });
+    response.writeHead(callback.status, relayedHeaders(callback));
     response.end(await callback.text());
   };
   const server = createServer((request, response) => void relay(request, response));

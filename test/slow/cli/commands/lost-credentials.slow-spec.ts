@@ -9,6 +9,7 @@ import { sharedWorld } from '../../../support/runner/shared-node';
 import { WebhookReceiver } from '../../../support/delivery/webhook-receiver';
 import type { TestProject, World } from '../../../support/node/world';
 import { unique } from '../../../support/node/world';
+import { relayedHeaders } from '../../../support/http/gateway';
 
 let world: World;
 let project: TestProject;
@@ -107,7 +108,7 @@ it('reports a secret whose response was lost', async () => {
     if (method === 'POST' && !isLost) {
       isLost = true;
       response.destroy();
-    } else response.writeHead(upstream.status, { 'Content-Type': 'application/json' }).end(await upstream.text());
+    } else response.writeHead(upstream.status, relayedHeaders(upstream)).end(await upstream.text());
   };
   const proxy = createServer((request, response) => void relay(request, response)).listen(0, '127.0.0.1');
   await once(proxy, 'listening');

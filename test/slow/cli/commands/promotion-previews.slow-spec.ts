@@ -33,7 +33,8 @@ async function promoteWithPreview(status: number, preview: object, ...flags: rea
         errors: [{ parameter: 'strict', message: 'is not recognized' }],
       };
       if (request.url?.includes('strict=')) return response.writeHead(400).end(JSON.stringify(unknownParameter));
-      if (body.includes('"dryRun":true')) return response.writeHead(status).end(JSON.stringify(preview));
+      if (body.includes('"dryRun":true'))
+        return response.writeHead(status, { 'X-Config-Index': 1 }).end(JSON.stringify(preview));
       const { url, method, headers } = request;
       return forward(`${world.url}${url}`, { method, headers }, (reply) =>
         reply.pipe(response.writeHead(reply.statusCode ?? 502, reply.headers)),

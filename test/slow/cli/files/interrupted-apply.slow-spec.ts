@@ -6,6 +6,7 @@ import { text } from 'node:stream/consumers';
 import { CommandLine, waitForExit, like } from '../../../support/cli/command-line';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import type { World } from '../../../support/node/world';
+import { relayedHeaders } from '../../../support/http/gateway';
 
 let world: World;
 let shell: CommandLine;
@@ -29,7 +30,7 @@ async function applyAndInterrupt(): Promise<void> {
     const forwarded = { Authorization: headers.authorization ?? '', 'Content-Type': 'application/json' };
     const upstream = await fetch(world.url + url, { method, body, headers: forwarded });
     if (method === 'POST' && url === '/v1/changesets') return void applying.kill('SIGINT');
-    response.writeHead(upstream.status, { 'Content-Type': 'application/json' }).end(await upstream.text());
+    response.writeHead(upstream.status, relayedHeaders(upstream)).end(await upstream.text());
   };
   const proxy = createServer((request, response) => void relay(request, response)).listen(0, '127.0.0.1');
   await once(proxy, 'listening');

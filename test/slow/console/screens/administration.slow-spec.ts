@@ -148,7 +148,7 @@ describeConsole('administration in the console', () => {
     });
     await page.route('**/v1/cluster/leader/transfer', async (route) => {
       sentBody = route.request().postDataJSON();
-      await route.fulfill({ json: { leaderId: 'node-2', term: 2 } });
+      await route.fulfill({ headers: { 'X-Config-Index': '1' }, json: { leaderId: 'node-2', term: 2 } });
     });
     await user.open('/cluster');
     await button('Make leader node-2').click();

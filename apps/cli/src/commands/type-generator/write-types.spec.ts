@@ -148,7 +148,9 @@ describe('schema conversion', () => {
   it('never reads a file or makes a request', async () => {
     const directory = mkdtempSync(join(tmpdir(), 'types-'));
     const onRequest = jest.fn();
-    const server = createServer((_request, response) => (onRequest(), response.end('{"type":"string"}')));
+    const server = createServer(
+      (_request, response) => (onRequest(), response.setHeader('X-Config-Index', 1).end('{"type":"string"}')),
+    );
     try {
       const file = join(directory, 'schema.json');
       writeFileSync(file, '{"type":"string"}');
