@@ -12,12 +12,19 @@ import { TcpProxy } from '../support/http/tcp-proxy';
 import { adminEmail, adminPassword } from '../support/node/remote-world';
 import { createNodeDatabase } from '../support/postgres/postgres';
 import { temporaryDirectory } from '../support/postgres/postgres-directory';
-import { describeUnless, withoutMounts, withoutTools, withoutTraversal } from '../support/runner/skip-reasons';
+import {
+  describeUnless,
+  requiredInCi,
+  withoutMounts,
+  withoutTools,
+  withoutTraversal,
+} from '../support/runner/skip-reasons';
 import { onlyStep, parseCommand, readStages, root } from './dockerfile';
 
 const final = readStages().at(-1)!;
+// CI installs the tools, but a hosted runner does not run the tests as root.
 const skipReason =
-  withoutTools('tini', 'unshare', 'setpriv') ??
+  requiredInCi(withoutTools('tini', 'unshare', 'setpriv')) ??
   withoutMounts() ??
   withoutTraversal() ??
   withoutTraversal(dirname(process.execPath));
@@ -171,5 +178,17 @@ describeUnless(skipReason, "the image's command, as PID 1 of its own namespace",
     launch(listedUid);
     expect(await exited).toEqual([2, null]);
     expect(output).toContain(`chown -R ${listedUid} ${dataDir}`);
+  });
+
+  it.each([
+    ['readable', 0o755],
+    ['private', 0o700],
+  ])('advises no chown for a %s directory with unrelated files', async (_label, mode) => {
+    rmSync(dataDir, { recursive: true });
+    mkdirSync(join(dataDir, 'dpkg'), { recursive: true, mode });
+    launch(listedUid);
+    expect(await exited).toEqual([2, null]);
+    expect(output).toContain(`UID ${listedUid}. Choose a directory that only the node uses`);
+    expect(output).not.toContain('chown');
   });
 });

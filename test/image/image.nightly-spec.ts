@@ -51,6 +51,9 @@ describeUnless(withoutTools('npm'), "the Dockerfile's commands, run in a clean d
 
   afterEach(async () => {
     if (node?.exitCode === null && node.signalCode === null) {
+      // tini cannot forward SIGKILL, and it starts the node in a separate process group.
+      const [nodePid] = readFileSync(`/proc/${node.pid}/task/${node.pid}/children`, 'utf8').split(' ');
+      if (nodePid) process.kill(-Number(nodePid), 'SIGKILL');
       node.kill('SIGKILL');
       await once(node, 'exit');
     }

@@ -52,7 +52,7 @@ describe('prepareDataDirectory', () => {
     expect(findNonRootOwner(parent, false)).toBeUndefined();
     const secret = join(parent, 'jwt-secret');
     const denied = Object.assign(new Error('EACCES: permission denied'), { code: 'EACCES', path: secret });
-    expect(explainPermissionError(denied)).toMatch(/^\S+ belongs to user 54321, .* chown -R\.$/);
+    expect(explainPermissionError(denied)).toMatch(/^\S+ belongs to user 54321\. .* owner of the node's files\.$/);
     // The directory already holds a node, so root may keep running it.
     mkdirSync(join(parent, 'log'));
     expect(findNonRootOwner(parent)).toBeUndefined();

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { closeSync, existsSync, mkdirSync, openSync, unlinkSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { isDedicatedToNode } from './node-directory';
 import { InvalidSettingError } from './settings/setting';
 
 /** Creates the data directory if it is missing and checks that it is writable. Runs before anything else starts. */
@@ -25,6 +26,8 @@ export function prepareDataDirectory(path: string): void {
 /** Names the user by number, because a container's user names mean nothing on its host. */
 function ownershipAdvice(directory: string): string {
   const uid = process.geteuid?.();
+  if (!isDedicatedToNode(directory))
+    return `The node runs as UID ${uid}. Choose a directory that only the node uses, and make that UID its owner`;
   const command = existsSync(directory) ? `chown -R ${uid}` : `install -d -m 0700 -o ${uid}`;
   return (
     `The node runs as UID ${uid}. Choose another directory, or run as root: ${command} ${directory} ` +

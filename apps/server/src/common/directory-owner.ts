@@ -17,8 +17,8 @@ export function explainPermissionError(error: unknown): string | undefined {
   const existingPath = nearestExisting(resolve(path));
   const owner = userNameOf(statSync(existingPath).uid);
   return (
-    `${existingPath} belongs to ${owner}, who ran this node before. Run it as ${owner}, or transfer the directory to this ` +
-    'user with chown -R.'
+    `${existingPath} belongs to ${owner}. If ${owner} ran this node before, run it as ${owner}, or make this user ` +
+    "the owner of the node's files."
   );
 }
 

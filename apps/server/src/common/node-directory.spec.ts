@@ -1,7 +1,13 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { containsNode, requireExistingDatabase, requireNodeDirectory, requireUsableForNode } from './node-directory';
+import {
+  containsNode,
+  isDedicatedToNode,
+  requireExistingDatabase,
+  requireNodeDirectory,
+  requireUsableForNode,
+} from './node-directory';
 
 describe("a node's data directory", () => {
   let parent: string;
@@ -33,6 +39,7 @@ describe("a node's data directory", () => {
     expect(requireNodeDirectory(join(parent, 'node'))).toBe(join(parent, 'node'));
     touch('swapped', 'log.next', '0000000000000001.wal');
     expect(containsNode(join(parent, 'swapped'))).toBe(true);
+    expect(isDedicatedToNode(join(parent, 'swapped'))).toBe(true);
   });
 
   it('is not created where an unrelated log directory exists', () => {

@@ -19,6 +19,15 @@ export function requireNodeDirectory(dataDir: string): string {
 export const containsNode = (dataDir: string): boolean =>
   ['log', 'log.next'].some((name) => logExists(join(dataDir, name)));
 
+/** Whether the directory is missing, empty or a node's. Advise `chown -R` only then, and never for one such as /var/lib. */
+export function isDedicatedToNode(dataDir: string): boolean {
+  try {
+    return readdirSync(dataDir).every((name) => name === 'lost+found') || containsNode(dataDir);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'ENOENT';
+  }
+}
+
 /** Rejects a data directory, such as /var, that has an unrelated `log` subdirectory, which a new node would replace. */
 export function requireUsableForNode(dataDir: string): void {
   if (containsNode(dataDir)) return;

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { prepareDataDirectory } from '../../common/data-directory';
 import { explainPermissionError, findNonRootOwner } from '../../common/directory-owner';
 import { disablePretenuring } from '../../common/garbage-collection';
-import { requireUsableForNode } from '../../common/node-directory';
+import { isDedicatedToNode, requireUsableForNode } from '../../common/node-directory';
 import { parseSettings } from '../../common/settings/settings';
 import { printText } from '../../common/print';
 import { InvalidSettingError } from '../../common/settings/setting';
@@ -42,7 +42,9 @@ function warnIfRoot(dataDir: string): void {
   const owner = findNonRootOwner(dataDir);
   if (owner === undefined) return;
   const directory = resolve(dataDir);
-  const advice = `To fix the ownership, stop the node and run: chown -R ${owner} ${directory}`;
+  const advice = isDedicatedToNode(directory)
+    ? `To fix the ownership, stop the node and run: chown -R ${owner} ${directory}`
+    : 'Set DATA_DIR to a directory that only the node uses.';
   printText(
     process.stderr,
     `Creating this node as root in a directory owned by ${owner}, who will not be able to start it. ${advice}\n`,
