@@ -58,7 +58,7 @@ export const serverProblems = {
     title: 'Log index not reached',
     explanation:
       'This node did not reach minIndex or waitIndex in time. Retry, or use another node. If `detail` says that ' +
-      'the index came from a different cluster, read without it.',
+      'minIndex came from a different cluster, read without it.',
   },
   timeout: {
     status: 503,

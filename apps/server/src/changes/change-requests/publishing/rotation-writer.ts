@@ -23,8 +23,8 @@ import { findRotationWarnings } from '../../../content/secrets/rotation-warnings
  * changes meanwhile.
  *
  * Editors may replace a secret, but not read it. The error "this is already the value" would let an editor confirm a
- * guess. So the new value is compared with the current one only at publication, where a wrong guess cannot go
- * unnoticed, because it replaces the secret.
+ * guess. So the new value is compared with the current one only at publication, or when opening a rotation that is
+ * published immediately. There, a wrong guess cannot go unnoticed, because it replaces the secret.
  */
 @Injectable()
 export class RotationWriter {
