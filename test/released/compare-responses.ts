@@ -50,6 +50,16 @@ const ignoredFields: readonly {
   },
   { path: /^\/v1\/audit\/verify/, fields: /^(checked|headIndex|headHash)$/, reason: 'the audit log keeps growing' },
   { path: /\/(promotions|revert)$/, fields: /^(changesets\.)?createdAt$/, reason: 'a dry run has the current time' },
+  {
+    path: /^\/v1\/rollouts\//,
+    fields: /^waitingCause$/,
+    reason: 'a node that has just started still waits for reports',
+  },
+  {
+    path: /\/api-keys$/,
+    fields: /^items\.(lastUsedAt|recentlyUsed)$/,
+    reason: 'the recorded requests use the API keys',
+  },
   { path: /^\/v1\/overview/, fields: /\.apiKeyUsedAt$/, reason: 'the recorded requests use the API keys' },
   {
     path: /\/(instances|api-keys)$/,

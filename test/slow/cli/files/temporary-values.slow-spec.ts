@@ -49,7 +49,7 @@ it('warns that a deletion and a restore lose an expiry, and restores only once',
   await setTemporarily('db.spare');
   expect(await cg('delete', 'menu', '--yes')).toContain('Deleting menu ends the temporary change');
   const deletion = await menu.lastIndex();
-  expect(await cg('restore', 'menu')).toMatch(new RegExp(`without its expiry\\.\\n.*cg undo ${deletion}\\b`));
+  expect(await cg('restore', 'menu')).toMatch(new RegExp(`\\[temporary-value-restored\\]\\n.*cg undo ${deletion}\\b`));
   expect(await shell.cg('restore', 'menu')).toMatchObject({ code: 2, err: like(/^menu is not deleted/) });
 });
 
