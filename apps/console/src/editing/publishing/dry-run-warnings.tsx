@@ -1,4 +1,4 @@
-import { capWarnings, createWarning } from '@config-guardian/values';
+import { capWarnings, createWarning, truncate } from '@config-guardian/values';
 import type { Warning } from '@config-guardian/values';
 import { Alert, Button } from '@mantine/core';
 import type { DryRun } from '../../api/dry-run';
@@ -7,8 +7,10 @@ import { formatPointer } from '../../json/pointer-labels';
 import { Icon } from '../../ui/icons';
 import { ScheduledTime } from '../../ui/scheduled-time';
 import { UserText } from '../../ui/user-text';
-import { PlaintextWarning } from './plaintext-warning';
 import { WriteWarnings } from './write-warnings';
+import type { ApiSchemas } from '../../api/client';
+import { findReplacedPlaintext } from '../../json/secret-references';
+import { toChanges } from '../../ui/change-list';
 
 export const warningsOf = (dryRun: DryRun): readonly Warning[] =>
   capWarnings([...dryRun.warnings, ...findOtherRevivals(dryRun)]);
@@ -109,6 +111,21 @@ function DryRunFailure({ dryRun: { error, retry } }: { dryRun: DryRun }) {
       <Button mt="xs" size="xs" variant="default" loading={!retry} onClick={retry}>
         Check again
       </Button>
+    </Alert>
+  );
+}
+
+/** Moving a value to a secret is no mistake, so the server has no warning for it. But the user has a step left. */
+function PlaintextWarning({ previews }: { previews: readonly ApiSchemas['DryRunItemDto'][] }) {
+  const names = previews.flatMap(({ key, changes }) =>
+    findReplacedPlaintext(toChanges(changes)).map((pointer) => (pointer ? `${key} › ${formatPointer(pointer)}` : key)),
+  );
+  if (names.length === 0) return null;
+  return (
+    <Alert color="orange" icon={<Icon name="alert" />} title="The old value remains in the history">
+      Anyone with access can still read the old value of{' '}
+      <UserText>{truncate([...new Set(names)].join(', '), 500)}</UserText>. Change that password or key at its source,
+      then rotate the secret.
     </Alert>
   );
 }

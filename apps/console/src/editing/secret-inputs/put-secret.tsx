@@ -4,7 +4,7 @@ import { dataOf, api } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import type { Secret } from './secrets';
 import { usePutSecret } from './secrets';
-import type { WriteIntent } from '../publishing/publish-actions';
+import type { WriteIntent } from '../publishing/use-publish-form';
 import { PublishActions } from '../publishing/publish-actions';
 import type { SendRequest } from '../publishing/request-notices';
 import { useProtection } from '../publishing/use-protection';

@@ -1,4 +1,4 @@
-import { Button } from '@mantine/core';
+import { Button, Alert } from '@mantine/core';
 import { useQueries } from '@tanstack/react-query';
 import { useState } from 'react';
 import { type Activity, type FeedEntry, type RolloutActivity, isChange } from '../../api/activity';
@@ -11,7 +11,12 @@ import { TargetSummary } from '../../ui/target-summary';
 import { UndoDialog } from '../drafts/undo-dialog';
 import { ChangeSummary, OriginLink } from './change-summary';
 import { RollbackToChangeDialog } from './rollback-to-time-dialog';
-import { ActiveRollouts, RolloutEntry } from './rollout-entries';
+import { RolloutLink } from '../../editing/publishing/stages/rollout-link';
+import { ClampedText } from '../../ui/clamped-text';
+import { ProjectName } from '../../ui/environment';
+import { Icon } from '../../ui/icons';
+import { StatusBadge } from '../../ui/status-badge';
+import { UserText } from '../../ui/user-text';
 
 interface ActivityRowsProps {
   readonly entries: readonly FeedEntry[];
@@ -145,3 +150,35 @@ function PeopleCell({ change }: { readonly change: Activity }) {
     </td>
   );
 }
+
+const tones = { running: 'orange', paused: 'orange', started: 'blue', halted: 'red', finished: 'green' } as const;
+
+function RolloutEntry({ entry }: { readonly entry: RolloutActivity }) {
+  const { type, requestId, place, title, stage, stages, reason } = entry;
+  return (
+    <>
+      <StatusBadge tone={tones[type]}>Rollout {type}</StatusBadge>{' '}
+      <RolloutLink rollout={{ projectId: place.projectId, requestId }}>
+        <UserText>{title}</UserText>
+      </RolloutLink>
+      {type !== 'started' && type !== 'finished' && ` · stage ${stage} of ${stages.length}`}
+      {reason && (
+        <div>
+          <ClampedText text={reason} />
+        </div>
+      )}
+    </>
+  );
+}
+
+const ActiveRollouts = ({ entries }: { readonly entries: readonly RolloutActivity[] }) => (
+  <Alert color="orange" mb="md" icon={<Icon name="rollouts" />} role="status" title="Rollouts in progress">
+    <ul className="changes">
+      {entries.map((entry) => (
+        <li key={entry.requestId}>
+          <RolloutEntry entry={entry} /> · <ProjectName {...entry.place} />
+        </li>
+      ))}
+    </ul>
+  </Alert>
+);

@@ -9,7 +9,7 @@ import { useChange } from '../../ui/use-change';
 import { repeatPatch } from '../../api/json-patches';
 import { parseTextValue } from '../../json/text-values';
 import { PublishActions } from '../../editing/publishing/publish-actions';
-import type { WriteIntent } from '../../editing/publishing/publish-actions';
+import type { WriteIntent } from '../../editing/publishing/use-publish-form';
 import { truncateTitle } from '../../editing/publishing/request-notices';
 import { fetchUndoPlan, toUndoBody } from '../../editing/publishing/undo-changes';
 import { NoteInput } from '../../ui/note-input';

@@ -10,7 +10,7 @@ import type { EditSession } from '../../editing/document/edit-session';
 import { toBaseVersion } from '../../editing/document/edit-session';
 import { DiffView } from '../../editing/document/diff-view';
 import { PublishActions } from '../../editing/publishing/publish-actions';
-import type { WriteIntent } from '../../editing/publishing/publish-actions';
+import type { WriteIntent } from '../../editing/publishing/use-publish-form';
 import { useIsPlainData } from '../../ui/plain-data-context';
 import { QueryView } from '../../ui/query-view';
 import { formatPointer } from '../../json/pointer-labels';

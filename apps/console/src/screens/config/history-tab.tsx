@@ -37,32 +37,11 @@ interface HistoryTabProps {
 
 /** Lists all versions, compares any two, and offers to roll back to or erase each. */
 export function HistoryTab({ config: { projectId, key }, editor }: HistoryTabProps) {
-  const { from, to } = useSearch({ from: '/projects/$projectId/configs/$key' });
-  const navigate = useNavigate();
+  const { from, to, selectedVersions, toggleVersion } = useVersionSelection({ projectId, key });
   const [rollbackTarget, setRollbackTarget] = useState<number>();
   const [versionToErase, setVersionToErase] = useState<number>();
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const list = useInfiniteQuery(revisionsQuery(projectId, key));
-  const selectedVersions = [from, to].filter((version) => version !== undefined);
-  const compare = (versions: readonly number[]): void => {
-    const [older, newer] = versions.toSorted((a, b) => a - b);
-    void navigate({
-      to: '/projects/$projectId/configs/$key',
-      params: { projectId, key },
-      search: {
-        tab: 'history',
-        ...(older !== undefined && { from: older }),
-        ...(newer !== undefined && { to: newer }),
-      },
-      replace: true,
-    });
-  };
-  const toggleVersion = (version: number): void =>
-    compare(
-      selectedVersions.includes(version)
-        ? selectedVersions.filter((other) => other !== version)
-        : [...selectedVersions, version].slice(-2),
-    );
   return (
     <Stack gap="xs">
       {from !== undefined && to !== undefined ? (
@@ -154,6 +133,33 @@ export function HistoryTab({ config: { projectId, key }, editor }: HistoryTabPro
       )}
     </Stack>
   );
+}
+
+/** The two versions to compare are kept in the URL. */
+function useVersionSelection({ projectId, key }: DraftKey) {
+  const { from, to } = useSearch({ from: '/projects/$projectId/configs/$key' });
+  const navigate = useNavigate();
+  const selectedVersions = [from, to].filter((version) => version !== undefined);
+  const compare = (versions: readonly number[]): void => {
+    const [older, newer] = versions.toSorted((a, b) => a - b);
+    void navigate({
+      to: '/projects/$projectId/configs/$key',
+      params: { projectId, key },
+      search: {
+        tab: 'history',
+        ...(older !== undefined && { from: older }),
+        ...(newer !== undefined && { to: newer }),
+      },
+      replace: true,
+    });
+  };
+  const toggleVersion = (version: number): void =>
+    compare(
+      selectedVersions.includes(version)
+        ? selectedVersions.filter((other) => other !== version)
+        : [...selectedVersions, version].slice(-2),
+    );
+  return { from, to, selectedVersions, toggleVersion };
 }
 
 /** The operation, note and changes of a version. `before` is the previous version. */

@@ -6,7 +6,7 @@ import type { ChangeRequestInput } from '../../api/change-requests';
 import type { BaseVersion } from '../../editing/document/edit-session';
 import type { DraftKey } from '../../editing/document/drafts';
 import { JsonText } from '../../json/json-text';
-import type { WriteIntent } from '../../editing/publishing/publish-actions';
+import type { WriteIntent } from '../../editing/publishing/use-publish-form';
 import { truncateTitle } from '../../editing/publishing/request-notices';
 
 type Config = ApiSchemas['ConfigDto'];

@@ -12,7 +12,7 @@ import { toBaseVersion } from '../../editing/document/edit-session';
 import { DiffView } from '../../editing/document/diff-view';
 import { JsonText } from '../../json/json-text';
 import { PublishActions } from '../../editing/publishing/publish-actions';
-import type { WriteIntent } from '../../editing/publishing/publish-actions';
+import type { WriteIntent } from '../../editing/publishing/use-publish-form';
 import { UserText } from '../../ui/user-text';
 import type { GeneratedSchema } from '../new-config/schema-generator';
 import { toOwnerField } from '../schemas/owners';

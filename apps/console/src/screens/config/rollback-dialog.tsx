@@ -10,7 +10,7 @@ import { toBaseVersion } from '../../editing/document/edit-session';
 import type { EditSession } from '../../editing/document/edit-session';
 import { changesBetween } from '../../json/json-changes';
 import { PublishActions } from '../../editing/publishing/publish-actions';
-import type { WriteIntent } from '../../editing/publishing/publish-actions';
+import type { WriteIntent } from '../../editing/publishing/use-publish-form';
 import { holdsPlainData, PlainDataContext } from '../../ui/plain-data-context';
 import { ChangeList, isSchemaChanged, schemaOf } from '../../ui/change-list';
 import { NoteInput } from '../../ui/note-input';

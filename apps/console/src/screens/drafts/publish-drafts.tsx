@@ -15,7 +15,7 @@ import { useDryRun } from '../../api/dry-run';
 import { JsonText } from '../../json/json-text';
 import { parseJson } from '../../json/json-tree';
 import { PublishActions } from '../../editing/publishing/publish-actions';
-import type { WriteIntent } from '../../editing/publishing/publish-actions';
+import type { WriteIntent } from '../../editing/publishing/use-publish-form';
 import { truncateTitle } from '../../editing/publishing/request-notices';
 import type { ProjectFamily } from '../../ui/project-family';
 import { holdsPlainData } from '../../ui/plain-data-context';

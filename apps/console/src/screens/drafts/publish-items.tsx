@@ -13,7 +13,7 @@ import { retryWrite } from '../../api/retry-write';
 import { safeguardsQuery } from '../../api/rollouts';
 import { useChangesetsDryRun } from '../../api/dry-run';
 import { PublishActions } from '../../editing/publishing/publish-actions';
-import type { WriteIntent } from '../../editing/publishing/publish-actions';
+import type { WriteIntent } from '../../editing/publishing/use-publish-form';
 import { truncateTitle } from '../../editing/publishing/request-notices';
 import { describeLeftAlone, summarizeLeftAlone, undoChanges } from '../../editing/publishing/undo-changes';
 import type { LeftAlone, PastChange, UndoPlan } from '../../editing/publishing/undo-changes';

@@ -5,7 +5,7 @@ import { formatCount } from '@config-guardian/values';
 import { Problem } from '../../api/problem';
 import { queryClient } from '../../api/queries';
 import { PublishActions } from '../../editing/publishing/publish-actions';
-import type { WriteIntent } from '../../editing/publishing/publish-actions';
+import type { WriteIntent } from '../../editing/publishing/use-publish-form';
 import { undoChangesets } from '../../editing/publishing/undo-changes';
 import { canRollOut, ConfigPreview, needsApproval, wouldBeRejected } from '../promotion/config-preview';
 import { NoteInput } from '../../ui/note-input';

@@ -15,7 +15,7 @@ import type { ImportedFile } from '../import/read-file';
 import { JsonText } from '../../json/json-text';
 import { truncateTitle } from '../../editing/publishing/request-notices';
 import { PublishActions } from '../../editing/publishing/publish-actions';
-import type { WriteIntent } from '../../editing/publishing/publish-actions';
+import type { WriteIntent } from '../../editing/publishing/use-publish-form';
 import { SecretsProvider } from '../../editing/secret-inputs/secrets-provider';
 import { TextLink } from '../../ui/links';
 import { notifyError, notifySuccess } from '../../ui/notices';

@@ -6,7 +6,7 @@ import { queryClient } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
 import { useDrafts } from '../../editing/document/drafts';
 import { PublishActions } from '../../editing/publishing/publish-actions';
-import type { WriteIntent } from '../../editing/publishing/publish-actions';
+import type { WriteIntent } from '../../editing/publishing/use-publish-form';
 import { truncateTitle } from '../../editing/publishing/request-notices';
 import { undoChangesets } from '../../editing/publishing/undo-changes';
 import type { Project } from '../../ui/project-family';

@@ -1,11 +1,10 @@
 import { Link } from '@tanstack/react-router';
 import { useMemo } from 'react';
-import type { CSSProperties } from 'react';
+import type { CSSProperties, KeyboardEvent } from 'react';
 import type { ValueFolder, ValueRow } from '../../api/values';
 import type { Draft } from '../../editing/document/drafts';
 import { EnvironmentBadge } from '../../ui/environment';
 import { Icon } from '../../ui/icons';
-import { moveFocus } from './arrow-keys';
 import { ConfigRows } from './config-rows';
 import { TableContext, useTable } from './table-context';
 import type { TableScope } from './table-context';
@@ -143,4 +142,26 @@ function FolderRow({ folder, folders }: { folder: ValueFolder; folders: Folders 
       </tr>
     </tbody>
   );
+}
+
+const controlsIn = (element: Element | undefined): readonly HTMLElement[] => [
+  ...(element?.querySelectorAll<HTMLElement>('a, button:enabled') ?? []),
+];
+
+/** Moves the focus along a row with ← and →, and along a column with ↑ and ↓. */
+function moveFocus(event: KeyboardEvent<HTMLTableElement>): void {
+  const { key, target, currentTarget: table } = event;
+  if (!key.startsWith('Arrow') || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  if (!(target instanceof HTMLElement) || target instanceof HTMLInputElement || target.closest('[role=menu]')) return;
+  const [row, cell] = [target.closest('tr'), target.closest<HTMLTableCellElement>('td, th')];
+  if (!row || !cell) return;
+  const step = key === 'ArrowLeft' || key === 'ArrowUp' ? -1 : 1;
+  let next: HTMLElement | undefined;
+  if (key === 'ArrowLeft' || key === 'ArrowRight') next = controlsIn(row)[controlsIn(row).indexOf(target) + step];
+  else
+    for (let index = row.rowIndex + step; !next && table.rows[index]; index += step)
+      [next] = controlsIn(table.rows[index]?.cells[cell.cellIndex]);
+  if (!next) return;
+  event.preventDefault();
+  next.focus();
 }
