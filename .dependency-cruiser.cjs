@@ -14,7 +14,7 @@ const serverGroups = {
     'replace',
     'retention',
   ],
-  delivery: ['read', 'instances', 'rollouts', 'mirror', 'webhooks'],
+  delivery: ['read', 'instances', 'rollouts', 'change-health', 'mirror', 'webhooks'],
   views: ['comparison', 'activity', 'overview', 'value-table'],
   node: ['deletions', 'cluster', 'backup', 'health', 'telemetry', 'app', 'demo', 'operator'],
 };

@@ -539,7 +539,7 @@ paths:
 
         The stream ends if the API key is revoked, the node stops, or the client stops reading. Reconnect to any node with Last-Event-ID.
 
-        A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, with `X-Config-Rollouts: 1`, receive it.
+        A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, with `X-Config-Rollouts: 1`, receive it. With `X-Config-Health: 1`, they also receive `health` events, which ask for counts after a published change.
       operationId: watchByHeader
       parameters:
         - $ref: "#/components/parameters/consistency"
@@ -577,6 +577,8 @@ paths:
                   $ref: "#/components/schemas/ReadSnapshotDto"
                 candidates:
                   $ref: "#/components/schemas/CandidatesEventDto"
+                health:
+                  $ref: "#/components/schemas/HealthEventDto"
         "400":
           $ref: "#/components/responses/validation-failed-81c09"
         "401":
@@ -609,7 +611,7 @@ paths:
 
         The stream ends if the API key is revoked, the node stops, or the client stops reading. Reconnect to any node with Last-Event-ID.
 
-        A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, with `X-Config-Rollouts: 1`, receive it.
+        A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, with `X-Config-Rollouts: 1`, receive it. With `X-Config-Health: 1`, they also receive `health` events, which ask for counts after a published change.
       operationId: watchByPath
       parameters:
         - $ref: "#/components/parameters/apiKey"
@@ -648,6 +650,8 @@ paths:
                   $ref: "#/components/schemas/ReadSnapshotDto"
                 candidates:
                   $ref: "#/components/schemas/CandidatesEventDto"
+                health:
+                  $ref: "#/components/schemas/HealthEventDto"
         "400":
           $ref: "#/components/responses/validation-failed-81c09"
         "401":
@@ -8759,6 +8763,20 @@ paths:
           description: Adds `activeRollouts` and `rolloutEvents`. A page then also ends after `limit` events. Defaults to `false`.
           schema:
             type: boolean
+        - name: index
+          required: false
+          in: query
+          description: Only return the change with this log index.
+          schema:
+            minimum: 1
+            type: integer
+            format: int64
+        - name: worse
+          required: false
+          in: query
+          description: Only return the suspects of failures that are still watched and have not recovered. Defaults to `false`.
+          schema:
+            type: boolean
       responses:
         "200":
           description: OK
@@ -10000,6 +10018,77 @@ components:
       required:
         - index
         - rollouts
+    OfferedChangeDto:
+      type: object
+      properties:
+        index:
+          type: integer
+          format: int64
+          description: Send this as `change` with the counters.
+        ageMs:
+          type: integer
+          format: int64
+          description: The time since the change. The period `recent` ends there.
+      required:
+        - index
+        - ageMs
+    WindowPeriodsDto:
+      type: object
+      properties:
+        warmUpMs:
+          type: integer
+          format: int64
+        beforeMs:
+          type: integer
+          format: int64
+        recentMs:
+          type: integer
+          format: int64
+      required:
+        - warmUpMs
+        - beforeMs
+        - recentMs
+    OfferedWindowDto:
+      type: object
+      properties:
+        id:
+          type: integer
+          format: int64
+          description: Send this as `window` with the counters.
+        ageMs:
+          type: integer
+          format: int64
+          description: The time since the split between `before` and `since`.
+        change:
+          $ref: "#/components/schemas/OfferedChangeDto"
+        keys:
+          description: The changed configs that this stream watches.
+          type: array
+          items:
+            type: string
+        reportMs:
+          type: integer
+          format: int64
+          description: The interval between reports.
+        counters:
+          $ref: "#/components/schemas/WindowPeriodsDto"
+      required:
+        - id
+        - ageMs
+        - change
+        - keys
+        - reportMs
+        - counters
+    HealthEventDto:
+      type: object
+      properties:
+        window:
+          nullable: true
+          description: Null if there is nothing to report.
+          allOf:
+            - $ref: "#/components/schemas/OfferedWindowDto"
+      required:
+        - window
     ConfigItemDto:
       type: object
       properties:
@@ -18334,6 +18423,88 @@ components:
         - projectId
         - name
         - version
+    AppHealthDto:
+      type: object
+      properties:
+        app:
+          type: string
+          example: web
+          description: Untrusted text.
+        projectId:
+          type: string
+          description: The project or environment that the app reads.
+        state:
+          type: string
+          enum:
+            - watching
+            - no-harm-seen
+            - worse
+            - recovered
+            - failing-before
+            - unknown
+          example: worse
+        signal:
+          type: string
+          example: responses
+          description: The signal that got worse.
+        before:
+          description: For `latency`, `bad` is the total time in milliseconds.
+          allOf:
+            - $ref: "#/components/schemas/CountDto"
+        after:
+          description: The same counts during the failure.
+          allOf:
+            - $ref: "#/components/schemas/CountDto"
+        message:
+          type: string
+          description: A sentence for people. Untrusted text.
+      required:
+        - app
+        - projectId
+        - state
+        - message
+    ChangeHealthDto:
+      type: object
+      properties:
+        state:
+          type: string
+          enum:
+            - watching
+            - no-harm-seen
+            - worse
+            - recovered
+            - failing-before
+            - unknown
+          example: worse
+          description: "`unknown` does not mean healthy."
+        until:
+          type: string
+          format: date-time
+          description: When the watch of this change ends or ended.
+        suspects:
+          type: array
+          items:
+            type: integer
+            format: int64
+          description: The indexes of the changes that preceded the failure, the most likely one first.
+        apps:
+          type: array
+          items:
+            $ref: "#/components/schemas/AppHealthDto"
+        healthyMs:
+          type: integer
+          description: For how long work was measured after the change. 0 while a failure is suspected or reports are missing.
+          format: int64
+        message:
+          type: string
+          description: Explains the state to people. Untrusted text.
+      required:
+        - state
+        - until
+        - suspects
+        - apps
+        - healthyMs
+        - message
     ActivityDto:
       type: object
       properties:
@@ -18446,6 +18617,10 @@ components:
           description: Set for a secret rotation that an editor can undo.
           allOf:
             - $ref: "#/components/schemas/RotatedSecretDto"
+        health:
+          description: How apps fared after the change. Omitted if no instance that can report followed its configs.
+          allOf:
+            - $ref: "#/components/schemas/ChangeHealthDto"
       required:
         - index
         - at
@@ -18578,6 +18753,11 @@ components:
           type: array
           items:
             type: string
+        failingApps:
+          description: The apps that are failing now. Known only while a recent change is watched. Untrusted text.
+          type: array
+          items:
+            type: string
         apiKeyUsedAt:
           type: string
           format: date-time
@@ -18588,6 +18768,7 @@ components:
         - instanceCount
         - appCount
         - apps
+        - failingApps
         - apiKeyUsedAt
     ProjectStatusDto:
       type: object
@@ -18855,6 +19036,23 @@ components:
         - items
         - preview
         - hasMore
+    ValueFailureDto:
+      type: object
+      properties:
+        key:
+          type: string
+          example: checkout
+        kind:
+          type: string
+          enum:
+            - listener
+            - parse
+            - reload
+            - crash
+          example: listener
+      required:
+        - key
+        - kind
     AppliedDto:
       type: object
       properties:
@@ -18886,6 +19084,13 @@ components:
           maxLength: 200
           example: --health fails with HTTP 500
           description: Why the instance has not applied later changes. Shown in the instance list until its next report, unless the instance may hold a secret, so log it too.
+        failures:
+          maxItems: 20
+          description: All configs whose published value the instance currently fails to apply. Send this only if the stream has sent a `health` event.
+          type: array
+          items:
+            $ref: "#/components/schemas/ValueFailureDto"
+          x-nullable: true
       required:
         - app
         - instance
@@ -18927,6 +19132,11 @@ components:
         problem:
           type: string
           description: Why the instance has not applied later changes, in its own words. Untrusted text.
+        failures:
+          description: The published values that it failed to apply.
+          type: array
+          items:
+            $ref: "#/components/schemas/ValueFailureDto"
       required:
         - app
         - instance
@@ -18956,11 +19166,17 @@ components:
           type: array
           items:
             type: string
+        failingApps:
+          description: The apps that are failing now. Known only while a recent change is watched. Untrusted text.
+          type: array
+          items:
+            type: string
       required:
         - items
         - index
         - unreachableNodes
         - startingNodes
+        - failingApps
     ListedApiKeyDto:
       type: object
       properties:

@@ -43,7 +43,7 @@ describe('GET /v1/projects/{id}/instances', () => {
     );
     await Promise.all(clients.map((client) => client.close()));
     const empty = { items: [], index: expect.any(Number), unreachableNodes: [], startingNodes: expect.any(Array) };
-    expect(await listInstances()).toEqual(empty);
+    expect(await listInstances()).toEqual({ ...empty, failingApps: [] });
   });
 
   it('shows only reported progress, and marks an instance that disconnects abruptly as lost', async () => {
@@ -67,6 +67,18 @@ describe('GET /v1/projects/{id}/instances', () => {
       world.http('post', '/v1/watch/applied').set('X-API-Key', apiKey).send(body);
     await send(report).expect(204);
     expect(await onlyInstance()).toMatchObject({ appliedIndex: fixture.appliedIndex });
+    const failure = { key: 'app', kind: 'listener' };
+    await send({
+      ...report,
+      failures: [
+        { ...failure, text: 'hunter2' },
+        { key: 'hunter2', kind: 'parse' },
+      ],
+    }).expect(204);
+    expect((await onlyInstance())?.failures).toEqual([failure]);
+    await send({ ...report, failures: [{ key: 'app', kind: 'hunter2' }] }).expect(400);
+    await send(report).expect(204);
+    expect(await onlyInstance()).not.toHaveProperty('failures');
     const { modIndex } = await fixture.update('app', 2);
     await stream.first(2);
     expect((await onlyInstance())?.appliedIndex).toBeLessThan(modIndex);

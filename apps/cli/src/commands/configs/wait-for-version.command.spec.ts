@@ -13,7 +13,7 @@ const createInstance = (instance: string, overrides: object = {}): Instances['it
   ...overrides,
 });
 const blockers = (items: Instances['items'], overrides: Partial<Instances> = {}): readonly string[] =>
-  listBlockers({ items, index: 10, unreachableNodes: [], startingNodes: [], ...overrides }, 10);
+  listBlockers({ items, index: 10, unreachableNodes: [], startingNodes: [], failingApps: [], ...overrides }, 10);
 
 describe('listBlockers', () => {
   it('is empty only if every instance has reported the version', () => {

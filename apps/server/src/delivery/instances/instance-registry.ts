@@ -9,6 +9,9 @@ export interface InstanceStream {
   acknowledge(index: number): void;
 }
 
+/** The parts of an instance's latest report that describe what went wrong. */
+type Faults = Pick<SeenInstance, 'problem' | 'failures'>;
+
 interface InstanceEntry extends InstanceIdentity {
   readonly sdk: string;
   connectedSince: string;
@@ -21,7 +24,7 @@ interface InstanceEntry extends InstanceIdentity {
   grant?: ApiKeyGrant | undefined;
   /** The keys of its latest stream, or else those that its API key permits. */
   keys?: InstanceStream['keys'];
-  problem?: string | undefined;
+  faults?: Faults;
 }
 
 const maxInstancesPerProject = 10_000;
@@ -92,15 +95,15 @@ export class InstanceRegistry {
   /** Returns whether a streaming instance reports a problem, and has not applied any values since it started. */
   hasNeverWorked(projectId: string, identity: InstanceIdentity): boolean {
     const entry = this.#byProject.get(projectId)?.get(keyOf(identity));
-    return entry?.problem !== undefined && entry.stream?.appliedIndex === 0;
+    return entry?.faults?.problem !== undefined && entry.stream?.appliedIndex === 0;
   }
 
   /** Records the index that the instance has applied. Returns false if its stream is not on this node. */
-  acknowledge(projectId: string, identity: InstanceIdentity, index: number, problem?: string): boolean {
+  acknowledge(projectId: string, identity: InstanceIdentity, index: number, faults?: Faults): boolean {
     const entry = this.#byProject.get(projectId)?.get(keyOf(identity));
     if (!entry?.stream) return false;
     entry.stream.acknowledge(index);
-    entry.problem = problem;
+    entry.faults = faults;
     return true;
   }
 
@@ -108,13 +111,13 @@ export class InstanceRegistry {
    * Records a report from an instance that has no stream on any node. Returns false if the project has too many
    * instances.
    */
-  report(grant: ApiKeyGrant, identity: InstanceIdentity, sdk: string, index: number, problem?: string): boolean {
+  report(grant: ApiKeyGrant, identity: InstanceIdentity, sdk: string, index: number, faults?: Faults): boolean {
     const entry = this.#findOrCreate(grant.projectId, identity, sdk);
     if (!entry) return false;
     if (entry.grant?.permitted !== grant.permitted) entry.keys = grant.permitted;
     entry.grant = grant;
     entry.reportedIndex = index;
-    entry.problem = problem;
+    entry.faults = faults;
     entry.lastSeenAt = this.now();
     entry.hasInvalidKey = false;
     return true;
@@ -145,7 +148,8 @@ export class InstanceRegistry {
   list(projectId: string, configKeys?: readonly string[]): readonly SeenInstance[] {
     this.#prune(projectId);
     return [...(this.#byProject.get(projectId)?.values() ?? [])].map((entry) => {
-      const { app, instance, client, sdk, connectedSince, stream, reportedIndex, keys, problem } = entry;
+      const { app, instance, client, sdk, connectedSince, stream, reportedIndex, keys, faults } = entry;
+      const { problem, failures } = faults ?? {};
       const silentMs = stream ? 0 : this.now() - entry.lastSeenAt;
       // A client with an invalid key waits up to a minute before it retries, so its silence does not mean that it is
       // lost.
@@ -163,6 +167,7 @@ export class InstanceRegistry {
         presence,
         silentMs,
         ...(problem !== undefined && { problem }),
+        ...(failures && { failures }),
         ...(configKeys?.every((key) => keys?.has(key) === false) && { ignoresKey: true as const }),
       };
     });

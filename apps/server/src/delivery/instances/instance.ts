@@ -8,6 +8,14 @@ export interface InstanceIdentity {
   readonly client: string;
 }
 
+export const failureKinds = ['listener', 'parse', 'reload', 'crash'] as const;
+
+/** An instance's failure to apply a published value. It has no text, because an error can quote a secret. */
+export interface ValueFailure {
+  readonly key: string;
+  readonly kind: (typeof failureKinds)[number];
+}
+
 /** An instance as seen by one node. Sent between nodes. */
 export interface SeenInstance extends InstanceIdentity {
   /** The SDK's User-Agent. */
@@ -28,6 +36,7 @@ export interface SeenInstance extends InstanceIdentity {
   readonly silentMs: number;
   /** Why the instance has not applied later changes. */
   readonly problem?: string;
+  readonly failures?: readonly ValueFailure[];
   /** Set if the list was requested for configs that the instance does not watch. */
   readonly ignoresKey?: true;
 }

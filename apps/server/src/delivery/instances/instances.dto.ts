@@ -1,10 +1,32 @@
 import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
-import { IsBoolean, IsInt, IsOptional, IsString, Length, Max, Min } from 'class-validator';
+import { IsBoolean, IsInt, IsOptional, IsString, Length, Max, Min, ValidateBy } from 'class-validator';
 import { ApiKeyDto } from '../../access/projects/projects.dto';
-import { maxNameBytes } from './instance';
+import { failureKinds, maxNameBytes } from './instance';
+import type { ValueFailure } from './instance';
 
 const maxProblemLength = 200;
+const maxFailures = 20;
 const nameLength = { minLength: 1, maxLength: maxNameBytes };
+
+const FailingAppsProperty = (): PropertyDecorator =>
+  ApiProperty({
+    type: [String],
+    description: 'The apps that are failing now. Known only while a recent change is watched. Untrusted text.',
+  });
+
+class ValueFailureDto implements ValueFailure {
+  @ApiProperty({ example: 'checkout' })
+  readonly key: string;
+
+  @ApiProperty({ enum: failureKinds, example: 'listener' })
+  readonly kind: ValueFailure['kind'];
+}
+
+const isFailure = (value: Partial<ValueFailure> | null): boolean =>
+  typeof value?.key === 'string' && failureKinds.some((kind) => kind === value.kind);
+
+const isFailureList = (value: unknown): boolean =>
+  Array.isArray(value) && value.length <= maxFailures && value.every(isFailure);
 
 export class AppliedDto {
   @ApiProperty({ ...nameLength, example: 'checkout' })
@@ -57,6 +79,20 @@ export class AppliedDto {
   @IsString()
   @Length(0, maxProblemLength)
   readonly problem?: string;
+
+  @ApiPropertyOptional({
+    type: [ValueFailureDto],
+    maxItems: maxFailures,
+    description:
+      'All configs whose published value the instance currently fails to apply. Send this only if the stream has ' +
+      'sent a `health` event.',
+  })
+  @IsOptional()
+  @ValidateBy(
+    { name: 'isFailureList', validator: { validate: isFailureList } },
+    { message: `must have at most ${maxFailures} items, each with a key and a kind (${failureKinds.join(', ')})` },
+  )
+  readonly failures?: readonly ValueFailureDto[];
 }
 
 export class InstancesQuery {
@@ -108,6 +144,9 @@ export class InstanceDto {
     description: 'Why the instance has not applied later changes, in its own words. Untrusted text.',
   })
   readonly problem?: string;
+
+  @ApiPropertyOptional({ type: [ValueFailureDto], description: 'The published values that it failed to apply.' })
+  readonly failures?: readonly ValueFailureDto[];
 }
 
 export class InstancesDto {
@@ -128,6 +167,9 @@ export class InstancesDto {
     description: 'Nodes that have been serving for less than 15 seconds. Their instances may not have reconnected yet.',
   })
   readonly startingNodes: string[];
+
+  @FailingAppsProperty()
+  readonly failingApps: readonly string[];
 }
 
 class ListedApiKeyDto extends ApiKeyDto {
@@ -174,6 +216,9 @@ export class ConnectionsDto {
     description: 'The first ten of these services, by name. Untrusted text.',
   })
   readonly apps: readonly string[];
+
+  @FailingAppsProperty()
+  readonly failingApps: readonly string[];
 
   @ApiProperty({
     type: String,

@@ -15,7 +15,7 @@ import { mergeConnections, toNodeConnections } from './connections.rules';
 import type { ApiKeyUse, NodeConnections } from './connections.rules';
 import { DepartedReplicas } from './departed-replicas';
 import { identityOf, sdkOf } from './instance';
-import type { InstanceIdentity, SeenInstance } from './instance';
+import type { InstanceIdentity, SeenInstance, ValueFailure } from './instance';
 import { InstanceRegistry } from './instance-registry';
 import type { InstanceStream } from './instance-registry';
 import type { ConnectionsDto, InstancesDto } from './instances.dto';
@@ -29,6 +29,7 @@ export interface AppliedReport extends InstanceIdentity {
   readonly index: number;
   readonly isLeaving: boolean;
   readonly problem?: string;
+  readonly failures?: readonly ValueFailure[];
   /** Set if the instance's API key is limited to some configs. */
   readonly patterns?: readonly string[] | undefined;
 }
@@ -68,6 +69,7 @@ const peerTimeoutMs = 2_000;
 export class InstancesService implements OnModuleInit {
   readonly #registry = new InstanceRegistry();
   readonly #leaveListeners: LeaveListener[] = [];
+  #failingAppsOf: (projectId: string) => readonly string[] = () => [];
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -112,13 +114,18 @@ export class InstancesService implements OnModuleInit {
     if (isKnown && !report.isLeaving) return;
     const { responses } = await this.#broadcast<{ readonly isKnown: boolean }>(reportMethod, report);
     if (report.isLeaving || responses.some(([, response]) => response.isKnown)) return;
-    if (!this.#registry.report(grant, report, sdk, report.index, report.problem))
+    if (!this.#registry.report(grant, report, sdk, report.index, report))
       reject('overloaded', { detail: 'This project has too many instances.', retryAfterSeconds: 10 });
   }
 
   /** Calls the listener on every node when an instance shuts down cleanly. */
   onLeave(listener: LeaveListener): void {
     this.#leaveListeners.push(listener);
+  }
+
+  /** Lets the feature that judges apps, which depends on this one, supply `failingApps`. */
+  provideFailingApps(failingAppsOf: (projectId: string) => readonly string[]): void {
+    this.#failingAppsOf = failingAppsOf;
   }
 
   isRegistered(projectId: string, identity: InstanceIdentity, stream: InstanceStream): boolean {
@@ -143,7 +150,7 @@ export class InstancesService implements OnModuleInit {
     const startingNodes = all.flatMap(([node, { isFilling }]) => (isFilling ? [node] : [])).sort();
     const items = mergeInstances(instances)
       .filter(({ ignoresKey }) => !ignoresKey)
-      .map(({ app, instance, sdk, apiKeyName, node, connectedSince, appliedIndex, presence, problem }) => ({
+      .map(({ app, instance, sdk, apiKeyName, node, connectedSince, appliedIndex, presence, problem, failures }) => ({
         app,
         instance,
         sdk,
@@ -154,9 +161,17 @@ export class InstancesService implements OnModuleInit {
         lost: presence === 'lost',
         ...(presence === 'refused' && { refused: true }),
         ...(problem !== undefined && { problem }),
+        ...(failures && { failures }),
       }));
     const apiKeyUses = all.flatMap(([, view]) => view.apiKeyUses ?? []);
-    return { items, index: this.consensus.appliedIndex, unreachableNodes: unreachable, startingNodes, apiKeyUses };
+    return {
+      items,
+      index: this.consensus.appliedIndex,
+      unreachableNodes: unreachable,
+      startingNodes,
+      failingApps: this.#failingAppsOf(request.projectId),
+      apiKeyUses,
+    };
   }
 
   /** Counts the clients of many projects, with one request to each node. */
@@ -164,8 +179,10 @@ export class InstancesService implements OnModuleInit {
     const { responses, unreachable } = await this.requestFromPeers<ConnectionsByProject>(summaryMethod, { projectIds });
     const views = [this.#summarizeLocal({ projectIds }), ...responses.map(([, view]) => view)];
     return {
-      connectionsOf: (projectId: string): ConnectionsDto =>
-        mergeConnections(views.flatMap((view) => view[projectId] ?? [])),
+      connectionsOf: (projectId: string): ConnectionsDto => ({
+        ...mergeConnections(views.flatMap((view) => view[projectId] ?? [])),
+        failingApps: this.#failingAppsOf(projectId),
+      }),
       unreachableNodes: unreachable,
     };
   }
@@ -186,8 +203,8 @@ export class InstancesService implements OnModuleInit {
   }
 
   /** Returns true if the instance's stream is on this node. */
-  #record({ projectId, index, isLeaving, problem, patterns, ...identity }: AppliedReport): boolean {
-    const isKnown = this.#registry.acknowledge(projectId, identity, index, problem);
+  #record({ projectId, index, isLeaving, problem, failures, patterns, ...identity }: AppliedReport): boolean {
+    const isKnown = this.#registry.acknowledge(projectId, identity, index, { problem, failures });
     if (!isLeaving) return isKnown;
     this.#registry.leave(projectId, identity);
     const permitted = patterns ? new PermittedConfigs(patterns) : null;

@@ -1,10 +1,12 @@
 import { ApiProperty, ApiPropertyOptional, IntersectionType, PickType } from '@nestjs/swagger';
+import { Transform } from 'class-transformer';
 import { IsOptional, Matches } from 'class-validator';
 import { AuditPlaceDto } from '../../storage/audit/audit.dto';
 import { IsTimestamp } from '../../storage/audit/is-timestamp';
 import { PersonDto } from '../../changes/change-requests/input/change-request.dto';
 import { ChangesetItemDto } from '../../changes/changesets/changesets.dto';
 import { PageOf } from '../../common/http/api-docs';
+import { ChangeHealthDto } from '../../delivery/change-health/api/change-health.dto';
 import { RolloutSummaryDto } from '../../delivery/rollouts/api/rollouts.dto';
 import { IsFlag } from '../../common/http/validation/is-flag';
 import { PageQuery } from '../../common/http/pagination/page';
@@ -15,7 +17,7 @@ import { UndoDto } from '../../changes/undo/undo.dto';
 import { ContentRemovedProperty } from '../../content/configs/history/config-revisions.dto';
 import type { RemovalReason } from '../../storage/database/columns';
 import { SecretDto } from '../../content/secrets/secrets.dto';
-import { IsNonEmptyStringUpTo, IsStringUpTo } from '../../common/http/validation/bounds';
+import { IsIntBetween, IsNonEmptyStringUpTo, IsStringUpTo } from '../../common/http/validation/bounds';
 
 const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
 const actorIdExample = { example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' };
@@ -79,6 +81,22 @@ export class ActivityQuery extends PageQuery {
   })
   @IsFlag()
   readonly rollouts?: boolean;
+
+  @ApiPropertyOptional({ type: 'integer', minimum: 1, description: 'Only return the change with this log index.' })
+  @IsOptional()
+  @Transform(({ value }: { value: unknown }) =>
+    typeof value === 'string' && /^\d+$/.test(value) ? Number(value) : value,
+  )
+  @IsIntBetween(1, Number.MAX_SAFE_INTEGER)
+  readonly index?: number;
+
+  @ApiPropertyOptional({
+    type: Boolean,
+    default: false,
+    description: 'Only return the suspects of failures that are still watched and have not recovered.',
+  })
+  @IsFlag()
+  readonly worse?: boolean;
 }
 
 export class ActivityItemDto extends ChangesetItemDto {
@@ -234,6 +252,12 @@ export class ActivityDto {
 
   @ApiPropertyOptional({ type: RotatedSecretDto, description: 'Set for a secret rotation that an editor can undo.' })
   readonly undoableSecret?: RotatedSecretDto;
+
+  @ApiPropertyOptional({
+    type: ChangeHealthDto,
+    description: 'How apps fared after the change. Omitted if no instance that can report followed its configs.',
+  })
+  readonly health?: ChangeHealthDto;
 }
 
 export class ActivityRolloutDto extends IntersectionType(

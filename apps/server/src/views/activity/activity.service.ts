@@ -72,7 +72,10 @@ export class ActivityService {
     const after = since === undefined ? 0 : await this.pointsInTime.indexBefore(since, context);
     const lastIndex = until === undefined ? Infinity : await this.pointsInTime.indexAt(until, context);
     const { appliedIndex } = this.consensus;
-    const range = { after, below: Math.min(beforeIndex, lastIndex + 1, appliedIndex + 1) };
+    const range = {
+      after: Math.max(after, (query.index ?? 1) - 1),
+      below: Math.min(beforeIndex, lastIndex + 1, appliedIndex + 1, (query.index ?? Infinity) + 1),
+    };
     const requestedIds = new Set(projectIds);
     const isRequested = (item: AppliedItem): boolean =>
       requestedIds.has(item.projectId) && (key === undefined || item.key === key);

@@ -80,3 +80,41 @@ export class CandidatesEventDto {
   @ApiProperty({ type: [OfferedRolloutDto], description: 'Replaces the rollouts of the previous event.' })
   readonly rollouts: readonly OfferedRolloutDto[];
 }
+
+class WindowPeriodsDto extends CounterPeriodsDto {
+  @ApiProperty(int64)
+  readonly recentMs: number;
+}
+
+class OfferedChangeDto {
+  @ApiProperty({ ...int64, description: 'Send this as `change` with the counters.' })
+  readonly index: number;
+
+  @ApiProperty({ ...int64, description: 'The time since the change. The period `recent` ends there.' })
+  readonly ageMs: number;
+}
+
+class OfferedWindowDto {
+  @ApiProperty({ ...int64, description: 'Send this as `window` with the counters.' })
+  readonly id: number;
+
+  @ApiProperty({ ...int64, description: 'The time since the split between `before` and `since`.' })
+  readonly ageMs: number;
+
+  @ApiProperty({ type: OfferedChangeDto })
+  readonly change: OfferedChangeDto;
+
+  @ApiProperty({ type: [String], description: 'The changed configs that this stream watches.' })
+  readonly keys: readonly string[];
+
+  @ApiProperty({ ...int64, description: 'The interval between reports.' })
+  readonly reportMs: number;
+
+  @ApiProperty({ type: WindowPeriodsDto })
+  readonly counters: WindowPeriodsDto;
+}
+
+export class HealthEventDto {
+  @ApiProperty({ type: OfferedWindowDto, nullable: true, description: 'Null if there is nothing to report.' })
+  readonly window: OfferedWindowDto | null;
+}

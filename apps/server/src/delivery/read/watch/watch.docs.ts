@@ -4,7 +4,7 @@ import { ageHeader } from '../../../common/http/api-docs';
 import { Problems } from '../../../common/http/problem-docs';
 import type { ProblemCode } from '../../../common/problems/problems';
 import { ReadSnapshotDto } from '../read.dto';
-import { CandidatesEventDto, ChangeEventDto } from './watch-events.dto';
+import { CandidatesEventDto, ChangeEventDto, HealthEventDto } from './watch-events.dto';
 
 /** The URL in documented commands. The /docs page replaces it with the URL at which the reader reaches the node. */
 export const exampleNodeUrl = 'http://127.0.0.1:8080';
@@ -25,7 +25,8 @@ const description = [
 
 const candidatesDescription =
   'A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, ' +
-  'with `X-Config-Rollouts: 1`, receive it.';
+  'with `X-Config-Rollouts: 1`, receive it. With `X-Config-Health: 1`, they also receive `health` events, which ask ' +
+  'for counts after a published change.';
 
 /** The schema of each event's data. OpenAPI 3.0 has no keyword for this, so it is published as `x-events`. */
 const memberEvents = {
@@ -33,7 +34,11 @@ const memberEvents = {
   changes: { type: 'array', items: { $ref: getSchemaPath(ChangeEventDto) } },
   resync: { $ref: getSchemaPath(ReadSnapshotDto) },
 };
-const serviceEvents = { ...memberEvents, candidates: { $ref: getSchemaPath(CandidatesEventDto) } };
+const serviceEvents = {
+  ...memberEvents,
+  candidates: { $ref: getSchemaPath(CandidatesEventDto) },
+  health: { $ref: getSchemaPath(HealthEventDto) },
+};
 
 const example = ['id: 42', 'event: change', 'data: {"key":"app.settings","version":3,"content":{"port":8080}}', '', ''];
 
@@ -75,7 +80,7 @@ export const MemberWatchRoute = () =>
 function EventStreamResponse(events: object, ...codes: readonly ProblemCode[]) {
   const stream = { schema: { type: 'string' }, example: example.join('\n'), 'x-events': events };
   return applyDecorators(
-    ApiExtraModels(ChangeEventDto, CandidatesEventDto),
+    ApiExtraModels(ChangeEventDto, CandidatesEventDto, HealthEventDto),
     ApiHeader({
       name: 'Last-Event-ID',
       required: false,

@@ -1,0 +1,56 @@
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { CountDto } from '../../rollouts/api/counters.dto';
+
+const healthStates = ['watching', 'no-harm-seen', 'worse', 'recovered', 'failing-before', 'unknown'] as const;
+type HealthState = (typeof healthStates)[number];
+
+export class AppHealthDto {
+  @ApiProperty({ example: 'web', description: 'Untrusted text.' })
+  readonly app: string;
+
+  @ApiProperty({ description: 'The project or environment that the app reads.' })
+  readonly projectId: string;
+
+  @ApiProperty({ enum: healthStates, example: 'worse' })
+  readonly state: HealthState;
+
+  @ApiPropertyOptional({ example: 'responses', description: 'The signal that got worse.' })
+  readonly signal?: string;
+
+  @ApiPropertyOptional({ type: CountDto, description: 'For `latency`, `bad` is the total time in milliseconds.' })
+  readonly before?: CountDto;
+
+  @ApiPropertyOptional({ type: CountDto, description: 'The same counts during the failure.' })
+  readonly after?: CountDto;
+
+  @ApiProperty({ description: 'A sentence for people. Untrusted text.' })
+  readonly message: string;
+}
+
+export class ChangeHealthDto {
+  @ApiProperty({ enum: healthStates, example: 'worse', description: '`unknown` does not mean healthy.' })
+  readonly state: HealthState;
+
+  @ApiProperty({ format: 'date-time', description: 'When the watch of this change ends or ended.' })
+  readonly until: string;
+
+  @ApiProperty({
+    type: 'array',
+    items: { type: 'integer', format: 'int64' },
+    description: 'The indexes of the changes that preceded the failure, the most likely one first.',
+  })
+  readonly suspects: readonly number[];
+
+  @ApiProperty({ type: [AppHealthDto] })
+  readonly apps: readonly AppHealthDto[];
+
+  @ApiProperty({
+    type: 'integer',
+    description:
+      'For how long work was measured after the change. 0 while a failure is suspected or reports are missing.',
+  })
+  readonly healthyMs: number;
+
+  @ApiProperty({ description: 'Explains the state to people. Untrusted text.' })
+  readonly message: string;
+}
