@@ -5,6 +5,7 @@ import type { Audience, RoleLookup } from '../../../apps/server/src/delivery/rol
 import { holds, keyOf, reports } from '../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
 import type { ObservedProcess } from '../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
 import { lossMemoryMs } from '../../../apps/server/src/delivery/rollouts/rule/losses.rules';
+import { splitByEnd } from '../../../apps/server/src/delivery/rollouts/rule/pools.rules';
 import type { Random } from '../random';
 import type { AppEvent, AppPlan, Damage, Scenario } from './scenario';
 import { Traffic } from './traffic';
@@ -22,9 +23,9 @@ interface Slot {
 
 interface Pod {
   readonly slot: Slot;
-  readonly seen: { -readonly [Field in keyof ObservedProcess]: ObservedProcess[Field] };
+  seen: { -readonly [Field in keyof ObservedProcess]: ObservedProcess[Field] };
   readonly rank: number;
-  readonly traffic: Traffic;
+  traffic: Traffic;
   readonly workload: Workload;
   isRunning: boolean;
   tookAt: number;
@@ -84,11 +85,12 @@ export class Fleet {
 
   get audience(): Audience {
     const all = this.#pods.map(({ seen }) => seen);
-    const connected = new Map(all.filter(({ isConnected }) => isConnected).map((seen) => [keyOf(seen), seen]));
-    const ended = all.filter(
+    const known = all.filter(
       ({ isConnected, startedAt, lastSeenAt }) =>
-        !isConnected && lastSeenAt - startedAt < youthMs && this.now - lastSeenAt < youthMs,
+        isConnected || (lastSeenAt - startedAt < youthMs && this.now - lastSeenAt < youthMs),
     );
+    const { running, ended } = splitByEnd(known);
+    const connected = new Map(running.map((seen) => [keyOf(seen), seen]));
     return { participants: [...connected.values()], bystanders: [], ended };
   }
 
@@ -119,6 +121,7 @@ export class Fleet {
       instance: `pod-${plan.keepsNames ? number : client}`,
       client,
       group: plan.groups === 0 ? '' : `zone-${number % plan.groups}`,
+      pool: plan.workerLifeMs === undefined ? undefined : `supervisor-${client}`,
       startedAt: now === beginning ? -86_400_000 : now,
       lastSeenAt: now,
       isConnected: true,
@@ -146,6 +149,21 @@ export class Fleet {
       this.#whileRunning(pod, cycle.lifeMs * (0.5 + random.next()), () => this.#restart(pod, cycle.saysGoodbye));
     if (spotLifeMs) this.#whileRunning(pod, random.exponentialDelay(spotLifeMs), () => this.#vanish(pod));
     if (now < (slot.otherRolloutUntil ?? -Infinity)) this.#crashByOtherRollout(pod);
+    if (plan.workerLifeMs) this.#recycleWorker(pod, plan.workerLifeMs);
+  }
+
+  /** A worker sends its last counts and a goodbye. Its successor has no history, and no warm-up of its own. */
+  #recycleWorker(pod: Pod, lifeMs: number): void {
+    this.#whileRunning(pod, lifeMs * (0.5 + this.random.next()), () => {
+      const { now } = this;
+      this.#serve(pod);
+      this.#report(pod, now);
+      const departed = { ...pod.seen, lastSeenAt: now, isConnected: false, hasLeft: true };
+      this.#pods.push({ ...pod, seen: departed, isRunning: false });
+      pod.seen = { ...pod.seen, client: String(this.#startCount++), startedAt: now, roleSince: now, report: null };
+      pod.traffic = pod.traffic.forkAt(now);
+      this.#recycleWorker(pod, lifeMs);
+    });
   }
 
   #hang(pod: Pod): void {

@@ -149,6 +149,15 @@ export const goals: readonly Goal[] = [
   ...workFaults.flatMap((fault) =>
     fault === 'jobs' ? [halts(fault, 3), haltsInFirstStage(fault, 10)] : [halts(fault, 1), haltsInFirstStage(fault, 5)],
   ),
+  {
+    name: 'pool-good: not finished',
+    selects: is('pool-good'),
+    maxPercent: 2,
+    isWrong: ({ end }) => end !== 'finished',
+  },
+  halts('pool-errors', 1),
+  haltsInFirstStage('pool-errors', 5),
+  halts('pool-crash', 1),
   haltsInMedianOf('outage', 30),
   haltsInMedianOf('timeouts', 60),
 ];

@@ -30,7 +30,8 @@ const mainChanges = [
   'stalls',
 ] as const;
 const changes = [...mainChanges, ...mainChanges, ...workFaults] as const;
-export type Change = (typeof changes)[number];
+const poolChanges = ['pool-good', 'pool-good', 'pool-errors', 'pool-crash'] as const;
+export type Change = (typeof changes | typeof poolChanges)[number];
 
 export type AppEvent = { readonly at: number } & (
   | { readonly kind: 'redeploy'; readonly durationMs: number; readonly startsFirst: boolean }
@@ -62,6 +63,8 @@ export interface AppPlan {
   readonly spotLifeMs: number | undefined;
   /** The first `count` instances keep ending by themselves: a cron job or a crash loop. */
   readonly cycle: { readonly count: number; readonly lifeMs: number; readonly saysGoodbye: boolean } | undefined;
+  /** Set if each instance is a supervisor that replaces its worker after about this time. */
+  readonly workerLifeMs?: number;
   readonly events: AppEvent[];
 }
 
@@ -114,6 +117,29 @@ export function drawScenario(seed: number): Scenario {
     hasAmbiguousEvent,
     leaderChangeAt: random.happens(0.2) ? random.below(rolloutMs) : Infinity,
     nodeDownAt: random.happens(0.1) ? random.between(-10 * minute, rolloutMs) : Infinity,
+  };
+}
+
+/** Draws one app whose workers are recycled, as by gunicorn's `--max-requests`. */
+export function drawPoolScenario(seed: number): Scenario {
+  const change = poolChanges[seed % poolChanges.length]!;
+  const random = new Random(seed).fork();
+  const app = {
+    ...drawApp('app-0', random.between(1, 10), random, 'sdk'),
+    reads: true,
+    responsesPerSecond: logUniform(random, 1, 500),
+    workerLifeMs: logUniform(random, 5_000, 5 * minute),
+  };
+  addEverydayEvents([app], random);
+  return {
+    seed,
+    change,
+    apps: [app],
+    damage: drawDamage(change, app, random),
+    noiseFactor: 1,
+    hasAmbiguousEvent: false,
+    leaderChangeAt: random.happens(0.2) ? random.below(rolloutMs) : Infinity,
+    nodeDownAt: Infinity,
   };
 }
 
@@ -243,7 +269,11 @@ function drawDamage(change: Change, { groups }: AppPlan, random: Random): Damage
     case 'good':
     case 'long-noise':
     case 'ambiguous':
+    case 'pool-good':
       return undefined;
+    case 'pool-errors':
+      return { effect: 'agent-errors', delayMs: 0, hits: () => true };
+    case 'pool-crash':
     case 'every-holder':
       return { effect, delayMs, hits: () => true };
     case 'group':

@@ -5,7 +5,7 @@ import { groupBy } from '../../../apps/server/src/delivery/rollouts/rule/evidenc
 import { goals, score } from './goals';
 import { fleetMutants } from './mutants';
 import type { FleetMutant } from './mutants';
-import { drawScenario } from './scenario';
+import { drawPoolScenario, drawScenario } from './scenario';
 import type { AppEvent, Scenario } from './scenario';
 import { simulate } from './simulation';
 import type { Result } from './simulation';
@@ -87,7 +87,9 @@ function main(): number {
     console.error(usage);
     return 2;
   }
-  const scenarios = Array.from({ length: count }, (_, n) => drawScenario(first + n)).filter(
+  const seeds = Array.from({ length: count }, (_, n) => first + n);
+  const poolSeeds = seeds.slice(0, values.changes ? count : count / 50);
+  const scenarios = [...seeds.map(drawScenario), ...poolSeeds.map(drawPoolScenario)].filter(
     ({ change }) => values.changes?.split(',').includes(change) ?? true,
   );
   if (values.ambiguous) {

@@ -83,8 +83,13 @@ export class Traffic {
   constructor(
     private readonly startedAt: number,
     private readonly random: Random,
+    countedFrom = startedAt,
   ) {
-    this.#samples = [{ ...emptySample, at: startedAt }];
+    this.#samples = [{ ...emptySample, at: countedFrom }];
+  }
+
+  forkAt(now: number): Traffic {
+    return new Traffic(this.startedAt, this.random, now);
   }
 
   get countedUntil(): number {

@@ -65,6 +65,7 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
       return this.#add(projectId, {
         ...identity,
         group,
+        pool: parseName(headers['x-config-pool']),
         keys,
         supportsRollouts,
         openedAt,

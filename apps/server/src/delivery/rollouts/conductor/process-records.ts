@@ -7,11 +7,13 @@ import type { RoleLookup } from '../rule/cuts.rules';
 import { processKeyOf, reports } from '../rule/evidence.rules';
 import type { HealthReport, ObservedProcess, Process } from '../rule/evidence.rules';
 import { lossMemoryMs } from '../rule/losses.rules';
+import { findFirstHolders } from '../rule/pools.rules';
 import type { Progress } from '../rule/progress.rules';
 
 /** A stream on this node. Times in this file are from `performance.now`. */
 export interface Follower extends InstanceIdentity {
   readonly group: string;
+  readonly pool?: string | undefined;
   readonly keys: WatchedKeys;
   readonly supportsRollouts: boolean;
   readonly openedAt: number;
@@ -23,11 +25,12 @@ export interface Follower extends InstanceIdentity {
 export const follows = (follower: Follower, keys: readonly string[]): boolean =>
   keys.some((key) => follower.keys?.has(key) ?? true);
 
-export const toProcess = ({ app, instance, client, group, openedAt }: Follower, now: number): Process => ({
+export const toProcess = ({ app, instance, client, group, pool, openedAt }: Follower, now: number): Process => ({
   app,
   instance,
   client,
   group,
+  pool,
   startedAt: openedAt,
   lastSeenAt: now,
   isConnected: true,
@@ -39,6 +42,8 @@ type ProcessRecord = { -readonly [Field in keyof ObservedProcess]: ObservedProce
 };
 
 const maxRecords = 8 * maxReporters;
+/** Without this limit, recycled workers would leave no room for their successors. */
+const maxCleanExits = maxReporters;
 
 /** One node's observations of the processes in one attempt of a rollout. */
 export class ProcessRecords {
@@ -72,6 +77,7 @@ export class ProcessRecords {
     if (record) {
       record.streams.add(follower);
       record.group = follower.group;
+      record.pool = follower.pool;
       record.startedAt = Math.min(record.startedAt, follower.openedAt);
     }
     return role;
@@ -105,12 +111,21 @@ export class ProcessRecords {
 
   list(): readonly ObservedProcess[] {
     const now = performance.now();
-    for (const [key, record] of this.#records) {
+    for (const record of this.#records.values()) {
       record.isConnected = record.streams.size > 0;
       if (record.isConnected) record.lastSeenAt = now;
-      else if (now - record.lastSeenAt > lossMemoryMs) this.#records.delete(key);
     }
+    this.#prune(now);
     return Array.from(this.#records.values(), ({ streams: _streams, ...process }) => process);
+  }
+
+  #prune(now: number): void {
+    const ended = [...this.#records.values()].filter(({ isConnected }) => !isConnected);
+    const expired = ended.filter(({ lastSeenAt }) => now - lastSeenAt > lossMemoryMs);
+    const cleanExits = ended.filter(({ hasLeft }) => hasLeft).sort((a, b) => b.lastSeenAt - a.lastSeenAt);
+    const firstHolders = findFirstHolders(ended);
+    for (const record of [...expired, ...cleanExits.slice(maxCleanExits)])
+      if (!firstHolders.has(record)) this.#records.delete(processKeyOf(record));
   }
 
   #touch(identity: InstanceIdentity, role: ObservedProcess['role'], mayCreate: boolean): ProcessRecord | undefined {

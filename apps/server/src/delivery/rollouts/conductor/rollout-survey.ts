@@ -16,6 +16,7 @@ import { comparingRollouts } from '../rule/comparison.rules';
 import type { Audience } from '../rule/cuts.rules';
 import { groupBy, keyOf, mergeObserved, mergeProcess, processKeyOf } from '../rule/evidence.rules';
 import type { Evidence, InstanceName, ObservedProcess, Process } from '../rule/evidence.rules';
+import { splitByEnd } from '../rule/pools.rules';
 import { HolderTracker } from './holder-tracker';
 import type { Followers } from './holder-tracker';
 import { RolloutChecks } from './rollout-checks';
@@ -116,9 +117,8 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const { now } = this.consensus;
     const { nodes, unreachable, starting } = await this.#askForFollowers(query);
     const views = nodes.flatMap(({ clock, processes }) => processes.map((process) => shift(process, now - clock)));
-    const processes = mergeViews(views, mergeProcess);
-    const connected = processes.filter(({ isConnected }) => isConnected);
-    const participants = distinct(connected);
+    const { running, ended } = splitByEnd(mergeViews(views, mergeProcess));
+    const participants = distinct(running);
     const streaming = new Set([...participants, ...nodes.flatMap(({ unaffected }) => unaffected)].map(keyOf));
     const listed = withPolling ? (await this.instances.list(query.projectId, undefined, query.keys)).items : [];
     const polling = listed.filter((item) => !item.lost && !streaming.has(keyOf(item)));
@@ -126,9 +126,9 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     return {
       participants,
       bystanders: bystanders.map(({ app, instance }) => ({ app, instance })),
-      ended: processes.filter(({ isConnected }) => !isConnected),
+      ended,
       uncertainNodes: [...starting, ...unreachable],
-      warnings: findWarnings(connected),
+      warnings: findWarnings(running),
     };
   }
 

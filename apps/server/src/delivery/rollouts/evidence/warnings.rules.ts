@@ -1,7 +1,7 @@
 // Finds the reasons why a rollout that can start would protect less than its stages suggest.
 import { listNames } from '../../../common/problems/list-names';
 import { groupBy, instancesOf } from '../rule/evidence.rules';
-import type { InstanceName } from '../rule/evidence.rules';
+import type { Process } from '../rule/evidence.rules';
 
 export const warningCodes = ['shared-name', 'expiry-due', 'schedule-due'] as const;
 
@@ -13,10 +13,18 @@ export interface RolloutWarning {
   readonly message: string;
 }
 
+type NamedProcess = Pick<Process, 'app' | 'instance' | 'pool'>;
+
+/** The workers of a pool share their supervisor's name by design, so they count as one. */
+function countServers(processes: readonly NamedProcess[]): number {
+  const pools = new Set(processes.flatMap(({ pool }) => pool ?? []));
+  return pools.size > 0 ? pools.size : processes.length;
+}
+
 /** Takes one entry for each connected process. */
-export function findWarnings(processes: readonly InstanceName[]): readonly RolloutWarning[] {
+export function findWarnings(processes: readonly NamedProcess[]): readonly RolloutWarning[] {
   const apps = [...groupBy(processes, ({ app }) => app)]
-    .filter(([, own]) => own.length > 1 && instancesOf(own).length === 1)
+    .filter(([, own]) => countServers(own) > 1 && instancesOf(own).length === 1)
     .map(([app]) => app)
     .sort();
   if (apps.length === 0) return [];

@@ -35,6 +35,8 @@ export interface Process extends InstanceName {
   readonly client: string;
   /** Empty if the process has no group. */
   readonly group: string;
+  /** Identifies the supervisor of a worker process. See pools.rules.ts. */
+  readonly pool?: string | undefined;
   readonly startedAt: number;
   readonly lastSeenAt: number;
   readonly isConnected: boolean;
@@ -102,6 +104,7 @@ export function mergeProcess<View extends Process>(a: View, b: View): View {
   return {
     ...(isFirstNewer ? a : b),
     group: a.group || b.group,
+    pool: a.pool ?? b.pool,
     startedAt: Math.min(a.startedAt, b.startedAt),
     hasLeft: a.hasLeft || b.hasLeft,
   };

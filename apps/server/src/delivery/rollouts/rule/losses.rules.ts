@@ -34,6 +34,8 @@ export const earlyMs = 60_000;
 const immediateMs = 10_000;
 /** A restart can reach one node shortly before another node notices that the old connection has closed. */
 const overlapMs = 250;
+/** A supervisor replaces a worker immediately, so a busy node can see the successor before the goodbye. */
+const goodbyeGraceMs = 5_000;
 /** Two report intervals. */
 const overdueMs = 10_000;
 const toleratedFactor = 2;
@@ -85,6 +87,7 @@ function findLostProcesses(processes: readonly ObservedProcess[], now: number): 
     (byInstance.get(instance) ?? []).some((next) => next.startedAt > Math.max(startedAt, lastSeenAt - overlapMs));
   const lastLostAt = new Map<string, number>();
   return missing
+    .filter(({ pool, isConnected, lastSeenAt }) => !pool || isConnected || now - lastSeenAt >= goodbyeGraceMs)
     .filter((process) => isSilent(process, now) || hasRestarted(process))
     .filter((process) => process.role === 'holder' || !hasDropped(process))
     .sort((a, b) => heardAtOf(a) - heardAtOf(b))

@@ -3,6 +3,7 @@ import type { CheckResult } from './check-results.rules';
 import { rolesOf } from './cuts.rules';
 import { mergeObserved } from './evidence.rules';
 import type { Evidence, HealthReport, ObservedProcess, Role } from './evidence.rules';
+import { splitByEnd } from './pools.rules';
 import type { AppProgress, Progress } from './progress.rules';
 import { describeUntried } from './untried.rules';
 import { judge } from './verdict.rules';
@@ -251,5 +252,37 @@ describe('checks', () => {
     expect(outcomeWith('bad', 'good', 'bad', 'unknown', 'bad')).toBe(
       'halt The check "errors" failed 3 times: It is bad.',
     );
+  });
+});
+
+describe('a worker pool', () => {
+  const inPool = (pool: string, ...workers: ObservedProcess[]): ObservedProcess[] =>
+    workers.map((worker) => ({ ...worker, pool }));
+
+  it('passes on healthy time within a pool, but not across restarts of its supervisor', () => {
+    const earlier = inPool('p', left('a', -5, 200), left('a', -4, 300), left('a', 201, 500));
+    const current = [alive('a', 301, 604), alive('a', 501, 604)];
+    expect(outcomeAt(604, aRollout('a'), [...earlier, ...inPool('p', ...current)])).toBe('pass');
+    expect(outcomeAt(604, aRollout('a'), [...earlier, ...inPool('q', ...current)])).toMatch(/^wait .*whole stage/);
+  });
+
+  it('is not halted for its clean exits while it is between two workers', () => {
+    const workers = inPool('p', left('a', -200, 50), left('a', 51, 100), left('a', 250, 300));
+    expect(outcomeAt(301, aRollout('a'), workers)).toMatch(/^wait /);
+  });
+
+  it('halts a crash loop of its workers, after a grace for late goodbyes', () => {
+    const workers = inPool('p', dead('a', -5, 2), dead('a', 3, 4), alive('a', 5, 6));
+    expect(outcomeAt(6, aRollout('a'), workers)).toMatch(/^wait /);
+    expect(outcomeAt(10, aRollout('a'), workers)).toMatch(/^halt .*crashed/);
+  });
+
+  it('ends once, when it has no worker left', () => {
+    const stopped = inPool('old', left('a', 0, 10), left('a', 1, 20), left('a', 11, 20));
+    const current = inPool('new', left('a', 21, 30), left('a', 22, 40), alive('a', 31, 50));
+    expect(splitByEnd([...stopped, ...current])).toMatchObject({
+      running: [{ pool: 'new', startedAt: 21_000 }],
+      ended: [{ pool: 'old' }],
+    });
   });
 });

@@ -23,6 +23,7 @@ import type { AppView, Loss } from './losses.rules';
 import { findObstacle, isCurrentHolder, isHealthy, joinSentences } from './obstacles.rules';
 import type { JudgedApp, Obstacle } from './obstacles.rules';
 import { findOutlier } from './outlier.rules';
+import { joinWorkers } from './pools.rules';
 import type { AppProgress, Progress } from './progress.rules';
 
 export type Outcome =
@@ -98,12 +99,24 @@ function viewsOf(rollout: Progress, { processes, now }: Evidence): readonly AppV
 }
 
 /** Collects findings from three sources: losses (processes that crashed or went silent), failed work and clean exits. */
-function judgeApp(view: AppView, scorecards: readonly Scorecard[]): JudgedApp {
+function judgeApp(observed: AppView, scorecards: readonly Scorecard[]): JudgedApp {
+  const view = { ...observed, processes: joinWorkers(observed.processes) };
   const { rollout, processes, now } = view;
   const losses = findLosses(view);
   const suspicious = scorecards.filter((scorecard) => isSuspicious(scorecard, rollout));
   const findings = [...judgeLosses(view, losses), ...judgeFailedWork(view, suspicious), ...judgeExits(view)];
-  return { rollout, app: updateProgress(view, losses, suspicious), processes, now, scorecards, findings };
+  const app = { ...updateProgress(view, losses, suspicious), ...summarizeCounts(observed) };
+  return { rollout, app, processes, now, scorecards, findings };
+}
+
+/** Needs every worker of a pool, because each has its own counts. */
+function summarizeCounts(view: AppView): Partial<AppProgress> {
+  // The failure shares and the throughput from before the change are measured once, and then kept.
+  const storedBaseline: AppBaseline = view.app;
+  const { earlierShares, earlierRates } = takeBaselineIfMissing(view) ?? storedBaseline;
+  // These let a finished rollout name the signals that had too little data.
+  const { measured, sendsCounts } = findMeasured(view);
+  return { earlierShares, earlierRates, measured, sendsCounts };
 }
 
 /** Returns the app's next state for the log. The fields are independent, and `AppProgress` describes each of them. */
@@ -112,11 +125,6 @@ function updateProgress(
   losses: readonly Loss[],
   suspicious: readonly SuspiciousScorecard[],
 ): AppProgress {
-  // The failure shares and the throughput from before the change are measured once, and then kept.
-  const storedBaseline: AppBaseline = view.app;
-  const { earlierShares, earlierRates } = takeBaselineIfMissing(view) ?? storedBaseline;
-  // These let a finished rollout name the signals that had too little data.
-  const { measured, sendsCounts } = findMeasured(view);
   // These let a new leader continue with the failures that have already begun.
   const { failingSince, failingGroups } = summarizeFailures(suspicious);
   return {
@@ -128,10 +136,6 @@ function updateProgress(
     isRead: view.app.isRead || view.processes.some(hasReadChange),
     // The one instance that fails for its own reasons, if any.
     outlier: findOutlier(view, suspicious),
-    earlierShares,
-    earlierRates,
-    measured,
-    sendsCounts,
     failingSince,
     failingGroups,
   };
