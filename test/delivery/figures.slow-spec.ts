@@ -3,22 +3,35 @@ import { readFileSync } from 'node:fs';
 const performance = readFileSync('docs/reference/performance.md', 'utf8');
 const readme = readFileSync('README.md', 'utf8');
 
-/** A table row's rate, rounded down to two significant digits. */
-function rateOf(load: string): string {
-  const [, rate = ''] = new RegExp(`^\\| ${load} +\\| +([\\d,]+) `, 'm').exec(performance) ?? [];
-  return rate.replace(/(?<=\d,?\d.*)\d/g, '0');
+const toNumber = (digits: string): number => Number(digits.replaceAll(',', ''));
+
+/** The numbers in the first result column of a table row on the performance page. */
+function measured(row: string): readonly number[] {
+  const [, cell = ''] = new RegExp(`^\\|[^|]*${row} +\\|([^|]+)`, 'm').exec(performance) ?? [];
+  return (cell.match(/\d[\d,.]*/g) ?? []).map(toNumber);
 }
 
-it("the README's figures match the performance page", () => {
-  const [read, update] = [rateOf('read, linearizable'), rateOf('config update')];
-  expect(readme).toContain(`${read} reads`);
-  expect(readme).toMatch(new RegExp(`${update} (changes|writes)`));
-  const [, worst = ''] = /Leader lost +\| [\d.]+ s, at worst ([\d.]+) s/.exec(performance) ?? [];
-  expect(readme).toContain(`within ${Number(worst)} s`);
-  const [, empty = ''] = /\| empty +\| +(\d+) MB/.exec(performance) ?? [];
-  const [, full = ''] = /after the import +\| +(\d+) MB/.exec(performance) ?? [];
-  expect(readme).toMatch(new RegExp(`\\b${empty} MB[^]{0,80}\\b${full} MB`));
-  const [, delivery = ''] = /Config Guardian, one node +\| +(\d+) /.exec(performance) ?? [];
-  expect(readme).toContain(`watchers in ${delivery} ms`);
-  expect([read, update, worst, empty, full]).not.toContain('');
+/** The README's numbers with this unit, wherever they are in a sentence or table. */
+const quoted = (unit: string): readonly number[] =>
+  (readme.match(new RegExp(`\\d[\\d,.]*(?=[\\s*]+(?:${unit})\\b)`, 'g')) ?? []).map(toNumber);
+
+describe('the README', () => {
+  it.each([
+    ['Config Guardian, one node', 'ms'],
+    ['Leader lost', 's|seconds'],
+    ['empty', 'MB'],
+    ['after the import', 'MB'],
+  ])('quotes the worst measurement of "%s"', (row, unit) => {
+    expect(quoted(unit)).toContain(Math.max(...measured(row)));
+  });
+
+  it.each([
+    ['read, linearizable', 'reads'],
+    ['config update', 'writes|changes|updates'],
+  ])('quotes the rate of "%s", rounded down by at most a tenth', (row, unit) => {
+    const [rate = NaN] = measured(row);
+    const claim = Math.max(...quoted(unit));
+    expect(claim).toBeLessThanOrEqual(rate);
+    expect(claim).toBeGreaterThanOrEqual(0.9 * rate);
+  });
 });

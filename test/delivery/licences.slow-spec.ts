@@ -28,6 +28,8 @@ function listShippedPackages(): readonly (readonly [name: string, licences: read
   return Object.entries(modules).map(([name, { licenses }]) => [name, [licenses].flat()]);
 }
 
+const notice = readFileSync('NOTICE', 'utf8').replaceAll(/\s+/g, ' ');
+
 describe('the shipped packages', () => {
   it('all have an approved license', () => {
     const modules = listShippedPackages();
@@ -40,13 +42,18 @@ describe('the shipped packages', () => {
 
   it('credit the password list in NOTICE, as its license requires', () => {
     const list = readFileSync('node_modules/fxa-common-password-list/source_data/README.md', 'utf8');
-    expect(list).toContain('Licensed under the Creative Commons Attribution ShareAlike 3.0 License.');
-    expect(readFileSync('NOTICE', 'utf8')).toMatch(/SecLists[^]*Attribution ShareAlike 3\.0 License/);
+    const [, version] = /Attribution.ShareAlike (\d\.\d)/.exec(list) ?? [];
+    expect(notice).toContain('SecLists');
+    expect(notice).toContain(`creativecommons.org/licenses/by-sa/${version}`);
   });
 
-  it('include the license of the bundled PostgreSQL in NOTICE', () => {
-    const notice = readFileSync('NOTICE', 'utf8');
-    expect(notice).toContain('Portions Copyright (c) 1996-2026, PostgreSQL Global Development Group');
-    expect(notice).toMatch(/PROVIDED HEREUNDER IS ON AN "AS IS"\sBASIS/);
+  it('are named in NOTICE if they have another license', () => {
+    expect([...exemptPackages].filter((name) => !notice.includes(name))).toEqual([]);
+  });
+
+  it('include the copyright, permission and disclaimers of the bundled PostgreSQL in NOTICE', () => {
+    expect(notice).toMatch(/Copyright \(c\) [\d-]+, PostgreSQL Global Development Group/);
+    // The license requires these three paragraphs verbatim.
+    expect(notice).toMatch(/Permission to use.*IN NO EVENT.*"AS IS"/);
   });
 });

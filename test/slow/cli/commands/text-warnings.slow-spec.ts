@@ -37,12 +37,14 @@ async function setTemplate(path: string): Promise<void> {
 describe('a placeholder that services would get as it is written', () => {
   it('is reported by cg replace', async () => {
     await create('url', 'app:hunter2@db');
-    expect(await cg('replace', 'hunter2', '{{secret db}}')).toContain('services get {{secret db}} as it is written');
+    expect(await cg('replace', 'hunter2', '{{secret db}}')).toMatch(/Warning:.*\{\{secret db\}\}.*--template/);
   });
 
   it('is reported by cg set in a file of values', async () => {
     shell.write('app.properties', 'url=app:{{secret db}}@db\n');
-    expect(await cg('set', 'app', '-f', 'app.properties', '--schema', anything.id)).toContain('/url is not a template');
+    expect(await cg('set', 'app', '-f', 'app.properties', '--schema', anything.id)).toMatch(
+      /app#\/url .*\[placeholder-unresolved\]/,
+    );
   });
 
   it('is reported by cg apply, unless the server already has it as plain text', async () => {
@@ -54,7 +56,7 @@ describe('a placeholder that services would get as it is written', () => {
     shell.write('configs/old.conf', '{{secret db}}\nb\n');
     shell.write('configs/app.json', '{"urls": ["{{secret db}}"]}');
     const messages = await cg('apply', 'configs');
-    expect(messages).toMatch(/new\.conf .*\[placeholder-unresolved\].* add template: true/s);
+    expect(messages).toMatch(/new\.conf .*\[placeholder-unresolved\].* template: true/s);
     expect(messages).toMatch(/app#\/urls\/0 .*\[placeholder-unresolved\]/);
     expect(messages).not.toContain('Warning: old.conf');
   });
@@ -62,7 +64,7 @@ describe('a placeholder that services would get as it is written', () => {
   it('is not reported for the text of a template', async () => {
     await create('app', { url: '' });
     await setTemplate('app#/url');
-    expect(await cg('set', 'app#/url/$template', 'shop:{{secret db}}@db')).not.toContain('not a template');
+    expect(await cg('set', 'app#/url/$template', 'shop:{{secret db}}@db')).not.toContain('[placeholder-unresolved]');
   });
 });
 
@@ -71,7 +73,8 @@ it('cg replace warns about a scheduled edit of a text only if its own lines have
   await cg('set', 'other-line', JSON.stringify('port 81\nhost db.old\n'), '--at', '+1h');
   await cg('set', 'same-line', JSON.stringify('port 80\nhost db.old:1\n'), '--at', '+1h');
   const messages = await cg('replace', 'db.old', 'db.new', '--yes');
-  expect(messages.match(/\S+(?= will contain "db.old")/g)).toEqual(['same-line']);
+  const warnings = messages.split('\n').filter((line) => line.startsWith('Warning:') && line.includes('db.old'));
+  expect(warnings).toEqual([expect.stringContaining('same-line')]);
 });
 
 it('cg pull does not suggest --force for a config that its file cannot hold', async () => {
@@ -80,6 +83,6 @@ it('cg pull does not suggest --force for a config that its file cannot hold', as
   await cg('pull', '.', 'app');
   await setTemplate('app#/url');
   const result = await shell.cg('pull', '.', 'app');
-  expect(result).toMatchObject({ code: 1, err: like(/Skipped app\. \/url is a template/) });
+  expect(result).toMatchObject({ code: 1, err: like(/\bapp\b.*\/url\b.*template/) });
   expect(result.err).not.toContain('--force');
 });

@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Readiness } from '../../../common/readiness';
 import type { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
@@ -5,9 +6,17 @@ import { projectDeleted } from '../../../access/projects/project.events';
 import type { Watcher } from './watchers';
 import { Watchers } from './watchers';
 
-/** Waits for event loop turns. The default is just enough for the first watchers to be woken. */
-async function turns(count = 5): Promise<void> {
-  for (let n = 0; n < count; n += 1) await new Promise((resolve) => setImmediate(resolve));
+/** Resolves after the next call, before the event loop's next turn. */
+const nextCall = (callback: jest.Mock): Promise<unknown> =>
+  new Promise((resolve) => callback.mockImplementationOnce(resolve));
+
+/** Projects are woken in order, so a change to another project arrives after all that are pending. */
+async function finishDeliveries(watchers: Watchers): Promise<void> {
+  const last = aWatcher('last');
+  const remove = watchers.add({ ...last, end: last.wake });
+  watchers.wakeProject('last');
+  await nextCall(last.wake);
+  remove();
 }
 
 function setUp() {
@@ -40,10 +49,12 @@ describe('Watchers', () => {
     watchers.add(unaffected);
     for (let n = 0; n < 3; n += 1) publishChange(events, 'p');
     // The writer and the other nodes are notified first.
-    await turns(3);
+    await nextTurn();
     expect(affected.wake).not.toHaveBeenCalled();
-    await turns(2);
-    expect([affected.wake.mock.calls.length, unaffected.wake.mock.calls.length]).toEqual([1, 0]);
+    await finishDeliveries(watchers);
+    expect(affected.wake).toHaveBeenCalledTimes(1);
+    expect(unaffected.wake).not.toHaveBeenCalled();
+    expect(unaffected.end).not.toHaveBeenCalled();
     watchers.stop();
   });
 
@@ -52,11 +63,11 @@ describe('Watchers', () => {
     const many = Array.from({ length: 1_000 }, () => aWatcher());
     for (const watcher of many) watchers.add(watcher);
     publishChange(events, 'p');
-    await turns();
+    await Promise.race(many.map(({ wake }) => nextCall(wake)));
+    await nextTurn();
     const woken = (): number => many.filter(({ wake }) => wake.mock.calls.length > 0).length;
-    expect(woken()).toBeGreaterThan(0);
     expect(woken()).toBeLessThan(1_000);
-    await turns(20);
+    await finishDeliveries(watchers);
     expect(woken()).toBe(1_000);
     watchers.stop();
   });
@@ -67,11 +78,11 @@ describe('Watchers', () => {
     const many = Array.from({ length: 200 }, () => ({ ...aWatcher(), credential }));
     const removals = many.map((watcher) => watchers.add(watcher));
     publishChange(events, 'p');
-    await turns();
+    await Promise.race(many.map(({ wake }) => nextCall(wake)));
     removals[199]?.();
     keys.delete('hash');
     publishChange(events, 'p');
-    await turns(20);
+    await finishDeliveries(watchers);
     expect(many[0]?.wake).toHaveBeenCalledTimes(1);
     expect(many[198]?.wake).not.toHaveBeenCalled();
     expect([0, 198, 199].map((n) => many[n]?.end.mock.calls.length !== 0)).toEqual([true, true, false]);
@@ -84,13 +95,13 @@ describe('Watchers', () => {
     watchers.add(first);
     keys.delete('hash');
     events.publish([{ ...projectDeleted({ projectId: 'p' }), index: 1, term: 1, at: '', actorId: null }]);
-    await turns();
+    await finishDeliveries(watchers);
     expect(first.end).toHaveBeenCalledWith(expect.objectContaining({ code: 'invalid-api-key' }));
     keys.set('hash', { projectId: 'p' });
     watchers.add(second);
     readiness.close('it is damaged');
     publishChange(events, 'p');
-    await turns();
+    await finishDeliveries(watchers);
     expect(second.end).toHaveBeenCalledWith(expect.objectContaining({ code: 'not-ready' }));
     expect([first.wake.mock.calls.length, second.wake.mock.calls.length]).toEqual([0, 0]);
     watchers.stop();
