@@ -11,6 +11,7 @@ import { ConfigError } from './common/config-error';
 import { Confirmations } from './connection/confirmations';
 import { Connection, describeUnavailable } from './connection/connection';
 import { DefaultsCheck } from './connection/defaults-check';
+import { HealthFeed } from './connection/health-feed';
 import { HealthReports } from './rollouts/health-reports';
 import { InitialRead } from './connection/initial-read';
 import { LiveConfigs } from './live-configs';
@@ -24,8 +25,18 @@ import { parseOptions } from './options/options';
 import { ProcessSignals } from './signals/process-signals';
 import { ProjectReads } from './connection/project-reads';
 import { Outcomes } from './signals/outcomes';
+import { ReportSender } from './http/report-sender';
+import { SignalHistory } from './signals/signal-history';
 import type { SignalSource } from './signals/signal-source';
 import { Trials } from './rollouts/trials';
+import { WindowReports } from './change-health/window-reports';
+
+/** The process for which the agent reads the configs. */
+export interface ExternalService {
+  /** Whether this config has ever been passed on to the service. */
+  hasReceived(key: string): boolean;
+  onConnected(client: { readonly values: LiveValues; readonly windows: WindowReports }): void;
+}
 
 /** Dependencies that tests and the agent can replace. */
 export interface Runtime {
@@ -33,6 +44,7 @@ export interface Runtime {
   readonly random: () => number;
   /** Measures another process instead of this one, whatever the `signals` option is. */
   readonly signalSource?: SignalSource | undefined;
+  readonly service?: ExternalService | undefined;
 }
 
 export const systemRuntime: Runtime = { clock: systemClock, random: Math.random };
@@ -56,6 +68,7 @@ export async function connectWithRuntime<Configs extends object>(
 ): Promise<LiveConfigs<Configs>> {
   const session = new Session(parseOptions(options), runtime);
   await session.start();
+  runtime.service?.onConnected(session);
   return new LiveConfigs<Configs>(session.values, session);
 }
 
@@ -64,6 +77,7 @@ class Session implements ConfigSession {
   readonly values: LiveValues;
   readonly trials: Trials;
   readonly outcomes: Outcomes;
+  readonly windows: WindowReports;
   readonly #candidates: CandidateFeed | undefined;
   readonly #health: HealthReports;
   readonly #initialRead: InitialRead;
@@ -91,15 +105,19 @@ class Session implements ConfigSession {
     this.#defaultsCheck = new DefaultsCheck({ settings, values, requests, nodes, apiKey, clock });
     const backoff = new Backoff(random);
     const applied = (this.#applied = new AppliedIndex(values, settings.reportsApplied));
-    const reports = new AppliedReports(settings, requests, nodes, apiKey, runtime, applied);
+    const reports = new AppliedReports(settings, requests, nodes, apiKey, runtime, applied, values.failures);
     const trials = (this.trials = new Trials(values, warn));
     this.outcomes = new Outcomes(warn);
     const identity = { app: settings.app, instance: settings.instance, client: reports.clientId };
     const { listeners } = values;
-    this.#health = new HealthReports({ identity, trials, listeners, applied, requests, nodes, apiKey, clock });
+    const sender = new ReportSender(identity, requests, nodes, apiKey);
+    this.#health = new HealthReports({ trials, listeners, applied, sender, clock });
+    const isUsed = (key: string): boolean => values.isUsed(key) && (runtime.service?.hasReceived(key) ?? true);
+    this.windows = new WindowReports(isUsed, sender, clock, this.#shutdown.signal);
     trials.onChange(() => this.#health.update());
     this.#candidates = settings.rollouts ? new CandidateFeed(trials, settings, clock) : undefined;
-    const stream = new ChangeStream(requests, apiKey, values, clock, keys, reports, this.#candidates);
+    const healthFeed = settings.rollouts ? new HealthFeed(this.windows, reports) : undefined;
+    const stream = new ChangeStream(requests, apiKey, values, clock, keys, reports, this.#candidates, healthFeed);
     const onPoll = (): void => reports.scheduleReport();
     // The cache file records the API key that it was written with. Rewrite it now, in case the process is killed before
     // the next change.
@@ -226,12 +244,19 @@ class Session implements ConfigSession {
   }
 
   #countSignals(): void {
-    const { clock, signalSource } = this.runtime;
-    if (signalSource) return this.#health.countSignals(signalSource);
-    if (!this.settings.signals) return;
-    const signals = ProcessSignals.acquire(clock);
+    const source = this.runtime.signalSource ?? this.#measureProcess();
+    if (!source) return;
+    const history = new SignalHistory(source, this.runtime.clock);
+    this.#shutdown.signal.addEventListener('abort', () => history.stop());
+    this.#health.countSignals(history);
+    this.windows.countSignals(history);
+  }
+
+  #measureProcess(): SignalSource | undefined {
+    if (!this.settings.signals) return undefined;
+    const signals = ProcessSignals.acquire(this.runtime.clock);
     this.#shutdown.signal.addEventListener('abort', () => signals.release());
-    this.#health.countSignals({ read: () => ({ ...signals.read(), ...this.outcomes.read() }) });
+    return { read: () => ({ ...signals.read(), ...this.outcomes.read() }) };
   }
 
   /** Falls back to the cached values or the defaults when no node has sent newer ones. */

@@ -37,7 +37,7 @@ export interface GetOptions {
 }
 
 export interface ListenOptions {
-  /** If true, the listener does not count as using a rollout's candidates. Set it for a listener that only logs. */
+  /** If true, the listener does not count as using the configs or their candidates. Set it for a listener that only logs. */
   readonly passive?: boolean;
 }
 
@@ -87,7 +87,7 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
 
   /** Whether `get` has a value for the key. */
   has(key: Key<Configs>): boolean {
-    return this.#values.find(key) !== undefined;
+    return this.#values.readPublished(key) !== undefined;
   }
 
   /** The keys of all configs and defaults. */
@@ -102,7 +102,7 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
 
   /** Like `text`, but ignores candidates and local overrides. */
   publishedText(key: Key<Configs>): string {
-    return (this.#values.find(key) ?? this.#throwMissing(key)).text;
+    return (this.#values.readPublished(key) ?? this.#throwMissing(key)).text;
   }
 
   /**
@@ -133,6 +133,14 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
    */
   reject(key: Key<Configs>, reason: string): boolean {
     return this.#session.trials.reject(key, String(reason));
+  }
+
+  /**
+   * Reports that the service cannot parse the config's published value, until the config changes. Only the key is sent.
+   * It does nothing for a candidate: use `reject`.
+   */
+  reportInvalid(key: Key<Configs>): void {
+    if (this.#values.configs.has(key) && !this.isCandidate(key)) this.#values.failures.add(key, 'parse');
   }
 
   /**
@@ -173,7 +181,7 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
   async confirm<K extends Key<Configs>>(key: K): Promise<Frozen<Configs[K]>> {
     if (this.#closing) throw new ConfigError('closed', 'The client is closed, so it can no longer contact the nodes.');
     await this.#session.confirm(key);
-    return (this.#values.find(key) ?? this.#throwMissing(key)).value as Frozen<Configs[K]>;
+    return (this.#values.readPublished(key) ?? this.#throwMissing(key)).value as Frozen<Configs[K]>;
   }
 
   /**

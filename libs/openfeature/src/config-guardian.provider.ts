@@ -48,6 +48,7 @@ export class ConfigGuardianProvider implements Provider {
   readonly runsOn = 'server';
   readonly events: OpenFeatureEventEmitter = new OpenFeatureEventEmitter();
   readonly #source: ConnectOptions | LiveConfigs;
+  readonly #resolvedTypes = new Map<string, FlagType>();
   #configs: LiveConfigs | undefined;
   #shutdown = new AbortController();
 
@@ -104,7 +105,7 @@ export class ConfigGuardianProvider implements Provider {
   #resolve<Value>(flag: string, type: FlagType): ResolutionDetails<Value> {
     if (!this.#configs)
       throw new ProviderNotReadyError('The configs have not been loaded yet, or the provider is closed.');
-    return evaluate(this.#configs, flag, type);
+    return evaluate(this.#configs, flag, type, this.#resolvedTypes);
   }
 
   async #connect(options: ConnectOptions, signal: AbortSignal): Promise<void> {
@@ -128,7 +129,7 @@ export class ConfigGuardianProvider implements Provider {
     const stopListening = configs.on(
       (changes) =>
         this.events.emit(ProviderEvents.ConfigurationChanged, { flagsChanged: changes.flatMap(findChangedFlags) }),
-      // Only an evaluation counts as using a candidate.
+      // Only an evaluation counts as using a config.
       { passive: true },
     );
     let wasStale = false;

@@ -11,8 +11,16 @@ const staleAfterMs = 30_000;
 /** Whether the values are older than a working connection would allow. */
 export const isStale = ({ status }: LiveConfigs): boolean => status.ageMs > staleAfterMs;
 
-/** Returns a flag's current value. Throws the matching OpenFeature error if it has no value of this type. */
-export function evaluate<Value>(configs: LiveConfigs, flag: string, type: FlagType): ResolutionDetails<Value> {
+/**
+ * Returns a flag's current value. Throws the matching OpenFeature error if it has no value of this type.
+ * `resolvedTypes` records the type with which each flag was last resolved.
+ */
+export function evaluate<Value>(
+  configs: LiveConfigs,
+  flag: string,
+  type: FlagType,
+  resolvedTypes: Map<string, FlagType>,
+): ResolutionDetails<Value> {
   const candidates = parseFlag(flag);
   if (candidates.length === 0)
     throw new ParseError(
@@ -22,7 +30,13 @@ export function evaluate<Value>(configs: LiveConfigs, flag: string, type: FlagTy
   const value = path && valueAt(configs.get(path.key), path.tokens);
   if (!path || value === undefined) throw new FlagNotFoundError(`Flag ${flag} was not found or not permitted.`);
   const actualType = value === null ? 'null' : typeof value;
-  if (actualType !== type) throw new TypeMismatchError(`${flag} has type ${actualType}, not ${type}.`);
+  if (actualType !== type) {
+    // If the flag never had this type, the mistake is in the caller and not in a change. Clients before 0.7.0 lack
+    // the method.
+    if (resolvedTypes.get(flag) === type) configs.reportInvalid?.(path.key);
+    throw new TypeMismatchError(`${flag} has type ${actualType}, not ${type}.`);
+  }
+  resolvedTypes.set(flag, type);
   const version = configs.version(path.key);
   return {
     value: value as Value,

@@ -7,6 +7,8 @@ const unparsed = Symbol('unparsed');
 export class ConfigValue {
   #text: string | undefined;
   #value: unknown = unparsed;
+  /** Set once its key is recorded as read, so that further reads cost no extra lookup. */
+  wasRead = false;
 
   /** `version` is null for a default. */
   constructor(

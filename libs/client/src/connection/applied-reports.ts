@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { ApiKey } from '../options/api-key';
 import type { AppliedIndex } from '../values/applied-index';
 import type { Clock } from '../common/clock';
+import type { Failures } from '../values/failures';
 import type { NodeRequest, NodeRequests, RequestContent } from '../http/node-requests';
 import { hasNodeStatus, NodeResponseError } from '../http/node-requests';
 import type { Nodes } from '../http/nodes';
@@ -15,12 +16,13 @@ const requestTimeoutMs = 5_000;
 const [leaveTimeoutMs, maxLeaveAttempts] = [1_500, 3];
 const maxProblemLength = 200;
 
-/** Reports this client's identity and applied index to the cluster. */
+/** Reports this client's identity, applied index and failures to the cluster. */
 export class AppliedReports {
   readonly clientId: string = randomBytes(8).toString('hex');
   readonly #abort = new AbortController();
   #hasUnreportedChange = false;
   #isScheduled = false;
+  #sendsFailures = false;
   #cancelTimer: () => void = () => undefined;
 
   constructor(
@@ -30,7 +32,12 @@ export class AppliedReports {
     private readonly apiKey: ApiKey,
     private readonly runtime: { readonly clock: Clock; readonly random: () => number },
     private readonly applied: AppliedIndex,
-  ) {}
+    private readonly failures: Failures,
+  ) {
+    failures.onChange(() => {
+      if (this.#sendsFailures) this.scheduleReport();
+    });
+  }
 
   /** The headers to send with the watch request. */
   get headers(): Readonly<Record<string, string>> {
@@ -43,6 +50,17 @@ export class AppliedReports {
       // Without this header, a node assumes that everything the client has received is applied.
       ...(this.applied.isManual && { 'X-Config-Applied': String(this.applied.value) }),
     };
+  }
+
+  /** Call this when a new stream shows that its node accepts failures. That node does not know the current ones. */
+  enableFailures(): void {
+    this.#sendsFailures = true;
+    if (this.failures.latest.length > 0) this.scheduleReport();
+  }
+
+  /** Nodes before 0.7.0 reject the field. */
+  disableFailures(): void {
+    this.#sendsFailures = false;
   }
 
   /** Schedules a report after a change was applied. */
@@ -122,7 +140,15 @@ export class AppliedReports {
 
   #toRequest(extraFields: object): RequestContent {
     const { app, instance } = this.settings;
-    const report = { app, instance, client: this.clientId, index: this.applied.value, ...extraFields };
+    const failures = this.#sendsFailures ? this.failures.latest : [];
+    const report = {
+      app,
+      instance,
+      client: this.clientId,
+      index: this.applied.value,
+      ...(failures.length > 0 && { failures }),
+      ...extraFields,
+    };
     return { method: 'POST', path: '/v1/watch/applied', body: JSON.stringify(report) };
   }
 }

@@ -4,6 +4,7 @@ import type { CandidateFeed } from '../rollouts/candidate-feed';
 import type { Clock } from '../common/clock';
 import type { StreamBlock } from '../http/event-parser';
 import { EventParser } from '../http/event-parser';
+import type { HealthFeed } from './health-feed';
 import type { LiveValues } from '../values/live-values';
 import type { NodeRequests } from '../http/node-requests';
 import { idleTimeoutMs, startIdleTimer } from '../http/node-requests';
@@ -30,8 +31,9 @@ export class ChangeStream {
     keys: readonly string[] | null,
     /** Provides the headers that identify this client. */
     private readonly identity: { readonly headers: Readonly<Record<string, string>> },
-    /** Undefined if this client does not take part in rollouts. */
+    /** Both feeds are undefined if this client does not take part in rollouts. */
     private readonly candidates: CandidateFeed | undefined,
+    private readonly health: HealthFeed | undefined,
   ) {
     this.#path = keys === null ? '/v1/watch' : `/v1/watch?keys=${keys.join()}`;
   }
@@ -59,10 +61,12 @@ export class ChangeStream {
         'Last-Event-ID': canResume ? String(values.index) : '0',
         ...this.identity.headers,
         ...(this.candidates && { 'X-Config-Rollouts': '1' }),
+        ...(this.health && { 'X-Config-Health': '1' }),
       },
       timeoutMs: idleTimeoutMs,
       signal,
     });
+    this.health?.onStreamOpened();
     const project = await this.#projectOf(response);
     if (isSameProject) values.project = project;
     return new Promise((resolve) => {
@@ -108,6 +112,7 @@ export class ChangeStream {
     else if (id !== undefined) this.values.advanceTo(index);
     if (age === undefined) return;
     this.values.markCurrent(Number(age));
+    this.health?.onHeartbeat(Number(age));
     this.candidates?.onHeartbeat(Number(age));
   }
 
@@ -121,6 +126,8 @@ export class ChangeStream {
         return this.values.replace({ index, configs: parseProject(data), ageMs: 0, project });
       case 'candidates':
         return this.candidates?.onCandidates(data);
+      case 'health':
+        return this.health?.onHealth(data);
       default:
         // Ignore an unknown event from a later release, and do not advance to its index, because its effect is unknown.
         return undefined;

@@ -1,24 +1,18 @@
-import type { ApiKey } from '../options/api-key';
 import type { AppliedIndex } from '../values/applied-index';
 import type { Clock } from '../common/clock';
 import type { Listeners } from '../values/listeners';
-import type { NodeRequests } from '../http/node-requests';
-import type { Nodes } from '../http/nodes';
+import type { ReportSender } from '../http/report-sender';
 import { toReportText } from '../common/report-text';
-import { SignalHistory } from '../signals/signal-history';
-import type { SignalSource } from '../signals/signal-source';
+import type { SignalHistory } from '../signals/signal-history';
 import { type LastHeld, TrialCounters } from './trial-counters';
 import { sleep } from '../common/sleep';
 import type { Trial, Trials } from './trials';
 
 export interface HealthReportDependencies {
-  readonly identity: { readonly app: string; readonly instance: string; readonly client: string };
   readonly trials: Trials;
   readonly listeners: Listeners;
   readonly applied: AppliedIndex;
-  readonly requests: NodeRequests;
-  readonly nodes: Nodes;
-  readonly apiKey: ApiKey;
+  readonly sender: ReportSender;
   readonly clock: Clock;
 }
 
@@ -39,7 +33,6 @@ interface ReportState {
   allowExit?: () => void;
 }
 
-const requestTimeoutMs = 2_000;
 const retryDelayMs = 1_000;
 const closeTimeoutMs = 3_000;
 const maxReasonLength = 2_000;
@@ -51,8 +44,6 @@ export class HealthReports {
   readonly #states = new Map<Trial, ReportState>();
   readonly #abort = new AbortController();
   readonly #startedAt: number;
-  /** The node that accepted the last report. Trying it first avoids waiting for an unresponsive node every time. */
-  #lastNode: URL | undefined;
   #history: SignalHistory | undefined;
   #lastHeld: LastHeld | undefined;
   #isClosing = false;
@@ -61,8 +52,8 @@ export class HealthReports {
     this.#startedAt = deps.clock.now();
   }
 
-  countSignals(source: SignalSource): void {
-    this.#history = new SignalHistory(source, this.deps.clock);
+  countSignals(history: SignalHistory): void {
+    this.#history = history;
   }
 
   /** Sends a report for each trial whose status or use has changed. */
@@ -94,7 +85,6 @@ export class HealthReports {
   /** Stops reporting. Waits up to three seconds for the delivery of rejections. */
   async close(): Promise<void> {
     this.#isClosing = true;
-    this.#history?.stop();
     for (const { cancelTimer } of this.#states.values()) cancelTimer?.();
     const rejections = [...this.#states].filter(([trial]) => isRejected(trial));
     if (rejections.length > 0) {
@@ -164,36 +154,21 @@ export class HealthReports {
   }
 
   async #tryEachNode(trial: Trial, state: ReportState): Promise<boolean> {
-    const { nodes, requests, apiKey } = this.deps;
-    const { signal } = this.#abort;
-    for (const node of new Set([this.#lastNode ?? nodes.current, ...nodes.fromCurrent()]))
-      try {
-        const key = await apiKey.current();
-        if (signal.aborted) return false;
-        const health = this.#healthOf(trial, state);
-        await requests.request(node, key, {
-          method: 'POST',
-          path: '/v1/watch/health',
-          body: JSON.stringify(this.#toReport(trial, state)),
-          timeoutMs: requestTimeoutMs,
-          signal,
-          keepsProcessAlive: isRejected(trial),
-        });
-        this.#lastNode = node;
-        state.delivered = health;
-        state.isDue = false;
-        return true;
-      } catch {
-        // Any node accepts the report, so try the next one.
-      }
-    return false;
+    const delivered = await this.deps.sender.send(
+      '/v1/watch/health',
+      () => ({ fields: this.#toReport(trial, state), keepsProcessAlive: isRejected(trial) }),
+      this.#abort.signal,
+    );
+    if (!delivered) return false;
+    state.delivered = delivered;
+    state.isDue = false;
+    return true;
   }
 
-  #toReport(trial: Trial, state: ReportState): object {
+  #toReport(trial: Trial, state: ReportState): Health & Readonly<Record<string, unknown>> {
     const now = this.deps.clock.now();
     const { offer, end } = trial;
     return {
-      ...this.deps.identity,
       rollout: offer.id,
       attempt: offer.attempt,
       ...this.#healthOf(trial, state),

@@ -5,7 +5,8 @@
 // The offer gives the lengths of these periods. A cluster of release 0.5.0 asks for other periods, and gets a legacy
 // report. An older one asks for none.
 import type { RolloutOffer } from './rollout-offer';
-import { countBetween } from '../signals/signal-history';
+import { OpenPeriod } from '../signals/open-period';
+import { isMeasured } from '../signals/signal-history';
 import type { Counters, Sample, SignalHistory } from '../signals/signal-history';
 
 /** Describes the last rollout in which this client held a candidate that has not been published. */
@@ -20,8 +21,7 @@ export interface LastHeld {
 export class TrialCounters {
   readonly before: Counters;
   readonly #sampleAtOffer: Sample;
-  /** The sample at which `since` starts. It is kept here, because the history drops samples after ten minutes. */
-  #firstCountedSample: Sample | undefined;
+  readonly #since: OpenPeriod;
 
   constructor(
     private readonly history: SignalHistory,
@@ -30,6 +30,7 @@ export class TrialCounters {
     lastHeld: LastHeld | undefined,
   ) {
     this.#sampleAtOffer = history.sampleNow();
+    this.#since = new OpenPeriod(history, this.#sampleAtOffer);
     const warmUpMs = (periods ?? legacyPeriods)?.warmUpMs ?? 0;
     const beforeMs = periods?.beforeMs ?? legacyPeriods?.totalMs ?? Infinity;
     const beforeStartsAt = Math.max(clientStartedAt + warmUpMs, this.#sampleAtOffer.at - beforeMs);
@@ -47,22 +48,12 @@ export class TrialCounters {
     readonly signals?: object;
   } {
     const now = this.history.sampleNow();
-    const isMeasured = Object.keys(now.measured).length > 0;
-    if (!isMeasured) return {};
+    if (!isMeasured(now)) return {};
     if (periods) {
-      const since = this.#countSinceOffer(periods.warmUpMs, now);
+      const since = this.#since.count(this.clientStartedAt + periods.warmUpMs, now);
       return { counters: { before: this.before, since } };
     }
     return legacyPeriods ? { signals: this.#describeLegacy(legacyPeriods, now) } : {};
-  }
-
-  /** Counts from the offer or from the end of the warm-up, whichever is later. */
-  #countSinceOffer(warmUpMs: number, now: Sample): Counters {
-    const warmAt = this.clientStartedAt + warmUpMs;
-    const wasWarmAtOffer = this.#sampleAtOffer.at >= warmAt;
-    this.#firstCountedSample ??= wasWarmAtOffer ? this.#sampleAtOffer : this.history.findSample(warmAt);
-    // During the warm-up, there is no such sample yet, and the period is empty.
-    return countBetween(this.#firstCountedSample ?? now, now);
   }
 
   /** A legacy report has a long and a short sliding window instead of `since`. Their warm-up starts at the offer. */

@@ -50,10 +50,16 @@ export class SignalHistory {
     return this.#samples.find((sample) => sample.at >= at);
   }
 
-  /** Counts from a time in the last ten minutes until now. */
-  countSince(at: number): Counters {
-    const now = this.sampleNow();
-    return countBetween(this.findSample(at) ?? now, now);
+  /** Returns the last stored sample that is at least this old, or else the oldest one. */
+  sampleAgo(ageMs: number): Sample {
+    const at = this.clock.now() - ageMs;
+    return this.#samples.findLast((sample) => sample.at <= at) ?? (this.#samples[0] as Sample);
+  }
+
+  /** Counts from a time in the last ten minutes until `end`. The period is empty if that time is later. */
+  countSince(at: number, end: Sample = this.sampleNow()): Counters {
+    const first = at <= end.at ? this.findSample(at) : undefined;
+    return countBetween(first ?? end, end);
   }
 
   stop(): void {
@@ -66,6 +72,8 @@ export class SignalHistory {
     this.#cancelTick = this.clock.after(sampleIntervalMs, () => this.#tick());
   }
 }
+
+export const isMeasured = ({ measured }: Sample): boolean => Object.keys(measured).length > 0;
 
 export function countBetween(first: Sample, last: Sample): Counters {
   const { latency, outcomes, ...counts } = last.measured;

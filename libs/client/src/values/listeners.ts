@@ -21,8 +21,8 @@ export type GlobalListener = (changes: readonly ConfigChange[]) => unknown;
 export interface ListenedValues {
   /** The value that `get` returns. */
   current(key: string): ConfigValue | undefined;
-  /** Returns the function to call if a listener fails on this value, or undefined if it is not a candidate. */
-  failureHandlerOf(key: string, value: ConfigValue | undefined): ((error: unknown) => void) | undefined;
+  /** Called when a listener has failed on this value, which may no longer be current. */
+  onFailed(key: string, value: ConfigValue | undefined, error: unknown): void;
 }
 
 /** Notifies listeners of changes. An exception in one listener affects neither the others nor the process. */
@@ -78,7 +78,7 @@ export class Listeners {
     return this.#byKey.has(key) || this.#global.size > 0;
   }
 
-  /** Whether a listener counts as a use of this config's candidate. */
+  /** Whether a listener counts as a use of this config. */
   uses(key: string): boolean {
     return this.#byKey.has(key) || [...this.#global.values()].some(({ isPassive }) => !isPassive);
   }
@@ -113,7 +113,7 @@ export class Listeners {
       this.warn(
         `A listener for ${subject} failed: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`,
       );
-      for (const { key, after } of changes) this.values.failureHandlerOf(key, after)?.(error);
+      for (const { key, after } of changes) this.values.onFailed(key, after, error);
     };
     try {
       const result = listener();

@@ -2,8 +2,10 @@ import type { Clock } from '../common/clock';
 import { ConfigStore } from './config-store';
 import type { StoredChanges } from './config-store';
 import { ConfigValue } from '../common/config-value';
+import { Failures } from './failures';
 import { Listeners } from './listeners';
 import type { Overrides } from '../options/overrides';
+import { ReadKeys } from './read-keys';
 import type { ReceivedConfig } from './received-config';
 
 /** Where the values come from: a node, the cache file, or the defaults. */
@@ -41,6 +43,8 @@ const replayWindowMs = 60_000;
 export class LiveValues {
   readonly #store: ConfigStore;
   readonly listeners: Listeners;
+  readonly failures: Failures = new Failures();
+  readonly #readKeys = new ReadKeys();
   /** The monotonic time at which the values were last known to be current. */
   #currentAt = -Infinity;
   #source: Source = 'defaults';
@@ -71,10 +75,7 @@ export class LiveValues {
     this.listeners = new Listeners(
       {
         current: (key) => this.#current(key),
-        failureHandlerOf: (key, value) => {
-          const candidate = this.#candidates?.get(key);
-          return candidate?.value === value ? candidate?.onListenerFailed : undefined;
-        },
+        onFailed: (key, value, error) => this.#onListenerFailed(key, value, error),
       },
       warn,
     );
@@ -110,10 +111,23 @@ export class LiveValues {
     return this.#store.get(key);
   }
 
+  /** Like `find`, but counts as using the config. */
+  readPublished(key: string): ConfigValue | undefined {
+    const value = this.#store.get(key);
+    this.#recordRead(key, value);
+    return value;
+  }
+
+  /** Whether the service has ever read this config, or listens to it. */
+  isUsed(key: string): boolean {
+    return this.#readKeys.has(key) || this.listeners.uses(key);
+  }
+
   /** Returns the value for the service to use. Reading a candidate counts as using it. */
   read(key: string): ConfigValue | undefined {
     const candidate = this.#candidates?.get(key);
-    if (candidate === undefined) return this.#override(key, this.#store.get(key));
+    if (candidate === undefined) return this.#override(key, this.readPublished(key));
+    this.#recordRead(key, candidate.value);
     candidate.onRead();
     return candidate.value;
   }
@@ -136,7 +150,7 @@ export class LiveValues {
     if (changes.some(({ key }) => this.listeners.isNotifiedOf(key))) this.lastChangeIndex = this.index;
     const queue = this.#queuedCandidateChanges;
     if (queue.push({ index: this.index, changes }) > 1) return;
-    for (const queued of queue) this.listeners.notify(queued);
+    for (const queued of queue) this.#notify(queued);
     queue.length = 0;
   }
 
@@ -221,6 +235,12 @@ export class LiveValues {
     return changes;
   }
 
+  #recordRead(key: string, value: ConfigValue | undefined): void {
+    if (value?.wasRead) return;
+    if (value) value.wasRead = true;
+    this.#readKeys.add(key, value !== undefined);
+  }
+
   #current(key: string): ConfigValue | undefined {
     return this.#candidates?.get(key)?.value ?? this.#override(key, this.#store.get(key));
   }
@@ -248,8 +268,20 @@ export class LiveValues {
     return { index, changes: changes.filter(({ key }) => !this.#candidates?.has(key)) };
   }
 
+  #notify(changes: StoredChanges): void {
+    for (const { key } of changes.changes) this.failures.clear(key);
+    this.listeners.notify(changes);
+  }
+
+  #onListenerFailed(key: string, value: ConfigValue | undefined, error: unknown): void {
+    const candidate = this.#candidates?.get(key);
+    if (candidate && candidate.value === value) return candidate.onListenerFailed(error);
+    // An asynchronous listener may fail after its value has been replaced.
+    if (!this.isCandidate(key) && value?.text === this.find(key)?.text) this.failures.add(key, 'listener');
+  }
+
   #announceChanges(changes: StoredChanges): void {
-    this.listeners.notify(this.#overrideChanges(changes));
+    this.#notify(this.#overrideChanges(changes));
     this.#onChange();
   }
 }

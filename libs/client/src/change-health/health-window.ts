@@ -1,0 +1,22 @@
+/** The period after published changes in which the cluster asks for this instance's counts. Ages are as of sending. */
+export interface HealthWindow {
+  readonly id: number;
+  readonly ageMs: number;
+  /** Normally the newest change in the window. */
+  readonly change: { readonly index: number; readonly ageMs: number };
+  /** The changed configs that this client watches. */
+  readonly keys: readonly string[];
+  readonly reportMs: number;
+  readonly counters: { readonly warmUpMs: number; readonly beforeMs: number; readonly recentMs: number };
+}
+
+/** Parses the data of a `health` event. Returns undefined if there is nothing to report, and throws if it is invalid. */
+export function parseWindow(text: string): HealthWindow | undefined {
+  const { window: offered } = JSON.parse(text) as { readonly window: HealthWindow | null };
+  if (offered === null) return undefined;
+  const { id, ageMs, change, keys, reportMs, counters } = offered;
+  const numbers = [id, ageMs, change.index, change.ageMs, counters.warmUpMs, counters.beforeMs, counters.recentMs];
+  const isValid = numbers.every(Number.isFinite) && reportMs > 0 && Array.isArray(keys);
+  if (!isValid) throw new SyntaxError('not a health window');
+  return offered;
+}

@@ -1,0 +1,101 @@
+import type { Clock } from '../common/clock';
+import type { HealthWindow } from './health-window';
+import type { ReportSender } from '../http/report-sender';
+import type { SignalHistory } from '../signals/signal-history';
+import { WindowCounters } from './window-counters';
+
+interface WindowState {
+  offered: HealthWindow;
+  readonly counters: WindowCounters | undefined;
+  isSending: boolean;
+}
+
+/** Without news for this long, the window has probably closed. */
+const maxAgeMs = 60_000;
+
+/** Reports this instance's counts, and the changed configs that it uses, while the cluster watches a change. */
+export class WindowReports {
+  readonly #startedAt: number;
+  #history: SignalHistory | undefined;
+  /** It outlives the offer, so that the counts continue if the same window is offered again. */
+  #state: WindowState | undefined;
+  #isOffered = false;
+  #confirmedAt = -Infinity;
+  #cancelTimer: (() => void) | undefined;
+
+  constructor(
+    private readonly isUsed: (key: string) => boolean,
+    private readonly sender: ReportSender,
+    private readonly clock: Clock,
+    private readonly signal: AbortSignal,
+  ) {
+    this.#startedAt = clock.now();
+    signal.addEventListener('abort', () => this.#stopTimer());
+  }
+
+  /** The changed configs of the open window that the service uses. */
+  get usedKeys(): readonly string[] {
+    return this.#open?.offered.keys.filter(this.isUsed) ?? [];
+  }
+
+  countSignals(history: SignalHistory): void {
+    this.#history = history;
+  }
+
+  /** Replaces the window. */
+  offer(offered: HealthWindow | undefined): void {
+    this.#isOffered = offered !== undefined;
+    if (!offered) return;
+    const state = this.#state;
+    if (state?.offered.id === offered.id) {
+      if (state.offered.change.index !== offered.change.index) state.counters?.onNewChange(offered);
+      state.offered = offered;
+    } else {
+      const counters = this.#history && new WindowCounters(this.#history, this.#startedAt, offered);
+      this.#state = { offered, counters, isSending: false };
+      this.#stopTimer();
+    }
+    this.confirm(0);
+  }
+
+  /** Records that the last offer was current `ageMs` ago, and starts the reports unless they are running. */
+  confirm(ageMs: number): void {
+    this.#confirmedAt = Math.max(this.#confirmedAt, this.clock.now() - ageMs);
+    if (!this.#cancelTimer) this.#tick();
+  }
+
+  get #open(): WindowState | undefined {
+    const isConfirmed = this.clock.now() - this.#confirmedAt < maxAgeMs;
+    return this.#isOffered && isConfirmed ? this.#state : undefined;
+  }
+
+  #tick(): void {
+    this.#cancelTimer = undefined;
+    const state = this.#open;
+    if (!state) return;
+    this.#cancelTimer = this.clock.after(state.offered.reportMs, () => this.#tick());
+    if (!state.isSending) void this.#send(state);
+  }
+
+  #stopTimer(): void {
+    this.#cancelTimer?.();
+    this.#cancelTimer = undefined;
+  }
+
+  /** A report that no node accepts is not repeated, because the next one includes its counts. */
+  async #send(state: WindowState): Promise<void> {
+    state.isSending = true;
+    await this.sender.send('/v1/watch/counters', () => ({ fields: this.#toReport(state) }), this.signal);
+    state.isSending = false;
+  }
+
+  #toReport({ offered, counters }: WindowState): object {
+    return {
+      window: offered.id,
+      change: offered.change.index,
+      uptimeMs: Math.floor(this.clock.now() - this.#startedAt),
+      used: offered.keys.filter(this.isUsed),
+      counters: counters?.describe(),
+    };
+  }
+}

@@ -1,0 +1,45 @@
+export type FailureKind = 'listener' | 'parse' | 'reload' | 'crash';
+
+/** A published value that the service failed to apply. It has no message, because an error can quote a secret. */
+export interface Failure {
+  readonly key: string;
+  readonly kind: FailureKind;
+}
+
+const maxReportedFailures = 20;
+
+/** The configs whose published values are failing now. */
+export class Failures {
+  readonly #own = new Map<string, FailureKind>();
+  #external: ReadonlyMap<string, FailureKind> = new Map();
+  #onChange: () => void = () => undefined;
+
+  /** The most recent failures, at most one for each config. */
+  get latest(): readonly Failure[] {
+    const kinds = new Map([...this.#own, ...this.#external]);
+    return Array.from(kinds, ([key, kind]) => ({ key, kind })).slice(-maxReportedFailures);
+  }
+
+  onChange(callback: () => void): void {
+    this.#onChange = callback;
+  }
+
+  /** Records a failure in this process. It lasts until the config changes. */
+  add(key: string, kind: FailureKind): void {
+    if (this.#own.has(key)) return;
+    this.#own.set(key, kind);
+    this.#onChange();
+  }
+
+  clear(key: string): void {
+    if (this.#own.delete(key)) this.#onChange();
+  }
+
+  /** Replaces the failures of the agent's service. A change does not clear them, because it applies only later. */
+  setExternal(kinds: ReadonlyMap<string, FailureKind>): void {
+    const previous = this.#external;
+    this.#external = kinds;
+    const isSame = kinds.size === previous.size && [...kinds].every(([key, kind]) => previous.get(key) === kind);
+    if (!isSame) this.#onChange();
+  }
+}
