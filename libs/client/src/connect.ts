@@ -57,7 +57,7 @@ const maxExtraWaitMs = 2_000;
  * is available.
  */
 export function connect<Configs extends object = AnyConfigs>(
-  options: ConnectOptions<Configs>,
+  options: ConnectOptions<Configs> = {},
 ): Promise<LiveConfigs<Configs>> {
   return connectWithRuntime<Configs>(options, systemRuntime);
 }

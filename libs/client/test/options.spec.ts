@@ -9,7 +9,7 @@ describe('options', () => {
     [{ url: 'http://127.0.0.1' }, 'Unknown option url. Valid options: urls, apiKey, app'],
     [{ urls: [] }, 'urls: expected at least one URL, such as http://127.0.0.1:8080, got []'],
     [{ urls: 'localhost:8080' }, 'urls: expected URLs such as https://cg-1.example.com:8080, got "localhost:8080"'],
-    [{ app: undefined }, 'app: expected a name of 1 to 64 bytes when percent-encoded, got nothing'],
+    [{ app: undefined }, 'app: not set. Pass this option, or set CG_APP.'],
     [{ instance: 'ключ'.repeat(3) }, 'instance: expected a name of 1 to 64 bytes'],
     [{ keys: [] }, 'keys: expected a list of 1 to 200 config keys (omit it for the whole project), got []'],
     [
@@ -24,7 +24,7 @@ describe('options', () => {
   });
 
   it.each([
-    [undefined, 'It is not set. Check the name of the variable.'],
+    [null, 'It is not set. Check the name of the variable.'],
     ['', 'It is empty. Check the variable or file.'],
     ['\n', 'It is empty. Check the variable or file.'],
     [7, 'Got a value of type number.'],

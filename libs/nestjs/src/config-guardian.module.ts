@@ -16,7 +16,7 @@ const logger = new Logger('ConfigGuardian');
 @Module({})
 export class ConfigGuardianModule {
   /** Provides `LiveConfigs` and `ConfigGuardianHealth` globally. Warnings go to Nest's logger. */
-  static forRoot(options: ConnectOptions): DynamicModule {
+  static forRoot(options: ConnectOptions = {}): DynamicModule {
     return ConfigGuardianModule.forRootAsync({ useFactory: () => options });
   }
 

@@ -53,7 +53,7 @@ export class ConfigGuardianProvider implements Provider {
   #shutdown = new AbortController();
 
   /** Accepts the options of `connect`, or already connected configs, which stay open when the provider is closed. */
-  constructor(source: ConnectOptions | LiveConfigs) {
+  constructor(source: ConnectOptions | LiveConfigs = {}) {
     this.#source = source;
   }
 

@@ -14,6 +14,10 @@ describe('unsafe variables', () => {
     'NPM_CONFIG_NODE_OPTIONS',
     'GIT_SSH_COMMAND',
     'CG_AGENT_RELOAD',
+    'CG_URL',
+    'CG_API_KEY_FILE',
+    'CG_CA',
+    'CG_CERT_KEY',
   ])('include %s', (name) => expect(isUnsafeVariable(name)).toBe(true));
 
   it.each(['PORT', 'NODE_ENV', 'LD_SDK_KEY', 'GIT_COMMIT', 'BASE_PATH', 'path', 'PYTHONUNBUFFERED'])(

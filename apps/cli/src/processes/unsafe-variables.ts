@@ -2,7 +2,8 @@ import { isJsonObject } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 
 /**
- * Variables that allow code execution through a loader, shell, runtime or common tool. `*` is a wildcard.
+ * Variables that allow code execution through a loader, shell, runtime or common tool, or that redirect an SDK.
+ * `*` is a wildcard.
  * Prefixes that applications also use are spelled out, because LD_SDK_KEY and GIT_COMMIT are ordinary settings.
  */
 const unsafeNames = {
@@ -23,6 +24,8 @@ const unsafeNames = {
   tools: '*_ASKPASS BROWSER EDITOR GIT_*EDITOR VISUAL PAGER GIT_PAGER MANPAGER LESSOPEN LESSCLOSE TAR_OPTIONS',
   // A nested agent would run CG_AGENT_RELOAD.
   cg: 'CG_AGENT_* CG_INIT_* CG_OVERRIDES CG_TREE_*',
+  // With these, an editor could send the service's API key to another server, which then supplies its configs.
+  sdks: 'CG_URL CG_API_KEY* CG_CA CG_CERT*',
 } as const;
 
 const pattern = Object.values(unsafeNames).join(' ').replaceAll(' ', '|').replaceAll('*', '.*');

@@ -3,6 +3,7 @@ import { hostname } from 'node:os';
 import type { SecureContextOptions } from 'node:tls';
 import { ConfigError } from '../common/config-error';
 import { ConfigValue } from '../common/config-value';
+import { apiKeyFromEnvironment, readVariable, urlsFromEnvironment } from './environment';
 import { Overrides } from './overrides';
 import { findProxy, parseProxy } from './proxies';
 
@@ -12,12 +13,15 @@ export type AnyConfigs = Record<string, unknown>;
 type TlsOptions = Pick<SecureContextOptions, 'ca' | 'cert' | 'key' | 'passphrase'>;
 
 export interface ConnectOptions<Configs extends object = AnyConfigs> {
-  /** Node URLs, such as `https://cg-1.example.com`. A single node or a load balancer is enough. */
-  readonly urls: string | readonly string[];
-  /** The project's API key, or a function that returns it. The function is called again when the key is rejected. */
-  readonly apiKey: string | (() => string | Promise<string>);
-  /** The service name, as shown by `GET /v1/projects/{id}/instances`. At most 64 bytes when percent-encoded. */
-  readonly app: string;
+  /** Node URLs, such as `https://cg-1.example.com`. One node or a load balancer is enough. Defaults to `CG_URL`. */
+  readonly urls?: string | readonly string[];
+  /**
+   * The project's API key, or a function that returns it. The function is called again when the key is rejected.
+   * Defaults to `CG_API_KEY`, or else to the content of `CG_API_KEY_FILE`.
+   */
+  readonly apiKey?: string | (() => string | Promise<string>);
+  /** The service name in the instance list, at most 64 bytes when percent-encoded. Defaults to `CG_APP`. */
+  readonly app?: string;
   /** Identifies this instance of the service. Defaults to the host name, with a random suffix for `localhost`. */
   readonly instance?: string;
   /** A label such as a zone or build. A rollout tries each group in its first stage, and judges it separately. */
@@ -117,13 +121,14 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
       `Unknown option ${unknownOption}. Valid options: ${Object.keys(knownOptions).join(', ')}.`,
     );
   const {
-    apiKey,
-    app,
+    urls: urlTexts = urlsFromEnvironment() ?? rejectMissing('urls', 'CG_URL'),
+    apiKey = apiKeyFromEnvironment() ?? rejectMissing('apiKey', 'CG_API_KEY or CG_API_KEY_FILE'),
+    app = readVariable('CG_APP') ?? rejectMissing('app', 'CG_APP'),
     instance = defaultInstanceName(hostname()),
     cacheFile = null,
     waitMs = 5_000,
     defaults,
-    overrides = process.env['CG_OVERRIDES'] || null,
+    overrides = readVariable('CG_OVERRIDES') ?? null,
     tls = {},
     proxy,
     saysApplied = false,
@@ -142,7 +147,7 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
   if (typeof rollouts !== 'boolean') rejectOption('rollouts', rollouts, 'true or false');
   if (typeof signals !== 'boolean') rejectOption('signals', signals, 'true or false');
   if (typeof warn !== 'function') rejectOption('warn', warn, 'a function that takes a string');
-  const urls = parseUrls(options.urls);
+  const urls = parseUrls(urlTexts);
   return {
     urls,
     proxies: resolveProxies(urls, proxy, warn),
@@ -259,6 +264,10 @@ function requireKey(option: string, key: unknown): string {
 const isNonEmptyString = (value: unknown): value is string => typeof value === 'string' && value !== '';
 
 const emitWarning = (message: string): void => process.emitWarning(message, 'ConfigGuardianWarning');
+
+function rejectMissing(option: string, variables: string): never {
+  throw new ConfigError('invalid-option', `${option}: not set. Pass this option, or set ${variables}.`);
+}
 
 export function rejectOption(option: string, value: unknown, expected: string): never {
   const actual = value === undefined ? 'nothing' : (JSON.stringify(value) ?? String(value)).slice(0, 100);
