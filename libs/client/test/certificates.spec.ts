@@ -11,11 +11,6 @@ describe('connecting to a node or proxy that requires a client certificate', () 
   });
   afterAll(() => fixture.close());
 
-  it('presents the certificate from the options', async () => {
-    const config = await fixture.connect({ tls: { ...clientCa.issue('checkout'), ca: serverCa.ca } });
-    expect(config.get('app')).toBe(1);
-  });
-
   it('calls a function for each connection, and retries if it throws or returns outdated certificates', async () => {
     const tls = jest
       .fn(() => ({ ...clientCa.issue('checkout'), ca: serverCa.ca }))

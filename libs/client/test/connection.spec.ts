@@ -61,49 +61,6 @@ describe('watch stream', () => {
     expect(other.requestsTo('/v1/watch').map(({ headers }) => headers['last-event-id'])).toEqual(['11']);
   });
 
-  it.each([
-    ['from the same index with a rotated key of the same project', 'cfg_aaaaaaaaaaaa_new', '10'],
-    ['with a full snapshot if the new key belongs to another project', 'cfg_bbbbbbbbbbbb_new', '0'],
-  ])('resumes %s', async (_description, next, lastEventId) => {
-    const node = await fixture.startNode({ a: 'staging' });
-    // The first key does not encode its project, so the node reports it.
-    let apiKey = 'cfg_of_an_older_node';
-    node.scope = 'aaaaaaaaaaaa-cccccccccccc';
-    const config = await fixture.connect({ apiKey: () => apiKey });
-    await waitForStream(node);
-    node.endStreams();
-    await advance(2 * second);
-    await waitForStream(node);
-    apiKey = node.acceptedKey = next;
-    node.scope = next.slice(4, 16);
-    const isOtherProject = lastEventId === '0';
-    if (isOtherProject) node.configs.set('a', { version: 1, content: '"production"' });
-    node.endStreams();
-    await advance(4 * second);
-    await waitForStream(node);
-    await eventually(
-      'the values match the new key',
-      () => config.get('a') === (isOtherProject ? 'production' : 'staging'),
-    );
-    const streams = node.requestsTo('/v1/watch').filter(({ headers }) => headers['x-api-key'] === next);
-    expect(streams.map(({ headers }) => headers['last-event-id'])).toEqual([lastEventId]);
-    expect(node.requestsTo('/v1/watch')[1]?.headers['last-event-id']).toBe('10');
-  });
-
-  it('leaves a partitioned node', async () => {
-    const [partitioned, other] = [await fixture.startNode({ a: 1 }), await fixture.startNode({ a: 1 })];
-    const config = await fixture.connect();
-    await waitForStream(partitioned);
-    partitioned.ageMs = 15 * second;
-    partitioned.sendHeartbeat();
-    await eventually('the age is reported', () => config.status.ageMs >= 0 && partitioned.streams.size === 1);
-    partitioned.ageMs = 15 * second + 1;
-    partitioned.sendHeartbeat();
-    await eventually('the stream is closed', () => partitioned.streams.size === 0);
-    await advance(2 * second);
-    await waitForStream(other);
-  });
-
   it('reports the age of the values, and enforces maxAgeMs', async () => {
     const node = await fixture.startNode({ stop: false });
     const config = await fixture.connect();
@@ -169,25 +126,6 @@ describe('watch stream', () => {
     });
     expect(fixture.warnings).toEqual([expect.stringMatching(/^Cannot watch any node.*HTTP \d+: a proxy/)]);
     expect(config.get('a')).toBe(1);
-  });
-
-  it('keeps the values while the API key is rejected, and resumes with the new key', async () => {
-    const node = await fixture.startNode({ a: 1 });
-    let apiKey = 'cfg_old';
-    const config = await fixture.connect({ apiKey: () => apiKey });
-    await waitForStream(node);
-    node.acceptedKey = 'cfg_new';
-    node.endStreams();
-    await advance(10 * second);
-    const attempts = node.requestsTo('/v1/watch').length;
-    await advance(100 * second);
-    expect(node.requestsTo('/v1/watch').length - attempts).toBeLessThanOrEqual(4);
-    expect([config.get('a'), fixture.warnings]).toEqual([1, [expect.stringContaining('The API key was rejected')]]);
-    apiKey = 'cfg_new';
-    node.change({ a: 2 });
-    await advance(60 * second);
-    await eventually('the change arrives', () => config.get('a') === 2);
-    expect(node.requestsTo('/v1/watch').at(-1)?.headers['x-api-key']).toBe('cfg_new');
   });
 });
 

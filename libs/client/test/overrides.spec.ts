@@ -12,7 +12,7 @@ beforeEach(() => void (fixture = new ClientFixture()));
 afterEach(() => fixture.close());
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function load(content: string | Buffer): Overrides {
+function load(content: string): Overrides {
   writeFileSync(file, content);
   return new Overrides(file, (message) => void fixture.warnings.push(message));
 }
@@ -26,11 +26,6 @@ it.each([
   expect(load(`{"app": ${patch}}`).apply('app', text)).toBe(expected);
 });
 
-it.each(['utf8', 'utf16le'] as const)('reads %s with a byte-order mark, comments and trailing commas', (encoding) => {
-  const bytes = Buffer.from('\ufeff{\r\n// "app": 1,\r\n"app": "ü", /* mine */\r\n}', encoding);
-  expect(load(bytes).apply('app', '1')).toBe('"ü"');
-});
-
 it.each([
   ['{"app":\n{"password": hunter2}\n}', 'invalid JSON at or before line 2'],
   ['{"app": 1, "app": 2}', '"app" appears twice in one object'],
@@ -39,14 +34,6 @@ it.each([
   ['[]', 'expected an object such as {"checkout": {"port": 3000}}'],
 ])('rejects %j', (content, reason) => {
   expect(() => load(content)).toThrow(`Cannot read the overrides in ${file}: ${reason}.`);
-});
-
-it('rejects an object patch on a text at startup, and warns once if a config becomes a text later', async () => {
-  const overrides = load('{"app": {"port": 1}}');
-  await fixture.startNode({ app: 'text' });
-  await expect(fixture.connect({ overrides: file })).rejects.toThrow('fields of app, which is not an object');
-  expect([overrides.apply('app', '"text"'), overrides.apply('app', '"text"')]).toEqual(['"text"', '"text"']);
-  expect(fixture.warnings).toEqual([expect.stringContaining("Using the server's value")]);
 });
 
 it('marks new fields, and objects that replace a list, in the startup warning', () => {

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { eventually } from '../../../test/support/common/eventually';
 import type { ConnectOptions, LiveConfigs } from '../src';
 import { fromValues } from '../src';
-import { rankOf } from '../src/rollouts/rollout-offer';
 import { ClientFixture } from './client-fixture';
 import type { ScriptedNode } from './scripted-node';
 
@@ -83,32 +82,6 @@ describe('a control', () => {
 describe('the counters', () => {
   const counters = { warmUpMs: 0, beforeMs: 10_000 };
 
-  it('leave out a halted candidate from the time before the next attempt', async () => {
-    const config = await connect();
-    const expectFailuresBefore = async (attempt: number, delayMs: number, bad: number): Promise<void> => {
-      fixture.clock.advance(delayMs);
-      for (let n = 0; n < attempt; n++) config.record('jobs', false);
-      node.offer([rollout({ a: 2 }, { attempt, counters })]);
-      expect(await reported({ attempt })).toHaveProperty('counters.before.outcomes.jobs.bad', bad);
-      config.record('jobs', false);
-      node.offer([]);
-      await eventually(() => !config.isCandidate('a'));
-    };
-    await expectFailuresBefore(1, 2_000, 1);
-    await expectFailuresBefore(2, 2_000, 1);
-    await expectFailuresBefore(3, 12_000, 3);
-  });
-
-  it('include a published candidate in the time before the next rollout', async () => {
-    node.offer([rollout({ a: 2 }, { counters })]);
-    const config = await connect();
-    config.record('jobs', false);
-    node.change({ a: 2 });
-    fixture.clock.advance(2_000);
-    node.offer([rollout({ b: 2 }, { attempt: 2, counters })]);
-    expect(await reported({ attempt: 2 })).toHaveProperty('counters.before.outcomes.jobs.bad', 1);
-  });
-
   it("come only from an agent's source if there is one", async () => {
     node.offer([rollout({ a: 2 }, { counters })]);
     const calls = { all: 0, bad: 0 };
@@ -132,39 +105,6 @@ describe('a candidate', () => {
     await config.close();
     expect(config.get('a')).toBe(1);
     rmSync(folder, { recursive: true });
-  });
-
-  it.each([
-    ['finishes', 2, [2], 2],
-    ['halts', undefined, [2, 1], 1],
-    ['is overtaken by an emergency', 3, [2, 3], 2],
-  ])('calls listeners once per content when the rollout %s', async (_, written, expected, version) => {
-    const config = await connect();
-    const seen = listen(config);
-    node.offer([rollout({ a: 2 })]);
-    node.offer([rollout({ a: 2 }, { reportMs: 500 })]);
-    node.resync();
-    if (written !== undefined) node.change({ a: written });
-    node.offer([]);
-    await caughtUp(config);
-    expect([seen, config.version('a'), config.isCandidate('a')]).toEqual([expected, version, false]);
-  });
-
-  it('is taken only up to the cut of the app, and above the report cut only a rejection is reported', async () => {
-    const config = await connect();
-    const rank = rankOf('r', { app: 'test', instance: 'one' });
-    const valueAt = async (app: string, cut: number): Promise<unknown> => {
-      node.offer([rollout({ a: 2 }, { everyone: false, cuts: [{ app, cut, reportCut: rank - 1 }] })]);
-      await caughtUp(config);
-      return config.get('a');
-    };
-    expect([await valueAt('other', rank), await valueAt('test', rank - 1), await valueAt('test', rank)]).toEqual([
-      1, 1, 2,
-    ]);
-    expect(fixture.clock.hasTimer(5_000)).toBe(false);
-    config.reject('a', 'Too high.');
-    await reported({ status: 'rejected' });
-    expect(bodies('health')).toHaveLength(1);
   });
 
   it('is reported as used only after a read or with an active listener', async () => {
@@ -199,15 +139,6 @@ describe('a candidate', () => {
     expect(config.get('a')).toBe(1);
     await reported({ status: 'dropped' });
   });
-
-  it('is removed by a node that states no candidates', async () => {
-    node.offer([rollout({ a: 2 })]);
-    const config = await connect();
-    node.rollouts = null;
-    node.endStreams();
-    await eventually(() => (fixture.clock.advance(100), config.get('a') === 1));
-    expect(fixture.warnings).toEqual([]);
-  });
 });
 
 describe('a rejection', () => {
@@ -234,13 +165,6 @@ describe('a rejection', () => {
     node.offer([rollout({ a: 2 })]);
     await reported({ status: 'healthy' });
     expect(config.get('a')).toBe(2);
-  });
-
-  it('by a validator added after connect takes effect before the next get', async () => {
-    node.offer([rollout({ a: 2 })]);
-    const config = await connect();
-    config.validate('a', fail);
-    expect(config.get('a')).toBe(1);
   });
 
   it.each([
@@ -279,28 +203,6 @@ describe('a rejection', () => {
       reason: `a: \ufffd${'😀'.repeat(998)}`,
     });
     expect(other.requests.at(-1)?.body).toContain('"leaving":true');
-  });
-
-  it('reaches another node if a gateway returns 200', async () => {
-    const other = await fixture.startNode();
-    node.reportStatus = () => 200;
-    node.offer([rollout({ a: 2 })]);
-    const config = await connect();
-    config.reject('a', 'no');
-    await config.close();
-    expect(bodies('health', other).at(-1)).toMatchObject({ status: 'rejected' });
-  });
-
-  it('that no node accepts replaces the goodbye', async () => {
-    node.reportStatus = () => 503;
-    node.offer([rollout({ a: 2 })]);
-    const config = await connect();
-    config.reject('a', 'no');
-    const closed = config.close();
-    await reported({ status: 'rejected' });
-    fixture.clock.advance(3_000);
-    await closed;
-    expect(bodies('applied').filter(({ leaving }) => leaving)).toEqual([]);
   });
 });
 
@@ -364,17 +266,6 @@ describe('connect', () => {
     await fixture.clock.waitForTimer(2_000);
     fixture.clock.advance(2_000);
     expect((await connected).get('a')).toBe(1);
-  });
-
-  it('does not wait for the candidates of an older node', async () => {
-    node.rollouts = null;
-    expect((await connect()).get('a')).toBe(1);
-  });
-
-  it('does not announce support with rollouts: false', async () => {
-    await connect({ rollouts: false });
-    await eventually(() => node.streams.size === 1);
-    expect(node.requestsTo('/v1/watch')[0]?.headers).not.toHaveProperty('x-config-rollouts');
   });
 });
 

@@ -14,6 +14,8 @@ export type NodeMode =
   | 'stopping'
   /** Returns 403, as for an API key that is limited to other configs. */
   | 'forbidden'
+  /** Closes each connection without a response. */
+  | 'resetting'
   /** Accepts requests but never responds. */
   | 'frozen'
   /** Serves reads, but streams are buffered as if by a proxy. */
@@ -33,7 +35,9 @@ interface RecordedRequest {
 export class ScriptedNode {
   mode: NodeMode = 'healthy';
   /** If set, a gateway returns this for every request. */
-  gatewayResponse: GatewayResponse | undefined;
+  gatewayResponse: (GatewayResponse & { readonly location?: string }) | undefined;
+  /** The path under which a reverse proxy serves this node. */
+  prefix = '';
   /** The only API key that is accepted, or null to accept any. */
   acceptedKey: string | null = null;
   /** The X-Config-Scope header of streams, or null to act as an older node that omits it. */
@@ -128,6 +132,7 @@ export class ScriptedNode {
 
   endStreams(): void {
     for (const stream of this.streams) stream.end();
+    this.streams.clear();
   }
 
   async close(): Promise<void> {
@@ -138,12 +143,16 @@ export class ScriptedNode {
 
   async #handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const chunks: Buffer[] = [];
-    for await (const chunk of request) chunks.push(chunk as Buffer);
+    // If the client aborts the request, it never ends and is not recorded.
+    await new Promise((resolve) => request.on('data', (chunk: Buffer) => chunks.push(chunk)).once('end', resolve));
+    if (this.mode === 'resetting') return void response.destroy();
+    if (!request.url?.startsWith(this.prefix)) return void response.writeHead(404).end();
+    request.url = request.url.slice(this.prefix.length);
     const { method = '', url = '', headers } = request;
     this.requests.push({ method, path: url, headers, body: Buffer.concat(chunks).toString() });
     if (this.gatewayResponse) {
-      const { status, type, body } = this.gatewayResponse;
-      return void response.writeHead(status, { 'Content-Type': type }).end(body);
+      const { status, type, body, location } = this.gatewayResponse;
+      return void response.writeHead(status, { 'Content-Type': type, ...(location && { location }) }).end(body);
     }
     if (method === 'POST') return void response.writeHead(this.reportStatus(Buffer.concat(chunks).toString())).end();
     this.openRequestCount += 1;

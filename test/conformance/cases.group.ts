@@ -1,0 +1,5 @@
+import { runGroup } from '../support/runner/run-group';
+import { setUpSdk } from './scenario';
+
+setUpSdk();
+runGroup(__filename);

@@ -1,0 +1,88 @@
+import { readFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import { ConfigError } from '../../../libs/client/src';
+import type { ConnectOptions, LiveConfigs } from '../../../libs/client/src';
+import { connectWithRuntime } from '../../../libs/client/src/connect';
+import { SimulatedClock } from '../../../libs/client/test/simulated-clock';
+import type { Command, DriverResponse, ListenerCall, Options, Variables } from '../protocol';
+
+const clock = new SimulatedClock();
+let client: LiveConfigs | undefined;
+let variables: Variables = {};
+let warnings: string[] = [];
+let calls: ListenerCall[] = [];
+
+function requireClient(): LiveConfigs {
+  if (!client) throw new Error('No client is connected.');
+  return client;
+}
+
+async function connect(options: Options, env: Variables): Promise<void> {
+  client = undefined;
+  warnings = [];
+  calls = [];
+  for (const name of Object.keys(variables)) delete process.env[name];
+  variables = env;
+  Object.assign(process.env, env);
+  const readFileIn = (name: string): Buffer | undefined => (env[name] ? readFileSync(env[name]) : undefined);
+  const allOptions = {
+    instance: env.CG_INSTANCE,
+    group: env.CG_GROUP,
+    tls: () => ({ ca: readFileIn('CG_CA'), cert: readFileIn('CG_CERT'), key: readFileIn('CG_CERT_KEY') }),
+    warn: (message: string) => void warnings.push(message),
+    ...options,
+  };
+  client = await connectWithRuntime(allOptions as ConnectOptions, { clock, random: () => 0 });
+}
+
+function listen(key: string, alsoRead: string | undefined): void {
+  requireClient().on(key, ({ before = null, after = null }) => {
+    calls.push({
+      key,
+      before: JSON.stringify(before),
+      after: JSON.stringify(after),
+      alsoRead: alsoRead && requireClient().text(alsoRead),
+    });
+    if (after === 'harmful') throw new Error('The listener cannot use this value.');
+  });
+}
+
+function execute(request: Command): unknown {
+  switch (request.command) {
+    case 'connect':
+      return connect(request.options, request.env);
+    case 'close':
+      return client?.close();
+    case 'advance':
+      return clock.advance(request.ms);
+    case 'get':
+    case 'bound':
+      return requireClient().text(request.key);
+    case 'status':
+      return { unavailable: [], ...requireClient().status };
+    case 'bind':
+      return void requireClient().validate(request.key, (value) => value !== 'invalid');
+    case 'listen':
+      return listen(request.key, request.alsoRead);
+    case 'calls':
+      return calls;
+    case 'record':
+      for (let n = 0; n < request.count; n++) requireClient().record(request.name, request.ok);
+      return undefined;
+    case 'warnings':
+      return warnings;
+  }
+}
+
+async function respondTo(line: string): Promise<DriverResponse> {
+  const request = JSON.parse(line) as Command & { readonly id: number };
+  try {
+    return { id: request.id, result: await execute(request) };
+  } catch (error) {
+    return { id: request.id, error: error instanceof ConfigError ? error.code : 'failed', message: String(error) };
+  }
+}
+
+createInterface({ input: process.stdin })
+  .on('line', (line) => void respondTo(line).then((response) => process.stdout.write(`${JSON.stringify(response)}\n`)))
+  .on('close', () => process.exit(0));
