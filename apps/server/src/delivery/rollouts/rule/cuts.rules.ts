@@ -105,7 +105,11 @@ export function cutStage(previous: readonly AppProgress[], input: CutInput): rea
   return apps.map((app) => (tried.includes(app) ? cutApp(app, rankedOf(app), reporterLimitOf(apps), input) : app));
 }
 
-function summarizePast(ended: readonly Process[], running: readonly Process[], now: number): Partial<AppProgress> {
+export function summarizePast(
+  ended: readonly Process[],
+  running: readonly Process[],
+  now: number,
+): Partial<AppProgress> {
   if (ended.length === 0) return {};
   const lifeOf = ({ startedAt, lastSeenAt }: Process): number => lastSeenAt - Math.max(startedAt, now - youthMs);
   const totalMs = [...ended, ...running].reduce((sum, process) => sum + lifeOf(process), 1);

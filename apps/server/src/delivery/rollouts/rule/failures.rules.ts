@@ -99,7 +99,7 @@ function waitMsOf({ rollout, app }: AppView, scorecard: SuspiciousScorecard): nu
   const { signal, episode } = scorecard;
   const isEarly = episode.onset === 'early';
   // An app with one instance has no controls, so the timing alone has to show the cause.
-  const isAttributable = areControlsHealthy(scorecard) || (isEarly && app.size === 1);
+  const isAttributable = rollout.isUnstaged || areControlsHealthy(scorecard) || (isEarly && app.size === 1);
   const waitsForOnset = isEarly ? waitsMs.early : waitsMs.later;
   const { reliable, noisy } = isAttributable ? waitsForOnset.attributable : waitsForOnset.ambiguous;
   // The wait of a noisy signal must outlast a warm-up, so it does not shrink with the stage.

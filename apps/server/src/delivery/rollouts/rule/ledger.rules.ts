@@ -146,7 +146,7 @@ function findNewWork(
 }
 
 /** Steps the scorecards of the whole app, and of each of its groups. */
-function stepApp(
+export function stepApp(
   app: AppProgress,
   scorecards: readonly Scorecard[],
   allSamples: readonly Sample[],

@@ -76,6 +76,8 @@ export interface Progress {
   readonly checks: readonly Check[];
   readonly ignore: readonly IgnorableSignal[];
   readonly apps: readonly AppProgress[];
+  /** Set for a change that is already published. Its verdict undoes nothing, so it needs no controls to confirm it. */
+  readonly isUnstaged?: true;
 }
 
 export const appsOf = ({ apps }: Pick<Rollout, 'apps'>): readonly AppProgress[] => JSON.parse(apps) as AppProgress[];

@@ -112,11 +112,15 @@ const formatFailures = ({ all, bad }: Count): string => `${formatNumber(bad)} of
 const formatMeanTime = ({ all, bad: totalMs }: Count): string => `${formatNumber(totalMs / Math.max(1, all))} ms`;
 
 /** Returns a clause such as "3 of 400 responses failed with the change, 9 of 5,000 without". */
-export function describeCounts(signal: string, counts: Readonly<Record<'with' | 'without' | 'before', Count>>): string {
+export function describeCounts(
+  signal: string,
+  counts: Readonly<Record<'with' | 'without' | 'before', Count>>,
+  circumstance = 'with the change',
+): string {
   const kind = kindOf(signal);
   const format = kind === 'latency' ? formatMeanTime : formatFailures;
-  const name = kind === 'outcomes' ? `${JSON.stringify(signal.slice(outcomePrefix.length))} ` : '';
+  const name = signal.startsWith(outcomePrefix) ? `${JSON.stringify(signal.slice(outcomePrefix.length))} ` : '';
   const other = counts.without.all > 0 ? 'without' : 'before';
   const comparison = counts[other].all > 0 ? `, ${format(counts[other])} ${other}` : '';
-  return `${format(counts.with)} ${name}${signalRules[kind].label} with the change${comparison}`;
+  return `${format(counts.with)} ${name}${signalRules[kind].label} ${circumstance}${comparison}`;
 }

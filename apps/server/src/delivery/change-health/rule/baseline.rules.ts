@@ -1,0 +1,78 @@
+// Describes how an app behaved before a window. An outage in that time must not become its normal level.
+import { baselineOf, minSampleSize } from '../../rollouts/rule/baseline.rules';
+import { youthMs } from '../../rollouts/rule/comparison.rules';
+import type { Count, Counters } from '../../rollouts/rule/counters.rules';
+import { summarizePast } from '../../rollouts/rule/cuts.rules';
+import { splitByEnd } from '../../rollouts/rule/pools.rules';
+import { isFailureSignal } from '../../rollouts/rule/signals.rules';
+import { signalsIn, sumWork } from '../../rollouts/rule/work.rules';
+import { clockToleranceMs } from './evidence.rules';
+import type { WatchedProcess } from './evidence.rules';
+import { hasLeftCleanly, isInRollout } from './stage.rules';
+import type { AppContext } from './stage.rules';
+import { counterPeriods, isOngoing } from './window.rules';
+import type { Failure, HealthWindow, WatchedApp } from './window.rules';
+
+/** A baseline's failure share is at most this far above a share that the app has shown since. */
+const maxStaleShare = 0.1;
+
+/** Notes whether the app's processes kept ending before the window, as those of a cron job or a crash loop do. */
+export function openApp(app: string, processes: readonly WatchedProcess[], { startedAt }: HealthWindow): WatchedApp {
+  const atStart = processes
+    .filter((process) => process.startedAt < startedAt && !isInRollout(process, process.lastSeenAt))
+    .map((process) =>
+      process.lastSeenAt + clockToleranceMs >= startedAt
+        ? { ...process, lastSeenAt: startedAt, isConnected: true, hasLeft: false }
+        : { ...process, hasLeft: hasLeftCleanly(process) },
+    );
+  const { running, ended } = splitByEnd(atStart);
+  const endedYoung = ended.filter((process) => process.lastSeenAt - process.startedAt < youthMs);
+  const { earlierLossRate, isShortLived } = summarizePast(endedYoung, running, startedAt);
+  return { app, earlierLossRate, isShortLived, work: [], failures: [] };
+}
+
+/** A failure is announced in one window only. */
+const withoutSuspects = (failure: Failure): Failure => ({ ...failure, suspects: [] });
+
+/** Returns the apps that keep their baseline in the next window, because a new one would include a failure. */
+export function carryOver(previous: HealthWindow, startedAt: number): readonly WatchedApp[] {
+  const isRollOver = previous.closedAt === null;
+  return previous.apps.flatMap((app) => {
+    const failures = isRollOver ? app.failures.filter(isOngoing).map(withoutSuspects) : [];
+    const suspectedSince = isRollOver ? app.suspectedSince : undefined;
+    const hasJustRecovered = startedAt - (app.clearedAt ?? -Infinity) < counterPeriods.beforeMs;
+    const isAffected = hasJustRecovered || failures.length > 0 || suspectedSince !== undefined;
+    return isAffected ? { ...app, work: [], failures, suspectedSince } : [];
+  });
+}
+
+/** Takes the baseline once, from the first reports that have one. */
+export function withBaseline({ app, window, processes }: AppContext): WatchedApp {
+  if (app.before) return app;
+  const reported = processes.flatMap(({ report }) => (report?.window === window.id ? (report.counters ?? []) : []));
+  const earlier = reported.map(({ before }) => before).filter(({ seconds }) => seconds > 0);
+  if (earlier.length === 0) return app;
+
+  const before: Record<string, Count> = {};
+  const earlierShares: Record<string, number> = {};
+  const earlierRates: Record<string, number> = {};
+  for (const signal of signalsIn(earlier)) {
+    const work = sumWork(signal, earlier);
+    const { badPerEvent, goodRate } = baselineOf(signal, work, {});
+    before[signal] = { all: work.all, bad: work.bad };
+    earlierShares[signal] = badPerEvent;
+    if (goodRate !== undefined) earlierRates[signal] = goodRate;
+  }
+  const recent = reported.map((counters) => counters.recent);
+  return lowerBaseline({ ...app, before, earlierShares, earlierRates }, recent, minSampleSize);
+}
+
+/** Removes an outage that has ended from the baseline. */
+export function lowerBaseline(app: WatchedApp, newer: readonly Counters[], minCount: number): WatchedApp {
+  const earlierShares = { ...app.earlierShares };
+  for (const [signal, share = 0] of Object.entries(earlierShares)) {
+    const { all, bad } = sumWork(signal, newer);
+    if (isFailureSignal(signal) && all >= minCount) earlierShares[signal] = Math.min(share, bad / all + maxStaleShare);
+  }
+  return { ...app, earlierShares };
+}

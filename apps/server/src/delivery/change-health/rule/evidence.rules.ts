@@ -1,0 +1,60 @@
+// Describes the nodes' observations of the processes in a project. Times are on the same clock as those of changes.
+import type { Counters } from '../../rollouts/rule/counters.rules';
+import { mergeProcess } from '../../rollouts/rule/evidence.rules';
+import type { Process } from '../../rollouts/rule/evidence.rules';
+
+export interface WindowReport {
+  readonly at: number;
+  /** The ID of the window that `before` and `since` refer to. */
+  readonly window: number;
+  /** The index of the change that `recent` precedes. */
+  readonly change: number;
+  readonly used: readonly string[];
+  readonly counters?: Readonly<Record<'before' | 'recent' | 'since', Counters>> | undefined;
+}
+
+/** A published value that a process could not apply. */
+export interface ReportedFailure {
+  readonly key: string;
+  readonly kind: 'listener' | 'parse' | 'reload' | 'crash';
+  /** When the process first reported it. */
+  readonly at: number;
+}
+
+export interface WatchedProcess extends Process {
+  /** The configs that it watches and may read, or null for all. Those that have not changed may be left out. */
+  readonly keys: readonly string[] | null;
+  /** Since when it has been asked to report, or null if it has no place. A process that ends keeps the value. */
+  readonly placedAt: number | null;
+  /** Its newest report, which is for the previous window right after a roll-over. */
+  readonly report: WindowReport | null;
+  readonly failures: readonly ReportedFailure[];
+  /** The last time at which it held a rollout's candidate, or null if it never has. */
+  readonly heldCandidateAt: number | null;
+}
+
+export interface WindowEvidence {
+  readonly now: number;
+  /** The connected processes that can report, and those that ended in the last ten minutes, even before the window. */
+  readonly processes: readonly WatchedProcess[];
+  /** Whether reports may be missing, as when a node is unreachable or the leader is new. */
+  readonly hasGap: boolean;
+}
+
+/** A process can fail within milliseconds of a change, and different nodes may have timed the two. */
+export const clockToleranceMs = 500;
+
+export const followsAny = (process: WatchedProcess, keys: readonly string[]): boolean =>
+  keys.some((key) => process.keys?.includes(key) ?? true);
+
+const latestOf = (a: number | null, b: number | null): number | null =>
+  a === null || b === null ? (a ?? b) : Math.max(a, b);
+
+/** Merges two nodes' views of a process. A node that has only received its reports gives `keys: []`. */
+export const mergeWatched = (a: WatchedProcess, b: WatchedProcess): WatchedProcess => ({
+  ...mergeProcess(a, b),
+  keys: a.keys && b.keys && [...new Set([...a.keys, ...b.keys])],
+  placedAt: latestOf(a.placedAt, b.placedAt),
+  report: (a.report?.at ?? -Infinity) > (b.report?.at ?? -Infinity) ? a.report : b.report,
+  heldCandidateAt: latestOf(a.heldCandidateAt, b.heldCandidateAt),
+});

@@ -1,0 +1,100 @@
+// Finds the failures that no counter shows: processes that crash, hang or exit, and values that they could not apply.
+import { groupBy, heardAtOf, instancesOf, isLive, isSilent, silentAfterMs } from '../../rollouts/rule/evidence.rules';
+import type { ObservedProcess } from '../../rollouts/rule/evidence.rules';
+import { judgeExits } from '../../rollouts/rule/exits.rules';
+import { findLosses, judgeLosses, replacementMs } from '../../rollouts/rule/losses.rules';
+import type { AppView, Loss } from '../../rollouts/rule/losses.rules';
+import { clockToleranceMs, followsAny } from './evidence.rules';
+import { workedUntil } from './stage.rules';
+import type { AppContext, Symptom } from './stage.rules';
+import { reportMs } from './window.rules';
+import type { NotedChange } from './window.rules';
+
+/** A process sends its first report while it connects, before it has read anything. */
+const minReadingMs = reportMs - 1_000;
+
+export const holdersOf = ({ processes }: AppView): readonly ObservedProcess[] =>
+  processes.filter(({ role }) => role === 'holder');
+
+/** Adds the changes that the app follows, if no process has run with them for long enough to report their use. */
+function withUnreportedChanges({ changes, readChanges, processes }: AppContext): readonly NotedChange[] {
+  const read = new Set(readChanges);
+  const isUnreported = ({ index, at, keys }: NotedChange): boolean =>
+    processes.some((process) => followsAny(process, keys)) &&
+    !processes.some(
+      ({ report, startedAt }) =>
+        report && report.change >= index && report.at - Math.max(at, startedAt) >= minReadingMs,
+    );
+  return changes.filter((change) => read.has(change) || isUnreported(change));
+}
+
+function toSymptom(
+  signal: 'losses' | 'exits',
+  ended: readonly ObservedProcess[],
+  context: AppContext,
+  view: AppView,
+): Omit<Symptom, 'isConclusive'> {
+  const clients = new Set(ended.map(({ client }) => client));
+  const endTimes = context.processes
+    .filter(({ client }) => clients.has(client))
+    .map((process) => workedUntil(process, context.window));
+  const live = holdersOf(view).filter((holder) => isLive(holder, view.now));
+  const after = { all: instancesOf([...ended, ...live]).length, bad: instancesOf(ended).length };
+  return { failure: { signal, onsetAt: Math.min(...endTimes), after }, changes: withUnreportedChanges(context) };
+}
+
+/** Returns the processes of the latest series of losses. A stray loss long before must not date the failure. */
+export function latestLostOf(view: AppView, losses: readonly Loss[]): readonly ObservedProcess[] {
+  const start = losses.findLastIndex(
+    ({ at }, position) => at - (losses[position - 1]?.at ?? -Infinity) > replacementMs,
+  );
+  const series = losses.slice(start);
+  return holdersOf(view).filter((holder) =>
+    series.some(({ instance, at }) => instance === holder.instance && at === heardAtOf(holder)),
+  );
+}
+
+/** Returns the processes that have stopped reporting, but do not count as lost yet. */
+export function findMissing(view: AppView): readonly ObservedProcess[] {
+  const { now } = view;
+  return holdersOf(view)
+    .filter((holder) => !holder.hasLeft && !isSilent(holder, now))
+    .filter((holder) => now - holder.lastSeenAt > 2 * clockToleranceMs || now - heardAtOf(holder) > silentAfterMs / 2);
+}
+
+export function findEndedProcesses(context: AppContext, view: AppView): readonly Symptom[] {
+  const losses = findLosses(view);
+  const findings = judgeLosses(view, losses);
+  const isConclusive = findings.some((finding) => finding.isConclusive);
+  const isRecent = losses.some(({ at }) => view.now - at <= replacementMs);
+  if (isConclusive || (findings.length > 0 && isRecent))
+    return [{ ...toSymptom('losses', latestLostOf(view, losses), context, view), isConclusive }];
+
+  const missing = context.app.earlierLossRate ? [] : findMissing(view);
+  if (missing.length > 0) return [{ ...toSymptom('losses', missing, context, view), isConclusive: false }];
+
+  // Instances without a place may still be running.
+  if (view.processes.some((process) => isLive(process, view.now))) return [];
+  return judgeExits(view).map((finding) => ({
+    ...toSymptom('exits', holdersOf(view), context, view),
+    isConclusive: finding.isConclusive,
+  }));
+}
+
+/** One report is conclusive, as a rejection is in a rollout. It names the config, so it has one suspect. */
+export function findReportedFailures({ window, processes, changes, now }: AppContext): readonly Symptom[] {
+  const running = processes.filter(({ hasLeft, lastSeenAt }) => !hasLeft && now - lastSeenAt < silentAfterMs);
+  const reported = running
+    .flatMap(({ instance, failures }) => failures.map((failure) => ({ ...failure, instance })))
+    .filter(({ key }) => window.keys.some((watched) => watched.key === key))
+    .sort((a, b) => a.at - b.at);
+  return [...groupBy(reported, ({ key }) => key)].map(([key, reports]) => {
+    const onsetAt = reports[0].at + clockToleranceMs;
+    const after = { all: instancesOf(running).length, bad: instancesOf(reports).length };
+    return {
+      failure: { signal: reports[0].kind, key, onsetAt, after },
+      isConclusive: true,
+      changes: changes.filter(({ at, keys }) => at <= onsetAt && keys.includes(key)).slice(-1),
+    };
+  });
+}

@@ -1,0 +1,50 @@
+// Every node notes the recent changes of a project in memory, so that a change adds nothing to the log.
+import { maxOvertimeMs, watchMs } from './window.rules';
+import type { HealthWindow, NotedChange } from './window.rules';
+
+/** An older change can no longer become a suspect. */
+export const changeMemoryMs = watchMs + maxOvertimeMs;
+export const maxNotedChanges = 2_000;
+export const maxOfferedKeys = 200;
+
+export class NotedChanges {
+  #changes: NotedChange[] = [];
+
+  /** Changes must arrive in the order of the log, one for each index. */
+  note({ index, at, keys }: NotedChange): void {
+    this.#changes.push({ index, at, keys: keys.slice(0, maxOfferedKeys) });
+    if (this.#changes.length > maxNotedChanges) this.#changes = thinOut(this.#changes);
+  }
+
+  /** Returns the changes that still matter, oldest first, and forgets the others. */
+  list(now: number): readonly NotedChange[] {
+    this.#changes = this.#changes.filter(({ at }) => now - at < changeMemoryMs);
+    return [...this.#changes];
+  }
+}
+
+/** The older half keeps only the last change of each config, so that a busy config does not displace the others. */
+function thinOut(changes: readonly NotedChange[]): NotedChange[] {
+  const older = changes.slice(0, maxNotedChanges / 2);
+  const lastByKey = new Map(older.flatMap((change) => change.keys.map((key) => [key, change] as const)));
+  const lastChanges = new Set(lastByKey.values());
+  const retained = older.filter((change) => lastChanges.has(change)).slice(-maxNotedChanges / 4);
+  return [...retained, ...changes.slice(older.length)];
+}
+
+/** Returns the changes of a window, oldest first. A node that has restarted knows only the logged one. */
+export function changesOf(window: HealthWindow, noted: readonly NotedChange[]): readonly NotedChange[] {
+  const { lastChange, watchesFrom } = window;
+  const earlier = noted.filter(({ index }) => index >= watchesFrom && index < lastChange.index);
+  return [...earlier, lastChange, ...noted.filter(({ index }) => index > lastChange.index)];
+}
+
+/** Returns the keys that clients are asked about, the most recently changed first. */
+export function offeredKeysOf(changes: readonly NotedChange[]): readonly string[] {
+  const offered = new Set<string>();
+  for (const { keys } of changes.toReversed()) {
+    for (const key of keys) offered.add(key);
+    if (offered.size >= maxOfferedKeys) break;
+  }
+  return [...offered].slice(0, maxOfferedKeys);
+}

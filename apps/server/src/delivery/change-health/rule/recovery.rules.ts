@@ -1,0 +1,108 @@
+// Decides whether a failing app works again. Any of its instances can show that, since the failed ones may be replaced.
+import { extendStreak, newStreak } from '../../rollouts/evidence/streak.rules';
+import { noCounters } from '../../rollouts/rule/counters.rules';
+import type { Counters } from '../../rollouts/rule/counters.rules';
+import { heardAtOf, isLive, silentAfterMs } from '../../rollouts/rule/evidence.rules';
+import { findLosses } from '../../rollouts/rule/losses.rules';
+import type { AppView } from '../../rollouts/rule/losses.rules';
+import { isFailureSignal } from '../../rollouts/rule/signals.rules';
+import { noWork, sumWork } from '../../rollouts/rule/work.rules';
+import { lowerBaseline } from './baseline.rules';
+import { findMissing, holdersOf, latestLostOf } from './failed-processes.rules';
+import { priorFailureShare } from './failed-work.rules';
+import { samplesIn } from './samples.rules';
+import type { StepWork } from './samples.rules';
+import type { AppContext } from './stage.rules';
+import { isBlamed, isOngoing, reportMs, watchMs } from './window.rules';
+import type { Failure, WatchedApp } from './window.rules';
+
+/** The good work of a failed signal, summed over the app. */
+interface AppStreak {
+  readonly since: number;
+  readonly total: Counters;
+  readonly isProven: boolean;
+}
+
+/** The streaks by signal. */
+export type Streaks = ReadonlyMap<string, AppStreak>;
+
+/** A busy app has enough events within one report, which may be a mere pause in the failure. */
+const minStreakMs = 1.5 * reportMs;
+
+export const hasEndedProcesses = ({ signal }: Pick<Failure, 'signal'>): boolean =>
+  signal === 'losses' || signal === 'exits';
+
+export function stepStreaks(previous: Streaks, app: WatchedApp, view: AppView, work: StepWork): Streaks {
+  const streaks = new Map<string, AppStreak>();
+  for (const failure of app.failures.filter(isOngoing)) {
+    const streak = stepStreak(previous.get(failure.signal), failure, view, work);
+    if (streak) streaks.set(failure.signal, streak);
+  }
+  return streaks;
+}
+
+function stepStreak(
+  previous: AppStreak | undefined,
+  failure: Failure,
+  { app, now }: AppView,
+  { samples, until }: StepWork,
+): AppStreak | undefined {
+  const { signal, group, after } = failure;
+  const ofGroup = samplesIn(samples, group);
+  const counters = (ofGroup.length > 0 ? ofGroup : samples).map(({ work }) => work);
+  const { all, bad, seconds } = sumWork(signal, [previous?.total ?? noCounters, ...counters]);
+  // The baseline of an app that was failing before the window includes that failure, and so would excuse it.
+  const isStillFailing = !isBlamed(failure) && isFailureSignal(signal) && bad > (all * priorFailureShare) / 2;
+  if (all === 0 || isStillFailing) return undefined;
+
+  const total = { seconds, counts: { [signal]: { all, bad } } };
+  const row = { app: app.app, signal, with: { ...noWork, ...after }, without: noWork, before: noWork };
+  const streak = extendStreak(newStreak, total, { app, rows: [{ ...row, finding: 'worse' }], now });
+  if (streak.failedReports > 0) return undefined;
+  const since = previous?.since ?? until;
+  return { since, total, isProven: streak.isProven && until - since >= minStreakMs };
+}
+
+/** After losses, staying up is enough: for twice as long as the lost processes lasted. */
+function findStableSince({ readChanges, now }: AppContext, view: AppView): number | undefined {
+  if (findMissing(view).length > 0) return undefined;
+  const lost = latestLostOf(view, findLosses(view));
+  const lastLostAt = Math.max(...lost.map(heardAtOf));
+  const longestLifeMs = Math.max(...lost.map((process) => heardAtOf(process) - process.roleSince));
+  const requiredMs = Math.min(watchMs, Math.max(silentAfterMs, 2 * longestLifeMs));
+  // A process that the failure has spared shows nothing until the config changes again.
+  const changedAt = readChanges.find(({ at }) => at > lastLostAt + reportMs)?.at ?? Infinity;
+  const isStable = holdersOf(view).some((holder) => {
+    const upSince = holder.startedAt > lastLostAt ? holder.startedAt : changedAt;
+    return isLive(holder, now) && heardAtOf(holder) - upSince >= requiredMs;
+  });
+  return isStable ? now - reportMs : undefined;
+}
+
+function isApplied(key: string, { processes, now }: AppContext): boolean {
+  const running = processes.filter(({ hasLeft, lastSeenAt }) => !hasLeft && now - lastSeenAt < silentAfterMs);
+  // A process that has only just started may not have tried the value yet.
+  const hasEstablished = running.some(({ isConnected, startedAt }) => isConnected && now - startedAt >= reportMs);
+  return hasEstablished && !running.some(({ failures }) => failures.some((failure) => failure.key === key));
+}
+
+function findRecoveryTime(failure: Failure, context: AppContext, view: AppView, streaks: Streaks): number | undefined {
+  if (failure.key !== undefined) return isApplied(failure.key, context) ? context.now : undefined;
+  if (hasEndedProcesses(failure)) return findStableSince(context, view);
+  const streak = streaks.get(failure.signal);
+  return streak?.isProven ? streak.since : undefined;
+}
+
+/** Returns the same app if none of its failures has ended. */
+export function withRecoveries(context: AppContext, view: AppView, streaks: Streaks): WatchedApp {
+  const { app, now } = context;
+  const failures = app.failures.map((failure) => {
+    const recoveredAt = isOngoing(failure) ? findRecoveryTime(failure, context, view, streaks) : undefined;
+    return recoveredAt === undefined ? failure : { ...failure, recoveredAt };
+  });
+  const recovered = failures.filter((failure) => !app.failures.includes(failure));
+  if (recovered.length === 0) return app;
+  const goodWork = recovered.flatMap(({ signal }) => streaks.get(signal)?.total ?? []);
+  const lossesClearedAt = recovered.some(hasEndedProcesses) ? now - reportMs : app.lossesClearedAt;
+  return { ...lowerBaseline(app, goodWork, 1), failures, clearedAt: now, lossesClearedAt };
+}

@@ -1,0 +1,112 @@
+// Presents an app to the rollouts' rule. A published change is a single stage at 100%: every reporter is a holder, and
+// there are no controls.
+import { newApp } from '../../rollouts/rule/cuts.rules';
+import type { ObservedProcess } from '../../rollouts/rule/evidence.rules';
+import type { AppView } from '../../rollouts/rule/losses.rules';
+import { joinWorkers } from '../../rollouts/rule/pools.rules';
+import type { Progress } from '../../rollouts/rule/progress.rules';
+import { clockToleranceMs, followsAny } from './evidence.rules';
+import type { WatchedProcess } from './evidence.rules';
+import { reportMs, watchMs } from './window.rules';
+import type { Failure, HealthWindow, NotedChange, WatchedApp } from './window.rules';
+
+/** One app in one step. */
+export interface AppContext {
+  readonly window: HealthWindow;
+  readonly app: WatchedApp;
+  readonly processes: readonly WatchedProcess[];
+  /** The changes of the window, oldest first. */
+  readonly changes: readonly NotedChange[];
+  /** The changes of the configs that the app uses. */
+  readonly readChanges: readonly NotedChange[];
+  /** When this leader began to watch the project. */
+  readonly watchedSince: number;
+  readonly now: number;
+}
+
+/** Evidence of a failure. Unless it is conclusive, it is only a suspicion. */
+export interface Symptom {
+  readonly failure: Omit<Failure, 'suspects' | 'recoveredAt'>;
+  readonly isConclusive: boolean;
+  /** The changes that can have reached the failing processes, oldest first. */
+  readonly changes: readonly NotedChange[];
+}
+
+/** A request that hangs counts as failed after 30 s, and so may outlast the candidate that it began with. */
+const candidateAftermathMs = 35_000;
+
+/** A rollout judges its own holders, so their failures are no evidence against a published change. */
+export const isInRollout = ({ heldCandidateAt }: WatchedProcess, at: number): boolean =>
+  heldCandidateAt !== null && at - heldCandidateAt < candidateAftermathMs;
+
+/** An agent says goodbye even if its service has crashed. */
+export const hasLeftCleanly = ({ hasLeft, failures }: WatchedProcess): boolean =>
+  hasLeft && !failures.some(({ kind }) => kind === 'crash');
+
+function heardAtOf({ report, placedAt, lastSeenAt }: WatchedProcess, window: HealthWindow): number {
+  if (placedAt === null) return lastSeenAt;
+  return Math.min(lastSeenAt, Math.max(report?.at ?? -Infinity, placedAt, window.startedAt));
+}
+
+/** Returns the latest time at which a process can still have worked. A hung process stays connected. */
+export const workedUntil = (process: WatchedProcess, window: HealthWindow): number =>
+  Math.min(process.lastSeenAt, heardAtOf(process, window) + reportMs) + clockToleranceMs;
+
+/** Nodes hand out the places within this time of the opening. */
+const placementMs = 2_000;
+
+function toObserved(process: WatchedProcess, { window, changes, readChanges }: AppContext): ObservedProcess {
+  const { app, instance, client, group, pool, startedAt, lastSeenAt, isConnected, placedAt, report } = process;
+  const until = workedUntil(process, window);
+  // A config that the process has reported as unused does not make its end sudden.
+  const lastRead = readChanges.findLast(({ at }) => at <= until);
+  const lastFollowed = changes.findLast(({ at, keys }) => at <= until && followsAny(process, keys));
+  const lastChange = lastFollowed && lastFollowed.index > (report?.change ?? -Infinity) ? lastFollowed : lastRead;
+  const roleSince = Math.max(startedAt, lastChange?.at ?? window.startedAt);
+
+  const hasEndedBeforePlacement = !isConnected && lastSeenAt < Math.max(window.openedAt, startedAt) + placementMs;
+  const isJudged = (placedAt !== null || hasEndedBeforePlacement) && !isInRollout(process, until);
+  const role = isJudged ? 'holder' : 'none';
+  const at = heardAtOf(process, window);
+  return {
+    app,
+    instance,
+    client,
+    group,
+    pool,
+    startedAt,
+    lastSeenAt,
+    isConnected,
+    hasLeft: hasLeftCleanly(process),
+    role,
+    roleSince,
+    triesOtherChange: false,
+    report: { role, status: 'healthy', isUsed: true, reason: null, at, healthySince: roleSince },
+  };
+}
+
+const toStage = (startedAt: number, apps: Progress['apps']): Progress => ({
+  rolloutId: '',
+  startedAt,
+  stage: 1,
+  percent: 100,
+  stageMs: watchMs,
+  stageEndsAt: startedAt + watchMs,
+  isPaused: false,
+  stateChangedAt: startedAt,
+  checks: [],
+  ignore: [],
+  apps,
+  isUnstaged: true,
+});
+
+/** The stage begins again after a recovery from losses, so that they do not count towards the next failure. */
+export function toAppView(context: AppContext): AppView {
+  const { window, now } = context;
+  const startedAt = Math.max(window.startedAt, context.app.lossesClearedAt ?? -Infinity);
+  const app = { ...newApp(context.app.app), ...context.app };
+  const processes = context.processes
+    .filter((process) => workedUntil(process, window) >= startedAt)
+    .map((process) => toObserved(process, context));
+  return { rollout: toStage(startedAt, [app]), app, processes: joinWorkers(processes), now };
+}

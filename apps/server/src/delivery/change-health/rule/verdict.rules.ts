@@ -1,0 +1,129 @@
+// Judges one app in one step: it ends the failures that are over, turns conclusive symptoms into new failures with
+// their suspects, and records the work of an app that has neither.
+import { isSuspicious } from '../../rollouts/rule/failures.rules';
+import { findOutlier } from '../../rollouts/rule/outlier.rules';
+import { withBaseline } from './baseline.rules';
+import { findEndedProcesses, findReportedFailures } from './failed-processes.rules';
+import {
+  findFailedWork,
+  findPriorFailures,
+  inheritedSuspicionOf,
+  isDeteriorating,
+  stepTracks,
+} from './failed-work.rules';
+import type { Track } from './failed-work.rules';
+import { hasEndedProcesses, stepStreaks, withRecoveries } from './recovery.rules';
+import type { Streaks } from './recovery.rules';
+import { recordWork, takeSamples } from './samples.rules';
+import type { LastReports } from './samples.rules';
+import { toAppView } from './stage.rules';
+import type { AppContext, Symptom } from './stage.rules';
+import { isBlamed, isOngoing, maxSuspects, wasFailingAt, watchMs } from './window.rules';
+import type { Failure, WatchedApp } from './window.rules';
+
+export interface AppLedger {
+  readonly lastReports: LastReports;
+  readonly tracks: readonly Track[];
+  readonly streaks: Streaks;
+  /** The index of the newest change that the app uses. */
+  readonly readIndex?: number | undefined;
+}
+
+export const newAppLedger: AppLedger = { lastReports: new Map(), tracks: [], streaks: new Map() };
+
+const maxFailures = 10;
+
+export function judgeApp(input: AppContext, previous: AppLedger): { app: WatchedApp; ledger: AppLedger } {
+  const context = { ...input, app: withBaseline(input) };
+  const view = toAppView(context);
+  const readIndex = context.readChanges.at(-1)?.index ?? previous.readIndex;
+  const step = {
+    ...takeSamples(context, previous.lastReports),
+    priorFailures: findPriorFailures(context),
+    hasNewChange: readIndex !== previous.readIndex,
+  };
+  const tracks = stepTracks(previous.tracks, context, view, step);
+  const streaks = stepStreaks(previous.streaks, context.app, view, step);
+  const ledger = { lastReports: step.lastReports, tracks, streaks, readIndex };
+
+  const recovered = withRecoveries(context, view, streaks);
+  // The remaining debts of a failure that is over must not raise it again.
+  if (recovered !== context.app)
+    return { app: recovered, ledger: { ...ledger, tracks: tracks.filter(isDeteriorating) } };
+
+  const symptoms = [
+    ...findReportedFailures(context),
+    ...findEndedProcesses(context, view),
+    ...findFailedWork(tracks, context, view, step),
+  ];
+  const app = symptoms.filter(({ isConclusive }) => isConclusive).reduce(addFailure, context.app);
+  const suspicions = symptoms.filter((symptom) => !isExplained(symptom, app));
+  const isFailing = app.failures.some((failure) => isOngoing(failure) && failure.key === undefined);
+  const worksWell = !isFailing && !tracks.some(isDeteriorating);
+  const suspicious = tracks.map(({ scorecard }) => scorecard).filter((it) => isSuspicious(it, view.rollout));
+  return {
+    app: {
+      ...app,
+      ...summarizeSuspicions(suspicions, context),
+      outlier: findOutlier(view, suspicious),
+      work: worksWell ? recordWork({ ...context, app }, step) : app.work,
+    },
+    ledger,
+  };
+}
+
+function summarizeSuspicions(
+  suspicions: readonly Symptom[],
+  context: AppContext,
+): Pick<WatchedApp, 'suspectedSince' | 'unreported'> {
+  if (suspicions.length === 0) return { suspectedSince: inheritedSuspicionOf(context), unreported: undefined };
+  const ofLosses = suspicions.find(({ failure }) => hasEndedProcesses(failure));
+  return {
+    suspectedSince: Math.min(...suspicions.map(({ failure }) => failure.onsetAt)),
+    unreported: ofLosses && findSuspects(ofLosses, context.app),
+  };
+}
+
+const isSameKind = (known: Failure, { failure }: Symptom): boolean =>
+  known.key === failure.key && (known.key !== undefined || known.signal === failure.signal);
+
+/** An outage shows in many signals, whereas one failing job must not hide a change that breaks every response. */
+const covers = (known: Failure, symptom: Symptom): boolean =>
+  symptom.failure.key === undefined &&
+  (isSameKind(known, symptom) || known.signal === 'responses' || hasEndedProcesses(known));
+
+/** Returns the changes in the ten minutes before the onset, the last one first. */
+function findSuspects(symptom: Symptom, { failures }: WatchedApp): readonly number[] {
+  const { onsetAt } = symptom.failure;
+  const related = failures.filter((known) => covers(known, symptom));
+  const possible = symptom.changes
+    .filter(({ at }) => at <= onsetAt && onsetAt - at <= watchMs)
+    .filter(({ at }) => !related.some((known) => wasFailingAt(known, at)));
+  // The changes before a recovery are suspects only of a relapse that no newer change explains.
+  const recoveredAt = Math.max(...failures.filter(isBlamed).map((known) => known.recoveredAt ?? -Infinity));
+  const newer = possible.filter(({ at }) => at > recoveredAt);
+  const suspects = (newer.length > 0 ? newer : possible).slice(-maxSuspects);
+  return suspects.map(({ index }) => index).reverse();
+}
+
+/** Returns whether a symptom is part of an ongoing failure, which is announced only once. */
+function isExplained(symptom: Symptom, app: WatchedApp): boolean {
+  const ongoing = app.failures.filter(isOngoing);
+  if (ongoing.length === 0) return false;
+  const [suspect] = findSuspects(symptom, app);
+  return ongoing.some(
+    (known) =>
+      isSameKind(known, symptom) || (suspect === undefined ? covers(known, symptom) : known.suspects.includes(suspect)),
+  );
+}
+
+function addFailure(app: WatchedApp, symptom: Symptom): WatchedApp {
+  if (isExplained(symptom, app)) return app;
+  const failures = [...app.failures, { ...symptom.failure, suspects: findSuspects(symptom, app) }];
+  if (failures.length <= maxFailures) return { ...app, failures };
+  const oldest = failures.find((failure) => !isOngoing(failure));
+  if (!oldest) return app;
+  // Without the work in its ten minutes, a suspect of the forgotten failure cannot look harmless.
+  const work = app.work.filter(({ from }) => from > oldest.onsetAt + watchMs);
+  return { ...app, work, failures: failures.filter((failure) => failure !== oldest) };
+}

@@ -1,0 +1,307 @@
+import { WatchedProject } from '../../../../../../test/support/change-health/watched-project';
+import { maxNotedChanges } from './noted-changes';
+import { closeWindow, failingAppsOf, openSuspectsOf } from './window.rules';
+
+let project: WatchedProject;
+beforeEach(() => {
+  project = new WatchedProject();
+});
+
+/** Publishes a change after which this share of the responses fails. */
+function publishWithErrors(errorShare: number, seconds: number): number {
+  const index = project.publish();
+  project.errorShare = errorShare;
+  project.run(seconds);
+  return index;
+}
+
+const statesOf = (...indexes: number[]): unknown[] => indexes.map((index) => project.healthOf(index)?.state);
+
+describe('lost processes', () => {
+  it('blames a change that crashes every instance before the window opens, until one stays up', () => {
+    const bad = project.publish();
+    project.endAll({ hasLeft: false });
+    project.run(40);
+    expect(project.healthOf(bad)).toMatchObject({
+      state: 'worse',
+      suspects: [bad],
+      message: 'web: 2 of 2 instances crashed or went silent after the change.',
+    });
+    project.run(3_600);
+    expect(openSuspectsOf(project.window)).toEqual([bad]);
+    project.start('c');
+    project.run(45);
+    expect(statesOf(bad)).toEqual(['recovered']);
+    expect(project.window.closedAt).not.toBeNull();
+  });
+
+  it('finds a second crash loop after the recovery from the first, and spares the undo', () => {
+    const crashLoop = (): number => {
+      const index = project.publish();
+      for (let round = 0; round < 8; round++) {
+        project.endAll({ hasLeft: true, failures: [{ key: 'checkout', kind: 'crash', at: project.now }] });
+        project.run(2);
+        project.start('a');
+        project.run(3);
+      }
+      return index;
+    };
+    const first = crashLoop();
+    const undo = publishWithErrors(0, 60);
+    const second = crashLoop();
+    expect(statesOf(first, undo, second)).toEqual(['recovered', 'failing-before', 'worse']);
+  });
+
+  it('does not blame a change that the app had reported as unused', () => {
+    const unread = project.publish('banner');
+    project.run(20);
+    project.endAll({ hasLeft: false });
+    project.run(60);
+    expect(statesOf(unread)).toEqual(['watching']);
+    expect(failingAppsOf(project.window)).toEqual(['web']);
+  });
+
+  it('sees no evidence in a redeployment, a scale-in or a cron job', () => {
+    const good = publishWithErrors(0, 20);
+    project.endAll({ hasLeft: false });
+    const [, surplus] = [project.start('c'), project.start('d')];
+    project.run(60);
+    project.end(surplus, { hasLeft: true });
+    for (let round = 0; round < 10; round++) {
+      const job = project.start('job', { app: 'cron' });
+      project.run(5);
+      project.end(job, { hasLeft: true });
+      project.run(55);
+    }
+    expect(statesOf(good)).toEqual(['no-harm-seen']);
+  });
+
+  it('counts no healthy time while another app may have crashed on the change', () => {
+    const worker = project.start('w', { app: 'worker' });
+    const index = project.publish();
+    project.end(worker, { hasLeft: false });
+    project.run(20);
+    expect(project.healthOf(index)).toMatchObject({ state: 'watching', healthyMs: 0 });
+  });
+});
+
+describe('failed work', () => {
+  it('announces each failure and recovery once, and never suspects the undo', () => {
+    const first = publishWithErrors(1, 30);
+    expect(project.healthOf(first)?.message).toMatch(/^web: (\d+) of \1 responses failed after the change, 0 of /);
+    const undo = publishWithErrors(0, 18);
+    const second = publishWithErrors(1, 30);
+    expect(statesOf(first, undo, second)).toEqual(['recovered', 'failing-before', 'worse']);
+    expect(project.transitions).toMatchObject([
+      { kind: 'worsened', failure: { suspects: [first] } },
+      { kind: 'recovered' },
+      { kind: 'worsened', failure: { suspects: [second] } },
+    ]);
+  });
+
+  it('lists ten suspects, the last one before the onset first', () => {
+    const earlier = Array.from({ length: 12 }, () => publishWithErrors(0, 10));
+    const culprit = publishWithErrors(0.4, 15);
+    const later = publishWithErrors(0.4, 600);
+    expect(project.healthOf(culprit)?.suspects).toEqual([culprit, ...earlier.slice(-9).reverse()]);
+    expect(statesOf(earlier[0]!, later)).toEqual(['unknown', 'failing-before']);
+  });
+
+  it('does not date a failure by a blip before the change', () => {
+    publishWithErrors(1, 10);
+    project.errorShare = 0;
+    project.run(30);
+    const bad = publishWithErrors(1, 30);
+    expect(project.healthOf(bad)?.suspects[0]).toBe(bad);
+  });
+
+  it('shows a failing app without blaming a change that it never read', () => {
+    const unread = project.publish('banner');
+    project.errorShare = 1;
+    project.run(60);
+    expect(failingAppsOf(project.window)).toEqual(['web']);
+    project.run(600);
+    expect(statesOf(unread)).toEqual(['unknown']);
+    expect(project.transitions).toEqual([]);
+  });
+
+  it('does not blame changes during a fresh incident', () => {
+    project.errorShare = 1;
+    project.run(10);
+    const changes = [publishWithErrors(1, 2), publishWithErrors(1, 200)];
+    expect(statesOf(...changes)).toEqual(['failing-before', 'failing-before']);
+  });
+
+  it('counts the healthy time of a fix, and finds a bad change although the baseline is an outage', () => {
+    project.errorShare = 1;
+    project.run(600);
+    const fix = publishWithErrors(0, 90);
+    expect(project.healthOf(fix)?.healthyMs).toBeGreaterThan(60_000);
+    expect(statesOf(fix, publishWithErrors(1, 30))).toEqual(['failing-before', 'worse']);
+  });
+
+  it('finds a bad change right after a long outage has ended its window', () => {
+    publishWithErrors(1, 900);
+    project.errorShare = 0;
+    project.run(20);
+    expect(project.window.closedAt).not.toBeNull();
+    expect(statesOf(publishWithErrors(0.4, 100))).toEqual(['worse']);
+  });
+
+  it('finds a bad change right after a recovery and a roll-over', () => {
+    publishWithErrors(1, 1_900);
+    publishWithErrors(0, 25);
+    expect(project.windows.size).toBe(2);
+    expect(statesOf(publishWithErrors(0.4, 100))).toEqual(['worse']);
+  });
+
+  it('waits for the verdict on a failure that begins in the last minute', () => {
+    const index = publishWithErrors(0, 570);
+    project.errorShare = 1;
+    project.run(60);
+    expect(project.healthOf(index)).toMatchObject({ state: 'watching', healthyMs: 0 });
+    project.run(100);
+    expect(statesOf(index)).toEqual(['worse']);
+  });
+
+  it.each([
+    [0.5, 'worse'],
+    [0, 'no-harm-seen'],
+  ])('calls a pool of recycled workers with an error share of %d %s', (errorShare, state) => {
+    const recycle = (rounds: number): void => {
+      for (let round = 0; round < rounds; round++) {
+        const worker = project.start('a', { pool: 'p' });
+        project.run(3);
+        project.end(worker, { hasLeft: true });
+      }
+    };
+    project.endAll({ hasLeft: true });
+    project.start('a', { isIdle: true });
+    recycle(20);
+    const index = publishWithErrors(errorShare, 0);
+    recycle(205);
+    expect(statesOf(index)).toEqual([state]);
+  });
+});
+
+describe('reported failures', () => {
+  it('blames only the last change of the config, until it applies again', () => {
+    const earlier = publishWithErrors(0, 10);
+    const bad = project.publish();
+    const other = project.publish('limits');
+    project.processes[0]!.failures = [{ key: 'checkout', kind: 'listener', at: project.now }];
+    project.run(10);
+    expect(statesOf(earlier, bad, other)).toEqual(['watching', 'worse', 'watching']);
+    expect(project.healthOf(bad)?.message).toBe(
+      'web: a listener for checkout failed on 1 of 2 instances after the change.',
+    );
+    project.processes[0]!.failures = [];
+    project.run(10);
+    expect(statesOf(bad)).toEqual(['recovered']);
+  });
+
+  it('does not let one hide an outage after another change', () => {
+    const first = project.publish('limits');
+    project.processes[0]!.failures = [{ key: 'limits', kind: 'parse', at: project.now }];
+    project.run(60);
+    expect(statesOf(first, publishWithErrors(1, 30))).toEqual(['worse', 'worse']);
+  });
+});
+
+describe('rollouts', () => {
+  it('blames no published change for the errors and crashes of holders', () => {
+    publishWithErrors(0, 10);
+    project.hasCandidate = true;
+    project.errorShare = 1;
+    project.run(40);
+    project.endAll({ hasLeft: false });
+    project.run(300);
+    expect(project.transitions).toEqual([]);
+  });
+
+  it('finds damage that begins after a rollout has finished', () => {
+    project.hasCandidate = true;
+    project.run(60);
+    project.hasCandidate = false;
+    expect(statesOf(publishWithErrors(1, 60))).toEqual(['worse']);
+  });
+});
+
+describe('the watch', () => {
+  it('watches a good change from the write on, and closes after ten minutes', () => {
+    const good = project.publish();
+    expect(project.healthOf(good)).toMatchObject({ state: 'watching', healthyMs: 0 });
+    project.run(61);
+    expect(project.healthOf(good)).toMatchObject({ state: 'watching', healthyMs: 61_000 });
+    project.run(545);
+    expect(project.healthOf(good)).toMatchObject({ state: 'no-harm-seen', healthyMs: 600_000 });
+    expect(project.window.closedAt).not.toBeNull();
+  });
+
+  it('opens no window for configs that no instance follows', () => {
+    for (const process of project.processes) process.keys = ['limits'];
+    expect(statesOf(publishWithErrors(1, 60))).toEqual([undefined]);
+    expect(project.writeCount).toBe(0);
+  });
+
+  it('cannot tell if a busy app stops getting work, although another one works', () => {
+    project.start('c', { app: 'api' });
+    const index = publishWithErrors(0, 20);
+    for (const process of project.processes) process.isIdle = process.app === 'web';
+    project.run(600);
+    expect(statesOf(index)).toEqual(['unknown']);
+  });
+
+  it('resumes under new leaders, which announce nothing twice', () => {
+    const good = publishWithErrors(0, 200);
+    project.ledger = undefined;
+    project.run(410);
+    const bad = publishWithErrors(1, 10);
+    for (const errorShare of [1, 1, 0]) {
+      project.ledger = undefined;
+      project.errorShare = errorShare;
+      project.run(40);
+    }
+    expect(statesOf(good, bad)).toEqual(['no-harm-seen', 'recovered']);
+    expect(project.transitions).toHaveLength(2);
+  });
+
+  it('cannot tell during a gap, or after a long one', () => {
+    const index = publishWithErrors(0, 60);
+    project.hasGap = true;
+    project.run(240);
+    expect(project.healthOf(index)).toMatchObject({ state: 'watching', healthyMs: 0 });
+    project.hasGap = false;
+    project.run(310);
+    expect(statesOf(index)).toEqual(['unknown']);
+  });
+
+  it('cannot tell after a restore', () => {
+    const index = publishWithErrors(0, 500);
+    project.windows.set(project.window.id, closeWindow(project.window, project.now));
+    project.run(200);
+    expect(statesOf(index)).toEqual(['unknown']);
+  });
+
+  it('keeps memory and the log bounded with a change every second for an hour', () => {
+    const changes = Array.from({ length: 3_600 }, (_, second) => {
+      project.run(1);
+      return project.publish(second % 2 === 0 ? 'checkout' : `key-${second}`);
+    });
+    expect(project.noted.list(project.now).length).toBeLessThanOrEqual(maxNotedChanges);
+    expect(project.writeCount).toBeLessThan(35);
+    for (const window of project.windows.values()) expect(JSON.stringify(window).length).toBeLessThan(20_000);
+    expect(project.ledger?.apps.get('web')?.lastReports.size).toBe(2);
+    // The ten minutes of these changes span the roll-over.
+    expect(statesOf(changes[1_600]!, changes[1_601]!)).toEqual(['no-harm-seen', 'unknown']);
+  });
+
+  it('remembers the last change of a config through a burst of other changes', () => {
+    const bad = project.publish();
+    for (let count = 0; count < 3 * maxNotedChanges; count++) project.publish('banner');
+    expect(project.noted.list(project.now).length).toBeLessThanOrEqual(maxNotedChanges);
+    project.errorShare = 1;
+    project.run(30);
+    expect(statesOf(bad)).toEqual(['worse']);
+  });
+});

@@ -1,0 +1,198 @@
+// Opens, steps, rolls over and closes the window of one project or environment. The leader keeps the current state in
+// its ledger, and writes it to the log only at an opening, a verdict, a closing and a coarse checkpoint.
+import { groupBy } from '../../rollouts/rule/evidence.rules';
+import { newLeaderWatchMs } from '../../rollouts/rule/failures.rules';
+import { carryOver, openApp } from './baseline.rules';
+import { clockToleranceMs, followsAny } from './evidence.rules';
+import type { WatchedProcess, WindowEvidence } from './evidence.rules';
+import { changesOf, offeredKeysOf } from './noted-changes';
+import { judgeApp, newAppLedger } from './verdict.rules';
+import type { AppLedger } from './verdict.rules';
+import { closeWindow, maxApps, maxOvertimeMs, reportMs, transitionsOf, watchMs, worseAppsOf } from './window.rules';
+import type { HealthWindow, NotedChange, Period, Transition, WatchedKey } from './window.rules';
+
+export interface WindowLedger {
+  /** The current state, which is newer than the logged one. */
+  readonly window: HealthWindow;
+  readonly watchedSince: number;
+  readonly apps: ReadonlyMap<string, AppLedger>;
+}
+
+export interface WatchInput {
+  /** The newest window in the log, open or closed. */
+  readonly window: HealthWindow | undefined;
+  /** Undefined on a new leader. */
+  readonly ledger: WindowLedger | undefined;
+  readonly changes: readonly NotedChange[];
+  readonly evidence: WindowEvidence;
+}
+
+export interface WatchStep {
+  /** It replaces the previous ledger only once `writes` are in the log. Undefined if no window is open. */
+  readonly ledger: WindowLedger | undefined;
+  /** The windows to store atomically. A roll-over has two. */
+  readonly writes: readonly HealthWindow[];
+  readonly transitions: readonly Transition[];
+}
+
+/** An older change opens no window, because the watch has missed its beginning. */
+export const maxOpeningDelayMs = 90_000;
+const rollOverMs = 1_800_000;
+const maxOpenMs = 86_400_000;
+const checkpointMs = 120_000;
+/** A new leader knows only the last checkpoint, so a shorter interruption cannot be told from none. */
+const minGapMs = checkpointMs + maxOpeningDelayMs;
+const maxGaps = 10;
+const maxKeys = 500;
+
+export const isStepDue = ({ window }: WindowLedger, now: number): boolean => now - window.observedUntil >= reportMs;
+
+export function stepWatch({ window: logged, ledger: known, changes, evidence }: WatchInput): WatchStep {
+  const { now } = evidence;
+  if (logged?.closedAt !== null) return openIfFollowed(logged, changes, evidence);
+  const ledger = known?.window.id === logged.id ? known : undefined;
+  if (evidence.hasGap || (ledger && !isStepDue(ledger, now))) return { ledger, writes: [], transitions: [] };
+  if (!ledger) return { ledger: openLedger(observeUntil(logged, now)), writes: [], transitions: [] };
+
+  const next = stepLedger(ledger, changes, evidence);
+  const { window } = next;
+  const transitions = transitionsOf(logged, window);
+  switch (decideEnd(next)) {
+    case 'close':
+      return { ledger: undefined, writes: [closeWindow(window, now)], transitions };
+    case 'roll-over': {
+      const successor = rollOver(window, changes, evidence);
+      return { ledger: { ...next, window: successor }, writes: [closeWindow(window, now), successor], transitions };
+    }
+    case 'continue': {
+      const isWritten = verdictsOf(window) !== verdictsOf(logged) || now - logged.observedUntil >= checkpointMs;
+      return { ledger: next, writes: isWritten ? [window] : [], transitions };
+    }
+  }
+}
+
+const verdictsOf = ({ apps }: HealthWindow): string =>
+  apps.flatMap(({ failures }) => failures.flatMap(({ onsetAt, recoveredAt }) => [onsetAt, recoveredAt])).join();
+
+const openLedger = (window: HealthWindow): WindowLedger => ({
+  window,
+  watchedSince: window.observedUntil,
+  apps: new Map(),
+});
+
+/** The process may have ended since, because the change can crash every instance before the window opens. */
+const hasReceived = (process: WatchedProcess, { at, keys }: NotedChange): boolean =>
+  process.startedAt <= at + clockToleranceMs &&
+  at <= process.lastSeenAt + clockToleranceMs &&
+  followsAny(process, keys);
+
+function openIfFollowed(
+  previous: HealthWindow | undefined,
+  changes: readonly NotedChange[],
+  { processes, now }: WindowEvidence,
+): WatchStep {
+  const followed = changes
+    .filter(({ index, at }) => index > (previous?.lastChange.index ?? -Infinity) && now - at <= maxOpeningDelayMs)
+    .filter((change) => processes.some((process) => hasReceived(process, change)));
+  const [first] = followed;
+  if (!first) return { ledger: undefined, writes: [], transitions: [] };
+  const empty: HealthWindow = {
+    id: first.index,
+    startedAt: first.at,
+    openedAt: now,
+    watchesFrom: first.index,
+    observedUntil: now,
+    closedAt: null,
+    lastChange: first,
+    keys: [],
+    apps: previous ? carryOver(previous, first.at) : [],
+    gaps: [],
+  };
+  const window = withFollowers(empty, followed, processes);
+  return { ledger: openLedger(window), writes: [window], transitions: [] };
+}
+
+/** The successor takes new baselines. It keeps the ledger, and the changes whose ten minutes are still running. */
+function rollOver(window: HealthWindow, noted: readonly NotedChange[], evidence: WindowEvidence): HealthWindow {
+  const { processes, now } = evidence;
+  const apps = carryOver(window, now);
+  const empty = { ...window, id: window.lastChange.index, startedAt: now, openedAt: now, keys: [], apps, gaps: [] };
+  return withFollowers(empty, changesOf(window, noted), processes);
+}
+
+/** Adds the changed keys that some process follows, the apps of those processes, and which keys they use. */
+function withFollowers(
+  window: HealthWindow,
+  changes: readonly NotedChange[],
+  processes: readonly WatchedProcess[],
+): HealthWindow {
+  const offered = offeredKeysOf(changes);
+  const processesByApp = groupBy(processes, ({ app }) => app);
+  const added = [...processesByApp]
+    .filter(([name]) => !window.apps.some(({ app }) => app === name))
+    .filter(([, own]) => own.some((process) => followsAny(process, offered)))
+    .map(([name, own]) => openApp(name, own, window));
+  const apps = [...window.apps, ...added].slice(0, maxApps);
+
+  const usedByApp = apps.map(({ app }) => new Set(processesByApp.get(app)?.flatMap(usedKeysOf)));
+  const knownReaders = new Map(window.keys.map(({ key, readers }) => [key, readers]));
+  const followed = new Set(
+    offered.filter((key) => knownReaders.has(key) || processes.some((it) => followsAny(it, [key]))),
+  );
+  const current = [...followed].map((key): WatchedKey => {
+    const readers = usedByApp.flatMap((used, position) => (used.has(key) ? position : []));
+    return { key, readers: [...new Set([...(knownReaders.get(key) ?? []), ...readers])] };
+  });
+  const keys = [...current, ...window.keys.filter(({ key }) => !followed.has(key))].slice(0, maxKeys);
+  const lastChange = changes.findLast((change) => change.keys.some((key) => followed.has(key))) ?? window.lastChange;
+  return { ...window, apps, keys, lastChange };
+}
+
+const usedKeysOf = ({ report, failures }: WatchedProcess): readonly string[] => [
+  ...(report?.used ?? []),
+  ...failures.map(({ key }) => key),
+];
+
+function stepLedger(ledger: WindowLedger, noted: readonly NotedChange[], evidence: WindowEvidence): WindowLedger {
+  const { watchedSince } = ledger;
+  const { now } = evidence;
+  const changes = changesOf(ledger.window, noted);
+  const window = withFollowers(ledger.window, changes, evidence.processes);
+  const processesByApp = groupBy(evidence.processes, ({ app }) => app);
+  const judged = window.apps.map((app, position) => {
+    const used = new Set(window.keys.flatMap(({ key, readers }) => (readers.includes(position) ? key : [])));
+    const readChanges = changes.filter(({ keys }) => keys.some((key) => used.has(key)));
+    const processes = processesByApp.get(app.app) ?? [];
+    const context = { window, app, processes, changes, readChanges, watchedSince, now };
+    return judgeApp(context, ledger.apps.get(app.app) ?? newAppLedger);
+  });
+  return {
+    window: { ...observeUntil(window, now), apps: judged.map(({ app }) => app) },
+    watchedSince,
+    apps: new Map(judged.map((result) => [result.app.app, result.ledger])),
+  };
+}
+
+function observeUntil(window: HealthWindow, now: number): HealthWindow {
+  const { observedUntil: from, gaps } = window;
+  return { ...window, observedUntil: now, gaps: now - from < minGapMs ? gaps : addGap(gaps, { from, to: now }) };
+}
+
+/** A full list extends its last gap, so that none is forgotten. */
+function addGap(gaps: readonly Period[], gap: Period): readonly Period[] {
+  const last = gaps[maxGaps - 1];
+  return last ? gaps.with(-1, { from: last.from, to: gap.to }) : [...gaps, gap];
+}
+
+function decideEnd({ window, watchedSince }: WindowLedger): 'continue' | 'roll-over' | 'close' {
+  const { observedUntil: now, startedAt, lastChange, apps } = window;
+  const awaitsRecovery = worseAppsOf(window).length > 0 && now - startedAt < maxOpenMs;
+  if (awaitsRecovery || now - watchedSince < newLeaderWatchMs) return 'continue';
+
+  const suspectedSince = Math.min(...apps.map((app) => app.suspectedSince ?? Infinity));
+  const closesAt = lastChange.at + watchMs;
+  if (now >= closesAt) return suspectedSince <= closesAt && now < closesAt + maxOvertimeMs ? 'continue' : 'close';
+  // The successor would not count the losses that a suspicion rests on.
+  const rollsOverAt = startedAt + rollOverMs + (suspectedSince === Infinity ? 0 : maxOvertimeMs);
+  return now >= rollsOverAt ? 'roll-over' : 'continue';
+}

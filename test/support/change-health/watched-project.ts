@@ -1,0 +1,148 @@
+import type { WatchedProcess } from '../../../apps/server/src/delivery/change-health/rule/evidence.rules';
+import { healthOf } from '../../../apps/server/src/delivery/change-health/rule/health.rules';
+import type { ChangeHealth } from '../../../apps/server/src/delivery/change-health/rule/health.rules';
+import { NotedChanges } from '../../../apps/server/src/delivery/change-health/rule/noted-changes';
+import { stepWatch } from '../../../apps/server/src/delivery/change-health/rule/watch.rules';
+import type { WindowLedger } from '../../../apps/server/src/delivery/change-health/rule/watch.rules';
+import { counterPeriods, reportMs, watchMs } from '../../../apps/server/src/delivery/change-health/rule/window.rules';
+import type {
+  HealthWindow,
+  NotedChange,
+  Transition,
+} from '../../../apps/server/src/delivery/change-health/rule/window.rules';
+import type { Count, Counters } from '../../../apps/server/src/delivery/rollouts/rule/counters.rules';
+
+type ScriptedProcess = { -readonly [Field in keyof WatchedProcess]: WatchedProcess[Field] } & {
+  isIdle: boolean;
+  /** The cumulative responses at each second of its life. */
+  readonly totals: Count[];
+};
+
+const responsesPerSecond = 10;
+
+function countBetween({ totals, startedAt }: ScriptedProcess, from: number, to: number): Counters {
+  const secondOf = (at: number): number => Math.max(0, (at - startedAt) / 1_000);
+  const first = totals[secondOf(from)]!;
+  const last = totals[secondOf(to)]!;
+  const responses = { all: last.all - first.all, bad: last.bad - first.bad };
+  return { seconds: secondOf(to) - secondOf(from), counts: { responses } };
+}
+
+/** Runs the rule of change health without noise. It starts with two instances of "web" that use two configs. */
+export class WatchedProject {
+  now = 0;
+  errorShare = 0;
+  hasCandidate = false;
+  hasGap = false;
+  ledger: WindowLedger | undefined;
+  writeCount = 0;
+  readonly processes: ScriptedProcess[] = [];
+  readonly windows = new Map<number, HealthWindow>();
+  readonly transitions: Transition[] = [];
+  readonly noted = new NotedChanges();
+  readonly #changes: NotedChange[] = [];
+
+  constructor() {
+    this.start('a');
+    this.start('b');
+    this.run(700);
+  }
+
+  /** The newest window in the log. */
+  get window(): HealthWindow {
+    return [...this.windows.values()].at(-1)!;
+  }
+
+  publish(key = 'checkout'): number {
+    const change = { index: this.#changes.length, at: this.now, keys: [key] };
+    this.#changes.push(change);
+    this.noted.note(change);
+    return change.index;
+  }
+
+  start(instance: string, fields: Partial<ScriptedProcess> = {}): ScriptedProcess {
+    const process: ScriptedProcess = {
+      app: 'web',
+      instance,
+      client: String(this.processes.length),
+      group: '',
+      startedAt: this.now,
+      lastSeenAt: this.now,
+      isConnected: true,
+      hasLeft: false,
+      keys: null,
+      placedAt: null,
+      report: null,
+      failures: [],
+      heldCandidateAt: null,
+      isIdle: false,
+      totals: [{ all: 0, bad: 0 }],
+      ...fields,
+    };
+    this.processes.push(process);
+    return process;
+  }
+
+  end(process: ScriptedProcess, fields: Partial<ScriptedProcess>): void {
+    if (process.pool) this.#report(process, 0);
+    Object.assign(process, { isConnected: false }, fields);
+  }
+
+  endAll(fields: Partial<ScriptedProcess>): void {
+    for (const process of this.#running) this.end(process, fields);
+  }
+
+  run(seconds: number): void {
+    for (let second = 0; second < seconds; second++) {
+      this.now += 1_000;
+      for (const process of this.#running) this.#serve(process);
+      this.#step();
+      for (const process of this.#running) this.#report(process, reportMs);
+    }
+  }
+
+  healthOf(index: number): ChangeHealth | undefined {
+    const change = this.#changes[index]!;
+    const windows = [...this.windows.values()];
+    const scope = { projectId: 'shop', keys: change.keys, windows, live: this.ledger?.window, isFollowed: true };
+    return healthOf(change, [scope], this.now);
+  }
+
+  get #running(): readonly ScriptedProcess[] {
+    return this.processes.filter(({ isConnected }) => isConnected);
+  }
+
+  #serve(process: ScriptedProcess): void {
+    const { all, bad } = process.totals.at(-1)!;
+    const count = process.isIdle ? 0 : responsesPerSecond;
+    process.totals.push({ all: all + count, bad: bad + count * this.errorShare });
+    process.lastSeenAt = this.now;
+    if (this.hasCandidate) process.heldCandidateAt = this.now;
+    this.#report(process, reportMs);
+  }
+
+  #report(process: ScriptedProcess, intervalMs: number): void {
+    const { now, window } = this;
+    if (this.windows.size === 0 || window.closedAt !== null) return;
+    if (process.report?.window === window.id && now - process.report.at < intervalMs) return;
+    const change = this.#changes.at(-1)!;
+    const counters = {
+      before: countBetween(process, window.startedAt - counterPeriods.beforeMs, window.startedAt),
+      recent: countBetween(process, change.at - counterPeriods.recentMs, change.at),
+      since: countBetween(process, window.startedAt, now),
+    };
+    process.placedAt ??= now;
+    process.report = { at: now, window: window.id, change: change.index, used: ['checkout', 'limits'], counters };
+  }
+
+  #step(): void {
+    const { now, window, ledger, hasGap } = this;
+    const processes = this.processes.filter(({ lastSeenAt }) => now - lastSeenAt < watchMs);
+    const step = stepWatch({ window, ledger, changes: this.noted.list(now), evidence: { now, processes, hasGap } });
+    this.ledger = step.ledger;
+    this.transitions.push(...step.transitions);
+    this.writeCount += step.writes.length;
+    for (const written of step.writes)
+      this.windows.set(written.id, JSON.parse(JSON.stringify(written)) as HealthWindow);
+  }
+}
