@@ -1,0 +1,3 @@
+module config-guardian.invalid/guardian
+
+go 1.25

@@ -1,0 +1,156 @@
+package guardian
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"config-guardian.invalid/guardian/internal/overrides"
+)
+
+// config is a published value or a default. The zero config is a missing one.
+type config struct {
+	version   int64
+	published string // JSON text.
+	text      string // The same with local overrides.
+}
+
+func (s settings) toConfig(i item) config {
+	text := string(i.Content)
+	c := config{version: i.Version, published: text, text: text}
+	if patch := s.patches.Get(i.Key); patch != "" && overrides.Fits(patch, text) {
+		c.text = overrides.Merge(patch, text)
+	}
+	return c
+}
+
+// state is everything that a reader can see. It is immutable once stored, so a read needs no lock, and all configs
+// of a changeset switch together.
+type state struct {
+	configs, defaults map[string]config
+	offers            []offer
+	bindings          []binding
+
+	index       int64
+	scope       string
+	source      Source
+	currentAt   time.Duration
+	unavailable []string
+	// revision counts the updates of configs, which need a report and a write of the cache file.
+	revision int
+}
+
+func (s *state) config(key string) config {
+	if c, ok := s.configs[key]; ok {
+		return c
+	}
+	return s.defaults[key]
+}
+
+// lookUp returns the text that the service should use, or "", and the trial if that is a candidate.
+func (s *state) lookUp(key string) (string, *trial) {
+	for _, o := range s.offers {
+		if text, ok := o.candidates[key]; ok && o.isHeld {
+			return text, o.trial
+		}
+	}
+	return s.config(key).text, nil
+}
+
+func (s *state) missing(key string) error {
+	if slices.Contains(s.unavailable, key) {
+		return fmt.Errorf("%w: no node can decrypt the secrets of %s. Correct SECRETS_KEYS on the nodes", ErrUnavailable, key)
+	}
+	return fmt.Errorf("%w: %q does not exist or is not permitted, and has no default", ErrNoConfig, key)
+}
+
+// hasChanged ignores a change beneath a candidate, and the publication of a candidate that is already in use.
+func hasChanged(old, next *state, key string) bool {
+	oldText, oldTrial := old.lookUp(key)
+	text, t := next.lookUp(key)
+	if oldTrial != nil || t != nil {
+		return text != oldText
+	}
+	return old.config(key) != next.config(key)
+}
+
+// update is the only way to change the state. The edit must replace maps instead of modifying them.
+func (c *Client) update(edit func(next *state)) {
+	c.updateMu.Lock()
+	defer c.updateMu.Unlock()
+	old := c.state.Load()
+	next := *old
+	next.offers = slices.Clone(old.offers)
+	next.bindings = slices.Clone(old.bindings)
+	edit(&next)
+	c.chooseCandidates(&next)
+	changes := c.refreshBindings(old, &next)
+	c.state.Store(&next)
+
+	if next.revision != old.revision {
+		c.cache.job.request()
+	}
+	c.notify(old, &next, changes)
+}
+
+// replace applies a snapshot. Its index may be lower than the current one, as after a restore.
+func (c *Client) replace(s *snapshot, source Source) {
+	configs := make(map[string]config, len(s.Items))
+	c.putItems(configs, s.Items)
+	c.update(func(next *state) {
+		if next.scope != s.scope {
+			next.configs, next.index = nil, 0
+		}
+		currentAt := s.currentAt
+		for _, key := range s.Unavailable {
+			if last, ok := next.configs[key]; ok {
+				configs[key] = last
+				currentAt = next.currentAt
+			}
+		}
+		// A partial snapshot is not complete up to its index.
+		if len(s.Unavailable) == 0 {
+			next.index = s.Index
+			next.revision++
+		}
+		next.configs, next.unavailable = configs, s.Unavailable
+		next.scope, next.source, next.currentAt = s.scope, source, currentAt
+	})
+}
+
+// applyChanges applies one log entry, unless the state already includes it.
+func (c *Client) applyChanges(index int64, items []item) {
+	c.update(func(next *state) {
+		if index <= next.index {
+			return
+		}
+		configs := make(map[string]config, len(next.configs))
+		maps.Copy(configs, next.configs)
+		c.putItems(configs, items)
+		next.configs, next.index, next.source = configs, index, SourceLive
+		next.revision++
+	})
+}
+
+func (c *Client) putItems(configs map[string]config, items []item) {
+	for _, i := range items {
+		if i.Deleted {
+			delete(configs, i.Key)
+			continue
+		}
+		configs[i.Key] = c.toConfig(i)
+		if !overrides.Fits(c.patches.Get(i.Key), configs[i.Key].published) {
+			c.warn("Ignoring the overridden fields of a config that is not an object", "key", i.Key, "file", c.options.OverridesFile)
+		}
+	}
+}
+
+// markCurrent records that nothing has changed up to an index and a time.
+func (c *Client) markCurrent(index int64, at time.Duration) {
+	c.update(func(next *state) {
+		next.index = max(next.index, index)
+		next.currentAt = max(next.currentAt, at)
+		next.source = SourceLive
+	})
+}

@@ -1,0 +1,206 @@
+package guardian
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+)
+
+// Value is a config that is decoded into T once for each change.
+type Value[T any] struct {
+	client *Client
+	slot   int // The index in state.bindings.
+}
+
+// Bind decodes a config as [Client.Get] does, and keeps the result up to date. If T or *T has the method
+// Validate() error, each value must pass it. Validate must be quick, and must not call Bind or OnChange.
+//
+// Bind fails if the config is missing or invalid now. Later, an invalid candidate halts its rollout, and the last good
+// value stays if the published one is invalid or deleted.
+func Bind[T any](c *Client, key string) (*Value[T], error) {
+	v := &Value[T]{client: c}
+	var err error
+	c.update(func(next *state) {
+		c.usedKeys.add(key, next.config(key).text != "")
+		v.slot, err = c.bind(next, binding{key: key, valueType: reflect.TypeFor[T](), parse: parse[T]})
+	})
+	if err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Get returns a copy of the current value, without locking or allocating. Call it wherever you need the value.
+// Maps, slices and pointers inside it are shared with other callers, so do not modify what they refer to.
+func (v *Value[T]) Get() T {
+	b := &v.client.state.Load().bindings[v.slot]
+	b.trial.markUsed()
+	return *b.current.(*T)
+}
+
+// OnChange calls listen after each change, and returns a function that removes it. The listeners of a client run one
+// at a time, in order, in a background goroutine, after all configs of a changeset are updated.
+//
+// A listener fails if it returns an error, panics, or runs for 30 seconds. That halts the rollout of a candidate.
+// For a published value, the failure is logged and its key is reported.
+func (v *Value[T]) OnChange(listen func(old, next T) error) (remove func()) {
+	l := &listener{call: func(old, next any) error { return listen(*old.(*T), *next.(*T)) }}
+	v.client.update(func(next *state) {
+		b := &next.bindings[v.slot]
+		b.listeners = append(slices.Clone(b.listeners), l)
+	})
+	return func() {
+		l.isRemoved.Store(true)
+		v.client.update(func(next *state) {
+			b := &next.bindings[v.slot]
+			b.listeners = slices.DeleteFunc(slices.Clone(b.listeners), func(other *listener) bool { return other == l })
+		})
+	}
+}
+
+// binding is the state behind all Values of one key and type. Its values are pointers to that type.
+type binding struct {
+	key       string
+	valueType reflect.Type
+	parse     func(text string) (any, error)
+	listeners []*listener
+
+	published, candidate parsed
+	lastGood             any // The last valid published value, to which a halt returns.
+	current              any
+	trial                *trial // Set while current is a candidate.
+}
+
+type parsed struct {
+	text  string
+	value any
+	err   error
+}
+
+// load parses each text only once, even as it turns from a candidate into the published value.
+func (b *binding) load(text string) parsed {
+	switch text {
+	case "":
+		return parsed{err: errors.New("the config was deleted, and has no default")}
+	case b.published.text:
+		return b.published
+	case b.candidate.text:
+		return b.candidate
+	}
+	value, err := b.parse(text)
+	return parsed{text: text, value: value, err: err}
+}
+
+// refresh selects the current value. It returns an error if it had to keep an earlier one.
+func (b *binding) refresh(s *state) error {
+	b.published = b.load(s.config(b.key).text)
+	if b.published.err == nil {
+		b.lastGood = b.published.value
+	}
+	if _, b.trial = s.lookUp(b.key); b.trial != nil {
+		b.current = b.candidate.value
+		return nil
+	}
+	if b.lastGood != nil {
+		b.current = b.lastGood
+	}
+	return b.published.err
+}
+
+// bind reuses an existing binding, so that repeated calls of Bind do not leak.
+func (c *Client) bind(next *state, b binding) (slot int, err error) {
+	for i, other := range next.bindings {
+		if other.key == b.key && other.valueType == b.valueType {
+			return i, nil
+		}
+	}
+	slot = len(next.bindings)
+	next.bindings = append(next.bindings, b)
+	c.chooseCandidates(next)
+	if err = next.bindings[slot].refresh(next); err == nil {
+		return slot, nil
+	}
+	next.bindings = next.bindings[:slot]
+	if next.config(b.key).text == "" {
+		return 0, next.missing(b.key)
+	}
+	c.listeners.then(func() { c.applied.setFailure(b.key, failureParse) })
+	return 0, fmt.Errorf("guardian: %s is not a valid %v: %w", b.key, b.valueType, err)
+}
+
+// refreshBindings updates the bound values, and returns their changes.
+func (c *Client) refreshBindings(old, next *state) (changes []change) {
+	for i, before := range old.bindings {
+		b := &next.bindings[i]
+		err := b.refresh(next)
+		if len(b.listeners) > 0 {
+			b.trial.markUsed()
+		}
+		if !hasChanged(old, next, b.key) {
+			continue
+		}
+		if err != nil {
+			c.warn("Keeping the last good value of a config", "key", b.key, "error", err)
+		}
+		changes = append(changes, change{binding: *b, old: before.current, isInvalid: err != nil})
+	}
+	return changes
+}
+
+func parse[T any](text string) (result any, err error) {
+	defer recoverInto(&err)
+	value := new(T)
+	// encoding/json ignores null for other kinds, which would pass off the zero value as the config.
+	nullableKinds := []reflect.Kind{reflect.Pointer, reflect.Map, reflect.Slice, reflect.Interface}
+	if text == "null" && !slices.Contains(nullableKinds, reflect.TypeFor[T]().Kind()) {
+		return nil, errors.New("the value is null")
+	}
+	if err := decode(text, value); err != nil {
+		return nil, err
+	}
+	for _, receiver := range []any{value, *value} {
+		if validator, ok := receiver.(interface{ Validate() error }); ok {
+			return value, validator.Validate()
+		}
+	}
+	return value, nil
+}
+
+func decode(text string, target any) error {
+	decoder := json.NewDecoder(strings.NewReader(text))
+	decoder.UseNumber()
+	if err := decoder.Decode(target); err != nil {
+		return decodeError{err}
+	}
+	return nil
+}
+
+// decodeError gives only the location and type, because decoders quote their input, which may be a password.
+type decodeError struct{ cause error }
+
+func (e decodeError) Unwrap() error { return e.cause }
+
+func (e decodeError) Error() string {
+	switch cause := e.cause.(type) {
+	case *json.InvalidUnmarshalError:
+		return cause.Error()
+	case *json.UnmarshalTypeError:
+		kind, _, _ := strings.Cut(cause.Value, " ")
+		if cause.Field == "" {
+			return fmt.Sprintf("expected %v, got a JSON %s", cause.Type, kind)
+		}
+		return fmt.Sprintf("expected %v in the field %s, got a JSON %s", cause.Type, cause.Field, kind)
+	default:
+		return fmt.Sprintf("a custom unmarshaler failed with %T", cause)
+	}
+}
+
+// recoverInto keeps a panic in the service's callback from crashing the process. It must be deferred.
+func recoverInto(err *error) {
+	if cause := recover(); cause != nil {
+		*err = fmt.Errorf("panic: %v", cause)
+	}
+}

@@ -1,0 +1,237 @@
+package guardian
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"slices"
+	"time"
+
+	"config-guardian.invalid/guardian/internal/clock"
+)
+
+const (
+	pollAfter           = 2 * time.Minute // Without a stream.
+	streamRetryInterval = 5 * time.Minute // While polling.
+	minStableStream     = 10 * time.Second
+)
+
+// watcher keeps the values up to date, by streaming, or by polling where streams do not get through.
+// Its fields belong to one goroutine. Each kind of attempt returns the delay before the next attempt.
+type watcher struct {
+	*Client
+	backoff  backoff
+	rollouts rollouts
+	// hasCandidates is requested once a stream has stated its candidates, or has failed to.
+	hasCandidates job
+
+	lastStreamAt, nextStreamAt time.Duration
+	// canPoll distinguishes a proxy that blocks streams from an outage.
+	canPoll     bool
+	etag        string
+	acceptedKey string
+	hasWarned   bool
+
+	rejectingNodes map[string]bool
+	round          round
+}
+
+// round is one attempt at each node.
+type round struct {
+	failures        int
+	keylessNode     string // A node that cannot decrypt a secret.
+	decryptionError error
+}
+
+func newWatcher(c *Client) *watcher {
+	return &watcher{
+		Client:         c,
+		backoff:        backoff{clock: c.clock},
+		rollouts:       rollouts{Client: c, stopExpiry: func() {}},
+		hasCandidates:  newJob(),
+		lastStreamAt:   c.clock.Now(),
+		rejectingNodes: map[string]bool{},
+	}
+}
+
+func (w *watcher) run(ctx context.Context) {
+	for ctx.Err() == nil {
+		attempt := w.watch
+		if now := w.clock.Now(); now-w.lastStreamAt >= pollAfter && now < w.nextStreamAt {
+			attempt = w.poll
+		}
+		delay, err := attempt(ctx)
+		w.hasCandidates.request()
+		if err != nil && ctx.Err() == nil {
+			delay = w.handleFailure(ctx, err)
+		}
+		clock.Sleep(ctx, w.clock, delay)
+	}
+	w.rollouts.stopExpiry()
+	// A closed client cannot learn of a halt.
+	w.update(func(next *state) { next.offers = nil })
+	w.stopped.request()
+}
+
+func (w *watcher) watch(ctx context.Context) (time.Duration, error) {
+	startedAt := w.clock.Now()
+	w.nextStreamAt = startedAt + streamRetryInterval
+	s, err := w.openStream(ctx)
+	if err != nil {
+		return 0, err
+	}
+	err = s.follow(ctx)
+	if ctx.Err() != nil {
+		return 0, nil
+	}
+	wasStable := w.clock.Now()-startedAt >= minStableStream
+	if wasStable {
+		w.backoff.reset()
+		w.round = round{}
+	}
+	if !wasStable || errors.Is(err, errSilent) || err == errOutdated || err == errMalformed {
+		w.nodes.advance()
+		w.round.failures++
+	}
+	return w.backoff.next(), nil
+}
+
+func (w *watcher) onStreamActivity(ctx context.Context) {
+	w.lastStreamAt = w.clock.Now()
+	w.canPoll, w.hasWarned = false, false
+	w.etag, w.round.keylessNode = "", ""
+	clear(w.rejectingNodes)
+	w.acceptKey(ctx)
+}
+
+func (w *watcher) poll(ctx context.Context) (time.Duration, error) {
+	s, err := w.nodes.read(ctx, w.nodes.current(), readOptions{etag: w.etag, timeout: idleTimeout})
+	if err != nil {
+		return 0, err
+	}
+	w.backoff.reset()
+	w.round = round{}
+	if s.Items == nil {
+		w.markCurrent(s.Index, s.currentAt)
+		w.applied.job.request()
+	} else {
+		w.replace(s, SourceLive)
+		w.etag = s.etag
+	}
+	w.acceptKey(ctx)
+	if w.canPoll {
+		w.warnOnce("Watch streams are not getting through, probably because of a proxy. Polling every ten seconds instead")
+	} else {
+		w.nextStreamAt = 0
+	}
+	w.canPoll = true
+	return w.clock.Jitter(8*time.Second, 10*time.Second), nil
+}
+
+// acceptKey does the work that is due once for each API key. The returned job is requested when that is done.
+func (w *watcher) acceptKey(ctx context.Context) job {
+	key := w.nodes.key.Load().text
+	if key == w.acceptedKey {
+		return nil
+	}
+	w.acceptedKey = key
+	w.cache.job.request() // The cache file identifies the key.
+	done := newJob()
+	go func() {
+		w.checkDefaults(ctx)
+		done.request()
+	}()
+	return done
+}
+
+func (w *watcher) handleFailure(ctx context.Context, err error) time.Duration {
+	node, p := w.nodes.current(), problemOf(err)
+	// A gateway may check API keys too, so any 401 is a reason to look for a new key.
+	if (p.code == codeNotPermitted || p.status == http.StatusUnauthorized) && w.reloadKey() {
+		w.etag = ""
+		return w.backoff.next()
+	}
+	w.nodes.advance()
+	w.round.failures++
+	if w.isKeyRejected(node, p) {
+		w.warnOnce("The API key was rejected, so the values are no longer updated", "error", err)
+		return w.clock.Jitter(30*time.Second, time.Minute)
+	}
+	if p.code == codeSecretsKeyMissing {
+		w.round.keylessNode, w.round.decryptionError = node, err
+	}
+	if p.status == 0 || p.code == codeSecretsKeyMissing {
+		w.canPoll = false
+	}
+	if w.Status().Age > pollAfter && w.round.keylessNode == "" {
+		w.warnOnce("Cannot watch any node, so the values are becoming stale", "error", err)
+	}
+	if p.status == http.StatusTooManyRequests {
+		return max(p.retryAfter, w.backoff.next())
+	}
+	if w.round.failures < len(w.nodes.urls) {
+		return 0
+	}
+	return w.endRound(ctx)
+}
+
+// isKeyRejected needs a 401 from every node, because a freshly installed one does not know any keys yet.
+func (w *watcher) isKeyRejected(node string, p problem) bool {
+	delete(w.rejectingNodes, node)
+	if p.hasNodeStatus(http.StatusUnauthorized) {
+		w.rejectingNodes[node] = true
+	}
+	return p.code == codeNotPermitted || len(w.rejectingNodes) == len(w.nodes.urls)
+}
+
+// endRound keeps the decryptable configs up to date while no node can serve all of them.
+func (w *watcher) endRound(ctx context.Context) time.Duration {
+	failed := w.round
+	w.round = round{}
+	if failed.keylessNode == "" {
+		return w.backoff.next()
+	}
+	w.etag = ""
+	if s, err := w.nodes.read(ctx, failed.keylessNode, readOptions{isPartial: true, timeout: idleTimeout}); err == nil {
+		w.replacePartially(s, failed.decryptionError)
+	} else if ctx.Err() == nil {
+		w.warnOnce("The nodes cannot serve the configs until SECRETS_KEYS is corrected", "error", err)
+	}
+	return w.clock.Jitter(4*time.Second, 5*time.Second)
+}
+
+func (c *Client) replacePartially(s *snapshot, reason error) {
+	if len(s.Unavailable) > 0 && !slices.Equal(s.Unavailable, c.state.Load().unavailable) {
+		c.warn("Some configs are not updated until SECRETS_KEYS is corrected", "keys", s.Unavailable, "error", reason)
+	}
+	c.replace(s, SourceLive)
+}
+
+func (c *Client) reloadKey() bool {
+	hasChanged, err := c.nodes.reloadKey()
+	if err != nil {
+		c.warn("Cannot reload the API key", "error", err)
+	}
+	return hasChanged
+}
+
+// warnOnce warns once for each outage.
+func (w *watcher) warnOnce(message string, attributes ...any) {
+	if !w.hasWarned {
+		w.warn(message, attributes...)
+	}
+	w.hasWarned = true
+}
+
+// backoff has jitter, so that clients that lost the same node do not all reconnect at once.
+type backoff struct {
+	clock clock.Clock
+	limit time.Duration
+}
+
+func (b *backoff) next() time.Duration {
+	b.limit = min(2*max(b.limit, time.Second), 10*time.Second)
+	return b.clock.Jitter(time.Second, b.limit)
+}
+
+func (b *backoff) reset() { b.limit = 0 }
