@@ -1,0 +1,116 @@
+"""The cache file, in the format of all SDKs: a header line, and then a response of `GET /v1/read`."""
+
+import glob
+import json
+import os
+import threading
+from contextlib import suppress
+from pathlib import Path
+
+from ._clock import Clock, Job
+from ._errors import log
+from ._settings import Settings, sha256
+from ._store import Published, Store
+from ._wire import PARSE_ERRORS, Snapshot, parse_snapshot, to_json
+
+WRITE_DELAY = 1
+RETRY_DELAY = 10
+# No write takes this long, so an older temporary file belongs to a killed process.
+ABANDONED_AFTER = 60
+
+
+class CacheFile:
+    def __init__(self, path: Path, settings: Settings, store: Store, clock: Clock) -> None:
+        self._path = path
+        self._keys = settings.keys
+        self._api_key = settings.api_key
+        self._store = store
+        self._clock = clock
+        self._job = Job("cache", clock, self._write)
+        self._lock = threading.Lock()
+        self._is_failing = False
+
+    def read(self) -> Snapshot | None:
+        try:
+            return self._parse(self._path.read_bytes().decode())
+        except FileNotFoundError:
+            return None
+        except (OSError, *PARSE_ERRORS) as error:
+            log.warning("Ignoring the cache file %s: %s", self._path, error)
+            return None
+
+    def schedule_write(self) -> None:
+        self._job.schedule(WRITE_DELAY)
+
+    def close(self) -> None:
+        self._job.stop()
+        self._write()
+
+    def _parse(self, text: str) -> Snapshot:
+        first_line, _, body = text.partition("\n")
+        try:
+            header = json.loads(first_line)
+            is_intact = header["format"] == 1 and header["hash"] == sha256(body)
+        except PARSE_ERRORS:
+            is_intact = False
+        if not is_intact:
+            raise ValueError("it is corrupt or was not written by this library")
+        if header["apiKey"] == sha256(self._api_key.value):
+            self._api_key.project = header.get("project", self._api_key.project)
+        elif header.get("project") != self._api_key.project:
+            raise ValueError("it was written with an API key for another project or other configs")
+        if header["keys"] is not None and (self._keys is None or set(self._keys) - set(header["keys"])):
+            raise ValueError("it does not include all requested configs")
+        age = max(0, self._clock.wall_time() - header["currentAt"] / 1000)
+        snapshot = parse_snapshot(body, age, self._api_key.project)
+        configs = {key: config for key, config in snapshot.configs.items() if not self._keys or key in self._keys}
+        return snapshot._replace(configs=configs)
+
+    def _write(self) -> None:
+        with self._lock:
+            published = self._store.published
+            # The next start would mistake defaults or a partial state for the project's values.
+            if published.project != self._api_key.project or published.unavailable or published.source != "live":
+                return
+            try:
+                self._replace_file(self._serialize(published))
+                self._is_failing = False
+            except OSError as error:
+                self._job.schedule(RETRY_DELAY)
+                if not self._is_failing:
+                    log.warning("Cannot write the cache file %s: %s", self._path, error)
+                self._is_failing = True
+
+    def _serialize(self, published: Published) -> bytes:
+        items = ",".join(
+            f'{{"key":{to_json(key)},"version":{version},"content":{text}}}'
+            for key, (version, text) in published.configs.items()
+        )
+        body = f'{{"index":{published.index},"items":[{items}]}}'
+        age = self._clock.now() - published.confirmed_at
+        header = {
+            "format": 1,
+            "apiKey": sha256(self._api_key.value),
+            "project": published.project,
+            "keys": self._keys,
+            "currentAt": round((self._clock.wall_time() - age) * 1000),
+            "hash": sha256(body),
+        }
+        return f"{to_json(header)}\n{body}".encode()
+
+    def _replace_file(self, content: bytes) -> None:
+        """Readers see the old or the new content, even after a power loss or while several workers write."""
+        self._path.parent.mkdir(parents=True, exist_ok=True)
+        temporary = Path(f"{self._path}.{os.urandom(6).hex()}.new")
+        try:
+            with open(temporary, "xb", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:
+                file.write(content)
+                file.flush()
+                os.fsync(file.fileno())
+            temporary.replace(self._path)
+        finally:
+            temporary.unlink(missing_ok=True)
+        for leftover in self._path.parent.glob(f"{glob.escape(self._path.name)}.{'[0-9a-f]' * 12}.new"):
+            with suppress(OSError):
+                if leftover.stat().st_mtime < self._clock.wall_time() - ABANDONED_AFTER:
+                    leftover.unlink()

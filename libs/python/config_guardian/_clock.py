@@ -1,0 +1,137 @@
+"""Time, randomness and background work. All durations are in seconds."""
+
+import os
+import random
+import threading
+import time
+from collections.abc import Callable
+
+from ._errors import log
+
+Action = Callable[[], object]
+
+
+def start_thread(name: str, target: Action) -> threading.Thread:
+    thread = threading.Thread(target=target, name=f"config-guardian-{name}", daemon=True)
+    thread.start()
+    return thread
+
+
+class Clock:
+    """The only source of time and jitter, so that tests can replace it. Each process needs its own."""
+
+    def __init__(self) -> None:
+        self._pid = os.getpid()
+        self._changed = threading.Condition()
+        self._timers: dict[object, tuple[float, Action]] = {}
+        self._is_running = False
+
+    def now(self) -> float:
+        return time.monotonic()
+
+    def wall_time(self) -> float:
+        return time.time()
+
+    def uniform(self, low: float, high: float) -> float:
+        # The global generator belongs to the service, which may have seeded it.
+        return random.SystemRandom().uniform(low, high)
+
+    def after(self, delay: float, action: Action) -> Action:
+        """Schedules an action that does not block. Returns a function that cancels it."""
+        timer = object()
+        with self._changed:
+            if not self._is_running:
+                start_thread("timers", self._run)
+                self._is_running = True
+            self._timers[timer] = (self.now() + delay, action)
+            self._changed.notify()
+        return lambda: self._cancel(timer)
+
+    def wait(self, event: threading.Event, timeout: float) -> bool:
+        """Returns whether the event was set in time."""
+        return event.wait(timeout)
+
+    def _cancel(self, timer: object) -> None:
+        with self._changed:
+            self._timers.pop(timer, None)
+            if not self._timers:
+                self._changed.notify()
+
+    def _run(self) -> None:
+        while action := self._wait_for_timer():
+            try:
+                action()
+            except Exception:
+                log.exception("A timer failed.")
+
+    def _wait_for_timer(self) -> Action | None:
+        with self._changed:
+            # Gevent's threads survive a fork.
+            while self._timers and os.getpid() == self._pid:
+                timer, (due_at, action) = min(self._timers.items(), key=lambda item: item[1][0])
+                if due_at <= self.now():
+                    del self._timers[timer]
+                    return action
+                self._changed.wait(due_at - self.now())
+            self._is_running = False
+            return None
+
+
+class Job:
+    """Work that may block. It never runs twice at a time, and has a thread only while it runs."""
+
+    def __init__(self, name: str, clock: Clock, work: Action) -> None:
+        self._name = name
+        self._clock = clock
+        self._work = work
+        self._pid = os.getpid()
+        self._lock = threading.RLock()
+        self._due_at: float | None = None
+        self._cancel_timer: Action = lambda: None
+        self._is_requested = False
+        self._is_running = False
+        self._is_stopped = False
+
+    def schedule(self, delay: float = 0) -> None:
+        """Runs the work after the delay, unless it is already scheduled to run sooner."""
+        due_at = self._clock.now() + delay
+        with self._lock:
+            if self._is_stopped or (self._due_at is not None and self._due_at <= due_at):
+                return
+            self._cancel_timer()
+            if delay > 0:
+                self._due_at = due_at
+                self._cancel_timer = self._clock.after(delay, self._start)
+            else:
+                self._start()
+
+    def stop(self) -> None:
+        with self._lock:
+            self._is_stopped = True
+            self._cancel_timer()
+
+    def _start(self) -> None:
+        with self._lock:
+            self._due_at = None
+            self._is_requested = True
+            if self._is_running:
+                return
+            try:
+                start_thread(self._name, self._run)
+                self._is_running = True
+            except RuntimeError:
+                # The process is at its limit of threads, or is exiting.
+                self.schedule(1)
+
+    def _run(self) -> None:
+        while self._take_request():
+            try:
+                self._work()
+            except Exception:
+                log.exception("The background job %s failed.", self._name)
+
+    def _take_request(self) -> bool:
+        with self._lock:
+            self._is_running = self._is_requested and not self._is_stopped and os.getpid() == self._pid
+            self._is_requested = False
+            return self._is_running

@@ -1,0 +1,95 @@
+"""Counts outgoing calls and Celery tasks, without depending on their libraries."""
+
+import importlib
+import inspect
+from collections.abc import Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from dataclasses import dataclass
+from typing import Any
+
+from ._lifecycle import Lifecycle
+from ._settings import invalid_option
+from ._signals import Work
+
+# asyncio implements timeouts as cancellations. Only the wait tells one from a hedged or superseded call.
+MIN_TIMEOUT = 1
+
+# requests calls `send` again for each redirect.
+_is_sending = ContextVar("config_guardian_is_sending", default=False)
+
+
+@dataclass
+class _Call:
+    # None for a canceled call, which is not counted.
+    has_failed: bool | None = None
+
+    def note_status(self, status: int) -> None:
+        """401 and 403 indicate wrong credentials. Other 4xx responses are often expected."""
+        self.has_failed = status >= 500 or status in (401, 403)
+
+
+def track_calls(session: Any, lifecycle: Lifecycle) -> None:
+    send = getattr(session, "send", None)
+    if not callable(send):
+        raise invalid_option("track", "a requests.Session, an httpx.Client or an httpx.AsyncClient")
+
+    def send_sync(*args: object, **kwargs: object) -> object:
+        with _count_call(lifecycle) as call:
+            response = send(*args, **kwargs)
+            call.note_status(response.status_code)
+            return response
+
+    async def send_async(*args: object, **kwargs: object) -> object:
+        with _count_call(lifecycle) as call:
+            response = await send(*args, **kwargs)
+            call.note_status(response.status_code)
+            return response
+
+    session.send = send_async if inspect.iscoroutinefunction(send) else send_sync
+
+
+@contextmanager
+def _count_call(lifecycle: Lifecycle) -> Iterator[_Call]:
+    lifecycle.ensure_running()
+    signals = lifecycle.signals
+    started_at = signals.clock.now()
+    call = _Call()
+    token = _is_sending.set(True)
+    try:
+        yield call
+    except BaseException as error:
+        has_timed_out = signals.clock.now() - started_at >= MIN_TIMEOUT or "Timeout" in type(error).__name__
+        # A response hook may call `raise_for_status`.
+        if status := getattr(getattr(error, "response", None), "status_code", None):
+            call.note_status(status)
+        elif isinstance(error, Exception) or has_timed_out:
+            call.has_failed = True
+        raise
+    finally:
+        _is_sending.reset(token)
+        if call.has_failed is not None and not _is_sending.get():
+            signals.count_call(call.has_failed)
+
+
+def track_celery(lifecycle: Lifecycle) -> None:
+    running: dict[str, Work] = {}
+
+    def on_worker_start(**_: object) -> None:
+        lifecycle.ensure_running()
+
+    def on_task_start(task_id: str, task: Any, **_: object) -> None:
+        lifecycle.ensure_running()
+        # An eager retry runs inside the first attempt, with the same ID.
+        if task_id not in running:
+            running[task_id] = lifecycle.signals.begin_task(task.name)
+
+    def on_task_end(task_id: str, state: str | None, **_: object) -> None:
+        if work := running.pop(task_id, None):
+            lifecycle.signals.end_task(work, ok=state in ("SUCCESS", "IGNORED"))
+
+    signals = importlib.import_module("celery.signals")
+    options = {"weak": False, "dispatch_uid": f"config-guardian-{id(lifecycle)}"}
+    signals.worker_process_init.connect(on_worker_start, **options)
+    signals.task_prerun.connect(on_task_start, **options)
+    signals.task_postrun.connect(on_task_end, **options)

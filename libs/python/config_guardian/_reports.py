@@ -1,0 +1,88 @@
+"""Identifies this client to the cluster, and reports what it has applied."""
+
+import os
+from collections.abc import Mapping
+
+from ._clock import Clock, Job
+from ._http import NodeError, Transport
+from ._settings import Node, Settings, encode_name
+from ._store import Store
+from ._workers import Pool
+
+REPORT_TIMEOUT = 2.0
+APPLIED_TIMEOUT = 5
+APPLIED_RETRY_DELAY = 10
+MAX_FAILURES = 20
+MAX_LEAVE_ATTEMPTS = 3
+
+
+class Reporter:
+    def __init__(self, settings: Settings, transport: Transport, clock: Clock, pool: Pool | None) -> None:
+        self.client_id = os.urandom(8).hex()
+        self.identity = {"app": settings.app, "instance": settings.instance, "client": self.client_id}
+        self._started_at = clock.now()
+        # A worker that is recycled often would never finish a warm-up of its own.
+        self.warming_since = pool.started_at if pool else self._started_at
+        names = {**self.identity, "group": settings.group, "pool": pool.id if pool else None}
+        self.headers = {f"X-Config-{name.title()}": encode_name(value) for name, value in names.items() if value}
+        self._transport = transport
+        self._clock = clock
+        self._last_node: Node | None = None
+
+    @property
+    def uptime_ms(self) -> int:
+        return round((self._clock.now() - self._started_at) * 1000)
+
+    def send(self, route: str, report: Mapping[str, object], deadline: float | None = None) -> bool:
+        """Returns whether any node accepted the report. The node that accepted the last one is tried first."""
+        nodes = sorted(self._transport.nodes, key=lambda node: node is not self._last_node)
+        for position, node in enumerate(nodes):
+            timeout = REPORT_TIMEOUT
+            if deadline is not None:
+                timeout = (deadline - self._clock.now()) / min(MAX_LEAVE_ATTEMPTS, len(nodes) - position)
+            if timeout <= 0 or (deadline is None and self._transport.is_stopped):
+                break
+            try:
+                self._transport.post(node, f"/v1/watch/{route}", {**self.identity, **report}, timeout)
+            except NodeError:
+                continue
+            self._last_node = node
+            return True
+        return False
+
+
+class AppliedReports:
+    def __init__(self, store: Store, reporter: Reporter, transport: Transport, clock: Clock) -> None:
+        # Older nodes reject the field `failures`.
+        self.node_accepts_failures = False
+        self._store = store
+        self._reporter = reporter
+        self._transport = transport
+        self._clock = clock
+        self._job = Job("applied", clock, self._send)
+
+    def schedule(self) -> None:
+        """The random delay batches changes, and keeps a project's clients from all reporting at the same time."""
+        self._job.schedule(self._clock.uniform(0, 1))
+
+    def stop(self) -> None:
+        self._job.stop()
+
+    def send_goodbye(self, deadline: float) -> None:
+        self._reporter.send("applied", {**self._describe(), "leaving": True}, deadline)
+
+    def _send(self) -> None:
+        report = {**self._reporter.identity, **self._describe()}
+        try:
+            self._transport.post(self._transport.nodes[0], "/v1/watch/applied", report, APPLIED_TIMEOUT)
+        except NodeError as error:
+            is_unknown_route = error.status == 404 and error.code is not None
+            if not is_unknown_route:
+                self._job.schedule(APPLIED_RETRY_DELAY)
+
+    def _describe(self) -> dict[str, object]:
+        report: dict[str, object] = {"index": self._store.applied_index}
+        failures = [{"key": key, "kind": kind} for key, kind in self._store.failures.copy().items()]
+        if failures and self.node_accepts_failures:
+            report["failures"] = failures[-MAX_FAILURES:]
+        return report

@@ -1,0 +1,180 @@
+"""The threads, sockets and counters of one client in one process. A forked worker gets a new session."""
+
+import threading
+from functools import partial
+
+from ._cache import CacheFile
+from ._change_health import ChangeHealth
+from ._clock import Clock, Job, start_thread
+from ._connection import Connection, warn_unavailable
+from ._errors import ConfigError, log
+from ._http import IDLE_TIMEOUT, NodeError, Transport
+from ._reads import InitialRead, with_query
+from ._reports import AppliedReports, Reporter
+from ._rollouts import Rollouts
+from ._settings import Settings
+from ._signals import Signals
+from ._store import Store
+from ._stream import Stream
+from ._workers import Pool
+
+# A proxy that buffers streams delays the start by this much.
+MAX_CANDIDATE_WAIT = 2
+MAX_CATCH_UP_WAIT = 0.5
+CLOSE_TIMEOUT = 2
+# This many of the longest config keys fit into a URL that proxies accept.
+MAX_KEYS_PER_CHECK = 25
+CHECK_RETRY_DELAY = 30
+
+
+class Session:
+    def __init__(self, settings: Settings, store: Store, clock: Clock, pool: Pool | None) -> None:
+        self.signals = Signals(clock)
+        self.transport = transport = Transport(settings, clock)
+        self._settings = settings
+        self._store = store
+        self._clock = clock
+        self._pool = pool
+        self._reporter = reporter = Reporter(settings, transport, clock, pool)
+        self._applied = AppliedReports(store, reporter, transport, clock)
+        self._rollouts = Rollouts(store, self.signals, reporter, clock)
+        self._health = ChangeHealth(store, self.signals, reporter, clock)
+        self._settled = threading.Event()
+        stream = Stream(
+            settings, store, transport, reporter, self._applied, self._rollouts, self._health, clock, self._settled
+        )
+        self._connection = Connection(stream, self._on_key_accepted)
+        self._cache = CacheFile(settings.cache_file, settings, store, clock) if settings.cache_file else None
+        self._defaults_check = Job("defaults", clock, self._check_defaults)
+        self._accepted_key: str | None = None
+        self._closing = threading.Lock()
+        self._closed = threading.Event()
+
+    def load(self, deadline: float) -> bool:
+        """Loads the first values from a node, the cache file or the defaults. Returns whether a quorum responded."""
+        self._check_tls_files()
+        if self._cache and (cached := self._cache.read()):
+            self._store.load(cached, self._clock.now(), "cache")
+        read = InitialRead(self._settings, self.transport, self._clock)
+        read.run(deadline)
+        if read.confirmed:
+            self._store.load(read.confirmed, self._clock.now())
+            return True
+        if read.local and read.local.log_index >= self._store.published.index:
+            self._store.load(read.local, self._clock.now())
+        else:
+            self._fall_back(read)
+        return False
+
+    def start(self) -> None:
+        self._store.on_applied = self._on_applied
+        self.signals.start()
+        if self._cache:
+            self._cache.schedule_write()
+        start_thread("watch", self._connection.run)
+
+    def wait_for_candidates(self, deadline: float) -> None:
+        """A service that reads its configs only at startup must get the candidates too."""
+        self._clock.wait(self._settled, min(MAX_CANDIDATE_WAIT, deadline - self._clock.now()))
+
+    def create_successor(self, is_forked: bool) -> "Session":
+        pool = Pool(self._reporter.client_id, self._reporter.warming_since) if is_forked else self._pool
+        return Session(self._settings, self._store, Clock(), pool)
+
+    def resume(self, previous: "Session") -> None:
+        """Continues with the values of the previous session, which may have been in the middle of an update."""
+        with self._store.updating():
+            self.start()
+            self._rollouts.inherit(previous._rollouts)
+            self._store.refresh()
+        # A worker may have been idle for hours since its fork.
+        if self._clock.now() - self._store.published.confirmed_at > IDLE_TIMEOUT:
+            self._clock.wait(self._settled, MAX_CATCH_UP_WAIT)
+
+    def close(self, says_goodbye: bool) -> None:
+        deadline = self._clock.now() + CLOSE_TIMEOUT
+        if self._closing.acquire(blocking=False):
+            leave = partial(self._leave, says_goodbye, deadline)
+            try:
+                start_thread("close", leave)
+            except RuntimeError:
+                # Python 3.12 starts no threads in exit handlers.
+                leave()
+            if self._cache:
+                self._cache.close()
+        self._clock.wait(self._closed, deadline - self._clock.now())
+
+    def _leave(self, says_goodbye: bool, deadline: float) -> None:
+        try:
+            for part in (self._rollouts, self._health, self._applied, self._defaults_check):
+                part.stop()
+            reports_deadline = deadline - CLOSE_TIMEOUT / 2
+            has_delivered_rejections = self._rollouts.send_last_reports(reports_deadline)
+            self._health.send(reports_deadline)
+            # A stream that opened after the goodbye would be listed as a lost instance.
+            self._connection.stop()
+            # Without a goodbye, the rollout sees a lost instance, which halts it as the rejection would have.
+            if says_goodbye and has_delivered_rejections:
+                self._applied.send_goodbye(deadline)
+            self.signals.stop()
+            # A closed client cannot learn of a halt.
+            self._rollouts.offer([])
+        finally:
+            self._closed.set()
+
+    def _check_tls_files(self) -> None:
+        if self._settings.ca or self._settings.cert:
+            try:
+                self.transport.load_tls_context()
+            except OSError as error:
+                raise ConfigError("invalid-option", f"ca, cert or cert_key: expected PEM files: {error}") from None
+
+    def _fall_back(self, read: InitialRead) -> None:
+        reasons = "; ".join(map(str, read.errors.copy().values())) or "no node responded in time"
+        defaults = self._store.defaults
+        without_default = [key for key in self._settings.keys or [] if key not in defaults]
+        # Unlike an outage, this never ends by itself.
+        if read.is_not_permitted:
+            raise ConfigError("invalid-option", reasons)
+        if self._store.published.source == "cache":
+            log.warning("Started with cached values, which may be stale: %s", reasons)
+        elif read.partial:
+            self._store.load(read.partial, self._clock.now())
+            warn_unavailable(read.partial.unavailable)
+        elif defaults and not without_default:
+            log.warning("Started with the defaults: %s", reasons)
+        else:
+            missing = f"no defaults for {', '.join(without_default)}" if defaults else "no defaults"
+            problem = f"Cannot load the configs from any node, and there are no cached values and {missing}"
+            raise ConfigError("no-values", f"{problem}: {reasons}")
+
+    def _on_applied(self) -> None:
+        self._applied.schedule()
+        if self._cache:
+            self._cache.schedule_write()
+
+    def _on_key_accepted(self) -> None:
+        if self._accepted_key == self._settings.api_key.value:
+            return
+        self._accepted_key = self._settings.api_key.value
+        # The cache file records the key that it was written with.
+        if self._cache:
+            self._cache.schedule_write()
+        if self._store.defaults and not self._settings.keys:
+            self._defaults_check.schedule()
+
+    def _check_defaults(self) -> None:
+        """A read of the whole project silently omits configs that the key does not permit. A read by name fails."""
+        published = self._store.published
+        readable = published.configs if published.project == self._settings.api_key.project else {}
+        missing = [key for key in self._store.defaults if key not in readable]
+        for start in range(0, len(missing), MAX_KEYS_PER_CHECK):
+            path = with_query("/v1/read", missing[start : start + MAX_KEYS_PER_CHECK])
+            try:
+                with self.transport.open(self.transport.nodes[0], path, {}, IDLE_TIMEOUT):
+                    pass
+            except NodeError as error:
+                if error.is_not_permitted:
+                    log.warning("Some configs will keep their defaults, whatever is published: %s", error)
+                elif error.code is None or error.status not in (400, 401, 403, 404):
+                    self._defaults_check.schedule(CHECK_RETRY_DELAY)

@@ -1,0 +1,253 @@
+"""The values of one client: published configs, candidates, and their parsed forms.
+
+Writers build a new view and swap it in, so readers need no lock and see a changeset atomically.
+"""
+
+import json
+import math
+import threading
+from collections import deque
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from functools import partial
+from typing import Any, Literal, NamedTuple
+
+from ._clock import Action
+from ._errors import ConfigError, describe, log
+from ._overrides import Overrides
+from ._wire import Config, Snapshot
+
+Source = Literal["live", "cache", "defaults"]
+Listener = Callable[[Any, Any], object]
+
+MAX_MISSING_KEYS = 1000
+# A `sys.exit` in a parser or listener would otherwise end the SDK's thread, and freeze the values.
+SERVICE_ERRORS = (Exception, SystemExit)
+
+
+@dataclass(frozen=True)
+class Published:
+    configs: Mapping[str, Config] = field(default_factory=dict)
+    index: int = 0
+    project: str | None = None
+    source: Source = "defaults"
+    confirmed_at: float = -math.inf
+    unavailable: tuple[str, ...] = ()
+
+
+class Parsed(NamedTuple):
+    text: str
+    value: Any
+
+
+class Slot:
+    """The state behind a binding."""
+
+    def __init__(self, key: str, parser: Callable[[Any], object]) -> None:
+        self.key = key
+        self.listeners: dict[object, Listener] = {}
+        self.last_good_published: Parsed | None = None
+        self._parser = parser
+        self._last_parsed: Parsed | None = None
+
+    def parse(self, text: str) -> Parsed:
+        """Calls the parser once for each change, even if a candidate is validated, used and then published."""
+        for known in (self._last_parsed, self.last_good_published):
+            if known and known.text == text:
+                return known
+        self._last_parsed = Parsed(text, self._parser(json.loads(text)))
+        return self._last_parsed
+
+
+@dataclass(frozen=True, slots=True)
+class View:
+    texts: Mapping[str, str]
+    bound: Mapping[Slot, Parsed]
+
+
+class Store:
+    def __init__(self, defaults: Mapping[str, str]) -> None:
+        self.defaults = defaults
+        self.overrides: Overrides | None = None
+        self.published = Published()
+        self.candidates: Mapping[str, str] = {}
+        self.view = View(defaults, {})
+        # This lags behind the published index until the listeners have returned.
+        self.applied_index = 0
+        self.failures: dict[str, Literal["parse", "listener"]] = {}
+        self.used_keys: set[str] = set()
+        self.unread_candidates: set[str] = set()
+        self.on_candidate_read: Action = lambda: None
+        self.on_candidate_failed: Callable[[str, str], object] = lambda key, reason: None
+        self.on_applied: Action = lambda: None
+        self._notifications: deque[Action] = deque()
+        self.renew_locks()
+
+    def renew_locks(self) -> None:
+        """After a fork, a thread that no longer exists may hold the old ones."""
+        self._lock = threading.RLock()
+        self._notifying = threading.Lock()
+        self._depth = 0
+
+    @contextmanager
+    def updating(self) -> Iterator[None]:
+        """Serializes writers. Listeners run afterwards, in order and without the lock, so they may use the client."""
+        is_outermost = False
+        try:
+            with self._lock:
+                is_outermost = self._depth == 0
+                self._depth += 1
+                try:
+                    yield
+                finally:
+                    self._depth -= 1
+        finally:
+            if is_outermost:
+                self._notify()
+
+    def after_listeners(self, action: Action) -> None:
+        self._notifications.append(action)
+
+    def mark_candidate_read(self, key: str) -> None:
+        self.unread_candidates.discard(key)
+        self.on_candidate_read()
+
+    def published_text(self, key: str) -> str | None:
+        config = self.published.configs.get(key)
+        return config.text if config else self.defaults.get(key)
+
+    def has_listener(self, key: str) -> bool:
+        return any(slot.key == key and slot.listeners for slot in self.view.bound)
+
+    def require_text(self, key: str) -> str:
+        text = self.view.texts.get(key)
+        # A service may build keys from its callers' input.
+        if text is not None or len(self.used_keys) < len(self.view.texts) + MAX_MISSING_KEYS:
+            self.used_keys.add(key)
+        if text is not None:
+            return text
+        if key in self.published.unavailable:
+            raise ConfigError("unavailable", f"No node can decrypt the secrets of {key}. Correct their SECRETS_KEYS.")
+        raise ConfigError("no-config", f"Config {key!r} does not exist or is not permitted, and has no default.")
+
+    def load(self, snapshot: Snapshot, now: float, source: Source = "live") -> None:
+        """Replaces all configs. The index may be lower than before, as after a restore."""
+        with self.updating():
+            old = self.published if self.published.project == snapshot.project else Published()
+            retained = {key: old.configs[key] for key in snapshot.unavailable if key in old.configs}
+            self.published = Published(
+                configs=snapshot.configs | retained,
+                # A partial snapshot is not complete up to its index.
+                index=old.index if snapshot.unavailable else snapshot.log_index,
+                project=snapshot.project,
+                source=source,
+                confirmed_at=old.confirmed_at if retained else now - snapshot.age,
+                unavailable=snapshot.unavailable,
+            )
+            self.refresh()
+
+    def apply(self, index: int, changes: Mapping[str, Config | None]) -> None:
+        """Applies one log entry, unless it was applied before."""
+        with self.updating():
+            if index <= self.published.index:
+                return
+            configs = {key: config for key, config in {**self.published.configs, **changes}.items() if config}
+            self.published = replace(self.published, configs=configs, index=index, source="live")
+            self.refresh()
+
+    def advance(self, index: int) -> None:
+        with self.updating():
+            self.published = replace(self.published, index=max(index, self.published.index))
+            self.after_listeners(partial(self._mark_applied, self.published.index))
+
+    def confirm(self, at: float) -> None:
+        with self.updating():
+            self.published = replace(self.published, source="live", confirmed_at=max(at, self.published.confirmed_at))
+
+    def validate(self, key: str, text: str) -> str | None:
+        """Returns the reason if a binding rejects the candidate."""
+        try:
+            for slot in self.view.bound:
+                if slot.key == key:
+                    slot.parse(text)
+        except SERVICE_ERRORS as error:
+            return f"Validation failed: {describe(error)}"
+        return None
+
+    def bind(self, slot: Slot) -> None:
+        with self.updating():
+            text = self.require_text(slot.key)
+            try:
+                parsed = slot.parse(text)
+            except Exception as error:
+                if not self._is_candidate(slot.key, text):
+                    self.failures[slot.key] = "parse"
+                    self.on_applied()
+                    raise ConfigError("invalid-value", f"Cannot parse {slot.key}: {describe(error)}") from None
+                self.on_candidate_failed(slot.key, f"Validation failed: {describe(error)}")
+                self.bind(slot)
+                return
+            if not self._is_candidate(slot.key, text):
+                slot.last_good_published = parsed
+            self.view = View(self.view.texts, {**self.view.bound, slot: parsed})
+
+    def refresh(self) -> None:
+        """Rebuilds the view from the published configs and the candidates. Call it while `updating`."""
+        old = self.view
+        texts = {**self.defaults, **{key: config.text for key, config in self.published.configs.items()}}
+        if self.overrides:
+            self.overrides.apply(texts)
+        texts.update(self.candidates)
+        for key in list(self.failures):
+            if texts.get(key) != old.texts.get(key):
+                del self.failures[key]
+        bound = dict(old.bound)
+        for slot in old.bound:
+            if texts.get(slot.key) != old.texts.get(slot.key):
+                bound[slot] = self._parse(slot, texts.get(slot.key)) or slot.last_good_published or bound[slot]
+            if not self._is_candidate(slot.key, bound[slot].text):
+                slot.last_good_published = bound[slot]
+        self.view = View(texts, {**self.view.bound, **bound})
+        for slot, before in old.bound.items():
+            if bound[slot].text != before.text:
+                self._notifications.append(partial(self._call_listeners, slot, before, bound[slot]))
+        self.after_listeners(partial(self._mark_applied, self.published.index))
+        self.after_listeners(lambda: self.on_applied())
+
+    def _is_candidate(self, key: str, text: str) -> bool:
+        return text == self.candidates.get(key) and text != self.published_text(key)
+
+    def _parse(self, slot: Slot, text: str | None) -> Parsed | None:
+        if text is None:
+            log.warning("%s was deleted, so its binding keeps the last good value.", slot.key)
+            return None
+        try:
+            return slot.parse(text)
+        except SERVICE_ERRORS as error:
+            log.error("Cannot parse %s, so its binding keeps the last good value: %s", slot.key, describe(error))
+            self.failures[slot.key] = "parse"
+            return None
+
+    def _mark_applied(self, index: int) -> None:
+        self.applied_index = index
+
+    def _notify(self) -> None:
+        notifying = self._notifying
+        while self._notifications and notifying.acquire(blocking=False):
+            try:
+                if self._notifications:
+                    self._notifications.popleft()()
+            finally:
+                notifying.release()
+
+    def _call_listeners(self, slot: Slot, before: Parsed, after: Parsed) -> None:
+        for listener in slot.listeners.copy().values():
+            try:
+                listener(before.value, after.value)
+            except SERVICE_ERRORS as error:
+                log.error("A listener for %s failed: %s", slot.key, describe(error))
+                if self._is_candidate(slot.key, after.text):
+                    self.on_candidate_failed(slot.key, f"A listener failed: {describe(error)}")
+                elif self.view.texts.get(slot.key) == after.text:
+                    self.failures[slot.key] = "listener"

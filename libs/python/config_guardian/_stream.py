@@ -1,0 +1,114 @@
+"""Follows the changes of one node, starting at the current index."""
+
+import json
+import threading
+from dataclasses import dataclass, field, replace
+
+from ._change_health import ChangeHealth
+from ._clock import Action, Clock
+from ._http import IDLE_TIMEOUT, NodeError, Transport
+from ._reads import with_query
+from ._reports import AppliedReports, Reporter
+from ._rollouts import Rollouts, parse_offers
+from ._settings import Node, Settings
+from ._store import Store
+from ._wire import parse_change, parse_events, parse_snapshot, split_array, split_object
+
+# A node whose state is older than this has lost contact with the cluster.
+MAX_NODE_AGE = 15
+
+
+@dataclass
+class Stream:
+    settings: Settings
+    store: Store
+    transport: Transport
+    reporter: Reporter
+    applied: AppliedReports
+    rollouts: Rollouts
+    health: ChangeHealth
+    clock: Clock
+    # It is set once the first stream has caught up, or has failed.
+    settled: threading.Event
+    _seen_events: set[str] = field(default_factory=set)
+
+    def follow(self, node: Node, on_activity: Action) -> bool:
+        """Returns whether the node ended the stream normally. Raises a NodeError if it cannot be opened."""
+        api_key, published = self.settings.api_key, self.store.published
+        is_same_project = published.project == api_key.project
+        # Index 0 requests a snapshot.
+        index = published.index if is_same_project and not published.unavailable else 0
+        headers = {"Last-Event-ID": str(index), **self.reporter.headers}
+        if self.settings.rollouts:
+            headers |= {"X-Config-Rollouts": "1", "X-Config-Health": "1"}
+        path = with_query("/v1/watch", self.settings.keys)
+        response = None
+        try:
+            with self.transport.open(node, path, headers, IDLE_TIMEOUT) as response:
+                self._begin(response.header("X-Config-Scope"), is_same_project)
+                for fields in parse_events(response.chunks()):
+                    if self.transport.is_stopped:
+                        break
+                    on_activity()
+                    self._handle(fields)
+                    if float(fields.get("age", 0)) / 1000 > MAX_NODE_AGE:
+                        return False
+                return True
+        except NodeError:
+            if response is None:
+                raise
+            return False
+        finally:
+            self.settled.set()
+
+    def _begin(self, scope: str, is_same_project: bool) -> None:
+        self._seen_events.clear()
+        self.applied.node_accepts_failures = False
+        if project := scope.partition("-")[0]:
+            self.settings.api_key.project = project
+            if is_same_project:
+                with self.store.updating():
+                    self.store.published = replace(self.store.published, project=project)
+
+    def _handle(self, fields: dict[str, str]) -> None:
+        if "data" in fields:
+            self._handle_event(fields.get("event", ""), fields["data"], fields.get("id", ""))
+        elif "id" in fields:
+            self.store.advance(int(fields["id"]))
+        if "age" in fields:
+            self._handle_heartbeat(self.clock.now() - float(fields["age"]) / 1000)
+
+    def _handle_event(self, event: str, data: str, event_id: str) -> None:
+        """An event from a later release is ignored, with its index, because its effect is unknown."""
+        match event:
+            case "change":
+                self.store.apply(int(event_id), dict([parse_change(data)]))
+            case "changes":
+                self.store.apply(int(event_id), dict(map(parse_change, split_array(data))))
+            case "resync":
+                self.store.load(parse_snapshot(data, 0, self.settings.api_key.project), self.clock.now())
+            case "candidates" if self.settings.rollouts:
+                offers = parse_offers(data, self.settings)
+                with self.store.updating():
+                    if offers:
+                        self.store.advance(int(split_object(data)["index"]))
+                    self.rollouts.offer(offers)
+                    self.rollouts.confirm(self.clock.now())
+                self.settled.set()
+            case "health" if self.settings.rollouts:
+                self.applied.node_accepts_failures = True
+                self.health.offer(json.loads(data)["window"])
+                if event not in self._seen_events and self.store.failures:
+                    self.applied.schedule()
+        self._seen_events.add(event)
+
+    def _handle_heartbeat(self, confirmed_at: float) -> None:
+        # A node that supports these events sends them before its first heartbeat.
+        if "candidates" not in self._seen_events:
+            self.rollouts.offer([])
+        if "health" not in self._seen_events:
+            self.health.offer(None)
+        self.rollouts.confirm(confirmed_at)
+        self.health.confirm(confirmed_at)
+        self.store.confirm(confirmed_at)
+        self.settled.set()

@@ -1,0 +1,182 @@
+import asyncio
+import io
+import unittest
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from typing import Any
+from unittest.mock import AsyncMock, Mock
+from wsgiref.util import FileWrapper
+
+import httpx
+
+from config_guardian import from_values
+from config_guardian._middleware import AsgiApp, Message, Receive, Send, WsgiApp
+from config_guardian._signals import Signals, count_between
+
+from .simulated_clock import SimulatedClock
+
+
+class SignalsTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.clock = SimulatedClock()
+        self.config = from_values({})
+        self.signals = self.config._lifecycle.signals = Signals(self.clock)
+        self.signals.start()
+        self.first_sample = self.signals.sample()
+
+    def count(self, signal: str) -> Any:
+        return count_between(self.first_sample, self.signals.sample()).get(signal)
+
+
+class WsgiTest(SignalsTest):
+    def call(self, app: WsgiApp, **environ: object) -> Any:
+        return self.config.wsgi(app)({"PATH_INFO": "/", "wsgi.file_wrapper": FileWrapper, **environ}, Mock())
+
+    def respond(self, status: int = 200, after: float = 0, body: Iterable[bytes] = (), **environ: object) -> Any:
+        def app(_environ: object, start_response: Any) -> Iterable[bytes]:
+            self.clock.advance(after)
+            start_response(f"{status} Reason", [])
+            return body
+
+        return self.call(app, **environ)
+
+    def test_responses_count_by_status(self) -> None:
+        for status in (200, 304, 302, 404, 503):
+            self.respond(status, after=0.25)
+        self.assertEqual(self.count("responses"), {"all": 5, "bad": 1})
+        self.assertEqual(self.count("refusals"), {"all": 4, "bad": 2})
+        self.assertEqual(self.count("latency"), {"all": 2, "totalMs": 500})
+
+    def test_an_exception_is_counted_and_passed_on(self) -> None:
+        with self.assertRaises(KeyError):
+            self.call(Mock(side_effect=KeyError))
+        self.assertEqual(self.count("responses"), {"all": 1, "bad": 1})
+
+    def test_a_body_streams_and_fails_only_by_its_own_exception(self) -> None:
+        closed = Mock()
+
+        def chunks() -> Iterator[bytes]:
+            try:
+                yield b"first"
+                raise KeyError
+            finally:
+                closed()
+
+        abandoned, broken = self.respond(body=chunks()), self.respond(body=chunks())
+        self.assertEqual(next(iter(abandoned)), b"first")
+        abandoned.close()
+        closed.assert_called_once()
+        self.assertRaises(KeyError, list, broken)
+        broken.close()
+        self.assertEqual(self.count("responses"), {"all": 2, "bad": 1})
+
+    def test_a_file_reaches_the_server_unwrapped(self) -> None:
+        file = FileWrapper(io.BytesIO())
+        self.assertIs(self.respond(body=file), file)
+
+    def test_probes_scrapes_and_websockets_are_not_responses(self) -> None:
+        self.respond(503, HTTP_USER_AGENT="kube-probe/1.33")
+        self.respond(HTTP_USER_AGENT="Prometheus/3.0")
+        self.call(Mock(return_value=[]), HTTP_SEC_WEBSOCKET_KEY="key")
+        self.clock.advance(15)
+        self.assertIsNone(self.count("responses"))
+        self.assertEqual(self.count("probes"), {"all": 15, "bad": 10})
+
+    def test_a_hung_request_stalls_after_ten_seconds_and_fails_once_after_thirty(self) -> None:
+        self.respond(after=39)
+        self.assertEqual(self.count("stalls"), {"all": 39, "bad": 30})
+        self.assertEqual(self.count("responses"), {"all": 1, "bad": 1})
+
+    def test_a_long_poll_is_no_stall_while_other_requests_finish_or_once_it_has_succeeded(self) -> None:
+        def poll(_environ: object, start_response: Any) -> Iterable[bytes]:
+            for _ in range(5):
+                self.respond(after=5)
+            start_response("200 OK", [])
+            return []
+
+        self.call(poll, PATH_INFO="/poll")
+        self.respond(after=25, PATH_INFO="/poll")
+        self.assertEqual(self.count("stalls"), {"all": 50, "bad": 0})
+
+    def test_an_open_stream_is_neither_a_stall_nor_a_failure(self) -> None:
+        self.respond(body=iter([b"event"]))
+        self.clock.advance(60)
+        self.assertEqual(self.count("stalls"), {"all": 60, "bad": 0})
+        self.assertEqual(self.count("responses"), {"all": 1, "bad": 0})
+
+
+class AsgiTest(SignalsTest):
+    def call(self, app: AsgiApp, kind: str = "http") -> None:
+        async def serve() -> None:
+            await self.config.asgi(app)({"type": kind, "path": "/", "headers": []}, AsyncMock(), self.send)
+
+        self.send = AsyncMock()
+        asyncio.run(serve())
+
+    def test_a_response_streams_and_ends_before_its_background_tasks(self) -> None:
+        async def app(scope: Message, receive: Receive, send: Send) -> None:
+            await send({"type": "http.response.start", "status": 200})
+            await send({"type": "http.response.body", "more_body": True})
+            self.assertEqual(self.send.await_count, 2)
+            self.clock.advance(0.5)
+            await send({"type": "http.response.body"})
+            self.clock.advance(5)
+
+        self.call(app)
+        self.assertEqual(self.count("latency"), {"all": 1, "totalMs": 500})
+
+    def test_an_exception_and_a_missing_response_are_failures(self) -> None:
+        self.assertRaises(KeyError, self.call, AsyncMock(side_effect=KeyError))
+        self.call(AsyncMock())
+        self.assertEqual(self.count("responses"), {"all": 2, "bad": 2})
+
+    def test_a_websocket_passes_through(self) -> None:
+        self.call(app := AsyncMock(), "websocket")
+        self.assertIs(app.call_args.args[2], self.send)
+        self.assertIsNone(self.count("responses"))
+
+    def test_a_blocked_loop_stalls_and_a_waiting_request_does_not(self) -> None:
+        async def app(scope: Message, receive: Receive, send: Send) -> None:
+            for _ in range(20):
+                self.clock.advance(1)
+                await asyncio.sleep(0)
+            self.clock.advance(5)
+
+        self.call(app)
+        self.assertEqual(self.count("stalls"), {"all": 25, "bad": 4})
+
+
+class TaskTest(SignalsTest):
+    def test_only_a_task_that_has_always_been_quick_stalls(self) -> None:
+        for name, duration in (("report", 60), ("report", 60), ("email", 1), ("email", 19)):
+            work = self.signals.begin_task(name)
+            self.clock.advance(duration)
+            self.signals.end_task(work, ok=True)
+        self.assertEqual(self.count("stalls"), {"all": 140, "bad": 10})
+
+
+class CallsTest(SignalsTest):
+    def test_errors_and_wrong_credentials_fail_and_each_call_counts_once(self) -> None:
+        results = [*map(httpx.Response, (200, 404, 401, 503)), httpx.ReadTimeout("slow")]
+        client = httpx.Client(transport=httpx.MockTransport(Mock(side_effect=results)))
+        self.config.track(self.config.track(client))
+        for _ in range(4):
+            client.get("http://localhost")
+        self.assertRaises(httpx.ReadTimeout, client.get, "http://localhost")
+        self.assertEqual(self.count("calls"), {"all": 5, "bad": 3})
+
+    def test_a_canceled_call_fails_only_if_it_has_waited_for_a_second(self) -> None:
+        async def cancel_after(seconds: float) -> None:
+            async def hang(request: httpx.Request) -> httpx.Response:
+                self.clock.advance(seconds)
+                call.cancel()
+                return await asyncio.Future[httpx.Response]()
+
+            client = self.config.track(httpx.AsyncClient(transport=httpx.MockTransport(hang)))
+            call = asyncio.create_task(client.get("http://localhost"))
+            with suppress(asyncio.CancelledError):
+                await call
+
+        asyncio.run(cancel_after(0.5))
+        asyncio.run(cancel_after(1))
+        self.assertEqual(self.count("calls"), {"all": 1, "bad": 1})
