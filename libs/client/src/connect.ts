@@ -31,11 +31,17 @@ import type { SignalSource } from './signals/signal-source';
 import { Trials } from './rollouts/trials';
 import { WindowReports } from './change-health/window-reports';
 
+/** The parts of a client through which the agent reports the failures of its service. */
+export interface ServiceClient {
+  readonly values: LiveValues;
+  readonly windows: Pick<WindowReports, 'usedKeys'>;
+}
+
 /** The process for which the agent reads the configs. */
 export interface ExternalService {
   /** Whether this config has ever been passed on to the service. */
   hasReceived(key: string): boolean;
-  onConnected(client: { readonly values: LiveValues; readonly windows: WindowReports }): void;
+  onConnected(client: ServiceClient): void;
 }
 
 /** Dependencies that tests and the agent can replace. */

@@ -19,6 +19,8 @@ export interface AgentValues {
   finishedCandidate?(key: string): AgentConfig | undefined;
   /** Halts the rollouts of these candidates, after which `get` returns the published values. */
   rejectCandidates?(reason: string, keys: string[]): void;
+  /** Reports that the published value cannot be served, until it changes. */
+  reportInvalid?(key: string): void;
   /** Resolves with the reason if the API key does not permit everything that the request needs. */
   findSpringRefusal?(request: SpringRequest): Promise<string | undefined>;
   keys(): readonly string[];

@@ -51,6 +51,8 @@ export const runAgent = (settings: AgentSettings): Promise<number> => new Agent(
 /** Values that are written to the files but not yet reported to the server as applied. */
 interface UnreportedWrite {
   readonly positions: LogPositions;
+  /** When the write read the values. */
+  readonly startedAt: number;
   /** The sequence number of the reload that it waits for. */
   readonly reload: number;
   /** When that reload was done. With `--health`, the write then waits for a good probe. */
@@ -103,7 +105,10 @@ class Agent {
     this.#served = new ServedValues(this.#projects);
     const variables = (): ServiceVariables =>
       restart ? this.#buildServiceVariables() : { variables: {}, fieldsWithNul: [] };
-    const onCrash = (reason: string): void => this.#projects.rejectCandidates(reason);
+    const onCrash = (reason: string): void => {
+      this.#projects.failures.onCrash();
+      this.#projects.rejectCandidates(reason);
+    };
     this.#service = service && new Service(service, variables, stopTimeoutMs, log, onCrash);
     this.#validate =
       settings.validateCommands.length > 0 ? createValidation(settings, this.#shutdown.signal) : undefined;
@@ -246,6 +251,7 @@ class Agent {
     const remainingMs = this.#loadedAt + readingTimeMs - performance.now();
     if (this.#validate && remainingMs > 0) await wait(remainingMs);
     const { positions } = this.#projects;
+    const startedAt = performance.now();
     const wasUpdated = this.#hasUpdates;
     this.#hasUpdates = false;
     const changedKeys = this.#unwrittenKeys;
@@ -256,6 +262,7 @@ class Agent {
     const { problems, validationError, rejectedKeys = [] } = result;
     const [problem] = problems;
     if (problem !== undefined || result.hasKeptNewerFile) for (const key of changedKeys) this.#unwrittenKeys.add(key);
+    if (!this.#isStopping) this.#projects.failures.onWrite([...rejectedKeys, ...result.unrenderableKeys]);
     this.#hasFailedValidation = validationError !== undefined;
     if (validationError !== undefined) {
       // Stopping the agent terminates a validation, which says nothing about the candidate.
@@ -276,7 +283,8 @@ class Agent {
     const needsReload = this.#reloadsAfterEveryChange || (this.settings.restart && this.#service?.isOutdated());
     if (result.hasChanged || (hasUpdates && needsReload)) this.#reloads.schedule();
     if (problem === undefined && validationError === undefined && !result.hasKeptNewerFile) {
-      this.#unreportedWrites = [...this.#unreportedWrites, { positions, reload: this.#reloads.latestSequence }];
+      const write = { positions, startedAt, reload: this.#reloads.latestSequence };
+      this.#unreportedWrites = [...this.#unreportedWrites, write];
       this.#reportApplied();
     }
     return result;
@@ -284,6 +292,7 @@ class Agent {
 
   #onReloaded(sequence: number): void {
     this.#metrics?.expectRestart();
+    this.#projects.failures.onReloaded();
     if (sequence === this.#reloads.latestSequence) {
       this.#files.clearPendingReload();
       this.#mayRunStaleCandidate = false;
@@ -314,6 +323,7 @@ class Agent {
   }
 
   #onProbe(error: string | undefined): void {
+    this.#projects.failures.onProbe(error === undefined);
     this.#reportApplied();
     if (error === undefined) {
       this.#log.warnIfNew('health', []);
@@ -332,6 +342,7 @@ class Agent {
   #onUnhealthy(reason: string): void {
     if (this.#isStopping) return;
     this.#log.warnIfNew('health', [reason]);
+    this.#projects.failures.onUnhealthy();
     // Before the reload, the service may not have the candidates. A failed reload counts: a candidate that crashes the
     // service leaves no process to signal.
     if (this.#reloads.wasAttempted) this.#projects.rejectCandidates(reason);
@@ -349,6 +360,7 @@ class Agent {
     const applied = writes[position];
     if (!applied) return;
     this.#unreportedWrites = writes.slice(position + 1);
+    this.#projects.failures.markApplied(applied.startedAt);
     this.#confirm(applied.positions);
   }
 
@@ -378,18 +390,21 @@ class Agent {
     }));
   }
 
-  /** Wraps an action that may restart the service, and whose failure rejects the candidates. */
+  /** Wraps an action that may restart the service, and whose failure counts against the latest values. */
   #supervise(action: ReloadAction): ReloadAction {
     const health = this.#health;
     return {
       run: async (...args) => {
-        const blamesCandidates = action === this.#service || this.#isServiceUp;
+        const blamesValues = action === this.#service || this.#isServiceUp;
         try {
           const run = (): Promise<string> => action.run(...args);
           if (!health) return await run();
           return await (action === this.#service ? health.duringRestart(run) : health.duringReload(run));
         } catch (error) {
-          if (blamesCandidates && !this.#isStopping) this.#projects.rejectCandidates((error as Error).message);
+          if (blamesValues && !this.#isStopping) {
+            this.#projects.failures.onReloadFailed();
+            this.#projects.rejectCandidates((error as Error).message);
+          }
           throw error;
         }
       },
@@ -398,15 +413,13 @@ class Agent {
 
   #buildServiceVariables(): ServiceVariables {
     const configs = this.#projects.keys().flatMap((key) => {
-      const config = this.#served.get(key);
+      const config = this.#served.peek(key);
       return config ? [{ key, content: parseStored(config.text) }] : [];
     });
     const { safeEnv, keepEnv } = this.settings;
-    const { variables, nested, invalidNames, tooLong, fieldsWithNul, unsafe, overridden, clashes } = toConfigVariables(
-      configs,
-      safeEnv,
-      keepEnv ? process.env : {},
-    );
+    const { variables, sourceKeys, nested, invalidNames, tooLong, fieldsWithNul, unsafe, overridden, clashes } =
+      toConfigVariables(configs, safeEnv, keepEnv ? process.env : {});
+    for (const key of sourceKeys) this.#projects.failures.markReceived(key, true);
     const describeSkipped = (reason: string, fields: readonly string[]): readonly string[] =>
       fields.length > 0 ? [`Skipped environment variables because ${reason}: ${fields.join(', ')}.`] : [];
     this.#log.warnIfNew('variables', [

@@ -1,7 +1,7 @@
 import type { AgentLog } from './agent-log';
 import { type AgentConfig, type AgentValues, findFinishedAfter } from './agent-values';
 import { EditCheck } from './outputs/edit-check';
-import type { Output, WriteOutcome } from './outputs/output';
+import { type Output, RenderError, type WriteOutcome } from './outputs/output';
 import { WrittenFile } from './outputs/written-file';
 import { WrittenFolder } from './outputs/written-folder';
 import type { AgentSettings } from './settings/agent-settings';
@@ -12,6 +12,8 @@ export interface WriteResult {
   readonly hasChanged: boolean;
   /** One error message for each output that failed. All other outputs are up to date. */
   readonly problems: readonly string[];
+  /** The configs that caused a problem because they do not fit their files. */
+  readonly unrenderableKeys: readonly string[];
   /** Whether a config is missing and no earlier run left a file for it. */
   readonly hasMissingConfig: boolean;
   /** Whether a file from an earlier run was kept because it may be newer than the values available now. */
@@ -168,6 +170,7 @@ export class FileSync {
       .flatMap((output) => [output.reloadMarker, output.candidateMarker])
       .filter(({ isSet }) => !isSet);
     const problems: string[] = [];
+    const unrenderableKeys: string[] = [];
     const outcomes = new Set<string>();
     const written: Output[] = [];
     for (const output of this.#outputs)
@@ -176,10 +179,12 @@ export class FileSync {
         written.push(output);
       } catch (error) {
         problems.push((error as Error).message);
+        if (error instanceof RenderError) unrenderableKeys.push(error.key);
       }
     const result = {
       hasChanged: outcomes.has('changed') || this.#hasDeferredChange,
       problems,
+      unrenderableKeys,
       hasMissingConfig: outcomes.has('missing'),
       hasKeptNewerFile: outcomes.has('kept'),
     };

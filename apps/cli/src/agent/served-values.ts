@@ -21,6 +21,12 @@ export class ServedValues implements AgentValues {
     return config && (this.#lastValid.get(key) ?? config);
   }
 
+  /** Like `get`, for a config that may turn out not to reach the service. */
+  peek(key: string): AgentConfig | undefined {
+    const config = this.projects.peek(key);
+    return config && (this.#lastValid.get(key) ?? config);
+  }
+
   keys(): readonly string[] {
     return this.projects.keys();
   }
@@ -31,6 +37,10 @@ export class ServedValues implements AgentValues {
 
   findSpringRefusal(request: SpringRequest): Promise<string | undefined> {
     return this.projects.findSpringRefusal(request);
+  }
+
+  reportInvalid(key: string): void {
+    this.projects.reportInvalid(key);
   }
 
   rejectCandidates(reason: string, keys: string[]): void {

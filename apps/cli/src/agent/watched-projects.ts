@@ -15,6 +15,7 @@ import { systemErrorReason } from '../files/system-error';
 import type { AgentLog } from './agent-log';
 import type { AgentConfig, AgentValues } from './agent-values';
 import { sleep, formatSeconds } from './delays';
+import { ServiceFailures } from './service-failures';
 import type { AgentSettings, ProjectSettings } from './settings/agent-settings';
 import { createSpringAccessCheck, type SpringAccessCheck } from './spring-access';
 import { createTlsReader, type PemTexts } from './tls-files';
@@ -35,6 +36,7 @@ export type LogPositions = readonly number[];
 
 /** Watches all configured projects. If several have the same key, the first project wins. */
 export class WatchedProjects implements AgentValues {
+  readonly failures = new ServiceFailures(systemRuntime.clock);
   #projects: readonly LiveConfigs[] = [];
   readonly #warnedKeys = new Set<string>();
   /** The projects whose candidates the agent has passed on to the service, by key. Only these can be at fault. */
@@ -58,6 +60,13 @@ export class WatchedProjects implements AgentValues {
   }
 
   get(key: string): AgentConfig | undefined {
+    const config = this.peek(key);
+    this.failures.markReceived(key, config !== undefined);
+    return config;
+  }
+
+  /** Like `get`, for a config that may turn out not to reach the service. */
+  peek(key: string): AgentConfig | undefined {
     // A config that cannot be served still hides the one with the same key in a later project.
     const live = this.#projects.find((project) => project.has(key) || project.status.unavailable?.includes(key));
     if (!live?.has(key)) return undefined;
@@ -95,6 +104,10 @@ export class WatchedProjects implements AgentValues {
   /** Rejects candidates that the service was given, which halts their rollouts. */
   rejectCandidates(reason: string, keys = [...this.#usedCandidates.keys()]): void {
     for (const key of keys) this.#usedCandidates.get(key)?.reject(key, reason);
+  }
+
+  reportInvalid(key: string): void {
+    this.#projects.find((project) => project.has(key))?.reportInvalid(key);
   }
 
   keys(): readonly string[] {
@@ -230,7 +243,8 @@ export class WatchedProjects implements AgentValues {
     let apiKey = '';
     const loadKey = async (): Promise<string> => (apiKey = await readKeyFile(project.apiKeyFile));
     const check = createSpringAccessCheck(project.urls, () => apiKey, this.#readTls);
-    const live = await connectWithRuntime({ ...options, apiKey: loadKey }, this.#runtime);
+    const runtime = { ...this.#runtime, service: this.failures.serviceFor(project) };
+    const live = await connectWithRuntime({ ...options, apiKey: loadKey }, runtime);
     this.#springChecks.set(live, check);
     // With configs missing, a service would start without its variables, a directory would lose a file, and --once
     // would report success.
@@ -267,7 +281,7 @@ export class WatchedProjects implements AgentValues {
 
   #isUnknown(key: string, projectIndex: number): boolean {
     const live = this.#projects[projectIndex];
-    return !live?.has(key) && !live?.status.unavailable?.includes(key);
+    return live?.version(key) === undefined && !live?.status.unavailable?.includes(key);
   }
 
   #warnAboutUnknownKeys(): void {

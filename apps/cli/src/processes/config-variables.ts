@@ -9,6 +9,8 @@ import { isUnsafeVariable } from './unsafe-variables';
  */
 export interface ConfigVariables {
   readonly variables: Readonly<Record<string, string>>;
+  /** The configs that supply at least one of `variables`. */
+  readonly sourceKeys: ReadonlySet<string>;
   readonly nested: readonly string[];
   readonly invalidNames: readonly string[];
   readonly tooLong: readonly string[];
@@ -65,5 +67,6 @@ export function toConfigVariables(
       } else if (variables[name] !== text) clashes.push({ name, firstKey, secondKey: key });
     }
   }
-  return { variables, nested, invalidNames, tooLong, fieldsWithNul, unsafe, overridden, clashes };
+  const sourceKeys = new Set(keyByVariable.values());
+  return { variables, sourceKeys, nested, invalidNames, tooLong, fieldsWithNul, unsafe, overridden, clashes };
 }

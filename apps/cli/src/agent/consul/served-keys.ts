@@ -67,6 +67,7 @@ export class ServedKeys {
         const message = `Cannot serve ${key} as ${mapping.form} at "${mapping.path}". ${(error as Error).message}`;
         this.log.warnIfNew(`consul ${mapping.path}`, [message]);
         if (config.isCandidate) this.values.rejectCandidates(message, [key]);
+        else this.values.reportInvalid?.(key);
         // The rejection also removes the other candidates of the rollout, which may have been read already.
         if (config.isCandidate && !this.values.get(key)?.isCandidate) return this.read(range);
         throw new RequestError(500, 'internal-error', message);

@@ -43,6 +43,16 @@ export interface Output {
   waitForCleanup?(): Promise<void>;
 }
 
+/** A config's value does not fit its file. Unlike a full disk, that is the fault of the config. */
+export class RenderError extends Error {
+  constructor(
+    readonly key: string,
+    message: string,
+  ) {
+    super(message);
+  }
+}
+
 /** Renders the file's content, or returns undefined if the config does not exist. */
 export function renderFile(file: FileSettings, values: AgentValues, log: AgentLog): string | undefined {
   const { key, tokens, path, format, safeEnv, isUnlisted } = file;
@@ -54,7 +64,8 @@ export function renderFile(file: FileSettings, values: AgentValues, log: AgentLo
   let json = config.text;
   if (tokens || isEnvFormat(format)) {
     const value = valueAt(parseStored(json), tokens ?? []);
-    if (value === undefined) throw new Error(`Cannot write ${source} to ${path}: the config has no such value.`);
+    if (value === undefined)
+      throw new RenderError(key, `Cannot write ${source} to ${path}: the config has no such value.`);
     // A .env file becomes the environment of the program that loads it.
     const unsafe = isEnvFormat(format) ? findUnsafeFields(value, `${key}#${pointerOf(tokens ?? [])}`) : [];
     if (unsafe.length > 0) warn(describeUnsafeVariables(unsafe, safeEnv === true));
@@ -67,7 +78,8 @@ export function renderFile(file: FileSettings, values: AgentValues, log: AgentLo
     return text;
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
-    throw new Error(
+    throw new RenderError(
+      key,
       `Cannot write ${source} to ${path}: ${error.message} ${textHint ?? 'A .json file supports any value.'}`,
     );
   } finally {
