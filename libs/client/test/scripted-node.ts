@@ -53,6 +53,8 @@ export class ScriptedNode {
   servesPartially = true;
   /** The `rollouts` of the `candidates` event as JSON text, or null to act as a node that offers none. */
   rollouts: string | null = null;
+  /** The data of the `health` event, or null to act as a node that does not watch changes. */
+  health: { readonly window: object | null } | null = null;
   /** Returns the status code for a report. */
   reportStatus: (body: string) => number = () => 204;
   readonly requests: RecordedRequest[] = [];
@@ -120,6 +122,11 @@ export class ScriptedNode {
   offer(rollouts: readonly object[] | string): void {
     this.rollouts = typeof rollouts === 'string' ? rollouts : JSON.stringify(rollouts);
     this.send(this.#candidates());
+  }
+
+  offerWindow(offered: object | null): void {
+    this.health = { window: offered };
+    this.send(this.#health());
   }
 
   sendHeartbeat(): void {
@@ -214,10 +221,15 @@ export class ScriptedNode {
     if (headers['last-event-id'] === '0')
       response.write(`id: ${this.index}\nevent: resync\ndata: ${this.#snapshot()}\n\n`);
     else for (const { index, frame } of this.#log) if (index > Number(headers['last-event-id'])) response.write(frame);
+    if (headers['x-config-health'] === '1' && this.health !== null) response.write(this.#health());
     if (headers['x-config-rollouts'] === '1' && this.rollouts !== null) response.write(this.#candidates());
     response.write(this.#heartbeat());
     this.#onStream?.();
     this.#onStream = undefined;
+  }
+
+  #health(): string {
+    return `event: health\ndata: ${JSON.stringify(this.health)}\n\n`;
   }
 
   #candidates(): string {

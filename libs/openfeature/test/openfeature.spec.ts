@@ -155,6 +155,25 @@ describe('ConfigGuardianProvider with its own connection', () => {
     }
   });
 
+  it('reports the evaluated configs as used, and a flag that has lost its type as a failure', async () => {
+    node.change({ misread: 1, unread: 1 });
+    const provider = new ConfigGuardianProvider(options());
+    await OpenFeature.setProviderAndWait('own', provider);
+    const client = OpenFeature.getClient('own');
+    await client.getNumberValue('limit', 0);
+    await client.getNumberValue('missing', 0);
+    await client.getStringValue('misread', '');
+    node.change({ limit: 'ten' });
+    const keys = ['limit', 'missing', 'unread'];
+    const counters = { warmUpMs: 0, beforeMs: 0, recentMs: 0 };
+    node.offerWindow({ id: 1, ageMs: 0, change: { index: 1, ageMs: 0 }, keys, reportMs: 5_000, counters });
+    const report = await eventually('a report', () => node.requestsTo('/v1/watch/counters')[0]);
+    expect(JSON.parse(report.body).used).toEqual(['limit', 'missing']);
+    await client.getNumberValue('limit', 0);
+    await provider.onClose();
+    expect(leaveReports().map(({ body }) => JSON.parse(body).failures)).toEqual([[{ key: 'limit', kind: 'parse' }]]);
+  });
+
   it('aborts initialization on close, and closes a connection that succeeds later', async () => {
     node.mode = 'stopping';
     const provider = new ConfigGuardianProvider(options());

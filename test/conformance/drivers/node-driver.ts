@@ -35,6 +35,17 @@ async function connect(options: Options, env: Variables): Promise<void> {
   client = await connectWithRuntime(allOptions as ConnectOptions, { clock, random: () => 0 });
 }
 
+/** The Node SDK has no bindings, so this does what a service that parses a config would do. */
+function bind(key: string): void {
+  const configs = requireClient();
+  const parsePublished = (): void => {
+    if (configs.has(key) && configs.publishedText(key) === '"invalid"') configs.reportInvalid(key);
+  };
+  configs.validate(key, (value) => value !== 'invalid');
+  configs.on(parsePublished, { passive: true });
+  parsePublished();
+}
+
 function listen(key: string, alsoRead: string | undefined): void {
   requireClient().on(key, ({ before = null, after = null }) => {
     calls.push({
@@ -61,7 +72,7 @@ function execute(request: Command): unknown {
     case 'status':
       return { unavailable: [], ...requireClient().status };
     case 'bind':
-      return void requireClient().validate(request.key, (value) => value !== 'invalid');
+      return bind(request.key);
     case 'listen':
       return listen(request.key, request.alsoRead);
     case 'calls':
