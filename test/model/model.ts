@@ -52,7 +52,10 @@ export class Project {
   approvers: readonly Reviewer[] = [];
   readonly letsReview = (person: Reviewer): boolean => this.approvers.length === 0 || this.approvers.includes(person);
   /** The values that an undo would restore, and when they were replaced. */
-  readonly keptSecrets = new Map<string, { readonly value: string; readonly at: number }>();
+  readonly keptSecrets = new Map<
+    string,
+    { readonly value: string; readonly at: number; readonly wasProtected: boolean }
+  >();
   readonly rotations: Rotation[] = [];
   requiresStages = false;
   safeguardedAt = 0;
@@ -414,7 +417,8 @@ export class Model {
   putSecret(project: Project, name: string, value: string, { keeps = false } = {}): void {
     const previous = project.secrets.get(name);
     this.#noteSecretWrite(project, name);
-    if (keeps && previous) project.keptSecrets.set(name, { value: previous, at: this.now });
+    if (keeps && previous)
+      project.keptSecrets.set(name, { value: previous, at: this.now, wasProtected: project.protectsSecrets });
     project.secrets.set(name, value);
     const users = project.configs.filter(({ content }) => content?.['/password'] === name);
     for (const { content, baseVersion, versions } of users) versions.push({ at: this.now, content, baseVersion });

@@ -156,7 +156,7 @@ export const rotationOperations: Readonly<Record<string, Operation>> = {
           const kept = project.keptSecrets.get(name) ?? refuse('nothing was kept');
           const ageMs = model.now - kept.at;
           if (ageMs >= 7 * 24 * 60 * minuteMs) refuse('the kept value has expired');
-          const isInWindow = ageMs < undoWindowMs && project.protectedAt < kept.at;
+          const isInWindow = ageMs < undoWindowMs && kept.wasProtected;
           if (project.protectsSecrets && !isInWindow && !isAllowedEmergency(intent)) refuse('too late');
           model.putSecret(project, name, kept.value);
         },

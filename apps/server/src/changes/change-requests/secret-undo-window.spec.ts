@@ -1,8 +1,10 @@
 import { ChangeRequestMachine, formatOutcome } from '../../../../../test/support/changes/change-request-machine';
 import { root } from '../../../../../test/support/content/config-machine';
+import { newestClusterVersion } from '../../common/release';
 import { reencryptAllSecrets } from '../../content/secret-values/commands/reencrypt-secrets.command';
 import { putSecretInEmergency } from '../../content/secrets/commands/put-secret.command';
 import { undoSecretV3 } from '../../content/secrets/commands/undo-secret.command';
+import { hourMs } from '../../content/write-gate/write-policy.rules';
 import { changeRequests } from '../../content/write-gate/tables/change-request.table';
 import { setProtectionV2 } from './commands/set-protection.command';
 
@@ -18,12 +20,15 @@ const write = (version: number) => ({
 });
 
 /** Rotates a secret, under a protection with these settings if there are any. */
-function aRotation(initialSettings?: object) {
+function aRotation(initialSettings?: object, clusterVersion: number = newestClusterVersion) {
   const { machine } = new ChangeRequestMachine();
+  machine.state.clusterVersion = clusterVersion;
   const defaults = { projectId, approvals: 1, undoHours: 24, emergency: 'admin', secrets: true } as const;
   const protect = (settings: object = {}) => machine.run(setProtectionV2, { ...defaults, ...settings }, root);
-  const undo = (actor: string, fields: object = {}): string =>
-    formatOutcome(machine.attempt(undoSecretV3, { ...write(3), ...fields }, { actor }));
+  const undo = (actor: string, fields: object = {}, hoursLater = 0): string => {
+    const at = machine.machine.position.lastAtMs + hoursLater * hourMs;
+    return formatOutcome(machine.attempt(undoSecretV3, { ...write(3), ...fields }, { actor, at }));
+  };
   if (initialSettings) protect(initialSettings);
   const leak = { id: 'leak', reason: 'It has leaked.' };
   for (const version of [1, 2])
@@ -32,8 +37,27 @@ function aRotation(initialSettings?: object) {
 }
 
 describe('the undo of a protected secret', () => {
-  it('needs no approval for a recent rotation under that protection', () => {
-    expect(aRotation({}).undo('editor')).toBe('applied');
+  it.each([
+    { before: 24, after: 24, hoursLater: 23, outcome: 'applied' },
+    { before: 24, after: 2, hoursLater: 1, outcome: 'applied' },
+    { before: 24, after: 2, hoursLater: 2, outcome: 'approval-required' },
+    { before: 2, after: 24, hoursLater: 1, outcome: 'applied' },
+    { before: 2, after: 24, hoursLater: 2, outcome: 'approval-required' },
+  ])(
+    'has the shorter of the windows before and after a new protection: %j',
+    ({ before, after, hoursLater, outcome }) => {
+      const { machine, protect, undo } = aRotation({ undoHours: before });
+      protect({ undoHours: after, approvals: 2 });
+      machine.run(reencryptAllSecrets, { items: [write(1), write(2)] });
+      expect(undo('editor', {}, hoursLater)).toContain(outcome);
+    },
+  );
+
+  it('needs an unchanged protection for a rotation at cluster version 6, which records no window', () => {
+    expect(aRotation({}, 6).undo('editor')).toBe('applied');
+    const { protect, undo } = aRotation({}, 6);
+    protect();
+    expect(undo('editor')).toMatch(/^approval-required/);
   });
 
   it.each([

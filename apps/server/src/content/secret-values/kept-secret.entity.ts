@@ -24,6 +24,15 @@ export class KeptSecretEntity {
   @Column({ ...timestamp, name: 'expires_at' })
   readonly expiresAt: string;
 
+  /** Unset if the secret was not protected, or the cluster version was below 7. */
+  @Column({
+    name: 'undo_hours',
+    type: 'integer',
+    nullable: true,
+    comment: 'The undo window at the time of the rotation.',
+  })
+  readonly undoHours?: number | null;
+
   @Column({ ...safeInteger, name: 'mod_index' })
   readonly modIndex: number;
 }

@@ -6,12 +6,12 @@ import { protectionOf } from '../../access/projects/protection.rules';
 import type { Caller } from '../../common/caller';
 import { rejectionWithAdvice } from '../../common/problems/rejected';
 import type { Rejected } from '../../common/problems/rejected';
-import type { ApplyContext } from '../../storage/consensus/command';
+import type { ApplyContext, VersionChain } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 import { findReferencingConfigs, findReferencingCandidates } from '../configs/secret-usage';
 import type { SecretEntity } from '../secret-values/secret.entity';
-import { secrets } from '../secret-values/secrets.table';
+import { keptSecrets, secrets } from '../secret-values/secrets.table';
 import type { Emergency } from '../write-gate/change-intent.rules';
 import { recordEmergency } from '../write-gate/enforce-protection.rules';
 import { safeguardsOf, allowsStages, stagesRequiredError } from '../write-gate/safeguards.rules';
@@ -41,20 +41,19 @@ export const rotationTitle = (name: string, { isUndo = false } = {}): string =>
 export const protectsSecrets = (state: StateView, projectId: string): boolean =>
   protectionOf(state, projectId)?.secrets === true;
 
-/** Decides whether the last rotation of a protected secret can be undone without approval. */
-export type UndoWindow = (secret: SecretEntity, protection: ProtectionEntity, atMs: number) => boolean;
+/** From this cluster version on, a kept value records the undo window of its rotation. */
+export const recordedUndoWindows = { since: 7 } as const satisfies VersionChain;
 
-export const isWithinUndoHours: UndoWindow = ({ updatedAt }, { undoHours }, atMs) =>
-  atMs < Date.parse(updatedAt) + undoHours * hourMs;
+/** Returns for how many hours the last rotation of a protected secret can be undone without approval. */
+export type UndoWindow = (protection: ProtectionEntity, secret: SecretEntity, state: StateView) => number;
 
-/**
- * Protecting a project, or lengthening its window, must not open a window for an earlier rotation. So, as for a deleted
- * config, the protection must be unchanged since. The index alone cannot tell, because a re-encryption advances it.
- */
-export const isInUndoWindow: UndoWindow = (secret, protection, atMs) =>
-  protection.modIndex < secret.modIndex &&
-  protection.updatedAt <= secret.updatedAt &&
-  isWithinUndoHours(secret, protection, atMs);
+/** As for a config, a later protection can shorten the window, but cannot open or lengthen it. */
+export const undoHoursOfRotation: UndoWindow = (protection, secret, state) => {
+  const recordedHours = state.of(keptSecrets).get(secret.projectId, secret.name)?.undoHours;
+  // Without a record, the protection must be older. The index alone cannot tell, because a re-encryption advances it.
+  const isProtectionOlder = protection.modIndex < secret.modIndex && protection.updatedAt <= secret.updatedAt;
+  return isProtectionOlder ? protection.undoHours : Math.min(recordedHours ?? 0, protection.undoHours);
+};
 
 /** A write of a secret without a change request. */
 export interface DirectWrite extends Pick<SecretEntity, 'projectId' | 'name'> {
@@ -80,7 +79,8 @@ export function authorizeDirectWrite(
   // can bring them into use.
   const current = state.of(secrets).get(projectId, name);
   if (!protection?.secrets || !current) return { kind: 'needs-no-approval' };
-  if (undoWindow?.(current, protection, atMs)) return { kind: 'needs-no-approval' };
+  if (undoWindow && atMs < Date.parse(current.updatedAt) + undoWindow(protection, current, state) * hourMs)
+    return { kind: 'needs-no-approval' };
   if (!emergency) {
     const cause = undoWindow
       ? `The undo window for the secret ${name} has closed.`

@@ -44,7 +44,7 @@ import {
 import { secrets } from '../secret-values/secrets.table';
 import { FutureUsage } from './future-usage';
 import { pendingRotationsOf } from './pending-rotations.rules';
-import { authorizeDirectWrite, isInUndoWindow, protectsSecrets } from './secret-protection.rules';
+import { authorizeDirectWrite, protectsSecrets, undoHoursOfRotation } from './secret-protection.rules';
 import type { PutSecretDto, SecretDto, UndoSecretDto } from './secrets.dto';
 import { findRotationWarnings } from './rotation-warnings';
 
@@ -145,7 +145,7 @@ export class SecretsService {
       this.#requireNoUnpublishedRotation(current, dto, context);
       const value = this.values.decrypt(keptValueOf(state, secret, now) ?? rejectNotKept(secret.name));
       // The command's older versions, which run during an upgrade, do not enforce this window.
-      authorizeDirectWrite(state, { ...secret, emergency, undoWindow: isInUndoWindow }, context, now);
+      authorizeDirectWrite(state, { ...secret, emergency, undoWindow: undoHoursOfRotation }, context, now);
       const write = await this.prepareWrite(secret, value, expectedVersion);
       return emergency ? { ...write, emergency } : write;
     };

@@ -1,4 +1,4 @@
-import { extendedProtection } from '../../../access/projects/protection.rules';
+import { extendedProtection, protectionOf } from '../../../access/projects/protection.rules';
 import { reject } from '../../../common/problems/rejected';
 import type { ConfigEntity } from '../../configs/tables/config.entity';
 import { configsChanged, configUpdated } from '../../configs/config.events';
@@ -24,7 +24,7 @@ import { candidates } from '../../write-gate/tables/rollouts.table';
 import { secretPut } from '../../secret-values/secret.events';
 import { withSecretVersion } from '../../secret-values/secret.rules';
 import { keptSecrets, secrets, pendingSecrets } from '../../secret-values/secrets.table';
-import { enforceSecretProtection } from '../secret-protection.rules';
+import { enforceSecretProtection, recordedUndoWindows } from '../secret-protection.rules';
 
 export interface SecretName {
   readonly projectId: string;
@@ -97,7 +97,10 @@ function keepValue(
 ): void {
   if (!sealed) return;
   const expiresAt = new Date(context.atMs + keepForMs).toISOString();
-  state.of(keptSecrets).put({ projectId, name, version, sealed, expiresAt, modIndex: context.index });
+  const kept = { projectId, name, version, sealed, expiresAt, modIndex: context.index };
+  const protection = protectionOf(state, projectId);
+  const recordsWindow = protection?.secrets && state.clusterVersion >= recordedUndoWindows.since;
+  state.of(keptSecrets).put(recordsWindow ? { ...kept, undoHours: protection.undoHours } : kept);
 }
 
 export interface DirectSecretWrite extends SecretWrite {

@@ -4,7 +4,7 @@ import { defineCommand } from '../../../storage/consensus/command';
 import { keptValueOf } from '../../secret-values/secret.rules';
 import { keptSecrets } from '../../secret-values/secrets.table';
 import { withIntent } from '../../write-gate/change-intent.rules';
-import { enforceSecretProtection, isInUndoWindow, isWithinUndoHours } from '../secret-protection.rules';
+import { enforceSecretProtection, recordedUndoWindows, undoHoursOfRotation } from '../secret-protection.rules';
 import type { UndoWindow } from '../secret-protection.rules';
 import { putSecret, writeSecret } from './put-secret.command';
 
@@ -23,7 +23,7 @@ export const undoSecret: typeof putSecret = defineCommand({
   ...putSecret,
   type: 'secret.undo',
   since: 5,
-  apply: applyUndoWithin(isWithinUndoHours),
+  apply: applyUndoWithin(({ undoHours }) => undoHours),
   audit: (payload, result) => ({
     ...putSecret.audit(payload, result),
     summary: withIntent(`undo the rotation of secret ${payload.name}`, payload),
@@ -43,9 +43,9 @@ export const undoSecretInEmergency: typeof putSecret = defineCommand({
 export const undoSecretV3: typeof putSecret = defineCommand({
   ...undoSecret,
   version: 3,
-  since: 7,
+  since: recordedUndoWindows.since,
   before: { command: undoSecretInEmergency, payload: (payload) => payload },
-  apply: applyUndoWithin(isInUndoWindow),
+  apply: applyUndoWithin(undoHoursOfRotation),
 });
 
 export const rejectNotKept = (name: string): never =>
