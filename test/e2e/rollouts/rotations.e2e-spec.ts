@@ -44,12 +44,19 @@ describe('an unprotected secret', () => {
 
   it('keeps its rollout if a second rotation repeats the current value', async () => {
     await suite.rollouts.connect({ instance: 'only' });
-    // A rotation that is not published immediately must not confirm a guess.
+    // A rotation that has no immediate effect must not confirm a guess.
     await open({ value: 'current', stages: longStages });
     const { id } = await open({ stages: longStages, publishOnApproval: true });
 
     expectProblem(await rotate({ value: 'current' }), 400, 'validation-failed');
-    expect(await get(`/v1/requests/${id}`)).toMatchObject({ state: 'approved', rollout: { state: 'running' } });
+    expectProblem(await rotate({ value: 'current', stages: longStages }), 400, 'validation-failed');
+    // This protection requires approval of a change request, but still lets editors write secrets directly.
+    await suite.requests.protect(suite.shop).expect(200);
+    expectProblem(await rotate({ value: 'current' }), 400, 'validation-failed');
+    expect(await get(`/v1/requests/${id}`)).toMatchObject({ rollout: { state: 'running' } });
+
+    await open({ value: 'different', stages: longStages });
+    expect(await get(`/v1/requests/${id}`)).toMatchObject({ state: 'withdrawn' });
   });
 
   it('is listed with its pending rotation, until that is outdated', async () => {
@@ -142,6 +149,21 @@ describe('a protected secret', () => {
       expectProblem(await put({ value, keepPrevious: true, emergency: 'A guess' }), 403, 'forbidden');
       const request = await open({ value });
       expect(request).toMatchObject({ state: 'open', hash: hash('sha256', request.id, 'hex') });
+    }
+  });
+
+  it('keeps its rollout if a second rotation is strict, whether its guess is right or wrong', async () => {
+    await suite.rollouts.connect({ instance: 'only' });
+    for (const value of ['current', 'wrong']) {
+      const { id } = await open({ stages: longStages, publishOnApproval: true });
+      await approve(id);
+      const guess = { value, stages: longStages };
+      const warnings = [{ code: 'rollout-interrupted', requestId: id }];
+
+      expect((await rotate(guess).query({ strict: true })).body).toMatchObject({ code: 'risky-change', warnings });
+      expect(await get(`/v1/requests/${id}`)).toMatchObject({ rollout: { state: 'running' } });
+      expect(await open(guess)).toMatchObject({ state: 'open', warnings });
+      expect(await get(`/v1/requests/${id}`)).toMatchObject({ state: 'withdrawn' });
     }
   });
 

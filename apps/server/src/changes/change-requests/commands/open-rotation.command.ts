@@ -1,5 +1,6 @@
 import { extendedProtection } from '../../../access/projects/protection.rules';
 import { projectRole } from '../../../access/roles/roles.permissions';
+import type { Caller } from '../../../common/caller';
 import { reject } from '../../../common/problems/rejected';
 import { secrets, pendingSecrets } from '../../../content/secret-values/secrets.table';
 import type { SecretName } from '../../../content/secrets/commands/put-secret.command';
@@ -8,8 +9,10 @@ import type { Rotation } from '../../../content/secrets/secret-protection.rules'
 import type { RequestOptions } from '../../../content/write-gate/change-intent.rules';
 import { optionsOf } from '../../../content/write-gate/change-intent.rules';
 import { uneditableRequestRow, recordEvent } from '../../../content/write-gate/change-request.rules';
+import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
 import { defineCommand } from '../../../storage/consensus/command';
+import type { StateView } from '../../../storage/consensus/state/state';
 import { findSuperseded } from '../rules/author-access.rules';
 import { requireStageableConfigs } from '../rules/rotation.rules';
 import type { ChangeRequestResult } from '../rules/write-change-request.rules';
@@ -24,6 +27,19 @@ export interface OpenRotation extends SecretName, Omit<RequestOptions, 'reverts'
   readonly keepPrevious: boolean;
 }
 
+const sourceOf = (name: string): string => `secret ${name}`;
+
+/**
+ * Change requests with the same author and `source` supersede each other. Users can give any `source` to an ordinary
+ * change request, so only rotations count here.
+ */
+export const findReplacedRotations = (
+  state: StateView,
+  author: Caller,
+  secret: SecretName,
+): readonly ChangeRequestEntity[] =>
+  findSuperseded(state, author, sourceOf(secret.name), [secret]).filter(({ rotation }) => rotation);
+
 /** Opens a change request that rotates a secret. It replaces the author's earlier one for that secret. */
 export const openRotation = defineCommand<OpenRotation, ChangeRequestResult>({
   type: 'request.open-rotation',
@@ -36,13 +52,8 @@ export const openRotation = defineCommand<OpenRotation, ChangeRequestResult>({
     const current =
       state.of(secrets).get(projectId, name) ??
       reject('secret-not-found', `The secret ${name} does not exist. Create it without a change request.`);
-    // Change requests with the same author and `source` supersede each other. Users can give any `source` to an ordinary
-    // change request, so only rotations count here.
-    const source = `secret ${name}`;
-    const affectedProjects = [{ projectId }];
-    const replaced = findSuperseded(state, context, source, affectedProjects).filter(({ rotation }) => rotation);
     // The withdrawal precedes the checks, because it frees a place under the limit. A rejection rolls it back.
-    for (const earlier of replaced)
+    for (const earlier of findReplacedRotations(state, context, payload))
       withdraw(state, earlier, 'A newer rotation by the same author replaces it.', context);
     enforceChangeRequestLimit(state, projectId);
     if (payload.stages) requireStageableConfigs(state, payload);
@@ -54,11 +65,11 @@ export const openRotation = defineCommand<OpenRotation, ChangeRequestResult>({
       ...uneditableRequestRow({ id: requestId, projectId, title: rotationTitle(name) }, context),
       ...optionsOf(payload),
       tokenId: context.token?.tokenId ?? null,
-      source,
+      source: sourceOf(name),
       rotation,
     });
     state.of(pendingSecrets).put({ requestId, projectId, name, sealed, modIndex: context.index });
-    recordEvent(state, changeRequest, affectedProjects, { type: 'opened', note }, context);
+    recordEvent(state, changeRequest, [{ projectId }], { type: 'opened', note }, context);
     return resultOf(state, changeRequest);
   },
   audit: ({ requestId, projectId, name }) =>

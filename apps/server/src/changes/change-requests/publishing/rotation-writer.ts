@@ -3,12 +3,14 @@ import { randomUUID } from 'node:crypto';
 import type { RequestContext } from '../../../common/http/request-context';
 import { SecretValues } from '../../../content/secret-values/secret-values';
 import type { SecretName } from '../../../content/secrets/commands/put-secret.command';
+import { protectsSecrets } from '../../../content/secrets/secret-protection.rules';
 import { SecretsService } from '../../../content/secrets/secrets.service';
 import { approvalsNeeded } from '../../../content/write-gate/change-request.rules';
+import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { validateAndPropose } from '../../../storage/consensus/validate-and-propose';
 import type { OpenRotation } from '../commands/open-rotation.command';
-import { openRotation } from '../commands/open-rotation.command';
+import { findReplacedRotations, openRotation } from '../commands/open-rotation.command';
 import type { PublishRotation } from '../commands/publish-rotation.command';
 import { publishRotation } from '../commands/publish-rotation.command';
 import { parseRolloutOptions } from '../input/parse-change-request';
@@ -23,8 +25,9 @@ import { findRotationWarnings } from '../../../content/secrets/rotation-warnings
  * changes meanwhile.
  *
  * Editors may replace a secret, but not read it. The error "this is already the value" would let an editor confirm a
- * guess. So the new value is compared with the current one only at publication, or when opening a rotation that is
- * published immediately. There, a wrong guess cannot go unnoticed, because it replaces the secret.
+ * guess. So a protected secret is compared with the new value only at publication. Any editor can get that error for
+ * an unprotected one by writing it directly, so opening compares it too, if a wrong guess cannot go unnoticed: it would
+ * replace the secret, or end the author's rollout.
  */
 @Injectable()
 export class RotationWriter {
@@ -40,13 +43,17 @@ export class RotationWriter {
     const keepPrevious = dto.keepPrevious ?? true;
     const options = parseRolloutOptions(this.consensus.state, dto);
     const buildPayload = async (): Promise<OpenRotation> => {
-      if (!options.stages)
-        context.warningReport?.record(findRotationWarnings(this.consensus.state, secret.projectId, secret.name));
+      const replacedRolloutId = this.#findReplacedRolloutId(secret, context);
+      const warnings = findRotationWarnings(this.consensus.state, secret.projectId, secret.name);
+      // With stages, the only risk is to the rollout that this rotation replaces.
+      context.warningReport?.record(
+        warnings.filter((warning) => !options.stages || warning.requestId === replacedRolloutId),
+      );
       if (keepPrevious) this.secrets.requireCurrentDecryptable(secret);
       const sealed = await this.secrets.preparePending(secret, requestId, dto.value);
       const payload = { ...secret, requestId, sealed, note: dto.note || null, keepPrevious, ...options };
       // Opening withdraws the author's earlier rotation, so a publication that would fail is rejected before that.
-      if (keepPrevious && this.#isPublishedOnOpening(payload, context))
+      if (keepPrevious && this.#mayCompareOnOpening(payload, context))
         this.secrets.requireNotRepeated(secret, { value: dto.value });
       return payload;
     };
@@ -54,8 +61,16 @@ export class RotationWriter {
     return result.id;
   }
 
-  #isPublishedOnOpening(payload: OpenRotation, context: RequestContext): boolean {
-    if (payload.stages || approvalsNeeded(this.consensus.state, [payload]) > 0) return false;
+  #findReplacedRolloutId(secret: SecretName, context: RequestContext): string | undefined {
+    const { state } = this.consensus;
+    return findReplacedRotations(state, context, secret).find(({ id }) => activeRolloutOf(state, id))?.id;
+  }
+
+  #mayCompareOnOpening(payload: OpenRotation, context: RequestContext): boolean {
+    const { state } = this.consensus;
+    if (protectsSecrets(state, payload.projectId)) return false;
+    const isPublishedOnOpening = !payload.stages && approvalsNeeded(state, [payload]) === 0;
+    if (!isPublishedOnOpening && !this.#findReplacedRolloutId(payload, context)) return false;
     return this.consensus.dryRun(openRotation, payload, context).status === 'applied';
   }
 
