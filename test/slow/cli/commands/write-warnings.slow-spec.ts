@@ -196,6 +196,14 @@ describe('a rollback', () => {
     await expectRisk(await rollback(1), 'secret-rotated-since');
   });
 
+  it('is risky after the undo of a rotation only if its version had the undone value', async () => {
+    await scene.request(withHost('new'));
+    await scene.send('put', `${scene.path}/secrets/db`, { value: 'second', keepPrevious: true });
+    await scene.send('post', `${scene.path}/secrets/db/undo`, {});
+    await call(await rollback(1), { strict: true }).expect(200);
+    await expectRefusal(await rollback(3), 'secret-rotated-since');
+  });
+
   it('is risky if it reverses a rollback', async () => {
     await scene.request(withHost('new'));
     await call(await rollback(1), { strict: true }).expect(200);

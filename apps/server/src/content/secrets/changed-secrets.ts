@@ -4,9 +4,12 @@ import type { History } from '../../storage/consensus/history';
 import { secretNamesIn } from '../secret-values/secret-references';
 import { secrets } from '../secret-values/secrets.table';
 
-const changedSecretsSql = `SELECT DISTINCT subject_id AS name FROM audit_records
+/** An undo reverses the write just before it, so a secret that had only such pairs has its old value. */
+const changedSecretsSql = `SELECT subject_id AS name FROM audit_records
   WHERE project_id = $1 AND index > $2 AND index <= $3 AND outcome = 'applied'
-    AND split_part(command, '@', 1) IN ('secret.put', 'secret.undo', 'secret.delete')`;
+    AND split_part(command, '@', 1) IN ('secret.put', 'secret.undo', 'secret.delete')
+  GROUP BY subject_id
+  HAVING replace(string_agg(split_part(command, '@', 1) || ';', '' ORDER BY index), 'secret.put;secret.undo;', '') <> ''`;
 
 /** Returns those of the secrets that the content references whose value has changed. */
 export type ChangedSecretsLookup = (content: string | null) => readonly string[];
