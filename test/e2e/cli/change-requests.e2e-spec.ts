@@ -123,6 +123,7 @@ describe('a protected project', () => {
     expect(await ada.cg('set', 'web', ...schemaFlags, other, '--request')).toMatchObject({ code: 0, out: schemas });
     const pending = await bob.cg('requests', '--waiting');
     const [, emergency = ''] = /^(\w{8}) {2}emergency .* web /m.exec(pending.out) ?? [];
+    expect((await ada.cg('requests', '--mine')).out).toContain(`${emergency}  emergency`);
     expect(await bob.cg('approve', emergency, '--yes')).toMatchObject({
       code: 0,
       err: like(/^Acknowledged the emergency change/),

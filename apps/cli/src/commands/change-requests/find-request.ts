@@ -7,16 +7,11 @@ import type { ChangeRequest, ChangeRequestDetails } from './change-request';
 
 const pendingStates: readonly ChangeRequest['state'][] = ['open', 'approved', 'rejected', 'failed'];
 
-/**
- * Lists pending change requests, running temporary changes, and emergency changes that the user can acknowledge, newest
- * first.
- */
+/** Lists pending change requests, running temporary changes and unacknowledged emergency changes, newest first. */
 export async function listPending(api: Api, projectId?: string): Promise<readonly ChangeRequest[]> {
   try {
     const active = await api.list<ChangeRequest>('/v1/requests', { projectId, only: 'active' });
-    return active.filter(
-      ({ state, isLive, actions }) => pendingStates.includes(state) || isLive || actions.includes('seen'),
-    );
+    return active.filter(({ state, isLive, isSeen }) => pendingStates.includes(state) || isLive || !isSeen);
   } catch (error) {
     if (error instanceof ApiError && error.code === 'validation-failed') return listByState(api, projectId);
     throw error;

@@ -69,7 +69,7 @@ const withListAction = (command: Command): Command =>
         out.list(items, {
           ID: shortId,
           STATE: (request) =>
-            request.actions.includes('seen')
+            !request.isSeen
               ? 'emergency'
               : `${describeState(request)}${request.isBehind ? ', outdated' : ''}${request.isInvalid ? ', invalid' : ''}`,
           // A project may have been protected after the change was published.
