@@ -1,6 +1,17 @@
 # The agent as an init container: it writes the config files and exits. Use this for a CronJob, Job or Deployment that
 # reads its configs once. Replace both images, and `report` with your service's name. See docs/clients/agent.md.
-# To start while no node is reachable, mount a persistent volume in the init container, and name it in --cache-dir.
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  # The cache outlives each pod, so that a job can start while no node is reachable. It holds secrets in plain text.
+  name: report-config-cache
+spec:
+  # Use ReadWriteMany if several pods can run at the same time.
+  accessModes: [ReadWriteOnce]
+  resources:
+    requests:
+      storage: 1Gi
+---
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -28,6 +39,7 @@ spec:
                 - --url=http://config-guardian.config:8080,http://config-guardian-peers.config:8080
                 - --api-key-file=/run/secrets/config-guardian/api-key
                 - --app=report
+                - --cache-dir=/cache
                 - --safe-env
                 - --write=report=/configs/report.yaml
               securityContext:
@@ -38,6 +50,8 @@ spec:
               volumeMounts:
                 - name: configs
                   mountPath: /configs
+                - name: cache
+                  mountPath: /cache
                 - name: api-key
                   mountPath: /run/secrets/config-guardian
                   readOnly: true
@@ -59,6 +73,9 @@ spec:
               emptyDir:
                 medium: Memory
                 sizeLimit: 16Mi
+            - name: cache
+              persistentVolumeClaim:
+                claimName: report-config-cache
             - name: api-key
               secret:
                 secretName: report-api-key

@@ -33,7 +33,9 @@ function findPod(value: unknown): Pod | undefined {
 }
 const flags: readonly string[] = Object.values(agentOptions).map(({ flag }) => flag.replace(/ .*/, ''));
 
-describe.each(agentExamples.map((object) => [object.kind, object] as const))('the agent in a %s', (_, object) => {
+const workloads = agentExamples.filter(findPod);
+
+describe.each(workloads.map((object) => [object.kind, object] as const))('the agent in a %s', (_, object) => {
   const pod = findPod(object)!;
   const [agent] = pod.initContainers as readonly [Container];
   const args = [...(agent.command ?? []), ...(agent.args ?? [])];
@@ -45,6 +47,7 @@ describe.each(agentExamples.map((object) => [object.kind, object] as const))('th
   it('uses only existing options', () => {
     expect(args.slice(0, 2)).toEqual(['cg', 'agent']);
     expect(args).toContain('--safe-env');
+    expect(args).toContain('--cache-dir=/cache');
     const usedFlags = args.slice(2).map((word) => word.replace(/=.*/s, ''));
     expect(usedFlags.filter((word) => !flags.includes(word))).toEqual([]);
   });

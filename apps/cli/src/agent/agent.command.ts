@@ -22,7 +22,7 @@ export function agentCommand(): Command {
     '# Halt rollouts that make the requests of a service fail or slow down',
     'cg agent --cache-dir cache --safe-env --metrics http://127.0.0.1:3000/metrics --restart -- ./shop',
     '# Write all configs once, as in an init container',
-    'cg agent --safe-env --once --write-dir /configs',
+    'cg agent --safe-env --once --write-dir /configs --cache-dir /cache',
     '# Serve configs and feature flags over HTTP',
     'cg agent --cache-dir cache --listen 127.0.0.1:8016',
     '# Serve configs to Consul KV clients, and pass everything else to Consul',
