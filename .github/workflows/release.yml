@@ -114,7 +114,7 @@ jobs:
       - uses: azure/setup-helm@v4
         with:
           version: ${{ env.HELM_VERSION }}
-      - name: Attach the npm packages, the SBOM and the chart to the release
+      - name: Attach the packages, the SBOM and the chart to the release
         env:
           GH_TOKEN: ${{ secrets.GITHUB_TOKEN }}
           TAG: ${{ needs.version.outputs.tag }}
@@ -124,11 +124,11 @@ jobs:
           npm ci --no-audit --no-fund
           # Drop the version, so that the name is the same in every release.
           npm pack && mv "config-guardian-$VERSION.tgz" config-guardian.tgz
-          cp dist/downloads/*.tgz .
+          cp dist/downloads/*.tgz dist/downloads/*.whl .
           helm package helm/config-guardian --version "$VERSION" --app-version "$VERSION"
           # helm package uses the same file name as npm pack.
           mv "config-guardian-$VERSION.tgz" "config-guardian-chart-$VERSION.tgz"
-          gh release upload "$TAG" sbom.cdx.json config-guardian.tgz config-guardian-client.tgz config-guardian-nestjs.tgz config-guardian-openfeature.tgz config-guardian-cli.tgz "config-guardian-chart-$VERSION.tgz"
+          gh release upload "$TAG" sbom.cdx.json config-guardian.tgz config-guardian-client.tgz config-guardian-nestjs.tgz config-guardian-openfeature.tgz config-guardian-cli.tgz config-guardian-go.tgz "config_guardian-$VERSION+node-py3-none-any.whl" "config-guardian-chart-$VERSION.tgz"
       - name: Test the standalone cg on both architectures and attach it to the release
         env:
           GH_TOKEN: ${{ secrets.GITHUB_TOKEN }}

@@ -10,6 +10,10 @@ const pages = ['README.md', ...['docs', 'examples', 'helm', 'libs'].flatMap(page
 
 it.each([
   ['lets npx install a package from the public registry', /npx (?:config-guardian|cg)\b/],
+  [
+    'lets pip or uv look up our name on PyPI',
+    /(?:pip3? (?:install|download)|uv add)(?![^`\n]*--no-index)[^`\n]* config[-_]guardian(?![\w-])/,
+  ],
   ['makes a service depend on a URL whose content changes', /npm install .*\/downloads\/config-guardian-client/],
 ])('has no command in the manual that %s', (_mistake, pattern) => {
   expect(pages.filter((page) => pattern.test(readFileSync(page, 'utf8')))).toEqual([]);

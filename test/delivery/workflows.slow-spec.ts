@@ -114,9 +114,9 @@ describe('a release', () => {
       readFileSync(path, 'utf8'),
     );
     for (const guide of [readme, installation]) expect(guide).toContain('npm install ./config-guardian.tgz');
-    const files = [...attached.matchAll(/(?<=gh release upload .*)[\w.$-]+\.(?:tgz|json|gz|sha256)(?= |"|$)/gm)].map(
-      ([name]) => name,
-    );
+    const files = [
+      ...attached.matchAll(/(?<=gh release upload .*)[\w.$+-]+\.(?:tgz|whl|json|gz|sha256)(?= |"|$)/gm),
+    ].map(([name]) => name);
     expect(files.length).toBeGreaterThan(10);
     for (const file of files) expect(installation).toContain(`\`${file.replace('$VERSION', 'VERSION')}\``);
   });

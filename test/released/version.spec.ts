@@ -16,11 +16,16 @@ const packages = [...filesIn('apps'), ...filesIn('libs')]
   .filter((path) => path.endsWith('/package.json') && 'version' in fieldsOf(path));
 const imageTag = /image: config-guardian:(.*)/g;
 const examples = filesIn('helm/examples').filter((path) => textOf(path).match(imageTag));
+const sdkFiles = ['libs/go/client.go', 'libs/python/config_guardian/_http.py', 'libs/python/pyproject.toml'];
 const chart = 'helm/config-guardian/Chart.yaml';
 
 describe('the version of this build', () => {
   it.each(['package.json', ...packages, chart])('matches the version in %s', (path) => {
     expect(fieldsOf(path)['version']).toBe(release);
+  });
+
+  it.each(sdkFiles)('matches the marked version in %s', (path) => {
+    expect(/(\d+\.\d+\.\d+).*x-release-please-version/.exec(textOf(path))?.[1]).toBe(release);
   });
 
   it('matches the image tag in the chart and the examples', () => {
@@ -43,7 +48,7 @@ describe('the release tool', () => {
     type Config = { packages: { '.': { 'extra-files': readonly (string | { path: string })[] } } };
     const files = fieldsOf<Config>('.github/release-please-config.json').packages['.']['extra-files'];
     expect(new Set(files.map((file) => (typeof file === 'string' ? file : file.path)))).toEqual(
-      new Set(['apps/server/src/common/release.ts', chart, ...packages, ...examples]),
+      new Set(['apps/server/src/common/release.ts', chart, ...packages, ...sdkFiles, ...examples]),
     );
   });
 });

@@ -1,7 +1,9 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { release } from '../../../apps/server/src/common/release';
 
-const files = ['cli', 'client', 'nestjs', 'openfeature'].map((name) => `config-guardian-${name}.tgz`);
+const npmFiles = ['cli', 'client', 'nestjs', 'openfeature'].map((name) => `config-guardian-${name}.tgz`);
+const files = [...npmFiles, `config_guardian-${release}+node-py3-none-any.whl`, 'config-guardian-go.tgz'];
 const hashOf = (bytes: Buffer): string => createHash('sha256').update(bytes).digest('hex');
 
 /** Expects the node's index to link to every client package, with the same bytes as in this checkout's build. */

@@ -1,0 +1,50 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { release } from '../../apps/server/src/common/release';
+import { InstalledPackage } from '../support/node/installed-package';
+import { aWorld } from '../support/node/world';
+import type { World } from '../support/node/world';
+import { describeUnless, itUnless, withoutTools } from '../support/runner/skip-reasons';
+
+let world: World;
+let user: InstalledPackage;
+beforeAll(async () => void (world = await aWorld()));
+afterAll(() => world.close());
+beforeEach(() => void (user = new InstalledPackage()));
+afterEach(() => user.remove());
+
+describeUnless(withoutTools('python3'), 'the Python SDK', () => {
+  const program = `
+import config_guardian, importlib.metadata, importlib.resources
+print(importlib.metadata.version("config-guardian"), (importlib.resources.files(config_guardian) / "py.typed").is_file())`;
+
+  it.each([
+    ['pip==26.3.1', 'pip'],
+    // Before 24.1, pip takes config-guardian-cli.tgz for version "cli" of this package.
+    ['pip==23.2.1', 'pip'],
+    ['uv==0.14.0', 'uv pip'],
+  ])("installs from a node's index with %s", async (installer, command) => {
+    await user.run(`
+      python3 -m venv .venv && . .venv/bin/activate
+      pip install --quiet --no-compile ${installer}
+      ${command} install --no-index -f ${world.url}/downloads/ config-guardian`);
+    expect(await user.run(`.venv/bin/python -c '${program}'`)).toBe(`${release}+node True\n`);
+  });
+});
+
+itUnless(withoutTools('go', 'curl'), 'the Go SDK can be tidied, verified, vendored and built offline', async () => {
+  const index = await (await fetch(`${world.url}/downloads/`)).text();
+  const program = 'package main\nimport "config-guardian.invalid/guardian"\nfunc main() { _ = guardian.Connect }\n';
+  writeFileSync(join(user.folder, 'main.go'), program);
+  await user.run(`
+    export GOPROXY=off
+    mkdir third_party
+    curl -fsS ${world.url}/downloads/config-guardian-go.tgz | tar -xz -C third_party
+    go mod init shop
+    ${/go mod edit [^<]+/.exec(index)?.[0]}
+    go mod tidy
+    go mod verify
+    go mod vendor
+    go build`);
+  expect(await user.run("ls third_party; find third_party -name '*_test.go'")).toBe('guardian\n');
+});
