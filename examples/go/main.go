@@ -1,8 +1,9 @@
-// Greeter serves a greeting from the file that the agent keeps up to date, and reloads it on SIGHUP.
+// Greeter serves a greeting that follows its config.
 package main
 
 import (
-	"encoding/json"
+	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"log"
@@ -10,80 +11,66 @@ import (
 	"net/http"
 	"os"
 	"os/signal"
-	"sync/atomic"
 	"syscall"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus/promhttp"
-	"go.opentelemetry.io/contrib/instrumentation/net/http/otelhttp"
-	"go.opentelemetry.io/otel"
-	"go.opentelemetry.io/otel/exporters/prometheus"
-	"go.opentelemetry.io/otel/sdk/metric"
+	"config-guardian.invalid/guardian"
 )
 
-// DelayMs and FailPercent let you try a bad change.
-type greeting struct {
-	Text        string
-	DelayMs     int
-	FailPercent int
+// Greeting is the config's content. DelayMs and FailPercent let you try a bad change.
+type Greeting struct {
+	Text        string `json:"text"`
+	DelayMs     int    `json:"delayMs"`
+	FailPercent int    `json:"failPercent"`
 }
 
-var current atomic.Pointer[greeting]
-
-func load() error {
-	content, err := os.ReadFile("greeting.json")
-	if err != nil {
-		return err
+// Validate keeps an unusable value out of the service.
+func (g Greeting) Validate() error {
+	if g.Text == "" {
+		return errors.New("text must not be empty")
 	}
-	var next greeting
-	if err := json.Unmarshal(content, &next); err != nil {
-		return err
-	}
-	current.Store(&next)
 	return nil
 }
 
-func reloadOnHangup() {
-	hangups := make(chan os.Signal, 1)
-	signal.Notify(hangups, syscall.SIGHUP)
-	for range hangups {
-		if err := load(); err != nil {
-			log.Printf("keeping the old config: %v", err)
-		}
-	}
-}
-
-func greet(w http.ResponseWriter, _ *http.Request) {
-	config := current.Load()
-	time.Sleep(time.Duration(config.DelayMs) * time.Millisecond)
-	if rand.IntN(100) < config.FailPercent {
+func greet(w http.ResponseWriter, greeting Greeting) {
+	time.Sleep(time.Duration(greeting.DelayMs) * time.Millisecond)
+	if rand.IntN(100) < greeting.FailPercent {
 		http.Error(w, "Failed", http.StatusInternalServerError)
 		return
 	}
-	fmt.Fprintln(w, config.Text)
+	fmt.Fprintln(w, greeting.Text)
 }
 
 func main() {
 	address := flag.String("listen", "127.0.0.1:3000", "address to listen on")
-	check := flag.Bool("check", false, "load the config and exit")
 	flag.Parse()
-	if err := load(); err != nil {
-		log.Fatal(err)
-	}
-	if *check {
-		return
-	}
-	go reloadOnHangup()
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
 
-	exporter, err := prometheus.New()
+	config, err := guardian.Connect(ctx, guardian.Options{App: "greeter", CacheFile: "cache/greeter.json"})
 	if err != nil {
 		log.Fatal(err)
 	}
-	otel.SetMeterProvider(metric.NewMeterProvider(metric.WithReader(exporter)))
+	greeting, err := guardian.Bind[Greeting](config, "greeting")
+	if err != nil {
+		log.Fatal(err)
+	}
 
-	routes := http.NewServeMux()
-	routes.HandleFunc("/", greet)
-	routes.HandleFunc("/health", func(http.ResponseWriter, *http.Request) {})
-	routes.Handle("/metrics", promhttp.Handler())
-	log.Fatal(http.ListenAndServe(*address, otelhttp.NewHandler(routes, "greeter")))
+	mux := http.NewServeMux()
+	mux.HandleFunc("/", func(w http.ResponseWriter, _ *http.Request) { greet(w, greeting.Get()) })
+	server := &http.Server{Addr: *address, Handler: config.Handler(mux), ReadHeaderTimeout: 10 * time.Second}
+	go func() {
+		if err := server.ListenAndServe(); !errors.Is(err, http.ErrServerClosed) {
+			log.Fatal(err)
+		}
+	}()
+
+	<-ctx.Done()
+	drain, cancel := context.WithTimeout(context.Background(), 5*time.Second)
+	defer cancel()
+	if err := server.Shutdown(drain); err != nil {
+		log.Print(err)
+	}
+	// Close tells the nodes that this is no crash, so it is not deferred.
+	config.Close()
 }

@@ -55,11 +55,14 @@ export const services: readonly Service[] = [
   {
     name: 'Go with OpenTelemetry, SIGHUP',
     protocol: 'http',
-    build: () => install('go-example', buildGo, join(process.cwd(), 'examples/go')),
+    build: () => install('otel-service', buildGo, join(__dirname, 'otel')),
     // --signal finds processes by name, so each instance needs its own.
     script: `
       cp "$BUILD/greeter" greeter-3000
-      ${documentedCommand('examples/go/README.md').replace(/(?<=\.\/|HUP:)greeter/g, 'greeter-3000')}`,
+      cg agent --url http://127.0.0.1:8080 --api-key-file api.key --app greeter --write greeting=greeting.json \
+        --validate './greeter-3000 -check' --signal HUP:greeter-3000 \
+        --health http://127.0.0.1:3000/health --metrics http://127.0.0.1:3000/metrics \
+        -- ./greeter-3000 -listen 127.0.0.1:3000`,
   },
   {
     name: 'Go with gRPC, restart',
