@@ -28,6 +28,7 @@ jobs:
             formats,
             interop,
             languages,
+            services,
             generated,
             kubernetes,
           ]
