@@ -24,6 +24,7 @@ const changeRequestFolders = ['rules', 'commands', 'input', 'reading', 'publishi
 /** The other ordered folders, lowest first. Their tests follow the order too. */
 const orderedFolders = {
   'apps/server/src/delivery/rollouts': ['rule', 'evidence', 'commands', 'conductor', 'api'],
+  'apps/server/src/delivery/change-health': ['rule', 'log', 'observation', 'api'],
   'apps/console/src': ['json', 'api', 'ui', 'editing', 'shell', 'screens'],
   'apps/console/src/editing': ['schema', 'document', 'publishing', 'secret-inputs', 'form', 'schema-table'],
   'libs/client/src': ['common', 'options', 'values', 'http', 'signals', 'rollouts', 'change-health', 'connection'],

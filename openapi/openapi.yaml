@@ -2965,6 +2965,58 @@ paths:
       summary: Erase the content of versions of a config
       tags:
         - Retention
+  /v1/watch/counters:
+    post:
+      description: Records how an instance fares after a published change. SDKs call this while a `health` event asks for it. It does not count against the rate limit. Send the API key in the X-API-Key header.
+      operationId: reportCounters
+      parameters: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CounterReportDto"
+            examples:
+              Without counts:
+                description: In `client`, enter the stream's X-Config-Client header. In `window`, enter the log index of a change. In `change`, enter the log index of a change.
+                value:
+                  app: shop
+                  instance: shop-1
+                  client: CLIENT_ID
+                  window: 1234567890
+                  change: 1234567890
+                  used:
+                    - checkout
+      responses:
+        "204":
+          description: Recorded, or the window has closed
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/invalid-api-key"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable-7af60"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          description: "`not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+      security:
+        - apiKey: []
+      summary: Report counts after a change
+      tags:
+        - Read
   /v1/watch/health:
     post:
       description: Records how an instance fares with the candidates of a rollout. SDKs call this every few seconds while they hold one or serve as a control. It does not count against the rate limit. Send the API key in the X-API-Key header.
@@ -11838,6 +11890,8 @@ components:
         - rollout.halted
         - rollout.finished
         - api-key.changed
+        - health.worsened
+        - health.recovered
     WebhookFormat:
       type: string
       enum:
@@ -12546,57 +12600,6 @@ components:
         - remainingCopies
         - isSearchComplete
         - dryRun
-    SignalCountsDto:
-      type: object
-      properties:
-        responses:
-          type: integer
-          minimum: 0
-          example: 200
-          description: The HTTP responses that the process sent.
-          format: int64
-        failedResponses:
-          type: integer
-          minimum: 0
-          example: 1
-          description: The responses with a 5xx status.
-          format: int64
-        seconds:
-          type: integer
-          minimum: 0
-          example: 60
-          description: The length of the period.
-          format: int64
-        stalledSeconds:
-          type: integer
-          minimum: 0
-          example: 0
-          description: The time spent in stalls of a second or more.
-          format: int64
-      required:
-        - responses
-        - failedResponses
-        - seconds
-        - stalledSeconds
-    SignalsDto:
-      type: object
-      properties:
-        before:
-          description: The `totalMs` before the instance received this attempt.
-          allOf:
-            - $ref: "#/components/schemas/SignalCountsDto"
-        total:
-          description: The last `totalMs`, starting no earlier than `warmUpMs` after it received this attempt.
-          allOf:
-            - $ref: "#/components/schemas/SignalCountsDto"
-        recent:
-          description: The last `recentMs` of that period.
-          allOf:
-            - $ref: "#/components/schemas/SignalCountsDto"
-      required:
-        - before
-        - total
-        - recent
     CountDto:
       type: object
       properties:
@@ -12679,6 +12682,131 @@ components:
           x-nullable: true
       required:
         - seconds
+    WindowCountersDto:
+      type: object
+      properties:
+        before:
+          description: The `beforeMs` before the window began.
+          allOf:
+            - $ref: "#/components/schemas/CountersDto"
+        recent:
+          description: The `recentMs` before `change`, including any warm-up.
+          allOf:
+            - $ref: "#/components/schemas/CountersDto"
+        since:
+          description: All the time since the window began. These counts never decrease.
+          allOf:
+            - $ref: "#/components/schemas/CountersDto"
+      required:
+        - before
+        - recent
+        - since
+    CounterReportDto:
+      type: object
+      properties:
+        app:
+          type: string
+          minLength: 1
+          maxLength: 64
+          example: checkout
+        instance:
+          type: string
+          minLength: 1
+          maxLength: 64
+          example: checkout-7d9f
+          description: Identifies this instance among the instances of the service.
+        client:
+          type: string
+          maxLength: 64
+          example: 9f3c2a1b7d4e6f80
+          description: The stream's X-Config-Client header.
+        uptimeMs:
+          type: integer
+          minimum: 0
+          description: The time since the client was created. Defaults to `0`.
+          format: int64
+        window:
+          type: integer
+          format: int64
+          minimum: 0
+          example: 42
+          description: The `id` from the `health` event.
+        change:
+          type: integer
+          format: int64
+          minimum: 0
+          example: 42
+          description: The `change.index` from the `health` event.
+        used:
+          maxItems: 200
+          example:
+            - checkout
+          description: The offered `keys` that the program has ever read, or listens to.
+          type: array
+          items:
+            type: string
+        counters:
+          description: Omit this if the client measures nothing.
+          allOf:
+            - $ref: "#/components/schemas/WindowCountersDto"
+      required:
+        - app
+        - instance
+        - client
+        - window
+        - change
+        - used
+    SignalCountsDto:
+      type: object
+      properties:
+        responses:
+          type: integer
+          minimum: 0
+          example: 200
+          description: The HTTP responses that the process sent.
+          format: int64
+        failedResponses:
+          type: integer
+          minimum: 0
+          example: 1
+          description: The responses with a 5xx status.
+          format: int64
+        seconds:
+          type: integer
+          minimum: 0
+          example: 60
+          description: The length of the period.
+          format: int64
+        stalledSeconds:
+          type: integer
+          minimum: 0
+          example: 0
+          description: The time spent in stalls of a second or more.
+          format: int64
+      required:
+        - responses
+        - failedResponses
+        - seconds
+        - stalledSeconds
+    SignalsDto:
+      type: object
+      properties:
+        before:
+          description: The `totalMs` before the instance received this attempt.
+          allOf:
+            - $ref: "#/components/schemas/SignalCountsDto"
+        total:
+          description: The last `totalMs`, starting no earlier than `warmUpMs` after it received this attempt.
+          allOf:
+            - $ref: "#/components/schemas/SignalCountsDto"
+        recent:
+          description: The last `recentMs` of that period.
+          allOf:
+            - $ref: "#/components/schemas/SignalCountsDto"
+      required:
+        - before
+        - total
+        - recent
     ReportedCountersDto:
       type: object
       properties:
@@ -18436,12 +18564,12 @@ components:
         state:
           type: string
           enum:
-            - watching
-            - no-harm-seen
             - worse
             - recovered
             - failing-before
+            - watching
             - unknown
+            - no-harm-seen
           example: worse
         signal:
           type: string
@@ -18469,12 +18597,12 @@ components:
         state:
           type: string
           enum:
-            - watching
-            - no-harm-seen
             - worse
             - recovered
             - failing-before
+            - watching
             - unknown
+            - no-harm-seen
           example: worse
           description: "`unknown` does not mean healthy."
         until:

@@ -3875,6 +3875,14 @@ spec:
             summary: 'A rollout was halted in the last 15 minutes.'
             description: 'Its change was not published. Check that the instances that had it have recovered.'
             runbook_url: https://git.example.com/config-guardian/blob/main/docs/runbook.md#configguardianrollouthalted
+        - alert: ConfigGuardianAppWorse
+          expr: max by (namespace, service) (config_guardian_apps_worse{job="config-guardian"}) > 0
+          labels:
+            severity: info
+          annotations:
+            summary: 'An app got worse after a config change, and has not recovered.'
+            description: 'Nothing is undone automatically. The console and cg activity show the suspected change.'
+            runbook_url: https://git.example.com/config-guardian/blob/main/docs/runbook.md#configguardianappworse
         - alert: ConfigGuardianWebhooksFail
           expr: config_guardian_webhooks_failing{job="config-guardian"} > 0
           for: 1h

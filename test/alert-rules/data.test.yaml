@@ -472,6 +472,26 @@ tests:
               runbook_url: docs/runbook.md#configguardianrollouthalted
       - eval_time: 28m
         alertname: ConfigGuardianRolloutHalted
+  - name: 'fires once per cluster while an app is worse after a change'
+    interval: 1m
+    input_series:
+      - series: 'config_guardian_apps_worse{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '0x4 1x4 0x5'
+      - series: 'config_guardian_apps_worse{job="config-guardian",namespace="prod",service="cg",instance="b"}'
+        values: '0x4 1x4 0x5'
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: ConfigGuardianAppWorse
+      - eval_time: 6m
+        alertname: ConfigGuardianAppWorse
+        exp_alerts:
+          - exp_labels: { namespace: prod, service: cg, severity: info }
+            exp_annotations:
+              summary: 'An app got worse after a config change, and has not recovered.'
+              description: 'Nothing is undone automatically. The console and cg activity show the suspected change.'
+              runbook_url: docs/runbook.md#configguardianappworse
+      - eval_time: 11m
+        alertname: ConfigGuardianAppWorse
   - name: 'fires for webhooks that fail for an hour, but not for a short outage'
     interval: 1m
     input_series:

@@ -219,6 +219,8 @@ tests:
       - eval_time: 80m
         alertname: ConfigGuardianRolloutHalted
       - eval_time: 80m
+        alertname: ConfigGuardianAppWorse
+      - eval_time: 80m
         alertname: ConfigGuardianWebhooksFail
       - eval_time: 80m
         alertname: ConfigGuardianOutsideAway

@@ -13,6 +13,7 @@ import { goldenSteps } from './golden-steps';
 /** These commands cannot be rejected: for them, a missing row is not an error. */
 const neverRejected = new Set([
   'rollout.store-evidence@1',
+  'health.record-window@1',
   'session.end@1',
   'session.purge-expired@1',
   'api-key.expire@1',

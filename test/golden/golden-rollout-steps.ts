@@ -27,6 +27,7 @@ import {
 } from '../../apps/server/src/delivery/rollouts/commands/conduct-rollout.command';
 import { controlRollout } from '../../apps/server/src/delivery/rollouts/commands/control-rollout.command';
 import type { RolloutAction } from '../../apps/server/src/delivery/rollouts/commands/control-rollout.command';
+import { recordWindow } from '../../apps/server/src/delivery/change-health/log/record-window.command';
 import { storeEvidence } from '../../apps/server/src/delivery/rollouts/commands/store-evidence.command';
 import { setSafeguards } from '../../apps/server/src/delivery/rollouts/commands/set-safeguards.command';
 import { startRollout } from '../../apps/server/src/delivery/rollouts/commands/start-rollout.command';
@@ -224,3 +225,17 @@ export const ignoredSignalSteps: readonly GoldenStep[] = [
 const evidence = { requestId: 'fleet-ignoring', attempt: 1, summary: '{"rows":[],"recovery":null}' };
 
 export const evidenceSteps: readonly GoldenStep[] = [step('evidence-store', storeEvidence, evidence)];
+
+const rollOver = {
+  projectId: 'shop',
+  modIndex: null,
+  latest: { state: 'open', summary: '{"id":2}' },
+  closed: { windowId: 1, summary: '{"id":1}' },
+  events: [{ type: 'worsened', summary: '{"app":"web"}' }],
+} as const;
+
+export const healthSteps: readonly GoldenStep[] = [
+  step('health-record', recordWindow, rollOver),
+  step('health-record-stale', recordWindow, rollOver),
+  step('health-record-without-project', recordWindow, { ...rollOver, projectId: 'nothing' }),
+];

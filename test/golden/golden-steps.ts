@@ -49,7 +49,13 @@ import { rotationSteps, undoWindowSteps } from './golden-rotation-steps';
 import { keptSecretSteps, secretSteps, templateSteps } from './golden-secret-steps';
 import { commentSteps } from './golden-comment-steps';
 import { retentionSteps } from './golden-retention-steps';
-import { evidenceSteps, ignoredSignalSteps, rolloutRecoverySteps, rolloutSteps } from './golden-rollout-steps';
+import {
+  evidenceSteps,
+  healthSteps,
+  ignoredSignalSteps,
+  rolloutRecoverySteps,
+  rolloutSteps,
+} from './golden-rollout-steps';
 import { sharedRequestSteps } from './golden-shared-request-steps';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
@@ -421,4 +427,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...teamsSteps,
   ...undoWindowSteps,
   ...acknowledgementSteps,
+  ...healthSteps,
 ];

@@ -224,6 +224,9 @@ const bookkeepingTables = new Set<string>([
   'rollouts',
   'rollout_events',
   'rollout_evidence',
+  'health_windows',
+  'closed_windows',
+  'health_events',
   'removed_versions',
   'content_removals',
 ]);

@@ -15,6 +15,8 @@ import {
   updateRollout,
 } from '../../apps/server/src/delivery/rollouts/commands/conduct-rollout.command';
 import { controlRollout } from '../../apps/server/src/delivery/rollouts/commands/control-rollout.command';
+import { healthWindows } from '../../apps/server/src/delivery/change-health/log/health.table';
+import { recordWindow } from '../../apps/server/src/delivery/change-health/log/record-window.command';
 import { storeEvidence } from '../../apps/server/src/delivery/rollouts/commands/store-evidence.command';
 import { setSafeguards } from '../../apps/server/src/delivery/rollouts/commands/set-safeguards.command';
 import { startRollout } from '../../apps/server/src/delivery/rollouts/commands/start-rollout.command';
@@ -141,6 +143,16 @@ export const rolloutGenerators: readonly ProposalGenerator[] = [
   generatorFor(storeEvidence, (context) => {
     const { requestId = 'nothing', attempt = 1 } = pickRollout(context) ?? {};
     return { requestId, attempt, summary: JSON.stringify({ rows: [], recovery: null }) };
+  }),
+  generatorFor(recordWindow, (context) => {
+    const { projectId } = pickProtectedConfig(context);
+    return {
+      projectId,
+      modIndex: context.orNull(() => context.state.of(healthWindows).get(projectId)?.modIndex ?? null),
+      latest: { state: context.pick.of(['open', 'closed'] as const), summary: '{}' },
+      closed: context.orNull(() => ({ windowId: 1, summary: '{}' })),
+      events: [{ type: context.pick.of(['worsened', 'recovered'] as const), summary: '{}' }],
+    };
   }),
   generatorFor(setSafeguards, (context) => ({
     projectId: pickProtectedConfig(context).projectId,

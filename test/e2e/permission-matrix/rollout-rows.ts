@@ -48,5 +48,10 @@ const report = { app: 'a', instance: 'b', client: 'c', rollout: 'none', attempt:
 export const rolloutRows: Readonly<Record<string, Row>> = {
   setSafeguards: row(may.projectAdmins, () => ({ body: { sizeGuard: true } })),
   // It takes an API key, which none of the actors has.
+  reportCounters: row(
+    may.anybody,
+    () => ({ body: { app: 'a', instance: 'b', client: 'c', window: 1, change: 1, used: [] } }),
+    401,
+  ),
   reportHealth: row(may.anybody, () => ({ body: report }), 401),
 };

@@ -32,6 +32,7 @@ const routes = [
   'GET /v1/read/app',
   'GET /v1/watch',
   'POST /v1/watch/applied',
+  'POST /v1/watch/counters',
   'POST /v1/watch/health',
   'GET /spring/app/default',
 ];

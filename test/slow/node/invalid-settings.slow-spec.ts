@@ -69,6 +69,7 @@ const invalidValues: Readonly<Record<string, string>> = {
   MAX_CONNECTIONS_PER_ADDRESS: '0',
   LOG_LEVEL: 'verbose',
   READ_WORKERS: '65',
+  CHANGE_HEALTH: 'sometimes',
   RAFT_LISTEN: '7400',
   RAFT_ADVERTISE: '10.0.0.1:0',
   API_ADVERTISE: '10.0.0.1:8080',

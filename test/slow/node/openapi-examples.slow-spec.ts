@@ -152,6 +152,7 @@ const preparations: Readonly<Record<string, readonly Step[]>> = {
   'finishRollout: Minimal': [startRollout],
   finishRollout: [() => scene.run('setSafeguards', { stages: longStages }), startRollout],
   reportApplied: [connectInstance],
+  reportCounters: [connectInstance],
   reportHealth: [startRollout],
   updateWebhook: [async () => (scene.path['webhookId'] = (await scene.run('createWebhook')).id)],
 

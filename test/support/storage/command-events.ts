@@ -162,6 +162,7 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
   'rollout.control': [],
   'rollout.update': [],
   'rollout.store-evidence': [],
+  'health.record-window': ({ isRecorded }) => (isRecorded ? ['health.window-recorded'] : []),
   'rollout.halt': [],
   'webhook.test': ['webhook.delivery-asked'],
   'webhook.restore': ['webhook.restored'],

@@ -12,6 +12,8 @@ export const chatEventTypes = [
   'rollout.halted',
   'rollout.finished',
   'secret.rotated',
+  'health.worsened',
+  'health.recovered',
 ] as const;
 
 /** A webhook with such a format posts messages for people, and its URL is a credential. */

@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import { Option } from 'commander';
 import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
 import type { Api } from '../../api/api';
+import { ApiError } from '../../api/api-error';
 import { defineCommand, defineGroup, withContext } from '../shared/command';
 import { showOnce } from '../shared/new-secret';
 import type { Output } from '../shared/output';
@@ -77,7 +78,7 @@ const createCommand = (): Command =>
     .addOption(
       new Option(
         '--chat',
-        'Send chat messages about changes, change requests, emergencies, rotations and rollouts, in all environments',
+        'Send chat messages about changes, change requests, emergencies, rotations, rollouts and health, in all environments',
       ).implies({ format: 'slack', events: chatEventTypes }),
     )
     .option('--events <names...>', 'Send only these events')
@@ -104,7 +105,7 @@ const createCommand = (): Command =>
             .map(({ name }) => name)
             .join(', ');
           const body = { url, events, format, includeEnvironments, description };
-          const created = await api.change<ApiSchemas['CreatedWebhookDto']>('POST', webhooksPath(project), body);
+          const created = await createWebhook(api, project, body);
           await showSecret(out, created, targetFlags);
           out.message(
             `${webhookLabel(created)} will be notified of changes in ${project.name}${includeEnvironments ? ' and its environments' : ''}.`,
@@ -116,6 +117,22 @@ const createCommand = (): Command =>
         },
       ),
     );
+
+/** A server before 0.7.0 rejects the health events that `--chat` preselects. Events that the user named are never dropped. */
+async function createWebhook(
+  api: Api,
+  project: Project,
+  body: Pick<CreateOptions, 'events'>,
+): Promise<ApiSchemas['CreatedWebhookDto']> {
+  try {
+    return await api.change('POST', webhooksPath(project), body);
+  } catch (error) {
+    const hasUnknownEvents = error instanceof ApiError && error.errors.some(({ pointer }) => pointer === '/events');
+    if (!hasUnknownEvents || body.events !== chatEventTypes) throw error;
+    const events = chatEventTypes.filter((type) => !type.startsWith('health.'));
+    return api.change('POST', webhooksPath(project), { ...body, events });
+  }
+}
 
 const newSecretCommand = (): Command =>
   defineCommand('new-secret', "Rotate a webhook's signing secret and print the new one", [

@@ -16,6 +16,8 @@ export const eventLabels: Readonly<Record<EventType, string>> = {
   'rollout.started': 'A rollout starts',
   'rollout.halted': 'A rollout is halted',
   'rollout.finished': 'A rollout finishes',
+  'health.worsened': 'An app gets worse after a change',
+  'health.recovered': 'An app recovers',
   'safeguards.changed': 'A safeguard is changed',
   'protection.changed': 'Protection is enabled or changed',
   'protection.lifted': 'Protection is removed',
@@ -40,5 +42,5 @@ export const describeTriggers = (types: readonly string[]): string =>
   types.length === Object.keys(eventLabels).length
     ? 'on every event'
     : types.length === chatEventTypes.length && chatEventTypes.every((type) => types.includes(type))
-      ? 'on changes, emergencies, change requests and rollouts'
+      ? 'on changes, emergencies, change requests, rollouts and health'
       : `when ${orList.format(types.map((type) => eventName(type).replace(/^[APT]/, (letter) => letter.toLowerCase())))}`;

@@ -29,6 +29,7 @@ const indexOfVersion = (version: string): string =>
  * - `hashes`: the hash of a closed change request is unsalted, so it could confirm a guess.
  * - `halts`: the reason for an automatic halt quotes an instance's error, which can quote the config.
  * - `evidence`: a rollout's evidence takes up to 64 KB, and a service may name an outcome after a value.
+ * - `verdicts`: a health window is cleared with the last of its changes. The statement does not see its own updates.
  * - `takeovers`: `inverse` holds the value from before a temporary change, and later temporary changes can inherit that
  *   value. An erasure therefore clears all later takeovers. Pruning clears only the takeovers in the range.
  */
@@ -48,6 +49,15 @@ const redactionSql = `WITH revisions AS (
   ), evidence AS (
     UPDATE rollout_evidence SET summary = NULL WHERE summary IS NOT NULL AND index < $7::bigint
       AND request_id = ANY (ARRAY(SELECT request_id FROM request_events WHERE index = ANY ($6) AND type IN ('opened', 'edited')))
+  ), verdicts AS (
+    UPDATE closed_windows SET summary = NULL WHERE index < $7::bigint AND index = ANY (ARRAY(
+      SELECT (SELECT min(index) FROM closed_windows WHERE project_id = $1 AND index > mod_index AND summary IS NOT NULL)
+      FROM config_revisions WHERE project_id = $1 AND key = $2 AND version BETWEEN $3 AND $4
+    )) AND (
+      SELECT true FROM config_revisions
+      WHERE project_id = $1 AND mod_index BETWEEN window_id AND index AND content IS NOT NULL
+        AND NOT (key = $2 AND version BETWEEN $3 AND $4) LIMIT 1
+    ) IS NULL
   )
   UPDATE takeovers SET inverse = NULL, content_removed = $5
   WHERE ${clearableInConfig} AND index >= ${indexOfVersion('$3')} AND index < $7::bigint

@@ -19,7 +19,7 @@ A node is configured entirely with environment variables. Every variable is opti
 type SettingName = keyof typeof settingDefinitions;
 
 const sections: Readonly<Record<string, readonly SettingName[]>> = {
-  Node: ['port', 'host', 'dataDir', 'nodeId', 'consensus', 'logLevel', 'readWorkers'],
+  Node: ['port', 'host', 'dataDir', 'nodeId', 'consensus', 'logLevel', 'readWorkers', 'changeHealth'],
   PostgreSQL: [
     'databaseUrl',
     'postgresDir',

@@ -5,7 +5,17 @@ import { loginSettings } from './login-settings';
 import { prometheusSettings } from './prometheus-settings';
 import { proxySettings } from './proxy-settings';
 import { redisSettings, validateRedisSettings } from './redis-settings';
-import { readSetting, InvalidSettingError, duration, optional, required, size, text, integer } from './setting';
+import {
+  readSetting,
+  InvalidSettingError,
+  duration,
+  optional,
+  required,
+  size,
+  text,
+  integer,
+  trueOrFalse,
+} from './setting';
 import type { Setting, ValuesOf } from './setting';
 import { ssoSettings, validateSsoSettings } from './sso-settings';
 import { telemetrySettings } from './telemetry-settings';
@@ -198,6 +208,12 @@ export const settingDefinitions = {
     description:
       'The number of extra processes that serve single-config reads, for machines with more than two cores. They ' +
       'bring no benefit if RATE_LIMIT_READ or RATE_LIMIT_ADDRESS is set.',
+  }),
+  changeHealth: required({
+    name: 'CHANGE_HEALTH',
+    fallback: 'true',
+    ...trueOrFalse,
+    description: 'Whether to watch the health of apps after each published change. Must be the same on all nodes.',
   }),
   corsOrigins: optional({
     name: 'CORS_ORIGINS',

@@ -55,16 +55,16 @@ export interface LogEntryChanges {
 /** Calls the listener once per log entry and project, for config changes made by any command. */
 export function onConfigChanges(
   events: DomainEvents,
-  listener: (projectId: string, changed: LogEntryChanges) => void,
+  listener: (projectId: string, changed: LogEntryChanges, at: string) => void,
 ): void {
-  const onSingleChange = ({ index, payload }: Published<ConfigEvent>): void =>
-    listener(payload.config.projectId, { index, changes: [toConfigChange({ payload })] });
+  const onSingleChange = ({ index, at, payload }: Published<ConfigEvent>): void =>
+    listener(payload.config.projectId, { index, changes: [toConfigChange({ payload })] }, at);
   events.on(configCreated, onSingleChange);
   events.on(configUpdated, onSingleChange);
   events.on(configRolledBack, onSingleChange);
   events.on(configDeleted, onSingleChange);
-  events.on(configsChanged, ({ index, payload: { projectId, changes } }) =>
-    listener(projectId, { index, changes: changes.map(toConfigChange) }),
+  events.on(configsChanged, ({ index, at, payload: { projectId, changes } }) =>
+    listener(projectId, { index, changes: changes.map(toConfigChange) }, at),
   );
 }
 

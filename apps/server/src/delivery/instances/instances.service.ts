@@ -69,6 +69,7 @@ const peerTimeoutMs = 2_000;
 export class InstancesService implements OnModuleInit {
   readonly #registry = new InstanceRegistry();
   readonly #leaveListeners: LeaveListener[] = [];
+  readonly #reportListeners: ((report: AppliedReport) => void)[] = [];
   #failingAppsOf: (projectId: string) => readonly string[] = () => [];
 
   constructor(
@@ -121,6 +122,11 @@ export class InstancesService implements OnModuleInit {
   /** Calls the listener on every node when an instance shuts down cleanly. */
   onLeave(listener: LeaveListener): void {
     this.#leaveListeners.push(listener);
+  }
+
+  /** Calls the listener for each report, at least on the node that has the instance's stream. */
+  onReport(listener: (report: AppliedReport) => void): void {
+    this.#reportListeners.push(listener);
   }
 
   /** Lets the feature that judges apps, which depends on this one, supply `failingApps`. */
@@ -203,7 +209,9 @@ export class InstancesService implements OnModuleInit {
   }
 
   /** Returns true if the instance's stream is on this node. */
-  #record({ projectId, index, isLeaving, problem, failures, patterns, ...identity }: AppliedReport): boolean {
+  #record(report: AppliedReport): boolean {
+    for (const listener of this.#reportListeners) listener(report);
+    const { projectId, index, isLeaving, problem, failures, patterns, ...identity } = report;
     const isKnown = this.#registry.acknowledge(projectId, identity, index, { problem, failures });
     if (!isLeaving) return isKnown;
     this.#registry.leave(projectId, identity);

@@ -39,5 +39,6 @@ import { SafeguardsController } from './api/safeguards.controller';
     RolloutSurvey,
     RolloutsService,
   ],
+  exports: [HolderTracker, RolloutSurvey],
 })
 export class RolloutsModule {}

@@ -50,16 +50,19 @@ function describeStoppedSchedules({ stoppedSchedules: titles = [] }: ChatNames):
   return titles.length === 0 ? '' : `\nOutdated and no longer scheduled: ${formatList(titles.map(quoted))}.`;
 }
 
-function endingOf({ request, rollout }: WebhookEvent): string {
+function endingOf({ request, rollout, health }: WebhookEvent): string {
   if (request?.note) return `: ${quoted(truncate(request.note, maxNoteLength))}`;
-  const sentences = [rollout?.reason ?? '', ...(rollout?.untried ?? []).map(({ message }) => message)];
+  const sentences = [
+    rollout?.reason ?? health?.failure.message ?? '',
+    ...(rollout?.untried ?? []).map(({ message }) => message),
+  ];
   // Anyone with an API key can supply a reason or a name. In a code span, it cannot even use emphasis.
   const reason = escapeChatText(truncate(sentences.join(' ').trim(), maxNoteLength));
   return reason === '' ? '.' : `: \`${reason}\``;
 }
 
 function describeEvent(
-  { type, changes = [], request, rollout, protection, safeguards, secret, namedKey }: WebhookEvent,
+  { type, changes = [], request, rollout, protection, safeguards, secret, namedKey, health }: WebhookEvent,
   { actor, projects }: ChatNames,
 ): string {
   const actorLabel = actor === null ? 'Config Guardian' : escapeChatText(actor);
@@ -95,6 +98,10 @@ function describeEvent(
       return `${actorLabel} halted ${rolloutLabel} at stage ${rollout?.stage} of ${rollout?.stageCount}`;
     case 'rollout.finished':
       return `${actorLabel} finished ${rolloutLabel} and published ${keys}`;
+    case 'health.worsened':
+      return `An app in ${projectsLabel} got worse after ${describeSuspects(health?.failure.suspects ?? [])}`;
+    case 'health.recovered':
+      return `An app in ${projectsLabel} has recovered`;
     case 'safeguards.changed':
       return `${actorLabel} set the safeguards of ${projectsLabel}${safeguards ? `: ${describeSafeguards(safeguards)}` : ''}`;
     case 'protection.changed':
@@ -115,6 +122,9 @@ function describeEvent(
       return type satisfies never;
   }
 }
+
+const describeSuspects = ([first, ...others]: readonly number[]): string =>
+  `change ${first}${others.length === 0 ? '' : ` and ${formatCount(others.length, 'other change')}`}`;
 
 const describeRotation = (secret: WebhookEvent['secret']): string =>
   `${secret?.isUndo ? 'undid the rotation of' : 'rotated'} the secret \`${secret?.name ?? ''}\``;

@@ -3,6 +3,7 @@ import type { RequestEventType } from '../../content/write-gate/tables/request-e
 import { filterEventNote } from '../../changes/change-requests/reading/event-notes';
 import { parseProtectionSummary, parseSafeguardsSummary } from '../../common/problems/released-messages';
 import type { RolloutEventType } from '../../content/write-gate/tables/rollout.entity';
+import type { AnnouncedFailure } from '../change-health/log/stored-window.rules';
 import { appsOf } from '../rollouts/rule/progress.rules';
 import { describeUntried } from '../rollouts/rule/untried.rules';
 import type { EventChangeRequest, EventRollout, WebhookEvent } from './webhook-message';
@@ -119,6 +120,14 @@ const rolloutEventsSql = `
     ORDER BY index FETCH FIRST ${batchSize} ROWS WITH TIES
   ) AS e ORDER BY index, type <> 'halted', request_id`;
 
+const healthSteps = ['worsened', 'recovered'] as const;
+
+const healthEventsSql = `
+  SELECT index, at, NULL AS actor_id, type, position, summary FROM (
+    SELECT * FROM health_events WHERE project_id = $1 AND index > $2 AND index <= $3 AND type = ANY ($4)
+    ORDER BY index FETCH FIRST ${batchSize} ROWS WITH TIES
+  ) AS e ORDER BY index, position`;
+
 interface EventRow {
   readonly index: string;
   readonly at: Date;
@@ -144,6 +153,11 @@ interface RolloutRow extends EventRow {
   readonly rollout: EventRollout;
   readonly apps: string | null;
 }
+interface HealthRow extends EventRow {
+  readonly type: (typeof healthSteps)[number];
+  readonly position: number;
+  readonly summary: string;
+}
 
 /** Reads the next batch of a project's events. */
 export async function readProjectEvents(
@@ -162,6 +176,7 @@ export async function readProjectEvents(
   const auditedRows = await read<AuditedRow>(auditedCommandsSql, Object.keys(eventTypeByCommand));
   const requestRows = await read<RequestRow>(requestEventsSql, Object.keys(eventTypeByRequestEvent));
   const rolloutRows = await read<RolloutRow>(rolloutEventsSql, rolloutSteps);
+  const healthRows = await read<HealthRow>(healthEventsSql, healthSteps);
   const events = new Map<number, WebhookEvent>();
   for (const row of changeRows)
     events.set(Number(row.index), { ...toEvent('config.changed', row, projectId), changes: row.changes });
@@ -182,7 +197,11 @@ export async function readProjectEvents(
     ...toEvent(`rollout.${row.type}`, row, projectId),
     rollout: { ...row.rollout, ...(apps !== null && { untried: describeUntried(appsOf({ apps })) }) },
   }));
-  const complete = [...events.values(), ...rolloutEvents].filter(({ index }) => index <= end);
+  const healthEvents = healthRows.map((row) => ({
+    ...toEvent(`health.${row.type}`, row, projectId),
+    health: { position: row.position, failure: JSON.parse(row.summary) as AnnouncedFailure },
+  }));
+  const complete = [...events.values(), ...rolloutEvents, ...healthEvents].filter(({ index }) => index <= end);
   return { events: complete.sort((a, b) => a.index - b.index), upTo: end };
 }
 

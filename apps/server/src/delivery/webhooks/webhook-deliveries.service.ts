@@ -114,19 +114,19 @@ export class WebhookDeliveriesService {
   }
 
   #find(webhookId: string, deliveryId: string): Message {
-    const hasId = ({ delivery, rolloutId }: Message): boolean =>
-      this.ids.of(webhookId, delivery.index, rolloutId) === deliveryId;
+    const hasId = ({ delivery, subjectId }: Message): boolean =>
+      this.ids.of(webhookId, delivery.index, subjectId) === deliveryId;
     return (
       deliveriesOf(this.consensus.state, webhookId).flatMap(messagesOf).find(hasId) ?? reject('delivery-not-found')
     );
   }
 
-  #toDto({ type, rolloutId, delivery }: Omit<Message, 'position'>): WebhookDeliveryDto {
+  #toDto({ type, subjectId, delivery }: Omit<Message, 'position'>): WebhookDeliveryDto {
     const { webhookId, index, attempts, lastAttemptAt, lastResult, nextAttemptAt, lastDurationMs } = delivery;
     const status = isPending(delivery) ? 'waiting' : 'delivered';
     const pausedUntil = pauseOf(this.consensus.state, webhookId) ?? '';
     return {
-      id: this.ids.of(webhookId, index, rolloutId),
+      id: this.ids.of(webhookId, index, subjectId),
       index,
       type,
       status,

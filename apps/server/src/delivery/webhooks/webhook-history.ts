@@ -6,7 +6,7 @@ import { mergeEvents } from './merge-events';
 import type { EventBatch, EventRange } from './project-events';
 import { readProjectEvents } from './project-events';
 import type { WebhookEvent } from './webhook-message';
-import { eventFor, parseDeliveryType } from './webhook-message';
+import { eventFor, parseDeliveryType, subjectIdOf } from './webhook-message';
 import type { WebhookScope } from './webhook-scope.rules';
 
 const timeoutMs = 10_000;
@@ -17,7 +17,8 @@ const projectsWithEventsSql = `
   WHERE EXISTS (SELECT FROM config_revisions r WHERE r.project_id = ranges.project_id AND r.mod_index > ranges.after)
     OR EXISTS (SELECT FROM audit_records a WHERE a.project_id = ranges.project_id AND a.index > ranges.after)
     OR EXISTS (SELECT FROM request_events e WHERE e.project_id = ranges.project_id AND e.index > ranges.after)
-    OR EXISTS (SELECT FROM rollout_events o WHERE o.project_id = ranges.project_id AND o.index > ranges.after)`;
+    OR EXISTS (SELECT FROM rollout_events o WHERE o.project_id = ranges.project_id AND o.index > ranges.after)
+    OR EXISTS (SELECT FROM health_events h WHERE h.project_id = ranges.project_id AND h.index > ranges.after)`;
 
 /** A purged environment has no row in the state, but its last events may still need to be delivered. */
 const removedEnvironmentsSql = `
@@ -73,7 +74,7 @@ export class WebhookHistory {
     for (const candidateScope of [scope, { ...scope, environmentsSince: 0 }]) {
       const [batch] = await this.read([{ ...range, scope: candidateScope }]);
       const delivered = keys.flatMap((key) => {
-        const found = batch?.events.find(({ rollout }) => rollout?.id === key.rolloutId);
+        const found = batch?.events.find((event) => subjectIdOf(event) === key.subjectId);
         return eventFor(found, (event) => event.type === key.type) ?? [];
       });
       if (delivered.length === keys.length) return delivered;
@@ -134,8 +135,8 @@ function mergeBatches(batches: readonly EventBatch[]): EventBatch {
   for (const event of batches.flatMap(({ events }) => events))
     if (event.index <= upTo) entries.set(event.index, [...(entries.get(event.index) ?? []), event]);
   const events = [...entries.values()].flatMap((entryEvents) => {
-    const merged = mergeEvents(entryEvents.filter(({ rollout }) => !rollout));
-    return [...(merged ? [merged] : []), ...entryEvents.filter(({ rollout }) => rollout)];
+    const merged = mergeEvents(entryEvents.filter((event) => subjectIdOf(event) === undefined));
+    return [...(merged ? [merged] : []), ...entryEvents.filter((event) => subjectIdOf(event) !== undefined)];
   });
   return { events: events.sort((a, b) => a.index - b.index), upTo };
 }

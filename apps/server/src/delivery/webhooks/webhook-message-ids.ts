@@ -10,8 +10,8 @@ import { messageIdOf } from './webhook-message';
 export class WebhookMessageIds {
   constructor(private readonly consensus: ConsensusService) {}
 
-  of(webhookId: string, index: number, rolloutId: string | undefined): string {
-    return messageIdOf(this.#clusterOf(index), webhookId, index, rolloutId);
+  of(webhookId: string, index: number, subjectId: string | undefined): string {
+    return messageIdOf(this.#clusterOf(index), webhookId, index, subjectId);
   }
 
   /** Returns the ID that the cluster had when this index was written. */

@@ -1,5 +1,6 @@
 import { createHmac, randomBytes } from 'node:crypto';
 import type { ProtectionSummary } from '../../common/problems/released-messages';
+import type { AnnouncedFailure } from '../change-health/log/stored-window.rules';
 import type { Untried } from '../rollouts/rule/untried.rules';
 import type { RevisionOperation } from '../../content/configs/tables/config-revision.entity';
 import type { EventType } from './webhook.rules';
@@ -52,6 +53,8 @@ export interface WebhookEvent {
   readonly protection?: ProtectionSummary;
   readonly safeguards?: { readonly requiresStages: boolean; readonly checkCount: number; readonly sizeGuard: boolean };
   readonly rollout?: EventRollout;
+  /** `position` distinguishes the health events of one log entry. */
+  readonly health?: { readonly position: number; readonly failure: AnnouncedFailure };
   readonly secret?: { readonly name: string; readonly version: number; readonly isUndo?: true };
   readonly namedKey?: { readonly name: string; readonly action: 'created' | 'revoked' };
   /** Set if the same log entry also has a `rollout.finished` event. */
@@ -61,23 +64,29 @@ export interface WebhookEvent {
 }
 
 /**
- * Identifies a message among those of its log entry. An entry has at most one event for each rollout that it affects,
- * and one other event.
+ * Identifies a message among those of its log entry. An entry has at most one event for each rollout or failure that it
+ * affects, and one other event.
  */
 export interface MessageKey {
   readonly type: string;
-  readonly rolloutId?: string;
+  readonly subjectId?: string;
 }
 
-export const messageKeyOf = ({ type, rollout }: WebhookEvent): string => (rollout ? `${type}:${rollout.id}` : type);
+export const subjectIdOf = ({ rollout, health }: WebhookEvent): string | undefined =>
+  rollout?.id ?? health?.position.toString();
+
+export function messageKeyOf(event: WebhookEvent): string {
+  const subjectId = subjectIdOf(event);
+  return subjectId === undefined ? event.type : `${event.type}:${subjectId}`;
+}
 
 /** A webhook has one delivery per log entry, whose `type` column lists the keys of all its messages. */
 export const deliveryTypeOf = (events: readonly WebhookEvent[]): string => events.map(messageKeyOf).join();
 
 export const parseDeliveryType = (deliveryType: string): readonly MessageKey[] =>
   deliveryType.split(',').map((key) => {
-    const [type = '', rolloutId] = key.split(':');
-    return { type, rolloutId };
+    const [type = '', subjectId] = key.split(':');
+    return { type, subjectId };
   });
 
 /** Returns the most specific form of an event that the webhook subscribes to. */
@@ -95,15 +104,15 @@ export function bodyOf(event: WebhookEvent, link?: string): string {
   const data = { projectId, index, actor: actorId, ...(webhookId && { webhookId }), ...(changes && { changes }) };
   const linked = (subject?: object) => subject && { ...subject, url: link };
   const details = { request: linked(request), rollout: linked(rollout), protection, safeguards, secret, namedKey };
-  return JSON.stringify({ type, timestamp: at, data: { ...data, ...details } });
+  return JSON.stringify({ type, timestamp: at, data: { ...data, ...details, health: linked(event.health?.failure) } });
 }
 
 /**
  * Includes the webhook ID because several webhooks may share a receiver, and the cluster ID because an index is unique
  * only within a cluster. No part may contain a dot, which separates the signed fields.
  */
-export const messageIdOf = (clusterId: string, webhookId: string, index: number, rolloutId?: string): string =>
-  `${clusterId}-${index}-${webhookId}${rolloutId === undefined ? '' : `-${rolloutId}`}`;
+export const messageIdOf = (clusterId: string, webhookId: string, index: number, subjectId?: string): string =>
+  `${clusterId}-${index}-${webhookId}${subjectId === undefined ? '' : `-${subjectId}`}`;
 
 const secretPrefix = 'whsec_';
 const secretBytes = 32;

@@ -15,7 +15,7 @@ import { WebhookHistory } from './webhook-history';
 import { DeliveryQueue } from './delivery-queue';
 import type { DeliveryContext } from './delivery-queue';
 import type { WebhookEvent } from './webhook-message';
-import { signHeaders, eventFor } from './webhook-message';
+import { signHeaders, eventFor, subjectIdOf } from './webhook-message';
 import { WebhookMessageIds } from './webhook-message-ids';
 import type { AttemptResult } from './webhook-requests';
 import { WebhookRequests } from './webhook-requests';
@@ -141,7 +141,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
     const usesPreviousSecret = previousSecret !== null && Date.parse(previousSecretUntil ?? '') > now;
     const body = await this.bodies.of(webhook, event);
     const headers = signHeaders(
-      this.ids.of(webhookId, event.index, event.rollout?.id),
+      this.ids.of(webhookId, event.index, subjectIdOf(event)),
       body,
       usesPreviousSecret ? [secret, previousSecret] : [secret],
       now,

@@ -21,6 +21,8 @@ export const eventTypes = [
   ...(['request.failed', 'request.ended', 'config.emergency'] as const),
   ...version4EventTypes,
   'api-key.changed',
+  'health.worsened',
+  'health.recovered',
 ] as const;
 export type EventType = (typeof eventTypes)[number] | 'webhook.test';
 

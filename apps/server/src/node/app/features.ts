@@ -13,6 +13,7 @@ import { projectsFeature } from '../../access/projects/projects.feature';
 import { retentionFeature } from '../../changes/retention/retention.feature';
 import { rolesFeature } from '../../access/roles/roles.feature';
 import { rolloutsFeature } from '../../delivery/rollouts/rollouts.feature';
+import { changeHealthFeature } from '../../delivery/change-health/change-health.feature';
 import { schemasFeature } from '../../content/schemas/schemas.feature';
 import { secretValuesFeature } from '../../content/secret-values/secret-values.feature';
 import { secretsFeature } from '../../content/secrets/secrets.feature';
@@ -39,6 +40,7 @@ const features: readonly Feature[] = [
   environmentsFeature,
   changeRequestsFeature,
   rolloutsFeature,
+  changeHealthFeature,
   retentionFeature,
   webhooksFeature,
   clusterFeature,

@@ -247,6 +247,15 @@ const delivery: ExampleBodies = {
     Healthy: { ...healthReport, status: 'healthy', used: true, uptimeMs: 60_000, healthyMs: 5000 },
     'Reject the change': { ...healthReport, status: 'rejected', reason: 'The database refused the connection.' },
   },
+  reportCounters: {
+    'Without counts': {
+      ...instance,
+      client: healthReport.client,
+      window: logIndex,
+      change: logIndex,
+      used: ['checkout'],
+    },
+  },
   createWebhook: {
     Minimal: { url: webhookUrl },
     'Slack, for all environments': { url: webhookUrl, format: 'slack', includeEnvironments: true },

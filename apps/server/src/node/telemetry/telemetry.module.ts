@@ -8,6 +8,7 @@ import { BackupMetrics } from './backup-metrics';
 import { CommandMetrics } from './command-metrics';
 import { EncryptionMetrics } from './encryption-metrics';
 import { HttpMetrics } from './http-metrics';
+import { ChangeHealthMetrics } from './change-health-metrics';
 import { ClusterMetrics } from './cluster-metrics';
 import { Metrics } from './metrics';
 import { MetricsController } from './metrics.controller';
@@ -31,6 +32,7 @@ import { TracingShutdown } from './tracing/tracing-shutdown';
     BackupMetrics,
     EncryptionMetrics,
     RolloutMetrics,
+    ChangeHealthMetrics,
     MetricsPush,
   ],
 })

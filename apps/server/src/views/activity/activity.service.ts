@@ -27,12 +27,13 @@ import { projects } from '../../access/projects/projects.table';
 import { actorName } from '../../access/roles/actor-name.rules';
 import { requireMember } from '../../access/roles/roles.permissions';
 import { describeUndo } from '../../changes/undo/undo.rules';
+import { ChangeHealthReader } from '../../delivery/change-health/api/change-health-reader';
 import type { ActivityDto, ActivityItemDto, ActivityQuery } from './activity.dto';
 import { loadAppliedChanges } from './applied-changes';
 import type { AppliedChange } from './applied-changes';
 import { loadChangeOrigins } from './change-origins';
 import type { ChangeOrigin } from './change-origins';
-import { findNewestChanges } from './newest-changes';
+import { findChangesAt, findNewestChanges } from './newest-changes';
 import { RolloutActivity } from './rollout-activity';
 import { includesVersion, removalMarkOf, removedRangesOf } from '../../content/configs/removed-versions.rules';
 import type { StateView } from '../../storage/consensus/state/state';
@@ -57,6 +58,7 @@ export class ActivityService {
     private readonly pointsInTime: PointInTimeResolver,
     private readonly versions: ConfigVersions,
     private readonly rollouts: RolloutActivity,
+    private readonly health: ChangeHealthReader,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
@@ -79,8 +81,13 @@ export class ActivityService {
     const requestedIds = new Set(projectIds);
     const isRequested = (item: AppliedItem): boolean =>
       requestedIds.has(item.projectId) && (key === undefined || item.key === key);
+    const suspects = query.worse ? this.health.suspectsIn(projectIds) : undefined;
+    if (suspects?.length === 0 && !query.rollouts) return { items: [], nextCursor: null };
     const changes = await this.history.at(appliedIndex, context.deadline, async (transaction) => {
-      const locations = await findNewestChanges(transaction, { projectIds, range, limit: limit + 1, actorId, key });
+      const filter = { projectIds, range, limit: limit + 1, actorId, key };
+      const locations = await (suspects
+        ? findChangesAt(transaction, suspects, filter)
+        : findNewestChanges(transaction, filter));
       const indexes = locations.map(({ index }) => index);
       const origins = await loadChangeOrigins(transaction, indexes, visibleProjects);
       return (await loadAppliedChanges(transaction, locations)).map((change) => ({
@@ -116,13 +123,15 @@ export class ActivityService {
   }
 
   async *#toDtos(changes: readonly VisibleChange[], context: RequestContext): AsyncGenerator<ActivityDto> {
+    const healthByIndex = await this.health.read(changes, context.deadline);
     for (const batch of inBatches(changes, batchLimits, ({ previewItems }) => previewItems.length)) {
       const versions = await this.versions.readIncludingRemoved(
         batch.flatMap(({ previewItems }) =>
           previewItems.flatMap((item) => [item, { ...item, version: item.previousVersion }]),
         ),
       );
-      for (const change of batch) yield await this.#toDto(change, versions, context);
+      for (const change of batch)
+        yield { ...(await this.#toDto(change, versions, context)), health: healthByIndex.get(change.index) };
     }
   }
 

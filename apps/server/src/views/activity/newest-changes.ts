@@ -96,3 +96,20 @@ export async function findNewestChanges(
   }
   return find(newestOverallSql, candidateIds, limit);
 }
+
+/** Like `findNewestChanges`, among a few log indexes. */
+export async function findChangesAt(
+  transaction: EntityManager,
+  indexes: readonly number[],
+  filter: ChangeFilter,
+): Promise<readonly ChangeLocation[]> {
+  const inRange = [...new Set(indexes)].filter((index) => index > filter.range.after && index < filter.range.below);
+  const locations: ChangeLocation[] = [];
+  for (const index of inRange.sort((a, b) => b - a)) {
+    if (locations.length >= filter.limit) break;
+    locations.push(
+      ...(await findNewestChanges(transaction, { ...filter, range: { after: index - 1, below: index + 1 } })),
+    );
+  }
+  return locations;
+}

@@ -33,6 +33,7 @@ const publicPaths: ReadonlySet<string> = new Set([
   '/v1/auth/exchange',
   '/v1/watch/applied',
   '/v1/watch/health',
+  '/v1/watch/counters',
   '/console/session',
   '/console/session/link',
 ]);

@@ -1,8 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { CountDto } from '../../rollouts/api/counters.dto';
-
-const healthStates = ['watching', 'no-harm-seen', 'worse', 'recovered', 'failing-before', 'unknown'] as const;
-type HealthState = (typeof healthStates)[number];
+import { healthStates } from '../rule/health.rules';
+import type { HealthState } from '../rule/health.rules';
 
 export class AppHealthDto {
   @ApiProperty({ example: 'web', description: 'Untrusted text.' })

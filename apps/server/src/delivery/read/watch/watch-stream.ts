@@ -49,6 +49,8 @@ export class WatchStream implements Watcher {
   #acknowledgedIndex: number;
   #candidatesFrame: (() => Buffer) | undefined;
   #sentCandidates: Buffer | undefined;
+  #pendingHealth: (() => string) | undefined;
+  #hasBegun = false;
 
   /**
    * The stream sends the changes after `position`, or starts with a resync (all watched configs) if `position` is -1.
@@ -84,7 +86,14 @@ export class WatchStream implements Watcher {
     this.#candidatesFrame = currentFrame;
   }
 
+  /** Sends a frame after the pending changes, in place of an unsent one. It is encoded only then, because it has ages. */
+  sendHealth(encode: () => string): void {
+    this.#pendingHealth = encode;
+    if (this.#hasBegun && !this.#isClosed) this.#resume();
+  }
+
   begin(): void {
+    this.#hasBegun = true;
     this.#write(openingFrame(this.position, retryMs));
     this.sendHeartbeat();
   }
@@ -144,6 +153,9 @@ export class WatchStream implements Watcher {
       this.#sentIndex = event.index;
       return frame;
     }
+    const health = this.#pendingHealth?.();
+    this.#pendingHealth = undefined;
+    if (health !== undefined) return health;
     if (this.position > this.source.appliedIndex()) return undefined;
     this.position = this.source.appliedIndex();
     const candidates = this.#candidatesFrame?.();

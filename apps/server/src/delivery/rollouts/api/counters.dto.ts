@@ -76,9 +76,12 @@ const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Describes the first invalid field. Unknown signals are accepted, because a newer client may send them. */
-export function findCountersProblem(value: unknown): string | undefined {
-  if (!isObject(value)) return 'must have before and since';
-  return findPeriodProblem('before', value.before) ?? findPeriodProblem('since', value.since);
+export function findCountersProblem(
+  value: unknown,
+  periods: readonly string[] = ['before', 'since'],
+): string | undefined {
+  if (!isObject(value)) return `must have ${periods.join(' and ')}`;
+  return periods.map((period) => findPeriodProblem(period, value[period])).find((problem) => problem !== undefined);
 }
 
 function findPeriodProblem(path: string, period: unknown): string | undefined {
@@ -114,7 +117,7 @@ export const toReportedCounters = ({ before, since }: ReportedCountersDto, mask:
   since: toCounters(since, mask),
 });
 
-function toCounters(dto: CountersDto, mask: MaskSecrets): Counters {
+export function toCounters(dto: CountersDto, mask: MaskSecrets): Counters {
   const counts: Record<string, Count> = {};
   for (const signal of builtInSignals) {
     const count = signal === 'latency' ? toLatencyCount(dto.latency) : dto[signal];

@@ -1,11 +1,14 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
+import type { IncomingHttpHeaders } from 'node:http';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
 import { permitsAny } from '../../../access/projects/api-key-grant';
+import type { ApiKeyGrant } from '../../../access/projects/api-key-grant';
 import { identityOf, parseName } from '../../instances/instance';
 import type { InstanceIdentity } from '../../instances/instance';
 import { InstancesService } from '../../instances/instances.service';
+import type { WatchStream } from '../../read/watch/watch-stream';
 import { WatchStreams } from '../../read/watch/watch-streams';
 import { Watchers } from '../../read/watch/watchers';
 import { CandidateFrames } from './candidate-frames';
@@ -28,6 +31,13 @@ export interface Followers {
   readonly unaffected: readonly InstanceName[];
 }
 
+export interface FollowerStream {
+  readonly follower: Follower;
+  readonly stream: WatchStream;
+  readonly grant: ApiKeyGrant;
+  readonly headers: IncomingHttpHeaders;
+}
+
 /** Editing or withdrawing a halted rollout ends its recovery, but emits no event. */
 const recoveryCheckMs = 1_000;
 
@@ -39,6 +49,7 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
   readonly #followers = new Map<string, Set<Follower>>();
   /** The rollouts of each project, newest first. */
   readonly #rollouts = new Map<string, readonly ProcessRecords[]>();
+  readonly #followerOf = new WeakMap<WatchStream, Follower>();
   readonly #ends = new RecentEnds();
   readonly #recoveryTimers = new Map<string, NodeJS.Timeout>();
 
@@ -62,16 +73,18 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
       const skippedAttempts: number[] = [];
       if (supportsRollouts) stream.followCandidates(this.frames.follow(projectId, identity, keys, skippedAttempts));
       const [group, openedAt] = [parseName(headers['x-config-group']) ?? '', performance.now()];
-      return this.#add(projectId, {
+      const follower: Follower = {
         ...identity,
         group,
         pool: parseName(headers['x-config-pool']),
         keys,
         supportsRollouts,
         openedAt,
-        hasHeldCandidate: false,
+        heldCandidateUntil: undefined,
         skippedAttempts,
-      });
+      };
+      this.#followerOf.set(stream, follower);
+      return this.#add(projectId, follower);
     });
     this.instances.onLeave((projectId, identity, permitted) => {
       this.#ends.note(projectId, identity, { hasLeft: true });
@@ -86,6 +99,14 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
 
   onModuleDestroy(): void {
     for (const timer of this.#recoveryTimers.values()) clearTimeout(timer);
+  }
+
+  /** Like `WatchStreams.onOpened`, for the streams of instances that identify themselves. */
+  onFollower(listener: (opened: FollowerStream) => (() => void) | undefined): void {
+    this.streams.onOpened((stream, { headers }, grant) => {
+      const follower = this.#followerOf.get(stream);
+      return follower && 'apiKeyHash' in grant ? listener({ follower, stream, grant, headers }) : undefined;
+    });
   }
 
   followersOf(projectId: string, keys: readonly string[]): Followers {
@@ -124,11 +145,12 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
   #add(projectId: string, follower: Follower): () => void {
     const followers = this.#followers.get(projectId) ?? new Set();
     this.#followers.set(projectId, followers.add(follower));
-    attach(follower, this.#trackedIn(projectId));
+    attach(follower, this.#trackedIn(projectId), this.consensus.now);
     return () => {
       for (const records of this.#rollouts.get(projectId) ?? []) records.detach(follower);
       // The crashes that halted one rollout must not make crashes look normal in the next.
-      if (follower.supportsRollouts && !follower.hasHeldCandidate) this.#ends.note(projectId, follower, { follower });
+      if (follower.supportsRollouts && follower.heldCandidateUntil === undefined)
+        this.#ends.note(projectId, follower, { follower });
       followers.delete(follower);
       if (followers.size > 0) return;
       this.#followers.delete(projectId);
@@ -178,19 +200,22 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
       if (records.select(progressOf(row))) hasNewRoles = true;
       current.push(records);
     }
-    if (hasNewRoles) for (const follower of this.#followers.get(projectId) ?? []) attach(follower, current);
+    const hasEndedRollout = current.length < (previous?.length ?? 0);
+    if (hasNewRoles || hasEndedRollout)
+      for (const follower of this.#followers.get(projectId) ?? []) attach(follower, current, now);
     if (current.length > 0) this.#rollouts.set(projectId, current);
     else this.#rollouts.delete(projectId);
     return current;
   }
 }
 
-function attach(follower: Follower, newestFirst: readonly ProcessRecords[]): void {
+function attach(follower: Follower, newestFirst: readonly ProcessRecords[], now: number): void {
   let holdsCandidate = false;
   for (const records of newestFirst) {
     const role = records.attach(follower);
     if (holdsCandidate) records.noteOtherChange(follower);
     holdsCandidate ||= holds(role);
   }
-  follower.hasHeldCandidate ||= holdsCandidate;
+  if (holdsCandidate) follower.heldCandidateUntil = Infinity;
+  else if (follower.heldCandidateUntil === Infinity) follower.heldCandidateUntil = now;
 }

@@ -17,7 +17,8 @@ export interface Follower extends InstanceIdentity {
   readonly keys: WatchedKeys;
   readonly supportsRollouts: boolean;
   readonly openedAt: number;
-  hasHeldCandidate: boolean;
+  /** From `ConsensusService.now`. Infinity while it holds a candidate, and undefined if it never has. */
+  heldCandidateUntil: number | undefined;
   /** The attempts that began while its service had never worked. It takes no part in them. */
   readonly skippedAttempts: number[];
 }

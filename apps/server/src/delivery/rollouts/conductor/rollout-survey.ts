@@ -66,7 +66,7 @@ const pingIntervalMs = 5_000;
 /** Clients leave a node whose state is older than this, or that is silent for as long. */
 export const maxNodeAgeMs = 15_000;
 /** Holders need this long to move to another node and report there. */
-const newLeaderMs = 10_000;
+export const newLeaderMs = 10_000;
 
 /** Collects what all nodes know about the instances of a rollout. */
 @Injectable()
@@ -170,7 +170,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
   /** Keeps track of outages between rollouts too, so that a node that has long been down does not delay a start. */
   async #ping(): Promise<void> {
     this.#detectOwnOutage();
-    if (this.readiness.reason === null && this.#isSupported) await this.#askPeers(pingMethod, {});
+    if (this.readiness.reason === null && this.#isSupported) await this.askPeers(pingMethod, {});
   }
 
   /** After this node was frozen or cut off, its instances look silent through no fault of theirs. */
@@ -181,23 +181,23 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     this.#awakeAt = now;
   }
 
-  async #askPeers<Response>(method: string, query: object) {
+  async askPeers<Response>(method: string, query: object) {
     const { responses, unreachable } = await this.instances.requestFromPeers<Response>(method, query);
     if (!this.#isSupported) return { responses, unreachable };
     return { responses, unreachable: this.#unreachable.update(unreachable, performance.now()) };
   }
 
-  async #askAll<Response extends NodeStatus>(method: string, query: object, local: () => Response) {
+  async askAll<Response extends NodeStatus>(method: string, query: object, local: () => Response) {
     const own = [this.network.identity.nodeId, local()] as const;
-    const { responses, unreachable } = await this.#askPeers<Response>(method, query);
+    const { responses, unreachable } = await this.askPeers<Response>(method, query);
     const all = [own, ...responses];
     const starting = all.flatMap(([nodeId, { isStarting }]) => (isStarting ? nodeId : [])).sort();
     return { nodes: all.map(([, response]) => response), unreachable, starting };
   }
 
   async #askForFollowers(query: ConfigsQuery) {
-    if (this.#isSupported) return this.#askAll(followersMethod, query, () => this.#localFollowers(query));
-    const all = await this.#askAll(version4Methods.followers, query, () => this.#version4Followers(query));
+    if (this.#isSupported) return this.askAll(followersMethod, query, () => this.#localFollowers(query));
+    const all = await this.askAll(version4Methods.followers, query, () => this.#version4Followers(query));
     const nodes = all.nodes.map(({ participants, ...node }) => ({
       ...node,
       clock: 0,
@@ -207,8 +207,8 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
   }
 
   async #askForHolders(query: HoldersQuery) {
-    if (this.#isSupported) return this.#askAll(holdersMethod, query, () => this.#localHolders(query));
-    const all = await this.#askAll(version4Methods.holders, query, () => this.#version4Holders(query));
+    if (this.#isSupported) return this.askAll(holdersMethod, query, () => this.#localHolders(query));
+    const all = await this.askAll(version4Methods.holders, query, () => this.#version4Holders(query));
     return { ...all, nodes: all.nodes.map((node) => ({ ...node, processes: node.processes.map(fromVersion4Holder) })) };
   }
 
@@ -227,21 +227,21 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
   }
 
   #localFollowers({ projectId, keys }: ConfigsQuery): Followers & NodeStatus {
-    return { ...this.tracker.followersOf(projectId, keys), ...this.#statusFor(projectId) };
+    return { ...this.tracker.followersOf(projectId, keys), ...this.statusFor(projectId) };
   }
 
   #localHolders(query: HoldersQuery): NodeHolders {
     const sinceMs = this.leadershipMs();
     return {
       processes: this.tracker.processesOf(query),
-      ...this.#statusFor(query.projectId),
+      ...this.statusFor(query.projectId),
       ...(sinceMs !== undefined && {
         leader: { sinceMs, checks: this.checks.historiesOf(query), scorecards: this.ledgers.scorecardsOf(query) },
       }),
     };
   }
 
-  #statusFor(projectId: string): NodeStatus {
+  statusFor(projectId: string): NodeStatus {
     this.#detectOwnOutage();
     const createdAt = Date.parse(this.consensus.state.of(projects).get(projectId)?.createdAt ?? '');
     // A project that is younger than this process has no instances from before its start.
@@ -255,11 +255,13 @@ const distinct = <Name extends InstanceName>(names: readonly Name[]): readonly N
   ...new Map(names.map((name) => [keyOf(name), name])).values(),
 ];
 
-const mergeViews = <View extends Process>(views: readonly View[], merge: (a: View, b: View) => View): readonly View[] =>
-  Array.from(groupBy(views, processKeyOf).values(), (own) => own.reduce(merge));
+export const mergeViews = <View extends Process>(
+  views: readonly View[],
+  merge: (a: View, b: View) => View,
+): readonly View[] => Array.from(groupBy(views, processKeyOf).values(), (own) => own.reduce(merge));
 
 /** Converts a node's times to this node's clock. */
-const shift = <View extends Process>(process: View, offset: number): View => ({
+export const shift = <View extends Process>(process: View, offset: number): View => ({
   ...process,
   startedAt: Math.round(process.startedAt + offset),
   lastSeenAt: Math.round(process.lastSeenAt + offset),

@@ -1,0 +1,29 @@
+import { Module } from '@nestjs/common';
+import { ProjectsModule } from '../../access/projects/projects.module';
+import { InstancesModule } from '../instances/instances.module';
+import { ReadModule } from '../read/read.module';
+import { RolloutsModule } from '../rollouts/rollouts.module';
+import { LoggedWindows } from './log/logged-windows';
+import { RecentChanges } from './observation/recent-changes';
+import { WatchedProcesses } from './observation/watched-processes';
+import { WindowOffers } from './observation/window-offers';
+import { WindowSurvey } from './observation/window-survey';
+import { WindowConductor } from './observation/window-conductor';
+import { ChangeHealthReader } from './api/change-health-reader';
+import { CounterReportsController } from './api/counter-reports.controller';
+
+@Module({
+  imports: [InstancesModule, ProjectsModule, ReadModule, RolloutsModule],
+  controllers: [CounterReportsController],
+  providers: [
+    ChangeHealthReader,
+    LoggedWindows,
+    RecentChanges,
+    WatchedProcesses,
+    WindowConductor,
+    WindowOffers,
+    WindowSurvey,
+  ],
+  exports: [ChangeHealthReader],
+})
+export class ChangeHealthModule {}

@@ -1,0 +1,3 @@
+import { defineEvent } from '../../../storage/consensus/domain-event';
+
+export const windowRecorded = defineEvent('health.window-recorded')<{ readonly projectId: string }>();

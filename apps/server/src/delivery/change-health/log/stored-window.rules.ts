@@ -1,0 +1,79 @@
+// Converts between the rule's windows and their rows. A service may name an outcome after a config value, so those
+// names are stored only while a window is open.
+import type { StateView } from '../../../storage/consensus/state/state';
+import type { Count } from '../../rollouts/rule/counters.rules';
+import { outcomePrefix } from '../../rollouts/rule/signals.rules';
+import { carryOver } from '../rule/baseline.rules';
+import { describeFailure, withoutOutcomeName } from '../rule/messages.rules';
+import type { HealthWindow, Transition } from '../rule/window.rules';
+import type { HealthWindowEntity } from './health.entity';
+import { healthWindows } from './health.table';
+import type { RecordWindow } from './record-window.command';
+
+/** A failure as webhooks receive it. */
+export interface AnnouncedFailure {
+  readonly app: string;
+  readonly signal: string;
+  readonly suspects: readonly number[];
+  readonly before?: Count | undefined;
+  readonly after: Count;
+  readonly message: string;
+}
+
+const parsedWindows = new WeakMap<HealthWindowEntity, HealthWindow>();
+
+export function windowOf(row: HealthWindowEntity): HealthWindow {
+  const window = parsedWindows.get(row) ?? (JSON.parse(row.summary) as HealthWindow);
+  parsedWindows.set(row, window);
+  return window;
+}
+
+export const openRowsOf = (state: StateView): readonly HealthWindowEntity[] => [
+  ...state.of(healthWindows).list('byState', ['open']),
+];
+
+/** Takes the windows that one step wrote, oldest first. Returns undefined if there are none. */
+export function toPayload(
+  writes: readonly HealthWindow[],
+  transitions: readonly Transition[],
+): Pick<RecordWindow, 'latest' | 'closed' | 'events'> | undefined {
+  const latest = writes.at(-1);
+  if (!latest) return undefined;
+  const closed = writes.filter(({ closedAt }) => closedAt !== null).map(withoutOutcomeNames)[0];
+  return {
+    latest:
+      closed?.id === latest.id
+        ? { state: 'closed', summary: JSON.stringify(withoutVerdicts(closed)) }
+        : { state: 'open', summary: JSON.stringify(latest) },
+    closed: closed ? { windowId: closed.id, summary: JSON.stringify(closed) } : null,
+    events: transitions.map((transition) => ({ type: transition.kind, summary: JSON.stringify(announce(transition)) })),
+  };
+}
+
+/** The history has the verdicts, so the state keeps only what the next window needs. */
+const withoutVerdicts = (closed: HealthWindow): HealthWindow => ({
+  ...closed,
+  keys: [],
+  apps: carryOver(closed, closed.observedUntil),
+  gaps: [],
+});
+
+const withoutOutcomeNames = (window: HealthWindow): HealthWindow => ({
+  ...window,
+  apps: window.apps.map((app) => ({
+    ...app,
+    before: app.before && omitOutcomes(app.before),
+    earlierShares: app.earlierShares && omitOutcomes(app.earlierShares),
+    earlierRates: app.earlierRates && omitOutcomes(app.earlierRates),
+    failures: app.failures.map(withoutOutcomeName),
+  })),
+});
+
+const omitOutcomes = <Value>(bySignal: Readonly<Record<string, Value>>): Record<string, Value> =>
+  Object.fromEntries(Object.entries(bySignal).filter(([signal]) => !signal.startsWith(outcomePrefix)));
+
+function announce({ app, failure }: Transition): AnnouncedFailure {
+  const unnamed = withoutOutcomeName(failure);
+  const { signal, suspects, before, after } = unnamed;
+  return { app, signal, suspects, before, after, message: describeFailure(app, unnamed) };
+}

@@ -1,0 +1,178 @@
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit } from '@nestjs/common';
+import { PinoLogger } from 'nestjs-pino';
+import { setImmediate } from 'node:timers/promises';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { LeaderTasks } from '../../../storage/consensus/leader-tasks';
+import type { LeaderTask } from '../../../storage/consensus/leader-tasks';
+import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
+import { projects } from '../../../access/projects/projects.table';
+import { stepWatch } from '../rule/watch.rules';
+import type { WindowLedger } from '../rule/watch.rules';
+import { reportMs } from '../rule/window.rules';
+import type { HealthWindow, Transition } from '../rule/window.rules';
+import type { HealthWindowEntity } from '../log/health.entity';
+import { healthWindows } from '../log/health.table';
+import { recordWindow } from '../log/record-window.command';
+import { toPayload, windowOf, openRowsOf } from '../log/stored-window.rules';
+import { LoggedWindows } from '../log/logged-windows';
+import { RecentChanges } from './recent-changes';
+import { WindowSurvey } from './window-survey';
+
+interface Watch {
+  readonly ledger: WindowLedger | undefined;
+  readonly surveyedAt: number;
+  /** The row that the ledger continues. */
+  readonly modIndex: number | undefined;
+  readonly hasGap: boolean;
+}
+
+type LiveWindows = Readonly<Partial<Record<string, HealthWindow>>>;
+
+const liveMethod = 'change-health/live';
+const leaderTimeoutMs = 1_000;
+
+/** The leader's task that opens windows, judges their apps, and closes them. */
+@Injectable()
+export class WindowConductor implements LeaderTask, OnModuleInit {
+  readonly name = 'watch health after changes';
+  readonly #watches = new Map<string, Watch>();
+  #term = -1;
+  #pass: Promise<void> | undefined;
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly network: PeerNetwork,
+    private readonly tasks: LeaderTasks,
+    private readonly windows: LoggedWindows,
+    private readonly changes: RecentChanges,
+    private readonly survey: WindowSurvey,
+    private readonly logger: PinoLogger,
+  ) {}
+
+  onModuleInit(): void {
+    this.tasks.register(this);
+    this.network.on(liveMethod, (body) => this.#localWindows(body as readonly string[]));
+  }
+
+  /** Starts the work without awaiting it, because an unreachable node would delay the leader's other tasks. */
+  async perform(): Promise<void> {
+    void this.runPass();
+  }
+
+  /** Takes the steps that are due, or joins the pass that is under way. */
+  runPass(): Promise<void> {
+    this.#pass ??= this.#stepAll()
+      .catch((error: unknown) => this.logger.warn({ err: error }, 'failed to watch health after a change; will retry'))
+      .finally(() => (this.#pass = undefined));
+    return this.#pass;
+  }
+
+  /** Returns the leader's windows by project, which are ahead of the log. Those that may lack reports are omitted. */
+  async fetchLiveWindows(projectIds: readonly string[]): Promise<LiveWindows> {
+    const { role, leaderId } = this.consensus.status();
+    if (role === 'leader') return this.#localWindows(projectIds);
+    if (leaderId === null || projectIds.length === 0) return {};
+    return this.network.request<LiveWindows>(leaderId, liveMethod, projectIds, leaderTimeoutMs).catch(() => ({}));
+  }
+
+  #localWindows(projectIds: readonly string[]): LiveWindows {
+    if (this.consensus.status().term !== this.#term) return {};
+    return Object.fromEntries(
+      projectIds.map((projectId) => {
+        const watch = this.#watches.get(projectId);
+        return [projectId, watch?.hasGap ? undefined : watch?.ledger?.window];
+      }),
+    );
+  }
+
+  async #stepAll(): Promise<void> {
+    this.#dropStaleWatches();
+    const open = new Set(openRowsOf(this.consensus.state).map(({ projectId }) => projectId));
+    const opening = await this.#findFollowed(this.changes.projectIds.filter((projectId) => !open.has(projectId)));
+    const steps: Promise<void>[] = [];
+    for (const projectId of [...open, ...opening].filter((id) => this.#isDue(id))) {
+      steps.push(
+        this.#step(projectId).catch((error: unknown) =>
+          this.logger.warn({ err: error, project: projectId }, 'failed to judge health after a change; will retry'),
+        ),
+      );
+      // One changeset can open many windows, whose steps must not block the event loop together.
+      await setImmediate();
+    }
+    await Promise.all(steps);
+  }
+
+  /** Another node may have led in between, or a write whose outcome was unknown may have been applied. */
+  #dropStaleWatches(): void {
+    const { term } = this.consensus.status();
+    for (const [projectId, { modIndex }] of this.#watches)
+      if (term !== this.#term || this.#rowOf(projectId)?.modIndex !== modIndex) this.#watches.delete(projectId);
+    this.#term = term;
+  }
+
+  #isDue(projectId: string): boolean {
+    const watch = this.#watches.get(projectId);
+    return !watch || this.consensus.now - watch.surveyedAt >= reportMs;
+  }
+
+  /** Returns the projects that may need a window, and forgets the changes that nobody follows. */
+  async #findFollowed(projectIds: readonly string[]): Promise<readonly string[]> {
+    const { appliedIndex, now } = this.consensus;
+    const scopes = projectIds.map((projectId) => ({
+      projectId,
+      keys: this.changes.keysOf(projectId),
+      at: this.changes.of(projectId)[0]?.at ?? now,
+    }));
+    const following = await this.survey.findFollowing(scopes);
+    for (const [position, projectId] of projectIds.entries())
+      if (following[position] === 'unfollowed' || !this.consensus.state.of(projects).get(projectId))
+        this.changes.forget(projectId, ({ index }) => index <= appliedIndex);
+    return projectIds.filter((_projectId, position) => following[position] === 'followed');
+  }
+
+  async #step(projectId: string): Promise<void> {
+    const row = this.#rowOf(projectId);
+    const current = this.windows.currentIn(projectId);
+    const isInterrupted = current !== undefined && current.closedAt !== null;
+    if (isInterrupted) return void (await this.#record(projectId, row, [current], []));
+
+    // The survey covers only the configs that have changed before it starts.
+    const { appliedIndex } = this.consensus;
+    const changes = this.changes.of(projectId);
+    const evidence = await this.survey.collect(projectId);
+    const { ledger, writes, transitions } = stepWatch({
+      window: row && windowOf(row),
+      ledger: this.#watches.get(projectId)?.ledger,
+      changes,
+      evidence,
+    });
+    if (!(await this.#record(projectId, row, writes, transitions))) return;
+
+    const { hasGap, now: surveyedAt } = evidence;
+    if (this.windows.openIn(projectId))
+      this.#watches.set(projectId, { ledger, surveyedAt, modIndex: this.#rowOf(projectId)?.modIndex, hasGap });
+    else if (!current && !hasGap) this.changes.forget(projectId, ({ index }) => index <= appliedIndex);
+  }
+
+  /** Returns false if the row has changed since it was judged. */
+  async #record(
+    projectId: string,
+    judged: HealthWindowEntity | undefined,
+    writes: readonly HealthWindow[],
+    transitions: readonly Transition[],
+  ): Promise<boolean> {
+    const payload = toPayload(writes, transitions);
+    if (!payload) return this.#rowOf(projectId) === judged;
+    const { result } = await this.consensus.executeAsSystem(recordWindow, {
+      projectId,
+      modIndex: judged?.modIndex ?? null,
+      ...payload,
+    });
+    return result.isRecorded;
+  }
+
+  #rowOf(projectId: string): HealthWindowEntity | undefined {
+    return this.consensus.state.of(healthWindows).get(projectId);
+  }
+}

@@ -1,0 +1,188 @@
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit, OnModuleDestroy } from '@nestjs/common';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { DomainEvents } from '../../../storage/consensus/domain-events';
+import { isActive } from '../../../content/write-gate/rollout.rules';
+import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
+import type { WatchStream } from '../../read/watch/watch-stream';
+import type { HealthEventDto } from '../../read/watch/watch-events.dto';
+import { HolderTracker } from '../../rollouts/conductor/holder-tracker';
+import type { FollowerStream } from '../../rollouts/conductor/holder-tracker';
+import { follows } from '../../rollouts/conductor/process-records';
+import { appsOf } from '../../rollouts/rule/progress.rules';
+import { changesOf, maxOfferedKeys } from '../rule/noted-changes';
+import { counterPeriods, reportMs } from '../rule/window.rules';
+import type { NotedChange } from '../rule/window.rules';
+import { windowRecorded } from '../log/health.events';
+import { LoggedWindows } from '../log/logged-windows';
+import { RecentChanges } from './recent-changes';
+import { interleave, placeLimitsOf, selectReporters } from './places.rules';
+import { WatchedProcesses } from './watched-processes';
+import type { HealthStream } from './watched-processes';
+
+interface Offer {
+  readonly id: number;
+  readonly startedAt: number;
+  readonly change: NotedChange;
+  readonly keys: readonly string[];
+}
+
+interface Audience {
+  readonly streams: Map<HealthStream, WatchStream>;
+  offer?: Offer | undefined;
+  /** The streams that report if the node has enough places. Undefined if they must be selected again. */
+  selected?: readonly HealthStream[] | undefined;
+}
+
+/** A reporter gets at most one event in this time for new changes, however many there are. */
+const refreshIntervalMs = 1_000;
+/** A report repeats the keys, and must fit into the 16 KiB that a public route accepts. */
+const maxKeyBytes = 8 * 1024;
+/** A rollout has one control for every two holders that report. */
+const reportersPerHolder = 1.5;
+
+/** Gives the streams on this node their places, and sends them `health` events. */
+@Injectable()
+export class WindowOffers implements OnModuleInit, OnModuleDestroy {
+  readonly #audiences = new Map<string, Audience>();
+  /** The offer that each reporter has received. */
+  readonly #reporters = new Map<HealthStream, Offer>();
+  /** The streams that opened before the cluster supported the event. */
+  readonly #unannounced = new Set<HealthStream>();
+  #limits = placeLimitsOf(1, 0);
+  #leaderClockOffsetMs = 0;
+  #timer: NodeJS.Timeout | undefined;
+  #earlyRefresh: NodeJS.Immediate | undefined;
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly events: DomainEvents,
+    private readonly tracker: HolderTracker,
+    private readonly windows: LoggedWindows,
+    private readonly changes: RecentChanges,
+    private readonly processes: WatchedProcesses,
+  ) {}
+
+  onModuleInit(): void {
+    this.tracker.onFollower((opened) =>
+      opened.follower.supportsRollouts && opened.headers['x-config-health'] === '1' ? this.#add(opened) : undefined,
+    );
+    // Streams must not be written to while an entry is being applied.
+    this.events.on(windowRecorded, () => {
+      this.#earlyRefresh ??= setImmediate(() => this.#refresh());
+    });
+    this.#timer = setInterval(() => this.#refresh(), refreshIntervalMs).unref();
+  }
+
+  onModuleDestroy(): void {
+    clearInterval(this.#timer);
+    clearImmediate(this.#earlyRefresh);
+  }
+
+  /** The times of changes are from the leader's clock, so their ages must be too. */
+  setLeaderClock(now: number): void {
+    this.#leaderClockOffsetMs = now - this.consensus.now;
+  }
+
+  #add({ follower, grant, stream: connection }: FollowerStream): () => void {
+    const stream: HealthStream = { follower, grant, openedAt: this.consensus.now, placedAt: null };
+    const audience: Audience = this.#audiences.get(grant.projectId) ?? { streams: new Map() };
+    this.#audiences.set(grant.projectId, audience);
+    audience.streams.set(stream, connection);
+    audience.selected = undefined;
+    audience.offer ??= this.#offerIn(grant.projectId);
+    this.processes.attach(stream);
+    const { offer } = audience;
+    if (this.windows.isEnabled) this.#send(stream, offer && this.#hasRoomFor(stream, offer) ? offer : undefined);
+    else this.#unannounced.add(stream);
+    return () => {
+      audience.streams.delete(stream);
+      audience.selected = undefined;
+      if (audience.streams.size === 0) this.#audiences.delete(grant.projectId);
+      this.#reporters.delete(stream);
+      this.#unannounced.delete(stream);
+      this.processes.detach(stream);
+    };
+  }
+
+  /** A process in a crash loop may not live until the next refresh. */
+  #hasRoomFor(stream: HealthStream, { keys, startedAt }: Offer): boolean {
+    if (!follows(stream.follower, keys) || this.#reporters.size >= this.#limits.total) return false;
+    const others = [...this.#reporters.keys()].filter(({ grant }) => grant.projectId === stream.grant.projectId);
+    if (others.length >= this.#limits.perWindow) return false;
+    return selectReporters([...others, stream], startedAt, this.#limits).length > others.length;
+  }
+
+  #refresh(): void {
+    this.#earlyRefresh = undefined;
+    if (this.#audiences.size === 0 || !this.windows.isEnabled) return;
+    this.#updateLimits();
+    const selections = Array.from(this.#audiences, ([projectId, audience]) => this.#select(projectId, audience));
+    const placed = new Set(interleave(selections).slice(0, this.#limits.total));
+    for (const stream of new Set([...placed, ...this.#reporters.keys(), ...this.#unannounced])) {
+      const offer = placed.has(stream) ? this.#audiences.get(stream.grant.projectId)?.offer : undefined;
+      if (this.#unannounced.delete(stream) || offer !== this.#reporters.get(stream)) this.#send(stream, offer);
+    }
+  }
+
+  #updateLimits(): void {
+    const apps = [...this.consensus.state.of(rollouts).all()].filter(isActive).flatMap((rollout) => appsOf(rollout));
+    const holderCount = apps.reduce((sum, { picked }) => sum + picked.length, 0);
+    const limits = placeLimitsOf(Math.max(1, this.consensus.status().members.length), holderCount * reportersPerHolder);
+    if (limits.perWindow !== this.#limits.perWindow)
+      for (const audience of this.#audiences.values()) audience.selected = undefined;
+    this.#limits = limits;
+  }
+
+  /** Updates the project's offer, and returns the streams that should get it. */
+  #select(projectId: string, audience: Audience): readonly HealthStream[] {
+    const previous = audience.offer;
+    const offer = this.#offerIn(projectId);
+    if (offer?.id !== previous?.id || offer?.change.index !== previous?.change.index) audience.offer = offer;
+    if (!offer) return [];
+    const previousKeys = new Set(previous?.keys);
+    if (!audience.selected || offer.keys.some((key) => !previousKeys.has(key))) {
+      const followers = [...audience.streams.keys()].filter(({ follower }) => follows(follower, offer.keys));
+      audience.selected = selectReporters(followers, offer.startedAt, this.#limits);
+    }
+    return audience.selected;
+  }
+
+  #offerIn(projectId: string): Offer | undefined {
+    const window = this.windows.openIn(projectId);
+    if (!window) return undefined;
+    const change = changesOf(window, this.changes.of(projectId)).at(-1) ?? window.lastChange;
+    return { id: window.id, startedAt: window.startedAt, change, keys: this.changes.keysOf(projectId) };
+  }
+
+  #send(stream: HealthStream, offer: Offer | undefined): void {
+    if (offer) this.#reporters.set(stream, offer);
+    else this.#reporters.delete(stream);
+    stream.placedAt = offer ? (stream.placedAt ?? this.consensus.now) : null;
+    const connection = this.#audiences.get(stream.grant.projectId)?.streams.get(stream);
+    connection?.sendHealth(() => `event: health\ndata: ${JSON.stringify(this.#toEvent(stream, offer))}\n\n`);
+  }
+
+  #toEvent({ follower }: HealthStream, offer: Offer | undefined): HealthEventDto {
+    if (!offer) return { window: null };
+    const ageOf = (at: number): number => Math.max(0, Math.round(this.consensus.now + this.#leaderClockOffsetMs - at));
+    return {
+      window: {
+        id: offer.id,
+        ageMs: ageOf(offer.startedAt),
+        change: { index: offer.change.index, ageMs: ageOf(offer.change.at) },
+        keys: fitIntoReport(offer.keys.filter((key) => follower.keys?.has(key) ?? true)),
+        reportMs,
+        counters: counterPeriods,
+      },
+    };
+  }
+}
+
+function fitIntoReport(keys: readonly string[]): readonly string[] {
+  let bytes = 0;
+  return keys.slice(0, maxOfferedKeys).filter((key) => {
+    bytes += key.length;
+    return bytes <= maxKeyBytes;
+  });
+}

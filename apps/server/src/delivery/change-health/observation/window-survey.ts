@@ -1,0 +1,121 @@
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit } from '@nestjs/common';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
+import { newLeaderMs, RolloutSurvey } from '../../rollouts/conductor/rollout-survey';
+import { processKeyOf } from '../../rollouts/rule/evidence.rules';
+import { clockToleranceMs } from '../rule/evidence.rules';
+import type { WindowEvidence } from '../rule/evidence.rules';
+import { LoggedWindows } from '../log/logged-windows';
+import { RecentChanges } from './recent-changes';
+import { mergeProcessViews, sampleProcesses, shiftView } from './process-views.rules';
+import { WatchedProcesses } from './watched-processes';
+import { WindowOffers } from './window-offers';
+
+/** Some configs of a project, and the time at which they changed. */
+export interface Scope {
+  readonly projectId: string;
+  readonly keys: readonly string[];
+  readonly at: number;
+}
+
+interface FollowersQuery {
+  readonly scopes: readonly Scope[];
+  readonly now: number;
+}
+
+interface ProcessesQuery extends Pick<Scope, 'projectId' | 'keys'> {
+  readonly now: number;
+  /** Asks for exactly these processes instead of a sample. */
+  readonly processKeys?: readonly string[];
+}
+
+type Following = 'followed' | 'unfollowed' | 'uncertain';
+
+const followersMethod = 'change-health/followers';
+const processesMethod = 'change-health/processes';
+
+/** Collects what all nodes know about the processes that follow changed configs. */
+@Injectable()
+export class WindowSurvey implements OnModuleInit {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly network: PeerNetwork,
+    private readonly nodes: RolloutSurvey,
+    private readonly windows: LoggedWindows,
+    private readonly changes: RecentChanges,
+    private readonly processes: WatchedProcesses,
+    private readonly offers: WindowOffers,
+  ) {}
+
+  onModuleInit(): void {
+    this.network.on(followersMethod, (body) => this.#localFollowing(body as FollowersQuery));
+    this.network.on(processesMethod, (body) => this.#localProcesses(body as ProcessesQuery));
+  }
+
+  /** Tells for each scope whether an instance that can report follows it, with at most one request to each node. */
+  async findFollowing(scopes: readonly Scope[]): Promise<readonly Following[]> {
+    const query = { scopes, now: this.consensus.now };
+    const own = this.#localFollowing(query);
+    if (own.every((following) => following === 'followed')) return own;
+    const { responses, unreachable } = await this.nodes.askPeers<readonly Following[]>(followersMethod, query);
+    return own.map((following, position) => {
+      const views = [following, ...responses.map(([, response]) => response[position])];
+      if (views.includes('followed')) return 'followed';
+      return views.includes('uncertain') || unreachable.length > 0 ? 'uncertain' : 'unfollowed';
+    });
+  }
+
+  /** Only the leader calls this. */
+  async collect(projectId: string): Promise<WindowEvidence> {
+    const { now } = this.consensus;
+    const query = { projectId, keys: this.changes.keysOf(projectId), now };
+    const sample = await this.#askForProcesses(query);
+    const processes = mergeProcessViews(sample.views);
+    const hasGap = sample.hasGap || this.#hasJustTakenOver(projectId);
+    const missing = processes.filter(({ isConnected, hasLeft }) => !isConnected && !hasLeft);
+    if (sample.isComplete || missing.length === 0) return { now, processes, hasGap };
+
+    // A process that seems to have ended may have moved to a node whose sample left it out.
+    const rest = await this.#askForProcesses({
+      ...query,
+      now: this.consensus.now,
+      processKeys: missing.map(processKeyOf),
+    });
+    return { now, processes: mergeProcessViews([...sample.views, ...rest.views]), hasGap: hasGap || rest.hasGap };
+  }
+
+  #hasJustTakenOver(projectId: string): boolean {
+    const window = this.windows.openIn(projectId);
+    const leadershipMs = this.nodes.leadershipMs() ?? 0;
+    return window !== undefined && leadershipMs < newLeaderMs && window.startedAt < this.consensus.now - leadershipMs;
+  }
+
+  async #askForProcesses(query: ProcessesQuery) {
+    const { nodes, unreachable, starting } = await this.nodes.askAll(processesMethod, query, () =>
+      this.#localProcesses(query),
+    );
+    return {
+      views: nodes.flatMap(({ clock, views }) => views.map((view) => shiftView(view, query.now - clock))),
+      isComplete: nodes.every(({ isComplete }) => isComplete),
+      hasGap: unreachable.length + starting.length > 0,
+    };
+  }
+
+  #localFollowing({ scopes, now }: FollowersQuery): readonly Following[] {
+    const offsetMs = this.consensus.now - now;
+    return scopes.map(({ projectId, keys, at }) => {
+      if (this.processes.isFollowed(projectId, keys, at + offsetMs - clockToleranceMs)) return 'followed';
+      return this.nodes.statusFor(projectId).isStarting ? 'uncertain' : 'unfollowed';
+    });
+  }
+
+  #localProcesses({ projectId, keys, now, processKeys }: ProcessesQuery) {
+    const clock = this.consensus.now;
+    this.offers.setLeaderClock(now);
+    const all = this.processes.list(projectId, keys);
+    const requested = new Set(processKeys);
+    const views = processKeys ? all.filter((view) => requested.has(processKeyOf(view))) : sampleProcesses(all);
+    return { ...this.nodes.statusFor(projectId), clock, views, isComplete: views.length === all.length };
+  }
+}

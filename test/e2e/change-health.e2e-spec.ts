@@ -1,0 +1,76 @@
+import { eventually } from '../support/common/eventually';
+import { HealthSuite } from '../support/delivery/health-suite';
+
+const suite = new HealthSuite();
+
+it('names the change after which an app got worse, and shows the recovery after the fix', async () => {
+  const { world, fixture } = suite;
+  const get = (path: string) => world.asAdmin('get', path).expect(200);
+  const readAlarms = async () => ({
+    suspects: (await get('/v1/activity?worse=true')).body.items.map(({ index }: { index: number }) => index),
+    failingApps: (await get(fixture.path('instances'))).body.failingApps,
+    metric: /^config_guardian_apps_worse (\d+)$/m.exec((await get('/metrics')).text)?.[1],
+  });
+  const olderClient = await fixture.watch();
+  const { stream } = await suite.connect({ instance: 'a' });
+  expect(stream.events).toMatchObject([{ event: 'health', data: { window: null } }, { event: 'candidates' }]);
+
+  const bad = await suite.publish('bad');
+  await suite.run(30, 'bad');
+  expect(await suite.healthOf(bad)).toMatchObject({
+    state: 'worse',
+    suspects: [bad],
+    healthyMs: 0,
+    apps: [{ app: 'web', projectId: fixture.project.id, signal: 'outcomes:invoices', before: { all: 6_000, bad: 0 } }],
+  });
+  expect(await readAlarms()).toEqual({ suspects: [bad], failingApps: ['web'], metric: '1' });
+
+  const fix = await suite.publish('fixed');
+  await suite.run(60, 'good');
+  expect(await suite.healthOf(bad)).toMatchObject({ state: 'recovered' });
+  expect(await suite.healthOf(fix)).toMatchObject({ state: 'failing-before', suspects: [] });
+  expect(await readAlarms()).toEqual({ suspects: [], failingApps: [], metric: '0' });
+  expect(olderClient.events.map(({ event }) => event)).toEqual(['change', 'change']);
+});
+
+it('keeps a limited API key from learning of other configs, and from blaming them', async () => {
+  const { world, fixture } = suite;
+  await suite.connect({ instance: 'a' });
+  const limited = await suite.connect(
+    { app: 'orders', instance: 'b' },
+    await world.anApiKey(fixture.project, 'orders', ['orders']),
+  );
+  const index = await suite.publish(2);
+  expect(limited.window).toBeNull();
+  await fixture.create('orders');
+  expect((await eventually(() => limited.window ?? undefined)).keys).toEqual(['orders']);
+
+  expect(await limited.post('applied', { index, failures: [{ key: 'menu', kind: 'parse' }] })).toBe(204);
+  expect(await limited.work(5, 'bad', { used: ['menu'] })).toBe(204);
+  await suite.crash([limited]);
+  await suite.run(40, 'good');
+  expect(await suite.healthOf(index)).toMatchObject({ state: 'watching', apps: [{ app: 'web' }] });
+  expect((await world.asAdmin('get', fixture.path('instances'))).text).not.toContain('menu');
+});
+
+it('rejects malformed reports, and changes no config for invented ones', async () => {
+  const { world, fixture } = suite;
+  const reporter = await suite.connect({ instance: 'a' });
+  const index = await suite.publish(2);
+  const period = { seconds: 1 };
+  for (const fields of [
+    { window: -1 },
+    { used: 'menu' },
+    { used: [1] },
+    { counters: { before: period, since: period } },
+  ])
+    expect(await reporter.work(0, 'bad', fields)).toBe(400);
+  for (const fields of [{ window: index + 1_000 }, { app: 'invented' }])
+    expect(await reporter.work(0, 'bad', fields)).toBe(204);
+  await suite.run(30, 'bad');
+  expect(await suite.healthOf(index)).toMatchObject({ state: 'worse', apps: [{ app: 'web' }] });
+  expect((await world.asAdmin('get', fixture.path('configs/menu'))).body).toMatchObject({
+    content: 2,
+    modIndex: index,
+  });
+});

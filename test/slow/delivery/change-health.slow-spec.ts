@@ -1,0 +1,152 @@
+import { HistoryPruner } from '../../../apps/server/src/changes/retention/history-pruner';
+import { WindowConductor } from '../../../apps/server/src/delivery/change-health/observation/window-conductor';
+import { eventually } from '../../support/common/eventually';
+import { skipSeconds } from '../../support/common/frozen-clock';
+import { HealthReporter } from '../../support/delivery/health-reporter';
+import { HealthSuite } from '../../support/delivery/health-suite';
+import { WatchFixture } from '../../support/delivery/watch-fixture';
+import { WebhookReceiver } from '../../support/delivery/webhook-receiver';
+import { takeBackup } from '../../support/node/backup-fixture';
+import { logIn, RemoteWorld } from '../../support/node/remote-world';
+import { adminEmail, adminPassword, aWorld } from '../../support/node/world';
+
+const suite = new HealthSuite();
+
+it('has no health for a change that no instance followed', async () => {
+  const { modIndex } = await suite.fixture.update('menu', 2);
+  await suite.run(5, 'good');
+  expect(await suite.healthOf(modIndex)).toBeUndefined();
+});
+
+it('blames a change if every instance crashes before the window opens', async () => {
+  const reporters = [await suite.connect({ instance: 'a' }), await suite.connect({ instance: 'b' })];
+  skipSeconds(900);
+  const paused = jest.spyOn(suite.world.app.get(WindowConductor), 'perform').mockResolvedValue();
+  try {
+    const { modIndex } = await suite.fixture.update('menu', 2);
+    expect(await suite.healthOf(modIndex)).toMatchObject({ state: 'watching' });
+    await suite.crash(reporters);
+    await suite.run(60, 'good');
+    expect(await suite.healthOf(modIndex)).toMatchObject({ state: 'worse', apps: [{ signal: 'losses' }] });
+  } finally {
+    paused.mockRestore();
+  }
+});
+
+it('does not take the instances of a revoked API key for crashed', async () => {
+  const { world, fixture } = suite;
+  const reporter = await suite.connect({ instance: 'a' }, await world.anApiKey(fixture.project, 'old'));
+  const index = await suite.publish(2);
+  await world.asAdmin('delete', fixture.path('api-keys/old')).expect(204);
+  await suite.crash([reporter]);
+  await suite.run(60, 'good');
+  expect(await suite.healthOf(index)).toMatchObject({ state: 'watching' });
+});
+
+it('asks 20 instances of an app, and a successor as it connects', async () => {
+  const reporters = await Promise.all(Array.from({ length: 22 }, (_, n) => suite.connect({ instance: `pod-${n}` })));
+  await suite.publish(2);
+  await suite.run(5, 'good');
+  expect(reporters.filter(({ window }) => window)).toHaveLength(20);
+  await suite.crash(reporters.slice(0, 3));
+  const successor = await suite.connect({ instance: 'new' });
+  expect(successor.stream.events[0]).toMatchObject({ event: 'health', data: { window: { keys: ['menu'] } } });
+});
+
+it('shows the health of a changeset only for the projects where the caller has a role', async () => {
+  const { world, fixture } = suite;
+  const other = await world.aProject();
+  const reporter = await suite.connect({ instance: 'a' });
+  const items = [fixture.project, other].map(({ id }) => ({
+    projectId: id,
+    key: 'new',
+    operation: 'create',
+    schemaId: fixture.schema.id,
+    content: 1,
+  }));
+  await world.asAdmin('post', '/v1/changesets').send({ title: 'Both', items }).expect(201);
+  const { id: index } = await eventually(() => reporter.window ?? undefined);
+  await suite.run(30, 'bad');
+  expect(await suite.healthOf(index)).toMatchObject({ state: 'worse' });
+  const viewer = await world.aMember(other, 'viewer');
+  expect((await world.as(viewer, 'get', `/v1/activity?index=${index}`)).body.items[0]).not.toHaveProperty('health');
+  expect((await world.as(viewer, 'get', '/v1/activity?worse=true')).body.items).toEqual([]);
+});
+
+it('sends one webhook for each app and transition, without the names of outcomes', async () => {
+  const { world, fixture } = suite;
+  const [receiver, chat] = [await WebhookReceiver.start(), await WebhookReceiver.start()];
+  try {
+    const events = ['health.worsened', 'health.recovered'];
+    for (const fields of [{ url: receiver.url }, { url: chat.url, format: 'slack', includeEnvironments: true }])
+      await world
+        .asAdmin('post', fixture.path('webhooks'))
+        .send({ events, ...fields })
+        .expect(201);
+    for (const app of ['web', 'api']) await suite.connect({ app, instance: 'a' });
+    const index = await suite.publish(2);
+    await suite.run(150, 'bad');
+    await suite.run(60, 'good');
+    await eventually(() => receiver.received.length >= 4 && chat.received.length >= 4);
+    expect(receiver.received.map(({ event }) => event)).toMatchObject(
+      events.flatMap((type) =>
+        ['web', 'api'].map((app) => ({ type, data: { health: { app, signal: 'outcomes', suspects: [index] } } })),
+      ),
+    );
+    expect(new Set(receiver.received.map(({ id }) => id)).size).toBe(4);
+    expect(chat.received[0]?.body).toContain(`got worse after change ${index}: \`web: `);
+    expect(JSON.stringify([receiver.received, chat.received])).not.toContain('invoices');
+  } finally {
+    await Promise.all([receiver.stop(), chat.stop()]);
+  }
+});
+
+it('keeps verdicts in a backup, but not after pruning, and does not resume a window after a restore', async () => {
+  const { world, fixture } = suite;
+  const reporter = await suite.connect({ instance: 'a' });
+  const first = await suite.publish(2);
+  const second = await suite.publish(3);
+  await suite.run(610, 'good', 10);
+  await eventually(() => reporter.window === null);
+  const verdict = await suite.healthOf(second);
+  expect(verdict).toMatchObject({ state: 'no-harm-seen', healthyMs: 600_000 });
+  const interrupted = await suite.publish(4);
+
+  const { bytes } = await takeBackup(world);
+  const target = await aWorld();
+  try {
+    await target.asAdmin('post', '/v1/cluster/restore').type('application/gzip').send(bytes).expect(200);
+    const restored = new RemoteWorld(target.url, await logIn(target.url, adminEmail, adminPassword));
+    expect(await suite.healthOf(second, restored)).toEqual(verdict);
+    expect(await suite.healthOf(interrupted, restored)).toMatchObject({ state: 'unknown' });
+    await target.app.get(WindowConductor).runPass();
+    expect(await suite.healthOf(interrupted, restored)).toMatchObject({ state: 'unknown' });
+  } finally {
+    await target.close();
+  }
+
+  const prune = async (versions: number): Promise<void> => {
+    await world.asAdmin('put', fixture.path('retention')).send({ versions, days: 0 }).expect(200);
+    await world.app.get(HistoryPruner).prune();
+  };
+  await prune(2);
+  expect(await suite.healthOf(second)).toEqual(verdict);
+  await prune(1);
+  expect([await suite.healthOf(first), await suite.healthOf(second)]).toEqual([undefined, undefined]);
+});
+
+it('asks for nothing and logs nothing with CHANGE_HEALTH=false', async () => {
+  const world = await aWorld({ CHANGE_HEALTH: 'false' });
+  const fixture = await WatchFixture.forWorld(world);
+  const reporter = await HealthReporter.connect(world.url, fixture.project.apiKey, { instance: 'a' });
+  try {
+    const { modIndex } = await fixture.create('menu');
+    await world.app.get(WindowConductor).runPass();
+    expect(await suite.healthOf(modIndex, world)).toBeUndefined();
+    expect(reporter.window).toBeUndefined();
+    expect(fixture.appliedIndex).toBe(modIndex);
+  } finally {
+    reporter.stream.close();
+    await world.close();
+  }
+});

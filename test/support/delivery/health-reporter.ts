@@ -1,0 +1,75 @@
+import { randomBytes } from 'node:crypto';
+import type { HealthEventDto } from '../../../apps/server/src/delivery/read/watch/watch-events.dto';
+import { EventStream } from './event-stream';
+
+export interface ReporterOptions {
+  readonly app?: string;
+  readonly instance: string;
+}
+
+/** An instance that reports its health after changes without the client library, so that a test controls its time. */
+export class HealthReporter {
+  readonly #since = { seconds: 0, all: 0, bad: 0 };
+
+  private constructor(
+    private readonly url: string,
+    private readonly apiKey: string,
+    readonly identity: Required<ReporterOptions> & { readonly client: string },
+    readonly stream: EventStream,
+  ) {}
+
+  static async connect(
+    url: string,
+    apiKey: string,
+    { app = 'web', instance }: ReporterOptions,
+  ): Promise<HealthReporter> {
+    const client = randomBytes(8).toString('hex');
+    const headers = {
+      'X-API-Key': apiKey,
+      'X-Config-App': app,
+      'X-Config-Instance': instance,
+      'X-Config-Client': client,
+      'X-Config-Rollouts': '1',
+      'X-Config-Health': '1',
+    };
+    const stream = await EventStream.open(`${url}/v1/watch`, { headers });
+    await stream.until('the first heartbeat', () => stream.comments.length > 1);
+    return new HealthReporter(url, apiKey, { app, instance, client }, stream);
+  }
+
+  /** Undefined before the first `health` event. */
+  get window(): HealthEventDto['window'] | undefined {
+    const latest = this.stream.events.findLast(({ event }) => event === 'health');
+    return (latest?.data as HealthEventDto | undefined)?.window;
+  }
+
+  /** Reports ten more jobs a second, as the outcome `invoices`. Resolves with the HTTP status. */
+  work(seconds: number, result: 'good' | 'bad', fields: object = {}): Promise<number> {
+    const since = this.#since;
+    since.seconds += seconds;
+    since.all += 10 * seconds;
+    if (result === 'bad') since.bad += 10 * seconds;
+    return this.post('counters', {
+      window: this.window?.id,
+      change: this.window?.change.index,
+      used: this.window?.keys,
+      uptimeMs: 3_600_000,
+      counters: {
+        before: { seconds: 600, outcomes: { invoices: { all: 6_000, bad: 0 } } },
+        recent: { seconds: 20, outcomes: { invoices: { all: 200, bad: 0 } } },
+        since: { seconds: since.seconds, outcomes: { invoices: { all: since.all, bad: since.bad } } },
+      },
+      ...fields,
+    });
+  }
+
+  async post(route: 'counters' | 'applied', fields: object): Promise<number> {
+    const response = await fetch(`${this.url}/v1/watch/${route}`, {
+      method: 'POST',
+      headers: { 'X-API-Key': this.apiKey, 'Content-Type': 'application/json' },
+      body: JSON.stringify({ ...this.identity, ...fields }),
+    });
+    await response.arrayBuffer();
+    return response.status;
+  }
+}

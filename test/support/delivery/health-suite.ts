@@ -1,0 +1,80 @@
+import type { ChangeHealthDto } from '../../../apps/server/src/delivery/change-health/api/change-health.dto';
+import { WindowConductor } from '../../../apps/server/src/delivery/change-health/observation/window-conductor';
+import { eventually } from '../common/eventually';
+import { freezeLogClock, skipSeconds } from '../common/frozen-clock';
+import type { RemoteWorld } from '../node/remote-world';
+import { aWorld } from '../node/world';
+import type { World } from '../node/world';
+import { HealthReporter } from './health-reporter';
+import type { ReporterOptions } from './health-reporter';
+import { WatchFixture } from './watch-fixture';
+
+/** Registers the hooks for a node with a stopped clock, and for a new project with the config `menu` in each test. */
+export class HealthSuite {
+  world: World;
+  fixture: WatchFixture;
+  readonly #reporters = new Set<HealthReporter>();
+
+  constructor() {
+    freezeLogClock();
+    beforeAll(async () => {
+      this.world = await aWorld({ ACCESS_TOKEN_TTL: '24h', WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' });
+    });
+    afterAll(() => this.world.close());
+    beforeEach(async () => {
+      this.fixture = await WatchFixture.forWorld(this.world);
+      await this.fixture.create('menu');
+      skipSeconds(60);
+    });
+    afterEach(async () => {
+      this.fixture.close();
+      await this.crash([...this.#reporters]);
+    });
+  }
+
+  async connect(options: ReporterOptions, apiKey = this.fixture.project.apiKey): Promise<HealthReporter> {
+    const reporter = await HealthReporter.connect(this.world.url, apiKey, options);
+    this.#reporters.add(reporter);
+    return reporter;
+  }
+
+  /** Disconnects the instances without a goodbye, and waits until the node has noticed. */
+  async crash(reporters: readonly HealthReporter[]): Promise<void> {
+    for (const reporter of reporters) {
+      reporter.stream.close();
+      this.#reporters.delete(reporter);
+    }
+    await eventually(() => this.fixture.watchers.counts.stream === this.#reporters.size);
+  }
+
+  /** Changes `menu`, and returns the log index once an instance is asked to report. */
+  async publish(content: unknown): Promise<number> {
+    const { modIndex } = await this.fixture.update('menu', content);
+    await this.#judge();
+    await eventually(() => [...this.#reporters].some(({ window }) => window?.change.index === modIndex));
+    return modIndex;
+  }
+
+  /** Advances the clock, while the instances with a place report and the leader judges. */
+  async run(seconds: number, result: 'good' | 'bad', stepSeconds = 5): Promise<void> {
+    for (let elapsed = 0; elapsed < seconds; elapsed += stepSeconds) {
+      await this.#judge();
+      for (const reporter of this.#reporters) if (reporter.window) await reporter.work(stepSeconds, result);
+      skipSeconds(stepSeconds);
+    }
+    await this.#judge();
+  }
+
+  async healthOf(index: number, world: RemoteWorld = this.world): Promise<ChangeHealthDto | undefined> {
+    const { items } = (await world.asAdmin('get', `/v1/activity?index=${index}`).expect(200)).body;
+    expect(items).toMatchObject([{ index }]);
+    return items[0].health;
+  }
+
+  /** The first call may only join a pass that began earlier. */
+  async #judge(): Promise<void> {
+    const conductor = this.world.app.get(WindowConductor);
+    await conductor.runPass();
+    await conductor.runPass();
+  }
+}
