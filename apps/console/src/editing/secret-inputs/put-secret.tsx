@@ -27,6 +27,11 @@ interface PutSecretProps {
 const describeAffectedConfigs = (keys: readonly string[]): string =>
   keys.length === 1 ? `The config ${keys[0]} gets` : `${keys.length} configs get`;
 
+function notifySaved({ name, usedBy }: Secret): void {
+  const consequence = usedBy.length === 0 ? '' : ` ${describeAffectedConfigs(usedBy)} a new version with this value.`;
+  notifySuccess(`Saved secret ${name}.${consequence}`);
+}
+
 const versionOfMissingSecret = 0;
 
 /** Creates or rotates a secret. */
@@ -40,15 +45,13 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
   const [nameNeedingApproval, setNameNeedingApproval] = useState<string>();
   const { protectsSecrets } = useProtection(projectId);
   const { warnings, sendStrictly } = useStrictWrite();
-  const onSaved = ({ usedBy }: Secret): void => {
-    const consequence = usedBy.length === 0 ? '' : ` ${describeAffectedConfigs(usedBy)} a new version with this value.`;
-    notifySuccess(`Saved secret ${name}.${consequence}`);
+  const onSaved = (saved: Secret): void => {
+    notifySaved(saved);
     onClose();
   };
   const saveSecret = usePutSecret(projectId, onSaved, existing && sendStrictly);
   const asksForName = fixedName === undefined;
   const canOpenChangeRequest = existing !== undefined || name === nameNeedingApproval;
-  const isUsed = existing !== undefined && existing.usedBy.length > 0;
   const label = existing ? 'Rotate secret' : 'Add secret';
   const disabledReason = validateSecretName(name) ?? (value === '' ? 'Enter a value' : undefined);
   const creationTitle = asksForName ? 'Add secret' : `Create secret ${name}`;
@@ -91,7 +94,7 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
       onRequested={onClose}
       scheduling="none"
       needsApproval={protectsSecrets}
-      canRollOut={isUsed}
+      canRollOut={existing !== undefined && existing.usedBy.length > 0}
       rolloutKeys={existing?.usedBy}
       // A project's required stages apply only to protected secrets.
       isExemptFromStages={!protectsSecrets}
@@ -119,20 +122,7 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
           onChange={(event) => setShouldKeepPrevious(event.currentTarget.checked)}
         />
       )}
-      {existing?.undoableUntil && (
-        <Text size="sm">This discards the value that the last rotation kept. To get it back, undo first.</Text>
-      )}
-      {existing?.pendingRotations && (
-        <Text size="sm">
-          Another rotation is pending. A new change request by its author withdraws it, and a new value outdates it.
-        </Text>
-      )}
-      {isUsed && (
-        <Text size="sm">
-          {describeAffectedConfigs(existing.usedBy)} a new version. In a rollout, both values must work until it ends. A
-          wrong password halts the rollout only if your services reconnect.
-        </Text>
-      )}
+      {existing && <RotationEffects secret={existing} />}
       {canOpenChangeRequest && protectsSecrets && (
         <TextInput
           label="Note for reviewers"
@@ -145,3 +135,22 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
     </SecretDialog>
   );
 }
+
+const RotationEffects = ({ secret }: { readonly secret: Secret }) => (
+  <>
+    {secret.undoableUntil && (
+      <Text size="sm">This discards the value that the last rotation kept. To get it back, undo first.</Text>
+    )}
+    {secret.pendingRotations && (
+      <Text size="sm">
+        Another rotation is pending. A new change request by its author withdraws it, and a new value outdates it.
+      </Text>
+    )}
+    {secret.usedBy.length > 0 && (
+      <Text size="sm">
+        {describeAffectedConfigs(secret.usedBy)} a new version. In a rollout, both values must work until it ends. A
+        wrong password halts the rollout only if your services reconnect.
+      </Text>
+    )}
+  </>
+);

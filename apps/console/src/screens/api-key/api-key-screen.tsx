@@ -1,4 +1,4 @@
-import { Button, Group, Modal, Radio, Stack, Text, Title } from '@mantine/core';
+import { Button, Group, Modal, Stack, Text, Title } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
@@ -20,15 +20,17 @@ import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { ConnectionStatus } from './connection-status';
 import { CreateKeyDialog } from './create-key-dialog';
+import { RadioList } from '../../ui/radio-list';
 
+/** In seconds. */
 const gracePeriods = [
   {
-    seconds: 0,
+    value: '0',
     label: 'Immediately. Use this if the key has leaked: services lose access until they have the new key.',
   },
-  { seconds: 3_600, label: 'In an hour' },
-  { seconds: 86_400, label: 'In a day' },
-  { seconds: 604_800, label: 'In a week' },
+  { value: '3600', label: 'In an hour' },
+  { value: '86400', label: 'In a day' },
+  { value: '604800', label: 'In a week' },
 ];
 
 interface KeyUse {
@@ -54,13 +56,6 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
       dataOf(api.GET('/v1/projects/{projectId}/api-keys', { params: { path: { projectId } }, signal })),
     refetchInterval: 3_000,
   });
-  const revoke = useChange(
-    (keyName: string, header) =>
-      dataOf(
-        api.DELETE('/v1/projects/{projectId}/api-keys/{keyName}', { params: { path: { projectId, keyName }, header } }),
-      ),
-    { invalidates: [['project', projectId]], successMessage: () => 'API key revoked.' },
-  );
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const canManage = access?.permissions.includes('api-key.regenerate') ?? false;
   const [isCreating, createDialog] = useDisclosure();
@@ -104,20 +99,7 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
                       </Button>
                     )}
                     {canManage && name !== 'default' && (
-                      <ConfirmButton
-                        label="Revoke"
-                        target={name}
-                        message={
-                          <>
-                            <CurrentEnvironment projectId={projectId} />
-                            <p>
-                              {describeUse({ instanceCount, recentlyUsed })} The key stops working immediately. This
-                              cannot be undone.
-                            </p>
-                          </>
-                        }
-                        onConfirm={() => revoke.mutate(name)}
-                      />
+                      <RevokeButton projectId={projectId} name={name} keyUse={{ instanceCount, recentlyUsed }} />
                     )}
                   </td>
                 </tr>
@@ -163,6 +145,29 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
   );
 }
 
+function RevokeButton({ projectId, name, keyUse }: { projectId: string; name: string; keyUse: KeyUse }) {
+  const revoke = useChange(
+    (keyName: string, header) =>
+      dataOf(
+        api.DELETE('/v1/projects/{projectId}/api-keys/{keyName}', { params: { path: { projectId, keyName }, header } }),
+      ),
+    { invalidates: [['project', projectId]], successMessage: () => 'API key revoked.' },
+  );
+  return (
+    <ConfirmButton
+      label="Revoke"
+      target={name}
+      message={
+        <>
+          <CurrentEnvironment projectId={projectId} />
+          <p>{describeUse(keyUse)} The key stops working immediately. This cannot be undone.</p>
+        </>
+      }
+      onConfirm={() => revoke.mutate(name)}
+    />
+  );
+}
+
 interface RotateKeyDialogProps {
   readonly projectId: string;
   readonly keyUse: KeyUse | undefined;
@@ -200,13 +205,12 @@ function RotateKeyDialog({ projectId, keyUse, onRotated, onClose }: RotateKeyDia
       <Stack>
         <PublishTarget projectId={projectId} />
         <Text size="sm">{keyUse && describeUse(keyUse)} Named keys stay valid.</Text>
-        <Radio.Group label="When should the current key expire?" value={gracePeriod} onChange={setGracePeriod}>
-          <Stack gap="xs" mt="xs">
-            {gracePeriods.map(({ seconds, label }) => (
-              <Radio key={seconds} value={String(seconds)} label={label} />
-            ))}
-          </Stack>
-        </Radio.Group>
+        <RadioList
+          label="When should the current key expire?"
+          options={gracePeriods}
+          value={gracePeriod}
+          onChange={setGracePeriod}
+        />
         <Group justify="flex-end">
           <Button variant="default" onClick={onClose}>
             Cancel

@@ -34,6 +34,7 @@ import { canRollOut } from '../promotion/config-preview';
 import type { EditedItem } from './edit-item';
 import { EditItem } from './edit-item';
 import { RequestProject } from '../../editing/publishing/request-project';
+import type { RolloutPlan } from '../../editing/publishing/stages/rollout-plan';
 
 type Item = ChangeRequestDetail['items'][number];
 const idOf = ({ projectId, key }: Pick<Item, 'projectId' | 'key'>): string => `${projectId} ${key}`;
@@ -85,22 +86,13 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
   const [publishOnApproval, setPublishOnApproval] = useState(request.publishOnApproval || request.publishAt !== null);
   const waitsOnlyForApproval = approvalsNeeded > 0 && times.publishAt === '';
   const [projectId = ''] = request.projectIds;
-  const { safeguards } = useProtection(projectId);
   const [plan, setPlan] = useState(request.stages && toPlan(request.stages, request.checks, request.ignore));
-  const [editedItems, setEditedItems] = useState<ReadonlyMap<string, EditedItem>>(new Map());
-  const onEdited = useCallback(
-    (item: Item, next: EditedItem) => setEditedItems((previous) => new Map(previous).set(idOf(item), next)),
-    [],
-  );
-  const [openedItemIds, setOpenedItemIds] = useState<ReadonlySet<string>>(new Set());
-  const isOpen = (item: Item): boolean =>
-    items.length <= maxOpenEditors || item.expectedVersion !== item.currentVersion || openedItemIds.has(idOf(item));
+  const { edits, onEdited, buildItems } = useEditedItems(items);
   const close = (): void => void navigate({ to: '.', search: {} });
   const save = useChange(
     (isConfirmed: boolean, header) => {
-      const changeItems = items.map((item) => toChangeItem(item, editedItems.get(idOf(item))));
+      const { changeItems, hasEdits } = buildItems();
       // With other content it is no longer the server's undo plan, but an ordinary change.
-      const hasEdits = items.some((item) => isEdited(item, editedItems.get(idOf(item))));
       const reverts = hasEdits ? null : request.reverts;
       const options = {
         ...toScheduleFields(times, request),
@@ -116,14 +108,13 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
       showsErrorsInline: true,
       successMessage: () => (approvalsNeeded > 0 ? 'Saved. The change request needs to be approved again.' : 'Saved.'),
       onDone: (saved) => {
-        for (const { editSession } of editedItems.values()) editSession.discard();
+        for (const { editSession } of edits) editSession.discard();
         cacheRequest(saved);
         close();
       },
     },
   );
   const safeguardErrors = useSafeguardErrors(save.error);
-  const edits = [...editedItems.values()];
   const itemError = edits.find(({ disabledReason }) => disabledReason !== undefined)?.disabledReason;
   const disabledReason =
     title.trim() === ''
@@ -158,51 +149,9 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
         />
       )}
       {items.map((item) => (
-        <Paper key={idOf(item)} withBorder p="md">
-          <Stack>
-            <Group gap="xs">
-              <Title order={2}>
-                <UserText isCode>{item.key}</UserText>
-              </Title>
-              <RequestProject projectId={item.projectId} />
-            </Group>
-            {item.operation === 'delete' ? (
-              'This config will be deleted.'
-            ) : isOpen(item) ? (
-              <EditItem requestId={id} item={item} onEdited={onEdited} />
-            ) : (
-              <Button
-                variant="default"
-                me="auto"
-                aria-label={`Edit ${item.key}`}
-                onClick={() => setOpenedItemIds(new Set(openedItemIds).add(idOf(item)))}
-              >
-                Edit
-              </Button>
-            )}
-          </Stack>
-        </Paper>
+        <ItemCard key={idOf(item)} request={request} item={item} onEdited={onEdited} />
       ))}
-      {safeguards && canRollOut(items) && (
-        <Checkbox
-          label="Roll out in stages"
-          checked={plan !== undefined}
-          onChange={({ currentTarget }) =>
-            setPlan(
-              currentTarget.checked
-                ? toPlan(request.stages ?? safeguards.defaultStages, request.checks, request.ignore)
-                : undefined,
-            )
-          }
-        />
-      )}
-      {plan && (
-        <>
-          <StageFields plan={plan} onChange={setPlan} error={save.error} />
-          <CheckFields plan={plan} onChange={setPlan} error={save.error} required={safeguards?.checks} />
-          <IgnoreFields plan={plan} onChange={setPlan} />
-        </>
-      )}
+      <RolloutChoice request={request} plan={plan} onChange={setPlan} error={save.error} />
       <div className="below">
         {hasCode(save.error, 'stages-required') && <StagesRequired projectId={projectId} isRejected />}
         <SafeguardNotices state={safeguardErrors} />
@@ -223,5 +172,85 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
         </div>
       </div>
     </Screen>
+  );
+}
+
+function useEditedItems(items: readonly Item[]) {
+  const [editedItems, setEditedItems] = useState<ReadonlyMap<string, EditedItem>>(new Map());
+  const onEdited = useCallback(
+    (item: Item, next: EditedItem) => setEditedItems((previous) => new Map(previous).set(idOf(item), next)),
+    [],
+  );
+  const buildItems = () => ({
+    changeItems: items.map((item) => toChangeItem(item, editedItems.get(idOf(item)))),
+    hasEdits: items.some((item) => isEdited(item, editedItems.get(idOf(item)))),
+  });
+  return { edits: [...editedItems.values()], onEdited, buildItems };
+}
+
+interface ItemCardProps {
+  readonly request: ChangeRequestDetail;
+  readonly item: Item;
+  readonly onEdited: (item: Item, edited: EditedItem) => void;
+}
+
+function ItemCard({ request: { id, items }, item, onEdited }: ItemCardProps) {
+  const [wasOpened, setWasOpened] = useState(false);
+  const isOpen = items.length <= maxOpenEditors || item.expectedVersion !== item.currentVersion || wasOpened;
+  return (
+    <Paper withBorder p="md">
+      <Stack>
+        <Group gap="xs">
+          <Title order={2}>
+            <UserText isCode>{item.key}</UserText>
+          </Title>
+          <RequestProject projectId={item.projectId} />
+        </Group>
+        {item.operation === 'delete' ? (
+          'This config will be deleted.'
+        ) : isOpen ? (
+          <EditItem requestId={id} item={item} onEdited={onEdited} />
+        ) : (
+          <Button variant="default" me="auto" aria-label={`Edit ${item.key}`} onClick={() => setWasOpened(true)}>
+            Edit
+          </Button>
+        )}
+      </Stack>
+    </Paper>
+  );
+}
+
+interface RolloutChoiceProps {
+  readonly request: ChangeRequestDetail;
+  readonly plan: RolloutPlan | undefined;
+  readonly onChange: (plan: RolloutPlan | undefined) => void;
+  readonly error: unknown;
+}
+
+function RolloutChoice({ request, plan, onChange, error }: RolloutChoiceProps) {
+  const { safeguards } = useProtection(request.projectIds[0] ?? '');
+  return (
+    <>
+      {safeguards && canRollOut(request.items) && (
+        <Checkbox
+          label="Roll out in stages"
+          checked={plan !== undefined}
+          onChange={({ currentTarget }) =>
+            onChange(
+              currentTarget.checked
+                ? toPlan(request.stages ?? safeguards.defaultStages, request.checks, request.ignore)
+                : undefined,
+            )
+          }
+        />
+      )}
+      {plan && (
+        <>
+          <StageFields plan={plan} onChange={onChange} error={error} />
+          <CheckFields plan={plan} onChange={onChange} error={error} required={safeguards?.checks} />
+          <IgnoreFields plan={plan} onChange={onChange} />
+        </>
+      )}
+    </>
   );
 }

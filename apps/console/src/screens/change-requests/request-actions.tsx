@@ -52,6 +52,13 @@ function reportDecision(decision: Decision, request: ChangeRequestDetail): void 
   notifySuccess(isAwaitingPublication(request) ? 'Approved, not live yet.' : successMessages.approve);
 }
 
+// An approval starts a rollout only once, so it does not restart a halted one.
+const approvalPublishes = (request: ChangeRequestDetail): boolean =>
+  !request.rollout &&
+  request.publishOnApproval &&
+  request.publishAt === null &&
+  request.approvalsNeeded - request.approvals.length <= 1;
+
 interface RequestActionsProps {
   readonly request: ChangeRequestDetail;
   /** Hash of the content that the user has reviewed. */
@@ -65,57 +72,15 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
   const { id, title, actions, projectIds } = request;
   const [projectId = ''] = projectIds;
   const target = { projectId, targetIds: request.rotation ? projectIds : targetIdsOf(request.items) };
-  const navigate = useNavigate();
-  const [isRejecting, rejectDialog] = useDisclosure();
-  const [isDecided, setIsDecided] = useState(false);
-  const edit = (): void => void navigate({ to: '.', search: { edit: true } });
-  const decide = useChange(
-    ({ decision, note = '' }: { readonly decision: Decision; readonly note?: string }, header) =>
-      decideRequest(id, { decision, hash, note }, header),
-    {
-      invalidates: [],
-      showsErrorsInline: true,
-      onDone: (result, { decision }) => {
-        reportDecision(decision, result);
-        onReviewed(result.hash);
-        cacheRequest(result);
-        setIsDecided(true);
-        if (result.rollout?.state === 'running') void navigate(toRollout({ projectId, requestId: id }));
-      },
-    },
-  );
-  const { error, isPending } = decide;
-  const submitDecision = (decision: Decision, note?: string): void =>
-    decide.mutate(
-      { decision, ...(note && { note }) },
-      {
-        onError: (failure) => {
-          // The change request or a config has changed. Refetch it, so that the user can decide again.
-          void queryClient.refetchQueries(requestQuery(id));
-          if (decision === 'update' && hasCode(failure, 'version-conflict')) edit();
-        },
-      },
-    );
+  const { submitDecision, edit, error, isPending } = useDecision({ request, hash, onReviewed });
   const handlerFor = (decision: Decision) => () => submitDecision(decision);
-  // A decision often removes its own button. Move the focus to the content, so that keyboard users do not restart at
-  // the top of the page.
-  useEffect(() => {
-    if (!isDecided) return;
-    setIsDecided(false);
-    if (document.activeElement === document.body) document.getElementById('content')?.focus({ preventScroll: true });
-  }, [isDecided]);
+  const [isRejecting, rejectDialog] = useDisclosure();
   // The server accepts an approval in case the author returns, but reopening the change request would discard it.
   const can = (action: ChangeRequestDetail['actions'][number]): boolean =>
     actions.includes(action) && !(action === 'approve' && request.needsAuthor);
   const buttonProps = { loading: isPending };
   // The server would apply an outdated patch as it is, replacing the other user's value. The editor merges instead.
   const hasPatchConflict = request.items.some((item) => item.patch && item.expectedVersion !== item.currentVersion);
-  // An approval starts a rollout only once, so it does not restart a halted one.
-  const approvalPublishes =
-    !request.rollout &&
-    request.publishOnApproval &&
-    request.publishAt === null &&
-    request.approvalsNeeded - request.approvals.length <= 1;
   if (hash !== request.hash)
     return (
       <div className="below">
@@ -153,12 +118,12 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
               Reject
             </ChangeButton>
           )}
-          {can('approve') && approvalPublishes && (
+          {can('approve') && approvalPublishes(request) && (
             <PublishButton {...buttonProps} {...target} onClick={handlerFor('approve')}>
               {request.stages ? 'Approve and start rollout' : 'Approve and publish'}
             </PublishButton>
           )}
-          {can('approve') && !approvalPublishes && (
+          {can('approve') && !approvalPublishes(request) && (
             <ChangeButton
               {...buttonProps}
               onClick={handlerFor('approve')}
@@ -198,6 +163,48 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
       )}
     </div>
   );
+}
+
+function useDecision({ request: { id, projectIds }, hash, onReviewed }: RequestActionsProps) {
+  const [projectId = ''] = projectIds;
+  const navigate = useNavigate();
+  const [isDecided, setIsDecided] = useState(false);
+  const edit = (): void => void navigate({ to: '.', search: { edit: true } });
+  const decide = useChange(
+    ({ decision, note = '' }: { readonly decision: Decision; readonly note?: string }, header) =>
+      decideRequest(id, { decision, hash, note }, header),
+    {
+      invalidates: [],
+      showsErrorsInline: true,
+      onDone: (result, { decision }) => {
+        reportDecision(decision, result);
+        onReviewed(result.hash);
+        cacheRequest(result);
+        setIsDecided(true);
+        if (result.rollout?.state === 'running') void navigate(toRollout({ projectId, requestId: id }));
+      },
+    },
+  );
+  const { error, isPending } = decide;
+  const submitDecision = (decision: Decision, note?: string): void =>
+    decide.mutate(
+      { decision, ...(note && { note }) },
+      {
+        onError: (failure) => {
+          // The change request or a config has changed. Refetch it, so that the user can decide again.
+          void queryClient.refetchQueries(requestQuery(id));
+          if (decision === 'update' && hasCode(failure, 'version-conflict')) edit();
+        },
+      },
+    );
+  // A decision often removes its own button. Move the focus to the content, so that keyboard users do not restart at
+  // the top of the page.
+  useEffect(() => {
+    if (!isDecided) return;
+    setIsDecided(false);
+    if (document.activeElement === document.body) document.getElementById('content')?.focus({ preventScroll: true });
+  }, [isDecided]);
+  return { submitDecision, edit, error, isPending };
 }
 
 /**

@@ -24,11 +24,9 @@ export function CompareScreen() {
   const navigate = useNavigate();
   const family = useProjectFamily(projectId);
   const [yesterday] = useState(() => hoursAgo(24));
-  const [timeInput, setTimeInput] = useState<{
-    readonly value: string;
-    readonly urlTimes: readonly (string | undefined)[];
-  }>();
   const { left, right } = family ? resolveSides(family, search) : { left: '', right: '' };
+  const at = left === right ? (search.at ?? yesterday) : undefined;
+  const { timeInputValue, setTimeInput, isValid, isFuture } = useTimeInput(at);
   const projectInfos = useProjectInfos(family ? [left, right] : []);
   if (!family) return <Skeleton h={240} />;
   const areSiblings = (...ids: readonly string[]): boolean =>
@@ -42,13 +40,6 @@ export function CompareScreen() {
         replace
       />
     );
-  const at = left === right ? (search.at ?? yesterday) : undefined;
-  // The URL is updated after the input, so keep the typed text while the URL has the time from before or after the
-  // last edit. Any other time in the URL, e.g. from a preset button, replaces the typed text.
-  const timeInputValue = timeInput?.urlTimes.includes(at) ? timeInput.value : toDateTimeField(at ?? null);
-  const isValid = validateDateTimeField(timeInputValue) === undefined;
-  // oxlint-disable-next-line react/purity -- Each render must compare with the current time.
-  const isFuture = at !== undefined && Date.parse(at) > Date.now();
   const updateSearch = (next: CompareSearch): void =>
     void navigate({
       to: '/projects/$projectId/compare',
@@ -124,6 +115,20 @@ export function CompareScreen() {
       )}
     </Screen>
   );
+}
+
+function useTimeInput(at: string | undefined) {
+  const [timeInput, setTimeInput] = useState<{
+    readonly value: string;
+    readonly urlTimes: readonly (string | undefined)[];
+  }>();
+  // The URL is updated after the input, so keep the typed text while the URL has the time from before or after the
+  // last edit. Any other time in the URL, e.g. from a preset button, replaces the typed text.
+  const timeInputValue = timeInput?.urlTimes.includes(at) ? timeInput.value : toDateTimeField(at ?? null);
+  const isValid = validateDateTimeField(timeInputValue) === undefined;
+  // oxlint-disable-next-line react/purity -- Each render must compare with the current time.
+  const isFuture = at !== undefined && Date.parse(at) > Date.now();
+  return { timeInputValue, setTimeInput, isValid, isFuture };
 }
 
 interface ProjectSelectProps {

@@ -3,6 +3,7 @@ import { Button, Checkbox } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useCallback, useState } from 'react';
+import type { UseInfiniteQueryResult } from '@tanstack/react-query';
 import { comparisonQuery } from '../../api/comparison';
 import { projectPermissionsQuery } from '../../api/queries';
 import type { ProjectInfo } from '../../editing/publishing/project-info';
@@ -28,34 +29,14 @@ interface DifferencesProps {
 export function Differences({ left: leftInfo, right: rightInfo, at }: DifferencesProps) {
   const [left, right] = [leftInfo.project, rightInfo.project];
   const list = useInfiniteQuery(comparisonQuery(at === undefined ? left.id : `${left.id}@${at}`, right.id));
-  const [selectedKeys, setSelectedKeys] = useState<ReadonlySet<string>>(new Set());
   const [isOpen, dialog] = useDisclosure();
   const { data: access } = useQuery({ ...projectPermissionsQuery(right.id), enabled: at !== undefined });
   const canRollBack = at !== undefined && access?.permissions.includes('config.update') === true;
-  const setSelected = useCallback(
-    (key: string, isSelected: boolean): void =>
-      setSelectedKeys(
-        (previous) => new Set(isSelected ? [...previous, key] : [...previous].filter((each) => each !== key)),
-      ),
-    [],
-  );
+  const { selectedKeys, setSelectedKeys, setSelected, selectAll, isSelectingAll } = useKeySelection(list);
   const selectableKeys = (list.data ?? [])
     .filter((config) => canRollBack && !differsOnlyInSecrets(config))
     .map(({ key }) => key);
   const keysToApply = selectableKeys.filter((key) => selectedKeys.has(key));
-  const [isSelectingAll, setIsSelectingAll] = useState(false);
-  /** Loads the remaining pages first, so that "all" is not just the configs that are shown so far. */
-  const selectAll = async (): Promise<void> => {
-    setIsSelectingAll(true);
-    let loaded = list;
-    while (loaded.hasNextPage) {
-      loaded = await list.fetchNextPage({ cancelRefetch: false });
-      if (loaded.isError) break;
-    }
-    setIsSelectingAll(false);
-    if (loaded.isError) notifyError(loaded.error);
-    else setSelectedKeys(new Set(loaded.data?.map(({ key }) => key)));
-  };
   const isAllSelected = keysToApply.length === selectableKeys.length && !list.hasNextPage;
   return (
     <>
@@ -127,4 +108,29 @@ export function Differences({ left: leftInfo, right: rightInfo, at }: Difference
       )}
     </>
   );
+}
+
+function useKeySelection(list: UseInfiniteQueryResult<readonly { readonly key: string }[]>) {
+  const [selectedKeys, setSelectedKeys] = useState<ReadonlySet<string>>(new Set());
+  const setSelected = useCallback(
+    (key: string, isSelected: boolean): void =>
+      setSelectedKeys(
+        (previous) => new Set(isSelected ? [...previous, key] : [...previous].filter((each) => each !== key)),
+      ),
+    [],
+  );
+  const [isSelectingAll, setIsSelectingAll] = useState(false);
+  /** Loads the remaining pages first, so that "all" is not just the configs that are shown so far. */
+  const selectAll = async (): Promise<void> => {
+    setIsSelectingAll(true);
+    let loaded = list;
+    while (loaded.hasNextPage) {
+      loaded = await list.fetchNextPage({ cancelRefetch: false });
+      if (loaded.isError) break;
+    }
+    setIsSelectingAll(false);
+    if (loaded.isError) notifyError(loaded.error);
+    else setSelectedKeys(new Set(loaded.data?.map(({ key }) => key)));
+  };
+  return { selectedKeys, setSelectedKeys, setSelected, selectAll, isSelectingAll };
 }

@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { lazy, memo, Suspense } from 'react';
 import { formatCount } from '@config-guardian/values';
+import type { UseQueryResult } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
 import { projectPermissionsQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
@@ -40,6 +41,7 @@ import { PublishedVersion } from './published-version';
 import { ReviewDialog } from './review-dialog';
 import { useDisabledReason } from './use-disabled-reason';
 import { useDraftState } from './use-draft-state';
+import type { SchemaBundle } from '../../editing/schema/schema-bundle';
 
 interface NoSchemaNoticeProps {
   readonly editSession: EditSession;
@@ -74,19 +76,18 @@ interface ConfigEditorProps {
   readonly onGenerateSchema: () => void;
 }
 
-export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigEditorProps) {
+export function ConfigEditor(props: ConfigEditorProps) {
+  const { current, editSession } = props;
   const { projectId, key } = current;
   const { tab = 'form' } = useSearch({ from: '/projects/$projectId/configs/$key' });
   const navigate = useNavigate();
-  const { data: bundle, isPending: isLoadingSchema } = useQuery(schemaBundleQuery(current.schemaId));
+  const bundleQuery = useQuery(schemaBundleQuery(current.schemaId));
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
-  const canCreateSchema = useSchemaPermissions().canEdit(useBaseProjectId(projectId));
   const state = useDraftState(current, editSession);
   // Prefetch the instances, so that the publish dialog does not have to wait for them.
   useAreInstancesLoaded(projectId);
   const [isReviewing, reviewDialog] = useDisclosure();
   const isReadOnly = access !== undefined && !access.permissions.includes('config.update');
-  const canGenerateSchema = canCreateSchema && access?.permissions.includes('config.change-schema') === true;
   const disabledReason = useDisabledReason(editSession, state);
   const goToError = (): void => {
     if (tab === 'form' && state.root) return goToFirstError();
@@ -141,42 +142,14 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
           <Tabs.Tab value="used-by">Used by</Tabs.Tab>
         </Tabs.List>
         <Tabs.Panel value="form" onKeyDown={isReadOnly ? undefined : createUndoKeyHandler(editSession.document)}>
-          {!state.root ? (
-            <Text>
-              Invalid JSON: {state.errors[0]?.message}.{' '}
-              <Anchor component="button" type="button" onClick={goToError}>
-                Go to error
-              </Anchor>
-            </Text>
-          ) : (
-            !isLoadingSchema && (
-              <SecretsProvider projectId={projectId}>
-                {bundle && acceptsAnything(bundle) && (
-                  <NoSchemaNotice
-                    editSession={editSession}
-                    onGenerateSchema={canGenerateSchema ? onGenerateSchema : undefined}
-                  />
-                )}
-                <AnnotatedForm current={current} publishedText={state.base.text}>
-                  <ConfigForm
-                    configKey={key}
-                    document={editSession.document}
-                    root={state.root}
-                    schema={bundle}
-                    errors={state.fieldErrors}
-                    isReadOnly={isReadOnly}
-                  />
-                </AnnotatedForm>
-              </SecretsProvider>
-            )
-          )}
+          <FormTab {...props} schema={bundleQuery} state={state} isReadOnly={isReadOnly} onGoToError={goToError} />
         </Tabs.Panel>
         <Tabs.Panel value="json">
           <JsonEditor
             document={editSession.document}
             label={`${key} as JSON`}
             diagnostics={state.errors}
-            schema={bundle}
+            schema={bundleQuery.data}
             isReadOnly={isReadOnly}
           />
         </Tabs.Panel>
@@ -201,6 +174,47 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
       </div>
       {isReviewing && <ReviewDialog current={current} editSession={editSession} onClose={reviewDialog.close} />}
     </Screen>
+  );
+}
+
+interface FormTabProps extends ConfigEditorProps {
+  readonly state: ReturnType<typeof useDraftState>;
+  readonly schema: UseQueryResult<SchemaBundle>;
+  readonly isReadOnly: boolean;
+  readonly onGoToError: () => void;
+}
+
+function FormTab({ current, editSession, state, schema, isReadOnly, onGenerateSchema, onGoToError }: FormTabProps) {
+  const { projectId, key } = current;
+  const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  const canCreateSchema = useSchemaPermissions().canEdit(useBaseProjectId(projectId));
+  const canGenerateSchema = canCreateSchema && access?.permissions.includes('config.change-schema') === true;
+  if (!state.root)
+    return (
+      <Text>
+        Invalid JSON: {state.errors[0]?.message}.{' '}
+        <Anchor component="button" type="button" onClick={onGoToError}>
+          Go to error
+        </Anchor>
+      </Text>
+    );
+  if (schema.isPending) return null;
+  return (
+    <SecretsProvider projectId={projectId}>
+      {schema.data && acceptsAnything(schema.data) && (
+        <NoSchemaNotice editSession={editSession} onGenerateSchema={canGenerateSchema ? onGenerateSchema : undefined} />
+      )}
+      <AnnotatedForm current={current} publishedText={state.base.text}>
+        <ConfigForm
+          configKey={key}
+          document={editSession.document}
+          root={state.root}
+          schema={schema.data}
+          errors={state.fieldErrors}
+          isReadOnly={isReadOnly}
+        />
+      </AnnotatedForm>
+    </SecretsProvider>
   );
 }
 

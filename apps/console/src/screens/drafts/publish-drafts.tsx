@@ -54,6 +54,12 @@ const idOf = ({ projectId, key }: DraftKey): string => `${projectId} ${key}`;
 const describeDrafts = (drafts: readonly Draft[]): string =>
   new Set(drafts.map(({ key }) => key)).size === 1 ? String(drafts[0]?.key) : `${drafts.length} configs`;
 
+const projectsOf = (family: ProjectFamily, drafts: readonly Draft[]) =>
+  family.accessible.filter(({ id }) => drafts.some(({ projectId }) => projectId === id));
+
+const locate = (family: ProjectFamily, drafts: readonly Draft[]): string =>
+  family.hasEnvironments ? ` in ${projectsOf(family, drafts).map(environmentNameOf).join(', ')}` : '';
+
 const toItem = ({ projectId, key, baseVersion, text }: Draft) => ({
   projectId,
   key,
@@ -65,27 +71,9 @@ const toItem = ({ projectId, key, baseVersion, text }: Draft) => ({
 /** Shows the changes of each draft in any environment, and publishes the selected drafts as one changeset. */
 export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
   const [excludedIds, setExcludedIds] = useState<ReadonlySet<string>>(new Set());
-  const [title, setTitle] = useState('');
-  const [note, setNote] = useState('');
-  const baseQueries = useQueries({
-    queries: drafts.map(({ projectId, key, baseVersion }) => revisionQuery(projectId, key, baseVersion)),
-  });
-  const currentQueries = useQueries({
-    queries: drafts.map(({ projectId, key }) => ({ ...configQuery(projectId, key), staleTime: 0 })),
-  });
-  /** For each draft, the version published since its base, if any. */
-  const newerVersions = drafts.map(({ baseVersion }, index) =>
-    findNewerVersion(baseVersion, baseQueries[index]?.data, currentQueries[index]?.data),
-  );
-  const isBaseGone = (index: number): boolean => hasCode(baseQueries[index]?.error, 'version-gone');
-  const isReady = ({ text }: Draft, index: number): boolean =>
-    !isBaseGone(index) && newerVersions[index] === undefined && parseJson(text).root !== undefined;
-  const selectedDrafts = drafts.filter((draft, index) => !excludedIds.has(idOf(draft)) && isReady(draft, index));
-  const projectsOf = (some: readonly Draft[]) =>
-    family.accessible.filter(({ id }) => some.some(({ projectId }) => projectId === id));
-  const locate = (some: readonly Draft[]): string =>
-    family.hasEnvironments ? ` in ${projectsOf(some).map(environmentNameOf).join(', ')}` : '';
-  const targets = projectsOf(selectedDrafts);
+  const reviews = useDraftReviews(drafts);
+  const selectedDrafts = drafts.filter((draft, index) => !excludedIds.has(idOf(draft)) && reviews[index]?.isReady);
+  const targets = projectsOf(family, selectedDrafts);
   const approvals = useQueries({ queries: targets.map(({ id }) => projectProtectionQuery(id)) }).map(
     ({ data }) => data?.approvals ?? 0,
   );
@@ -101,47 +89,8 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
   /** An environment that requires a rollout, and so cannot share a changeset with the other selected ones. */
   const separateTarget = targets.length > 1 ? targets.findLast(({ id }) => stageErrorsIn(id).length > 0) : undefined;
   const strictest = separateTarget ?? targets[approvals.lastIndexOf(Math.max(...approvals))] ?? family.current;
-  const defaultTitle = truncateTitle(`Update ${describeDrafts(selectedDrafts)}${locate(selectedDrafts)}`);
-  const buildChangeset = (submittedDrafts: readonly Draft[]) => ({
-    title: title.trim() || defaultTitle,
-    ...(note && { note }),
-    items: submittedDrafts.map(toItem),
-  });
-  const finish = (submittedDrafts: readonly Draft[]): void => {
-    deletePublishedDrafts(submittedDrafts);
-    setTitle('');
-    setNote('');
-  };
-  const buildRequest = async () => {
-    const changeset = buildChangeset(selectedDrafts);
-    const items = changeset.items.map(async (item) => {
-      const base = await queryClient.fetchQuery(revisionQuery(item.projectId, item.key, item.expectedVersion));
-      return { ...item, patch: [...patchBetween(base.content.text, item.content.text)] };
-    });
-    return { ...changeset, items: await Promise.all(items) };
-  };
-  const queryKeys = family.accessible.map(({ id }) => ['project', id]);
-  const publish = useChange(
-    ({ submittedDrafts, intent }: PublishInput, header) => {
-      const body = { ...buildChangeset(submittedDrafts), ...intent };
-      return dataOf(api.POST('/v1/changesets', { params: { header }, body }));
-    },
-    {
-      invalidates: queryKeys,
-      onDone: (result, { submittedDrafts }) => {
-        finish(submittedDrafts);
-        const isOnlyBase =
-          family.hasEnvironments && submittedDrafts.every(({ projectId }) => projectId === family.parent?.id);
-        const subject = `${describeDrafts(submittedDrafts)}${locate(submittedDrafts)}`;
-        const ids = 'valid' in result ? [] : [result.id];
-        notifySuccess(`Published ${subject}.${isOnlyBase ? ' Not promoted to any environment yet.' : ''}`, {
-          label: 'Undo',
-          run: () => void undoChangesets(ids, { queryKeys, successMessage: `Undid the change to ${subject}.` }),
-        });
-      },
-      showsErrorsInline: true,
-    },
-  );
+  const changeset = useChangeset(family, selectedDrafts);
+  const { title, setTitle, defaultTitle, note, setNote, publish, buildRequest, finish } = changeset;
   const toggle = (id: string): void => {
     const next = new Set(excludedIds);
     if (!next.delete(id)) next.add(id);
@@ -151,52 +100,16 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
   return (
     <Form>
       <Stack>
-        {drafts.map((draft, index) => {
-          const { projectId, key, text } = draft;
-          const [project] = projectsOf([draft]);
-          const rejected = previews.find((item) => idOf(item) === idOf(draft) && wouldBeRejected(item));
-          const base = baseQueries[index]?.data;
-          const before = base && parseJson(base.content.text).root;
-          const { root: after, syntaxErrors } = parseJson(text);
-          return (
-            <Stack key={idOf(draft)} gap={4}>
-              <Group gap="sm">
-                <Checkbox
-                  aria-label={`Publish ${key}${locate([draft])}`}
-                  checked={selectedDrafts.includes(draft)}
-                  disabled={!isReady(draft, index)}
-                  onChange={() => toggle(idOf(draft))}
-                />
-                <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} fw={600}>
-                  <UserText isCode>{key}</UserText>
-                </TextLink>
-                {family.hasEnvironments && project && <EnvironmentBadge project={project} />}
-                <ConfirmButton
-                  ml="auto"
-                  label="Discard"
-                  target={`${key}${locate([draft])}`}
-                  message="Your unpublished edits will be lost."
-                  onConfirm={() => deleteDraft(draft)}
-                />
-              </Group>
-              {isBaseGone(index) && (
-                <span className="error">
-                  This draft is based on version {draft.baseVersion}, which was pruned or erased. Open the config to
-                  copy the draft.
-                </span>
-              )}
-              {!isBaseGone(index) && newerVersions[index] !== undefined && (
-                <NewerVersionMerge draft={draft} version={newerVersions[index]} />
-              )}
-              {after ? (
-                before && <ChangeList changes={changesBetween(before, after)} isPlainData={holdsPlainData(base)} />
-              ) : (
-                <span className="error">Invalid JSON: {syntaxErrors[0]?.message}</span>
-              )}
-              {rejected && <RejectionReasons item={rejected} />}
-            </Stack>
-          );
-        })}
+        {reviews.map((review) => (
+          <DraftRow
+            key={idOf(review.draft)}
+            family={family}
+            review={review}
+            previews={previews}
+            isSelected={selectedDrafts.includes(review.draft)}
+            onToggle={() => toggle(idOf(review.draft))}
+          />
+        ))}
         {separateTarget && (
           <Text>
             <UserText>{environmentNameOf(separateTarget)}</UserText> requires its own rollout. Select only its drafts,
@@ -252,6 +165,123 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
         />
       </Stack>
     </Form>
+  );
+}
+
+function useChangeset(family: ProjectFamily, selectedDrafts: readonly Draft[]) {
+  const [title, setTitle] = useState('');
+  const [note, setNote] = useState('');
+  const defaultTitle = truncateTitle(`Update ${describeDrafts(selectedDrafts)}${locate(family, selectedDrafts)}`);
+  const buildChangeset = (submittedDrafts: readonly Draft[]) => ({
+    title: title.trim() || defaultTitle,
+    ...(note && { note }),
+    items: submittedDrafts.map(toItem),
+  });
+  const finish = (submittedDrafts: readonly Draft[]): void => {
+    deletePublishedDrafts(submittedDrafts);
+    setTitle('');
+    setNote('');
+  };
+  const buildRequest = async () => {
+    const changeset = buildChangeset(selectedDrafts);
+    const items = changeset.items.map(async (item) => {
+      const base = await queryClient.fetchQuery(revisionQuery(item.projectId, item.key, item.expectedVersion));
+      return { ...item, patch: [...patchBetween(base.content.text, item.content.text)] };
+    });
+    return { ...changeset, items: await Promise.all(items) };
+  };
+  const queryKeys = family.accessible.map(({ id }) => ['project', id]);
+  const publish = useChange(
+    ({ submittedDrafts, intent }: PublishInput, header) => {
+      const body = { ...buildChangeset(submittedDrafts), ...intent };
+      return dataOf(api.POST('/v1/changesets', { params: { header }, body }));
+    },
+    {
+      invalidates: queryKeys,
+      onDone: (result, { submittedDrafts }) => {
+        finish(submittedDrafts);
+        const isOnlyBase =
+          family.hasEnvironments && submittedDrafts.every(({ projectId }) => projectId === family.parent?.id);
+        const subject = `${describeDrafts(submittedDrafts)}${locate(family, submittedDrafts)}`;
+        const ids = 'valid' in result ? [] : [result.id];
+        notifySuccess(`Published ${subject}.${isOnlyBase ? ' Not promoted to any environment yet.' : ''}`, {
+          label: 'Undo',
+          run: () => void undoChangesets(ids, { queryKeys, successMessage: `Undid the change to ${subject}.` }),
+        });
+      },
+      showsErrorsInline: true,
+    },
+  );
+  return { title, setTitle, defaultTitle, note, setNote, publish, buildRequest, finish };
+}
+
+/** Loads the base version of each draft, and finds any version that was published since. */
+function useDraftReviews(drafts: readonly Draft[]) {
+  const baseQueries = useQueries({
+    queries: drafts.map(({ projectId, key, baseVersion }) => revisionQuery(projectId, key, baseVersion)),
+  });
+  const currentQueries = useQueries({
+    queries: drafts.map(({ projectId, key }) => ({ ...configQuery(projectId, key), staleTime: 0 })),
+  });
+  return drafts.map((draft, index) => {
+    const base = baseQueries[index]?.data;
+    const isBaseGone = hasCode(baseQueries[index]?.error, 'version-gone');
+    const newerVersion = findNewerVersion(draft.baseVersion, base, currentQueries[index]?.data);
+    const isReady = !isBaseGone && newerVersion === undefined && parseJson(draft.text).root !== undefined;
+    return { draft, base, isBaseGone, newerVersion, isReady };
+  });
+}
+
+interface DraftRowProps {
+  readonly family: ProjectFamily;
+  readonly review: ReturnType<typeof useDraftReviews>[number];
+  readonly previews: ReturnType<typeof useDryRun>['previews'];
+  readonly isSelected: boolean;
+  readonly onToggle: () => void;
+}
+
+function DraftRow({ family, review, previews, isSelected, onToggle }: DraftRowProps) {
+  const { draft, base, isBaseGone, newerVersion, isReady } = review;
+  const { projectId, key, text } = draft;
+  const [project] = projectsOf(family, [draft]);
+  const rejected = previews.find((item) => idOf(item) === idOf(draft) && wouldBeRejected(item));
+  const before = base && parseJson(base.content.text).root;
+  const { root: after, syntaxErrors } = parseJson(text);
+  return (
+    <Stack gap={4}>
+      <Group gap="sm">
+        <Checkbox
+          aria-label={`Publish ${key}${locate(family, [draft])}`}
+          checked={isSelected}
+          disabled={!isReady}
+          onChange={onToggle}
+        />
+        <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} fw={600}>
+          <UserText isCode>{key}</UserText>
+        </TextLink>
+        {family.hasEnvironments && project && <EnvironmentBadge project={project} />}
+        <ConfirmButton
+          ml="auto"
+          label="Discard"
+          target={`${key}${locate(family, [draft])}`}
+          message="Your unpublished edits will be lost."
+          onConfirm={() => deleteDraft(draft)}
+        />
+      </Group>
+      {isBaseGone && (
+        <span className="error">
+          This draft is based on version {draft.baseVersion}, which was pruned or erased. Open the config to copy the
+          draft.
+        </span>
+      )}
+      {!isBaseGone && newerVersion !== undefined && <NewerVersionMerge draft={draft} version={newerVersion} />}
+      {after ? (
+        before && <ChangeList changes={changesBetween(before, after)} isPlainData={holdsPlainData(base)} />
+      ) : (
+        <span className="error">Invalid JSON: {syntaxErrors[0]?.message}</span>
+      )}
+      {rejected && <RejectionReasons item={rejected} />}
+    </Stack>
   );
 }
 

@@ -170,52 +170,13 @@ interface ItemSelectionProps extends PublishOptions {
   readonly onOutdated: () => void;
 }
 
-function ItemSelection({
-  proposal: {
-    items,
-    preview: previews,
-    hasMore,
-    reverts,
-    leftAlone,
-    changedSecrets = [],
-    skippedKeys = [],
-    patches,
-    warnings = [],
-    batches = [items],
-  },
-  title,
-  submitLabel,
-  undoLabel,
-  successMessage,
-  isInitiallySelected,
-  onOutdated,
-  onClose,
-}: ItemSelectionProps) {
-  /** The items whose selection differs from the initial state. */
-  const [toggledIds, setToggledIds] = useState<ReadonlySet<string>>(new Set());
+function ItemSelection({ proposal, onOutdated, ...options }: ItemSelectionProps) {
+  const { items, preview: previews, reverts, leftAlone, patches, warnings = [], batches = [items] } = proposal;
+  const { title, submitLabel, isInitiallySelected, onClose } = options;
+  const { selectableItems, selectedItems, isSelected, setSelected } = useSelection(previews, isInitiallySelected);
+  const { projectIds, affectedProjectIds, strictestProjectId } = useProjects(previews, selectedItems);
   const [note, setNote] = useState('');
-  const projectInfos = useProjectInfos(previews.map(({ projectId }) => projectId));
-  const isSelected = (item: Item): boolean =>
-    !wouldBeRejected(item) && isInitiallySelected !== toggledIds.has(idOf(item));
   const hasCheckboxes = previews.length > 1 || !isInitiallySelected;
-  const selectableItems = previews.filter((item) => !wouldBeRejected(item));
-  const selectedItems = selectableItems.filter(isSelected);
-  const setSelected = (group: readonly Item[], shouldSelect: boolean): void => {
-    const next = new Set(toggledIds);
-    for (const item of group)
-      if (shouldSelect === isInitiallySelected) next.delete(idOf(item));
-      else next.add(idOf(item));
-    setToggledIds(next);
-  };
-  const inProduction = (id: string): boolean => isInProduction(projectInfos.get(id));
-  const projectIds = [...new Set(previews.map(({ projectId }) => projectId))].toSorted(
-    (a, b) => Number(inProduction(b)) - Number(inProduction(a)),
-  );
-  const affectedProjectIds = projectIds.filter((id) => selectedItems.some(({ projectId }) => projectId === id));
-  // The footer follows the protection settings of one project. Prefer a project that requires approval, then a
-  // production one.
-  const strictestProjectId =
-    selectedItems.find(needsApproval)?.projectId ?? affectedProjectIds[0] ?? projectIds[0] ?? '';
   const selectedIds = new Set(selectedItems.map(idOf));
   const selectedBatches = batches
     .map((batch) => batch.filter((item) => selectedIds.has(idOf(item))))
@@ -242,36 +203,13 @@ function ItemSelection({
   const omittedCount = previews.length - (isUndo ? selectedItems : selectableItems).length;
   const dryRun = useChangesetsDryRun(selectedBatches.map((batch) => ({ items: batch, ...(reverts && { reverts }) })));
   const warnsOfPartialUndo = dryRun.warnings.some(({ code }) => code === 'undo-incomplete');
-  const report = ({ changes, publishedItems, error }: Outcome): void => {
-    const subject = describeItems(publishedItems);
-    const failedCount = selectedItems.length - publishedItems.length;
-    const shortfalls = [
-      failedCount > 0 && `${countConfigs(failedCount)} not changed: ${messageOf(error)}`,
-      omittedCount > 0 && `${countConfigs(omittedCount)} ${isUndo ? 'not undone' : 'rejected and not changed'}.`,
-      isUndo && leftAlone.length > 0 && `${summarizeLeftAlone(leftAlone)}.`,
-      skippedKeys.length > 0 &&
-        `${countConfigs(skippedKeys.length)} skipped: ${truncate(skippedKeys.join(', '), 200)}.`,
-      changedSecrets.length > 0 && `Secrets are not rolled back. Set these again: ${changedSecrets.join(', ')}.`,
-      hasMore && 'More configs are left. Repeat this for the rest.',
-    ].filter((shortfall) => shortfall !== false);
-    const undoOptions = { queryKeys: affectedQueryKeys, successMessage: `Undid the change to ${subject}.` };
-    const undo =
-      undoLabel === undefined
-        ? undefined
-        : { label: `Undo ${undoLabel}`, run: () => void undoChanges(() => changes, undoOptions) };
-    if (shortfalls.length === 0) return notifySuccess(successMessage(subject), undo);
-    notifyWarning(
-      [isUndo ? 'Partly undone:' : `Incomplete. ${successMessage(subject)}`, ...shortfalls].join(' '),
-      undo,
-    );
-  };
   const publish = useMutation({
     mutationFn: (intent: WriteIntent) => publishInOrder(buildChangesets().map((body) => ({ ...body, ...intent }))),
     onSuccess: (outcome) => {
       for (const queryKey of [...affectedQueryKeys, ['changeset'], ['request']])
         void queryClient.invalidateQueries({ queryKey });
       onClose();
-      report(outcome);
+      reportOutcome(outcome, { ...options, proposal, selectedItems, omittedCount, affectedQueryKeys });
     },
   });
   const finishRequests = (): void => {
@@ -327,4 +265,66 @@ function ItemSelection({
       />
     </>
   );
+}
+
+function useSelection(previews: readonly Item[], isInitiallySelected: boolean) {
+  /** The items whose selection differs from the initial state. */
+  const [toggledIds, setToggledIds] = useState<ReadonlySet<string>>(new Set());
+  const isSelected = (item: Item): boolean =>
+    !wouldBeRejected(item) && isInitiallySelected !== toggledIds.has(idOf(item));
+  const selectableItems = previews.filter((item) => !wouldBeRejected(item));
+  const selectedItems = selectableItems.filter(isSelected);
+  const setSelected = (group: readonly Item[], shouldSelect: boolean): void => {
+    const next = new Set(toggledIds);
+    for (const item of group)
+      if (shouldSelect === isInitiallySelected) next.delete(idOf(item));
+      else next.add(idOf(item));
+    setToggledIds(next);
+  };
+  return { selectableItems, selectedItems, isSelected, setSelected };
+}
+
+function useProjects(previews: readonly Item[], selectedItems: readonly Item[]) {
+  const projectInfos = useProjectInfos(previews.map(({ projectId }) => projectId));
+  const inProduction = (id: string): boolean => isInProduction(projectInfos.get(id));
+  const projectIds = [...new Set(previews.map(({ projectId }) => projectId))].toSorted(
+    (a, b) => Number(inProduction(b)) - Number(inProduction(a)),
+  );
+  const affectedProjectIds = projectIds.filter((id) => selectedItems.some(({ projectId }) => projectId === id));
+  // The footer follows the protection settings of one project. Prefer a project that requires approval, then a
+  // production one.
+  const strictestProjectId =
+    selectedItems.find(needsApproval)?.projectId ?? affectedProjectIds[0] ?? projectIds[0] ?? '';
+  return { projectIds, affectedProjectIds, strictestProjectId };
+}
+
+interface Submission extends PublishOptions {
+  readonly proposal: Proposal;
+  readonly selectedItems: readonly Item[];
+  readonly omittedCount: number;
+  readonly affectedQueryKeys: readonly QueryKey[];
+}
+
+/** Reports success only if nothing is left to do. */
+function reportOutcome({ changes, publishedItems, error }: Outcome, submission: Submission): void {
+  const { proposal, selectedItems, omittedCount, affectedQueryKeys, undoLabel, successMessage } = submission;
+  const { leftAlone, hasMore, changedSecrets = [], skippedKeys = [] } = proposal;
+  const isUndo = leftAlone !== undefined;
+  const subject = describeItems(publishedItems);
+  const failedCount = selectedItems.length - publishedItems.length;
+  const shortfalls = [
+    failedCount > 0 && `${countConfigs(failedCount)} not changed: ${messageOf(error)}`,
+    omittedCount > 0 && `${countConfigs(omittedCount)} ${isUndo ? 'not undone' : 'rejected and not changed'}.`,
+    isUndo && leftAlone.length > 0 && `${summarizeLeftAlone(leftAlone)}.`,
+    skippedKeys.length > 0 && `${countConfigs(skippedKeys.length)} skipped: ${truncate(skippedKeys.join(', '), 200)}.`,
+    changedSecrets.length > 0 && `Secrets are not rolled back. Set these again: ${changedSecrets.join(', ')}.`,
+    hasMore && 'More configs are left. Repeat this for the rest.',
+  ].filter((shortfall) => shortfall !== false);
+  const undoOptions = { queryKeys: affectedQueryKeys, successMessage: `Undid the change to ${subject}.` };
+  const undo =
+    undoLabel === undefined
+      ? undefined
+      : { label: `Undo ${undoLabel}`, run: () => void undoChanges(() => changes, undoOptions) };
+  if (shortfalls.length === 0) return notifySuccess(successMessage(subject), undo);
+  notifyWarning([isUndo ? 'Partly undone:' : `Incomplete. ${successMessage(subject)}`, ...shortfalls].join(' '), undo);
 }

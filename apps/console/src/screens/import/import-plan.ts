@@ -25,6 +25,12 @@ export interface ImportPlan extends ImportInput {
 
 const fieldsOf = (value: JsonValue = null): Readonly<Record<string, JsonValue>> => (isJsonObject(value) ? value : {});
 
+/** Splits a project file into its configs by key, and its other fields. */
+function parseFile(json: string) {
+  const { configs, ...otherFields } = fieldsOf(parseStored(json));
+  return { configs: fieldsOf(configs), otherFields };
+}
+
 export async function planImport(input: ImportInput): Promise<ImportPlan> {
   const { projectId, json, onConflict } = input;
   const { changesets, schemas, warnings = [] } = await importConfigs(projectId, json, { dryRun: true, onConflict });
@@ -33,25 +39,19 @@ export async function planImport(input: ImportInput): Promise<ImportPlan> {
     batches: changesets.flatMap((changeset) => ('valid' in changeset ? [changeset.items] : [])),
     writeWarnings: warnings,
     newSchemas: schemas,
-    configCount: Object.keys(fieldsOf(fieldsOf(parseStored(json))['configs'])).length,
+    configCount: Object.keys(parseFile(json).configs).length,
   };
 }
 
 /** Sends only the configs that the preview lists, each with the version that the user has seen. */
-export async function applyImport(
-  { projectId, json, batches }: ImportPlan,
-  options: ImportOptions,
-): Promise<ApiSchemas['ImportDto']> {
-  const file = fieldsOf(parseStored(json));
-  const entries = batches
+export async function applyImport(plan: ImportPlan, options: ImportOptions): Promise<ApiSchemas['ImportDto']> {
+  const { configs, otherFields } = parseFile(plan.json);
+  const entries = plan.batches
     .flat()
-    .map(
-      ({ key, previousVersion }) =>
-        [key, { ...fieldsOf(fieldsOf(file['configs'])[key]), expectedVersion: previousVersion }] as const,
-    );
-  const previewed = jsonText({ ...file, configs: Object.fromEntries(entries) });
+    .map(({ key, previousVersion }) => [key, { ...fieldsOf(configs[key]), expectedVersion: previousVersion }] as const);
+  const previewedFile = jsonText({ ...otherFields, configs: Object.fromEntries(entries) });
   try {
-    return await importConfigs(projectId, previewed, { ...options, onConflict: 'replace' });
+    return await importConfigs(plan.projectId, previewedFile, { ...options, onConflict: 'replace' });
   } catch (error) {
     if (!hasCode(error, 'version-conflict', 'key-taken')) throw error;
     const message = 'Some configs changed after you opened this preview. Go back and preview the import again.';
@@ -60,31 +60,21 @@ export async function applyImport(
 }
 
 /** Returns the items of each change request. Creates the missing schemas, because a change request cannot. */
-export async function prepareRequestItems({
-  projectId,
-  json,
-  batches,
-  newSchemas,
-}: ImportPlan): Promise<ChangeItem[][]> {
-  const { schemas = {}, configs } = fieldsOf(parseStored(json));
-  const entryOf = (key: string) => fieldsOf(fieldsOf(configs)[key]);
-  const contentOf = (key: string): string => jsonText(entryOf(key)['content'] ?? null);
-  const plainData = batches
-    .flat()
-    .find(
-      ({ key, operation }) =>
-        operation === 'create' && !entryOf(key)['hasTemplates'] && mentionsTemplate(contentOf(key)),
-    );
+export async function prepareRequestItems(plan: ImportPlan): Promise<ChangeItem[][]> {
+  const { projectId, batches } = plan;
+  const { configs } = parseFile(plan.json);
+  const contentOf = (key: string): string => jsonText(fieldsOf(configs[key])['content'] ?? null);
+  const holdsPlainData = (key: string): boolean =>
+    !fieldsOf(configs[key])['hasTemplates'] && mentionsTemplate(contentOf(key));
+  const plainData = batches.flat().find(({ key, operation }) => operation === 'create' && holdsPlainData(key));
   if (plainData)
     throw new Error(
       `${plainData.key} holds $template as plain data, which this change request would turn into a template. Import the file through the API with request=true.`,
     );
-  if (newSchemas.length > 0) await importConfigs(projectId, jsonText({ format: 1, schemas }));
-  const newSchemaIds = new Map<string | null | undefined, string | undefined>();
-  for (const name of newSchemas) newSchemaIds.set(name, await findSchemaId(name));
+  const createdSchemas = await createSchemas(plan);
   return batches.map((batch) =>
     batch.map(({ key, operation, previousVersion, previousSchema, schema }) => {
-      const schemaId = schema?.id ?? newSchemaIds.get(schema?.name);
+      const schemaId = schema?.id ?? createdSchemas.find(({ name }) => name === schema?.name)?.id;
       return {
         projectId,
         key,
@@ -95,4 +85,13 @@ export async function prepareRequestItems({
       };
     }),
   );
+}
+
+async function createSchemas({ projectId, json, newSchemas }: ImportPlan) {
+  if (newSchemas.length === 0) return [];
+  const { schemas = {} } = parseFile(json).otherFields;
+  await importConfigs(projectId, jsonText({ format: 1, schemas }));
+  const created: { readonly name: string; readonly id: string | undefined }[] = [];
+  for (const name of newSchemas) created.push({ name, id: await findSchemaId(name) });
+  return created;
 }

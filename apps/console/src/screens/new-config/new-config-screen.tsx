@@ -3,6 +3,7 @@ import { Stack, Text, TextInput } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { useNavigate, useParams } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
+import type { StackProps } from '@mantine/core';
 import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
 import { queryClient } from '../../api/queries';
@@ -36,16 +37,142 @@ const suggestKey = (fileName: string): string =>
     .replace(/[^\w.-]+/g, '-')
     .replace(/^[._-]+/, '');
 
+const hasInvalidCharacter = (key: string): boolean => /[^\w.-]/.test(key);
+
 export function NewConfigScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/new-config' });
+  const form = useNewConfig(projectId);
+  const { key, setKey, schemaId, setSchemaId, editSession, setEditSession, importedFile, draftKeyOf } = form;
+  const baseProjectId = useBaseProjectId(projectId);
+  const canGenerateSchema = useSchemaPermissions().canEdit(baseProjectId);
+  const [isGeneratingSchema, setIsGeneratingSchema] = useState(false);
+  const onSchemaSaved = (id: string): void => {
+    form.switchToSchema(id);
+    setIsGeneratingSchema(false);
+  };
+  const { contentRef, buttonRowProps } = useSteadyHeight();
+  const { root } = editSession?.document.view.get().parsed ?? {};
+  if (isGeneratingSchema && root)
+    return (
+      <SchemaGenerator
+        projectId={projectId}
+        name={key}
+        draftKey={draftKeyOf('rules')}
+        values={root}
+        subtitle="Review the generated schema and save it. Other configs can use it too."
+      >
+        {(generated) => (
+          <SaveSchema generated={generated} onSaved={onSchemaSaved} onBack={() => setIsGeneratingSchema(false)} />
+        )}
+      </SchemaGenerator>
+    );
+  return (
+    <Screen
+      title="Create config"
+      actions={<ImportButton onImport={form.importFile} />}
+      back={
+        <TextLink to="/projects/$projectId/configs" params={{ projectId }} inherit>
+          Configs
+        </TextLink>
+      }
+    >
+      <Stack maw="46rem">
+        <KeyInput value={key} onChange={setKey} />
+        <SchemaChoice
+          projectId={projectId}
+          value={schemaId || null}
+          onChange={(selectedSchemaId) => {
+            // The content was written for the previous schema.
+            setEditSession(undefined);
+            setSchemaId(selectedSchemaId ?? '');
+          }}
+        />
+        {!schemaId && importedFile && (
+          <>
+            <Text size="sm" role="status">
+              <UserText isCode>{importedFile.name}</UserText> was read. Select a schema to see its content.
+            </Text>
+            {canGenerateSchema && (
+              <InferSchema file={importedFile} configKey={key} baseProjectId={baseProjectId} onCreated={setSchemaId} />
+            )}
+          </>
+        )}
+        {!schemaId && !importedFile && canGenerateSchema && (
+          <Text size="sm" c="dimmed">
+            Without a schema, you can enter the values first and generate a schema from them.
+          </Text>
+        )}
+        {schemaId && (
+          <div ref={contentRef}>
+            <SecretsProvider projectId={projectId}>
+              <InitialContent
+                key={schemaId}
+                schemaId={schemaId}
+                configKey={key}
+                draftKey={draftKeyOf(`content by ${schemaId}`)}
+                onEditSessionCreated={setEditSession}
+                onValidated={form.setValidity}
+                onGenerateSchema={canGenerateSchema ? () => setIsGeneratingSchema(true) : undefined}
+              />
+            </SecretsProvider>
+          </div>
+        )}
+        <CreateActions form={form} {...buttonRowProps} />
+      </Stack>
+    </Screen>
+  );
+}
+
+type NewConfig = ReturnType<typeof useNewConfig>;
+
+/** The key, schema and content, which are saved as drafts until the config is created. */
+function useNewConfig(projectId: string) {
   const draftKeyOf = (field: string) => ({ projectId: `new config in ${projectId}`, key: field });
   const [key, setKey] = useDraftText(draftKeyOf('key'));
   const [schemaId, setSchemaId] = useDraftText(draftKeyOf('schema'));
   const [editSession, setEditSession] = useState<EditSession>();
   const [validity, setValidity] = useState<Validity>({ disabledReason: undefined, isValidated: false });
-  const baseProjectId = useBaseProjectId(projectId);
-  const canGenerateSchema = useSchemaPermissions().canEdit(baseProjectId);
-  /** The file fills the editor of each schema that the user selects, once. */
+  const { importedFile, isImporting, setImported } = useImportedFile(editSession, schemaId);
+  const discard = (): void => {
+    editSession?.discard();
+    setEditSession(undefined);
+    setImported(undefined);
+    setKey('');
+    setSchemaId('');
+  };
+  /** Carries the draft content over to the newly generated schema. */
+  const switchToSchema = (newSchemaId: string): void => {
+    saveDraft({ ...draftKeyOf(`content by ${newSchemaId}`), baseVersion: 0, text: editSession?.document.text ?? '' });
+    deleteDraft(draftKeyOf(`content by ${schemaId}`));
+    setEditSession(undefined);
+    setImported(undefined);
+    setSchemaId(newSchemaId);
+  };
+  const importFile = (file: ImportedFile): void => {
+    setImported({ file });
+    if (!key) setKey(suggestKey(file.name));
+  };
+  return {
+    projectId,
+    draftKeyOf,
+    key,
+    setKey,
+    schemaId,
+    setSchemaId,
+    editSession,
+    setEditSession,
+    validity,
+    setValidity,
+    importedFile,
+    isImporting,
+    importFile,
+    discard,
+    switchToSchema,
+  };
+}
+
+/** The file fills the editor of each schema that the user selects, once. */
+function useImportedFile(editSession: EditSession | undefined, schemaId: string) {
   const [imported, setImported] = useState<{ readonly file: ImportedFile; readonly appliedTo?: string }>();
   const pendingFile = imported?.appliedTo === schemaId ? undefined : imported?.file;
   useEffect(() => {
@@ -60,7 +187,32 @@ export function NewConfigScreen() {
     );
     return () => void (isActive = false);
   }, [pendingFile, editSession, schemaId]);
-  const [isGeneratingSchema, setIsGeneratingSchema] = useState(false);
+  return { importedFile: imported?.file, isImporting: pendingFile !== undefined, setImported };
+}
+
+const KeyInput = ({ value, onChange }: { readonly value: string; readonly onChange: (key: string) => void }) => (
+  <TextInput
+    label="Key"
+    description="The name that services use to read the config, e.g. checkout.limits. Letters, digits, dots, dashes and underscores only."
+    required
+    withAsterisk={false}
+    autoFocus
+    maxLength={255}
+    styles={{ input: { fontFamily: 'var(--mantine-font-family-monospace)' } }}
+    error={hasInvalidCharacter(value) && 'Use only letters a to z, digits, dots, dashes and underscores'}
+    value={value}
+    onChange={(event) => onChange(event.currentTarget.value)}
+  />
+);
+
+function findDisabledReason({ key, schemaId, isImporting, validity }: NewConfig): string | undefined {
+  if (!key) return 'Enter a key';
+  if (!schemaId) return 'Select a schema';
+  return isImporting ? 'Importing the file' : validity.disabledReason;
+}
+
+function CreateActions({ form, ...buttonRowProps }: { readonly form: NewConfig } & StackProps) {
+  const { projectId, key, schemaId, editSession, validity, draftKeyOf, discard } = form;
   const navigate = useNavigate();
   const buildConfig = () => ({ key, schemaId, content: new JsonText(editSession?.document.text ?? '') });
   const create = useMutation({
@@ -86,148 +238,41 @@ export function NewConfigScreen() {
       params: { projectId, key: created.key },
       replace: true,
     });
-  const discard = (): void => {
-    editSession?.discard();
-    setEditSession(undefined);
-    setImported(undefined);
-    setKey('');
-    setSchemaId('');
-  };
-  /** Carries the draft content over to the newly generated schema. */
-  const switchToSchema = (newSchemaId: string): void => {
-    saveDraft({ ...draftKeyOf(`content by ${newSchemaId}`), baseVersion: 0, text: editSession?.document.text ?? '' });
-    deleteDraft(draftKeyOf(`content by ${schemaId}`));
-    setEditSession(undefined);
-    setImported(undefined);
-    setSchemaId(newSchemaId);
-    setIsGeneratingSchema(false);
-  };
-  const disabledReason = !key
-    ? 'Enter a key'
-    : !schemaId
-      ? 'Select a schema'
-      : pendingFile
-        ? 'Importing the file'
-        : validity.disabledReason;
+  const disabledReason = findDisabledReason(form);
   const isValidated = !key || !schemaId || validity.isValidated;
-  const isKeyInvalid = /[^\w.-]/.test(key);
-  const content = validity.text && !disabledReason && !isKeyInvalid && new JsonText(validity.text);
+  const content = validity.text && !disabledReason && !hasInvalidCharacter(key) && new JsonText(validity.text);
   const dryRun = useDryRun(content ? [{ projectId, key, operation: 'create', schemaId, content }] : []);
-  const { contentRef, buttonRowProps } = useSteadyHeight();
-  const { root } = editSession?.document.view.get().parsed ?? {};
-  if (isGeneratingSchema && root)
-    return (
-      <SchemaGenerator
-        projectId={projectId}
-        name={key}
-        draftKey={draftKeyOf('rules')}
-        values={root}
-        subtitle="Review the generated schema and save it. Other configs can use it too."
-      >
-        {(generated) => (
-          <SaveSchema generated={generated} onSaved={switchToSchema} onBack={() => setIsGeneratingSchema(false)} />
-        )}
-      </SchemaGenerator>
-    );
   return (
-    <Screen
-      title="Create config"
-      actions={
-        <ImportButton
-          onImport={(file) => {
-            setImported({ file });
-            if (!key) setKey(suggestKey(file.name));
-          }}
-        />
-      }
-      back={
-        <TextLink to="/projects/$projectId/configs" params={{ projectId }} inherit>
-          Configs
-        </TextLink>
-      }
-    >
-      <Stack maw="46rem">
-        <TextInput
-          label="Key"
-          description="The name that services use to read the config, e.g. checkout.limits. Letters, digits, dots, dashes and underscores only."
-          required
-          withAsterisk={false}
-          autoFocus
-          maxLength={255}
-          styles={{ input: { fontFamily: 'var(--mantine-font-family-monospace)' } }}
-          error={isKeyInvalid && 'Use only letters a to z, digits, dots, dashes and underscores'}
-          value={key}
-          onChange={(event) => setKey(event.currentTarget.value)}
-        />
-        <SchemaChoice
+    <>
+      <Stack {...buttonRowProps}>
+        <PublishActions
+          dryRun={dryRun}
           projectId={projectId}
-          value={schemaId || null}
-          onChange={(selectedSchemaId) => {
-            // The content was written for the previous schema.
-            setEditSession(undefined);
-            setSchemaId(selectedSchemaId ?? '');
+          label="Create config"
+          onPublish={(intent) => create.mutate(intent, { onSuccess })}
+          isPublishing={create.isPending}
+          error={create.error}
+          disabled={disabledReason !== undefined}
+          isValidated={isValidated}
+          changes={[{ projectId, operation: 'create' }]}
+          buildRequest={() => ({
+            title: truncateTitle(`Create ${key}`),
+            items: [{ projectId, operation: 'create', ...buildConfig() }],
+          })}
+          onRequested={() => {
+            discard();
+            void navigate({ to: '/projects/$projectId/configs', params: { projectId } });
           }}
+          onBack={key || schemaId ? discard : undefined}
+          backLabel="Discard"
         />
-        {!schemaId && imported && (
-          <>
-            <Text size="sm" role="status">
-              <UserText isCode>{imported.file.name}</UserText> was read. Select a schema to see its content.
-            </Text>
-            {canGenerateSchema && (
-              <InferSchema file={imported.file} configKey={key} baseProjectId={baseProjectId} onCreated={setSchemaId} />
-            )}
-          </>
-        )}
-        {!schemaId && !imported && canGenerateSchema && (
-          <Text size="sm" c="dimmed">
-            Without a schema, you can enter the values first and generate a schema from them.
-          </Text>
-        )}
-        {schemaId && (
-          <div ref={contentRef}>
-            <SecretsProvider projectId={projectId}>
-              <InitialContent
-                key={schemaId}
-                schemaId={schemaId}
-                configKey={key}
-                draftKey={draftKeyOf(`content by ${schemaId}`)}
-                onEditSessionCreated={setEditSession}
-                onValidated={setValidity}
-                onGenerateSchema={canGenerateSchema ? () => setIsGeneratingSchema(true) : undefined}
-              />
-            </SecretsProvider>
-          </div>
-        )}
-        <Stack {...buttonRowProps}>
-          <PublishActions
-            dryRun={dryRun}
-            projectId={projectId}
-            label="Create config"
-            onPublish={(intent) => create.mutate(intent, { onSuccess })}
-            isPublishing={create.isPending}
-            error={create.error}
-            disabled={disabledReason !== undefined}
-            isValidated={isValidated}
-            changes={[{ projectId, operation: 'create' }]}
-            buildRequest={() => ({
-              title: truncateTitle(`Create ${key}`),
-              items: [{ projectId, operation: 'create', ...buildConfig() }],
-            })}
-            onRequested={() => {
-              discard();
-              void navigate({ to: '/projects/$projectId/configs', params: { projectId } });
-            }}
-            onBack={key || schemaId ? discard : undefined}
-            backLabel="Discard"
-          />
-        </Stack>
-        {/* Below the buttons, so that they do not move when it disappears. */}
-        {disabledReason && (
-          <Text size="sm" c="dimmed" ta="end">
-            {disabledReason}
-          </Text>
-        )}
       </Stack>
-    </Screen>
+      {/* Below the buttons, so that they do not move when it disappears. */}
+      {disabledReason && (
+        <Text size="sm" c="dimmed" ta="end">
+          {disabledReason}
+        </Text>
+      )}
+    </>
   );
 }

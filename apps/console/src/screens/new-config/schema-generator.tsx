@@ -2,7 +2,6 @@ import { inferSchema, jsonText, parseStored } from '@config-guardian/values';
 import { Group, Stack, TextInput } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
-import { useSubject } from '../../api/subject';
 import type { PublishedVersion } from '../../editing/document/edit-session';
 import { toBaseVersion, EditSession } from '../../editing/document/edit-session';
 import type { DraftKey } from '../../editing/document/drafts';
@@ -19,7 +18,7 @@ import '../config/config.css';
 import { OwnerChoice } from '../schemas/owner-choice';
 import type { Owner } from '../schemas/owners';
 import { useNewOwner } from '../schemas/owners';
-import { useSyntaxDiagnostics } from '../schemas/use-syntax-diagnostics';
+import { useSchemaDraft, validateNewSchema } from '../schemas/use-schema-draft';
 
 /** A generated schema, including the user's edits. */
 export interface GeneratedSchema {
@@ -68,21 +67,10 @@ export function SchemaGenerator(props: SchemaGeneratorProps) {
       previewValues: withSecretPlaceholders(textOf(values), isPlainData),
     };
   });
-  const { text, parsed } = useSubject(editSession.document.view);
-  const isInputComplete = useSubject(editSession.document.incompleteFields).size === 0;
-  const diagnostics = useSyntaxDiagnostics(parsed);
-  useEffect(() => editSession.autosave({ keepsOrder: true }), [editSession]);
+  const draft = useSchemaDraft(editSession);
   // This screen replaces a form that may have been scrolled to its end.
   useEffect(() => void (document.documentElement.scrollTop = 0), []);
-  const disabledReason = !name
-    ? 'Enter a name'
-    : !parsed.root
-      ? 'Invalid JSON'
-      : !isInputComplete
-        ? 'Some fields have incomplete input'
-        : owner === undefined
-          ? 'Select an owner'
-          : undefined;
+  const disabledReason = validateNewSchema(name, draft, owner);
   return (
     <Screen title="Generated schema" subtitle={subtitle}>
       <Stack>
@@ -99,13 +87,13 @@ export function SchemaGenerator(props: SchemaGeneratorProps) {
           {...search}
           document={editSession.document}
           label="Schema as JSON"
-          diagnostics={diagnostics}
+          diagnostics={draft.diagnostics}
           values={previewValues}
           onTabChange={setSearch}
         />
         {children({
           name,
-          text,
+          text: draft.text,
           owner,
           disabledReason,
           onSaved: (saved) => editSession.markPublished(toBaseVersion(saved)),

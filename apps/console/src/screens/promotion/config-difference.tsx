@@ -34,10 +34,6 @@ export function ConfigDifference({ scope, difference, choice, preview, onChange,
   const { key, left, right, item, unmerged, isPlainData = false, fields = [], omittedFields, shared } = difference;
   const [from, to] = [environmentNameOf(scope.source), environmentNameOf(scope.target)];
   const [visibleCount, setVisibleCount] = useState(pageSize);
-  const { data: revision } = useQuery({
-    ...revisionQuery(scope.source.id, key, right?.version ?? 0),
-    enabled: !!right,
-  });
   const isWhole = choice?.type === 'whole';
   const isOnlyInSource = scope.canReadBase && scope.source.parentId !== null && !left && right && !right.baseVersion;
   const overrides = fields.filter(({ isLeftOverride, isRightOverride }) => isLeftOverride || isRightOverride);
@@ -55,18 +51,7 @@ export function ConfigDifference({ scope, difference, choice, preview, onChange,
   return (
     <Paper component="section" aria-label={key} withBorder p="sm">
       <Stack gap="xs">
-        <div>
-          <b>
-            <UserText isCode>{key}</UserText>
-          </b>
-          {right && (
-            <div className="aside">
-              Changed in {from} by <Person id={right.updatedBy} name={right.updatedByName} />,{' '}
-              <RelativeTime time={right.updatedAt} />
-              {revision?.note && <UserText>{`: ${revision.note}`}</UserText>}
-            </div>
-          )}
-        </div>
+        <Heading scope={scope} difference={difference} />
         <Checkbox
           label={<>Whole config {difference.isOlder && olderBadge}</>}
           description={
@@ -132,6 +117,27 @@ export function ConfigDifference({ scope, difference, choice, preview, onChange,
         ))}
       </Stack>
     </Paper>
+  );
+}
+
+function Heading({ scope, difference: { key, right } }: Pick<ConfigDifferenceProps, 'scope' | 'difference'>) {
+  const { data: revision } = useQuery({
+    ...revisionQuery(scope.source.id, key, right?.version ?? 0),
+    enabled: !!right,
+  });
+  return (
+    <div>
+      <b>
+        <UserText isCode>{key}</UserText>
+      </b>
+      {right && (
+        <div className="aside">
+          Changed in {environmentNameOf(scope.source)} by <Person id={right.updatedBy} name={right.updatedByName} />,{' '}
+          <RelativeTime time={right.updatedAt} />
+          {revision?.note && <UserText>{`: ${revision.note}`}</UserText>}
+        </div>
+      )}
+    </div>
   );
 }
 

@@ -19,7 +19,7 @@ import { ConfigDifference } from './config-difference';
 import { canRollOut, needsApproval, rejectionReasons, wouldBeRejected } from './config-preview';
 import { DeletionWarning } from './deletion-warning';
 import { selectAllConfigs } from './differences';
-import type { Choices, PromotionScope } from './differences';
+import type { Choices, PromotionScope, Difference } from './differences';
 import { SourceBehind } from './source-behind';
 import { usePromotion } from './use-promotion';
 
@@ -39,52 +39,20 @@ function refreshPreviews(): void {
 }
 
 /** Lists the differences between two environments, and promotes the selected fields or whole configs. */
-export function PromotionForm({ scope, onChooseBase, onPromoted, onClose }: PromotionFormProps) {
+export function PromotionForm(props: PromotionFormProps) {
+  const { scope, onChooseBase } = props;
   const { source, target, configKey } = scope;
   const [choices, setChoices] = useState<Choices>(new Map());
   const [keepConflicts, setKeepConflicts] = useState(false);
   const [note, setNote] = useState('');
   const [visibleCount, setVisibleCount] = useState(pageSize);
-  const hasDrafts = useDrafts(source.id).some(({ key }) => key === (configKey ?? key));
-  const { list, items, promotion, dryRun, previewError, subject } = usePromotion(scope, choices, keepConflicts);
+  const hasDrafts = useDrafts(source.id).some(({ key }) => configKey === undefined || key === configKey);
+  const plan = usePromotion(scope, choices, keepConflicts);
+  const { list, items, dryRun, previewError, subject } = plan;
   const { previews } = dryRun;
-  const title = truncateTitle(`Promote ${subject} to ${target.environment}`);
-  // The screens of the base project and the other environments also show the target's configs.
-  const queryKeys = [['project']];
-  const publish = useChange(
-    async (intent: WriteIntent, header) => {
-      if (promotion) return promote(target.id, { ...promotion, ...(note && { note }), ...intent }, header);
-      const body = { title, note: note || title, items, ...intent };
-      return { changesets: [await dataOf(api.POST('/v1/changesets', { params: { header }, body }))], unmerged: [] };
-    },
-    {
-      invalidates: queryKeys,
-      showsErrorsInline: true,
-      onDone: ({ changesets, unmerged }) => {
-        onClose();
-        if (promotion) onPromoted?.(target);
-        const ids = changesets.flatMap((changeset) => ('id' in changeset ? changeset.id : []));
-        const successMessage = `Undid the promotion to ${target.environment}.`;
-        const undo = { label: 'Undo promotion', run: () => void undoChangesets(ids, { queryKeys, successMessage }) };
-        const notify = unmerged.length > 0 ? notifyWarning : notifySuccess;
-        const reasons = unmerged.map(({ message }) => message);
-        notify([`${subject} promoted to ${target.environment}.`, ...reasons].join(' '), undo);
-      },
-    },
-  );
+  const { publish, buildRequest, disabledReason } = usePublishPromotion(props, plan, note);
   const differences = list.data ?? [];
   const rejected = previews.filter(wouldBeRejected);
-  const findDisabledReason = (): string | undefined => {
-    if (promotion && items.length > 0) return 'Promote fields and whole configs separately';
-    if (!promotion && items.length === 0) return 'Select a field or a whole config';
-    return rejected.length > 0 ? `${rejected[0]?.key} would be rejected` : undefined;
-  };
-  const disabledReason = findDisabledReason();
-  const shortcut = (label: string, next: Choices, disabled = next.size === 0) => (
-    <Button variant="default" size="compact-sm" disabled={disabled} onClick={() => setChoices(next)}>
-      {label}
-    </Button>
-  );
   const sourceBehind = list.data && <SourceBehind scope={scope} differences={list.data} onChooseBase={onChooseBase} />;
   if (list.data?.length === 0)
     return (
@@ -97,19 +65,7 @@ export function PromotionForm({ scope, onChooseBase, onPromoted, onClose }: Prom
     <>
       {sourceBehind}
       <QueryView query={list}>
-        {() =>
-          !scope.canReadBase ? (
-            <span className="hint">Overrides are not marked, because you have no role in base.</span>
-          ) : (
-            !configKey && (
-              <Group gap="xs">
-                {shortcut('Select all configs', selectAllConfigs(differences))}
-                {shortcut('Clear', new Map(), false)}
-                <span className="hint">Selecting all skips older values and overrides.</span>
-              </Group>
-            )
-          )
-        }
+        {() => <Shortcuts scope={scope} differences={differences} onSelect={setChoices} />}
       </QueryView>
       {differences.slice(0, visibleCount).map((difference) => (
         <ConfigDifference
@@ -165,13 +121,74 @@ export function PromotionForm({ scope, onChooseBase, onPromoted, onClose }: Prom
         disabledReason={disabledReason}
         disabled={disabledReason !== undefined || previews.length === 0}
         changes={previews}
-        buildRequest={() => ({
-          title,
-          note: note || null,
-          ...(promotion ? { promotion: { ...promotion, projectId: target.id } } : { items }),
-        })}
-        onRequested={onClose}
+        buildRequest={buildRequest}
+        onRequested={props.onClose}
       />
     </>
+  );
+}
+
+function usePublishPromotion(props: PromotionFormProps, plan: ReturnType<typeof usePromotion>, note: string) {
+  const { target } = props.scope;
+  const { items, promotion, subject, dryRun } = plan;
+  const title = truncateTitle(`Promote ${subject} to ${target.environment}`);
+  // The screens of the base project and the other environments also show the target's configs.
+  const queryKeys = [['project']];
+  const publish = useChange(
+    async (intent: WriteIntent, header) => {
+      if (promotion) return promote(target.id, { ...promotion, ...(note && { note }), ...intent }, header);
+      const body = { title, note: note || title, items, ...intent };
+      return { changesets: [await dataOf(api.POST('/v1/changesets', { params: { header }, body }))], unmerged: [] };
+    },
+    {
+      invalidates: queryKeys,
+      showsErrorsInline: true,
+      onDone: ({ changesets, unmerged }) => {
+        props.onClose();
+        if (promotion) props.onPromoted?.(target);
+        const ids = changesets.flatMap((changeset) => ('id' in changeset ? changeset.id : []));
+        const successMessage = `Undid the promotion to ${target.environment}.`;
+        const undo = { label: 'Undo promotion', run: () => void undoChangesets(ids, { queryKeys, successMessage }) };
+        const notify = unmerged.length > 0 ? notifyWarning : notifySuccess;
+        const reasons = unmerged.map(({ message }) => message);
+        notify([`${subject} promoted to ${target.environment}.`, ...reasons].join(' '), undo);
+      },
+    },
+  );
+  const buildRequest = () => ({
+    title,
+    note: note || null,
+    ...(promotion ? { promotion: { ...promotion, projectId: target.id } } : { items }),
+  });
+  const findDisabledReason = (): string | undefined => {
+    if (promotion && items.length > 0) return 'Promote fields and whole configs separately';
+    if (!promotion && items.length === 0) return 'Select a field or a whole config';
+    const rejected = dryRun.previews.find(wouldBeRejected);
+    return rejected && `${rejected.key} would be rejected`;
+  };
+  return { publish, buildRequest, disabledReason: findDisabledReason() };
+}
+
+interface ShortcutsProps {
+  readonly scope: PromotionScope;
+  readonly differences: readonly Difference[];
+  readonly onSelect: (choices: Choices) => void;
+}
+
+function Shortcuts({ scope, differences, onSelect }: ShortcutsProps) {
+  if (!scope.canReadBase)
+    return <span className="hint">Overrides are not marked, because you have no role in base.</span>;
+  if (scope.configKey) return null;
+  const allConfigs = selectAllConfigs(differences);
+  return (
+    <Group gap="xs">
+      <Button variant="default" size="compact-sm" disabled={allConfigs.size === 0} onClick={() => onSelect(allConfigs)}>
+        Select all configs
+      </Button>
+      <Button variant="default" size="compact-sm" onClick={() => onSelect(new Map())}>
+        Clear
+      </Button>
+      <span className="hint">Selecting all skips older values and overrides.</span>
+    </Group>
   );
 }

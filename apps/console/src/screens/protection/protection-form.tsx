@@ -1,4 +1,4 @@
-import { Checkbox, Group, Radio, Select, Stack, TextInput, Textarea } from '@mantine/core';
+import { Checkbox, Group, Select, Stack, TextInput, Textarea } from '@mantine/core';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
@@ -12,6 +12,7 @@ import { ErrorAlert } from '../../ui/error-alert';
 import { Form } from '../../ui/form';
 import { Approvers } from '../../editing/publishing/approvers';
 import { useApproverNames } from './use-approver-names';
+import { RadioList } from '../../ui/radio-list';
 
 type Protection = ApiSchemas['ProtectionDto'];
 
@@ -61,6 +62,19 @@ const saveProtection = (projectId: string, protection: Protection): Promise<unkn
     else await dataOf(api.DELETE('/v1/projects/{projectId}/protection', { params }));
   });
 
+const useSaveProtection = (projectId: string, environments: readonly Project[]) =>
+  useChange(
+    async (requested: Protection) => {
+      await saveProtection(projectId, requested);
+      await changeEach(environments, ({ id }) => saveProtection(id, requested));
+    },
+    {
+      invalidates: [['project'], ['projects'], ['requests']],
+      successMessage: (_result, { approvals }) => (approvals > 0 ? 'Protection updated.' : 'Protection removed.'),
+      showsErrorsInline: true,
+    },
+  );
+
 export function ProtectionForm({ projectId, current, access, environments = [] }: ProtectionFormProps) {
   const [formValues, setFormValues] = useState(current);
   const [hours, setHours] = useState(String(current.undoHours));
@@ -69,17 +83,7 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
   const [editedApprovers, setEditedApprovers] = useState<string>();
   const approversText = editedApprovers ?? current.approvers?.map(toName).join('\n') ?? '';
   const [includesEnvironments, setIncludesEnvironments] = useState(false);
-  const save = useChange(
-    async (requested: Protection) => {
-      await saveProtection(projectId, requested);
-      if (includesEnvironments) await changeEach(environments, ({ id }) => saveProtection(id, requested));
-    },
-    {
-      invalidates: [['project'], ['projects'], ['requests']],
-      successMessage: (_result, { approvals }) => (approvals > 0 ? 'Protection updated.' : 'Protection removed.'),
-      showsErrorsInline: true,
-    },
-  );
+  const save = useSaveProtection(projectId, includesEnvironments ? environments : []);
   const isProtected = formValues.approvals > 0;
   const isValidHours = /^\d+$/.test(hours) && Number(hours) <= maxUndoHours;
   const approvers = approversText
@@ -95,14 +99,12 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
   };
   const isUnchanged =
     JSON.stringify(requested) === JSON.stringify(current) || requested.approvals + current.approvals === 0;
-  const disabledReason =
-    isProtected && !isValidHours
-      ? `The undo window must be a whole number from 0 to ${maxUndoHours}`
-      : isUnchanged && !includesEnvironments
-        ? 'No changes'
-        : access !== 'weaken' && isWeaker(current, requested)
-          ? 'Only a system administrator can weaken protection'
-          : undefined;
+  const findDisabledReason = (): string | undefined => {
+    if (isProtected && !isValidHours) return `The undo window must be a whole number from 0 to ${maxUndoHours}`;
+    if (isUnchanged && !includesEnvironments) return 'No changes';
+    const isAllowed = access === 'weaken' || !isWeaker(current, requested);
+    return isAllowed ? undefined : 'Only a system administrator can weaken protection';
+  };
   return (
     <Form onSubmit={() => save.mutate(requested)}>
       <Stack maw="36rem" gap="lg">
@@ -139,20 +141,13 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
               value={hours}
               onChange={(event) => setHours(event.currentTarget.value.trim())}
             />
-            <Radio.Group
+            <RadioList
               label="Who can make emergency changes"
               description="An emergency change bypasses approval. It requires a reason, and stays flagged until another editor acknowledges it."
               value={formValues.emergency}
-              onChange={(emergency) =>
-                setFormValues({ ...formValues, emergency: emergency as Protection['emergency'] })
-              }
-            >
-              <Stack gap="xs" mt="xs">
-                {emergencyOptions.map(({ value, label }) => (
-                  <Radio key={value} value={value} label={label} />
-                ))}
-              </Stack>
-            </Radio.Group>
+              options={emergencyOptions}
+              onChange={(emergency) => setFormValues({ ...formValues, emergency })}
+            />
           </>
         )}
         {environments.length > 0 && (
@@ -167,7 +162,7 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
         )}
         {save.error && <ErrorAlert error={save.error} />}
         <Group>
-          <ChangeButton type="submit" loading={save.isPending} disabledReason={disabledReason}>
+          <ChangeButton type="submit" loading={save.isPending} disabledReason={findDisabledReason()}>
             Save
           </ChangeButton>
           <CurrentEnvironment projectId={projectId} />

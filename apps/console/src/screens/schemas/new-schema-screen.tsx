@@ -1,8 +1,7 @@
 import { Button, Group, Stack, Text, TextInput } from '@mantine/core';
 import { useNavigate, useSearch } from '@tanstack/react-router';
-import { useCallback, useEffect, useState } from 'react';
+import { useCallback, useState } from 'react';
 import { api, dataOf } from '../../api/client';
-import { useSubject } from '../../api/subject';
 import { useChange } from '../../ui/use-change';
 import { toBaseVersion, EditSession } from '../../editing/document/edit-session';
 import { deleteDraft, useDraftText } from '../../editing/document/drafts';
@@ -15,7 +14,7 @@ import { ErrorAlert } from '../../ui/error-alert';
 import '../config/config.css';
 import { OwnerChoice } from './owner-choice';
 import { toOwnerField, useNewOwner } from './owners';
-import { useSyntaxDiagnostics } from './use-syntax-diagnostics';
+import { useSchemaDraft, validateNewSchema } from './use-schema-draft';
 
 const exampleSchema = pretty(
   JSON.stringify({
@@ -42,10 +41,7 @@ export function NewSchemaScreen() {
   const [editSession] = useState(
     () => new EditSession(draftKeyOf('content'), { version: 0, content: new JsonText(exampleSchema) }),
   );
-  useEffect(() => editSession.autosave({ keepsOrder: true }), [editSession]);
-  const { text, parsed } = useSubject(editSession.document.view);
-  const diagnostics = useSyntaxDiagnostics(parsed);
-  const isInputComplete = useSubject(editSession.document.incompleteFields).size === 0;
+  const draft = useSchemaDraft(editSession);
   const { project, ...search } = useSearch({ from: '/new-schema' });
   const [owner, setOwner] = useNewOwner(project);
   const navigate = useNavigate();
@@ -55,13 +51,11 @@ export function NewSchemaScreen() {
     [navigate, project],
   );
   const create = useChange(
-    (_input: undefined, header) =>
-      dataOf(
-        api.POST('/v1/schemas', {
-          params: { header },
-          body: { name, ...(description && { description }), ...toOwnerField(owner), content: new JsonText(text) },
-        }),
-      ),
+    (_input: undefined, header) => {
+      const content = new JsonText(draft.text);
+      const body = { name, ...(description && { description }), ...toOwnerField(owner), content };
+      return dataOf(api.POST('/v1/schemas', { params: { header }, body }));
+    },
     {
       invalidates: [['schemas']],
       successMessage: () => 'Schema created.',
@@ -77,15 +71,7 @@ export function NewSchemaScreen() {
   // navigate the user away from another screen.
   const onSuccess = ({ id: schemaId }: { readonly id: string }): void =>
     void navigate({ to: '/schemas/$schemaId', params: { schemaId }, replace: true });
-  const disabledReason = !name
-    ? 'Enter a name'
-    : !isInputComplete
-      ? 'Some fields have incomplete input'
-      : !parsed.root
-        ? 'Invalid JSON'
-        : owner === undefined
-          ? 'Select an owner'
-          : undefined;
+  const disabledReason = validateNewSchema(name, draft, owner);
   const discard = (): void => {
     setName('');
     setDescription('');
@@ -118,7 +104,7 @@ export function NewSchemaScreen() {
           {...search}
           document={editSession.document}
           label="Schema as JSON"
-          diagnostics={diagnostics}
+          diagnostics={draft.diagnostics}
           onTabChange={selectTab}
         />
         {create.error && <ErrorAlert error={create.error} />}
@@ -130,7 +116,7 @@ export function NewSchemaScreen() {
           >
             Create schema
           </Button>
-          {(name || description || text !== exampleSchema) && (
+          {(name || description || draft.text !== exampleSchema) && (
             <Button variant="subtle" color="gray" onClick={discard}>
               Discard
             </Button>

@@ -33,7 +33,8 @@ import { SchemaImpact, noImpact } from './schema-impact';
 import { OwnerName } from './owner-name';
 import { useSchemaPermissions } from './owners';
 import { SchemaVersions } from './schema-versions';
-import { useSyntaxDiagnostics } from './use-syntax-diagnostics';
+import { useSchemaDraft } from './use-schema-draft';
+import type { SchemaDraft } from './use-schema-draft';
 
 export function SchemaScreen() {
   const { schemaId } = useParams({ from: '/schemas/$schemaId' });
@@ -71,7 +72,7 @@ interface EditorProps {
 }
 
 function Editor({ current, editSession }: EditorProps) {
-  const { id: schemaId, name, version, updatedAt, draft, projectId: owner } = current;
+  const { id: schemaId, name, version, updatedAt, projectId: owner } = current;
   const schemaPermissions = useSchemaPermissions();
   const { data: bundle } = useQuery(schemaBundleQuery(schemaId));
   const search = useSearch({ from: '/schemas/$schemaId' });
@@ -80,21 +81,88 @@ function Editor({ current, editSession }: EditorProps) {
     (next: SchemaSearch): void => void navigate({ to: '/schemas/$schemaId', params: { schemaId }, search: next }),
     [navigate, schemaId],
   );
-  const [note, setNote] = useState('');
-  const [impact, setImpact] = useState(noImpact);
-  const { text, parsed } = useSubject(editSession.document.view);
-  /** The version that the edit is based on, so that publishing cannot overwrite a newer one. */
+  const draft = useSchemaDraft(editSession);
+  const { text, parsed } = draft;
   const base = useSubject(editSession.base);
-  const diagnostics = useSyntaxDiagnostics(parsed);
-  const isInputComplete = useSubject(editSession.document.incompleteFields).size === 0;
   // Forms show fields in schema order, so reordering counts as a change.
   const matchesBase = text === base.text || (parsed.root !== undefined && compact(text) === compact(base.text));
-  const isChanged = parsed.root !== undefined && !matchesBase;
   const isOutdated = version > base.version;
-  useEffect(() => editSession.autosave({ keepsOrder: true }), [editSession]);
   useEffect(() => {
     if (isOutdated && matchesBase) editSession.fastForward(toBaseVersion(current));
   }, [isOutdated, matchesBase, current, editSession]);
+  const canPublish = schemaPermissions.canEdit(owner);
+  // Stay editable while the user's permissions load, so that no keystrokes are lost.
+  const isReadOnly = schemaPermissions.isLoaded && !canPublish;
+  return (
+    <Screen
+      title={name}
+      isUserText
+      back={
+        <TextLink to="/schemas" inherit>
+          Schemas
+        </TextLink>
+      }
+      subtitle={
+        <>
+          Version {version}, <RelativeTime time={updatedAt} /> · JSON Schema {current.draft} · editable by{' '}
+          <OwnerName owner={owner} />
+        </>
+      }
+      actions={
+        canPublish && (
+          <>
+            <ChangeOwner
+              schema={current}
+              onDone={(saved) => base.version === version && editSession.markPublished(toBaseVersion(saved))}
+            />
+            <DeleteSchema schema={current} />
+          </>
+        )
+      }
+    >
+      {isOutdated && !matchesBase && (
+        <NewerVersion current={current} editSession={editSession} state={{ base, root: parsed.root }}>
+          By another user
+        </NewerVersion>
+      )}
+      <SchemaEditor
+        {...search}
+        document={editSession.document}
+        label={`Schema ${name}`}
+        diagnostics={draft.diagnostics}
+        isReadOnly={isReadOnly}
+        referencedSchemas={bundle?.referencedSchemas}
+        onTabChange={selectTab}
+      />
+      {isReadOnly && (
+        <p>
+          You can view and use this schema. It can be edited by <OwnerName owner={owner} />.
+        </p>
+      )}
+      {canPublish && (
+        <PublishSchema current={current} editSession={editSession} draft={draft} matchesBase={matchesBase} />
+      )}
+      <SchemaVersions
+        schemaId={schemaId}
+        current={version}
+        onRestore={canPublish ? (earlier) => editSession.document.replace(earlier) : undefined}
+      />
+    </Screen>
+  );
+}
+
+interface PublishSchemaProps extends EditorProps {
+  readonly draft: SchemaDraft;
+  readonly matchesBase: boolean;
+}
+
+function PublishSchema({ current: { id: schemaId, version }, editSession, draft, matchesBase }: PublishSchemaProps) {
+  const { text, parsed, isInputComplete } = draft;
+  /** The version that the edit is based on, so that publishing cannot overwrite a newer one. */
+  const base = useSubject(editSession.base);
+  const [note, setNote] = useState('');
+  const [impact, setImpact] = useState(noImpact);
+  const isChanged = parsed.root !== undefined && !matchesBase;
   const save = useChange(
     (_input: undefined, header) =>
       dataOf(
@@ -123,100 +191,44 @@ function Editor({ current, editSession }: EditorProps) {
     !isInputComplete && 'Some fields have incomplete input',
     matchesBase && 'No changes',
     !parsed.root && 'Invalid JSON',
-    isOutdated && 'Merge the newer version first',
+    version > base.version && 'Merge the newer version first',
     impact.isBreaking && 'Fix these configs or loosen the schema first',
   ].find((reason) => reason !== false);
   const { trigger, isWaiting } = useDeferredAction(impact.isValidated, () => {
     if (disabledReason === undefined) save.mutate(undefined);
   });
   const { contentRef, buttonRowProps } = useSteadyHeight();
-  const canPublish = schemaPermissions.canEdit(owner);
-  // Stay editable while the user's permissions load, so that no keystrokes are lost.
-  const isReadOnly = schemaPermissions.isLoaded && !canPublish;
   return (
-    <Screen
-      title={name}
-      isUserText
-      back={
-        <TextLink to="/schemas" inherit>
-          Schemas
-        </TextLink>
-      }
-      subtitle={
-        <>
-          Version {version}, <RelativeTime time={updatedAt} /> · JSON Schema {draft} · editable by{' '}
-          <OwnerName owner={owner} />
-        </>
-      }
-      actions={
-        canPublish && (
-          <>
-            <ChangeOwner
-              schema={current}
-              onDone={(saved) => base.version === version && editSession.markPublished(toBaseVersion(saved))}
-            />
-            <DeleteSchema schema={current} />
-          </>
-        )
-      }
-    >
-      {isOutdated && !matchesBase && (
-        <NewerVersion current={current} editSession={editSession} state={{ base, root: parsed.root }}>
-          By another user
-        </NewerVersion>
+    <Stack>
+      {isChanged && (
+        <div ref={contentRef}>
+          <SchemaImpact schemaId={schemaId} text={text} onChecked={setImpact} />
+        </div>
       )}
-      <SchemaEditor
-        {...search}
-        document={editSession.document}
-        label={`Schema ${name}`}
-        diagnostics={diagnostics}
-        isReadOnly={isReadOnly}
-        referencedSchemas={bundle?.referencedSchemas}
-        onTabChange={selectTab}
-      />
-      {isReadOnly && (
-        <p>
-          You can view and use this schema. It can be edited by <OwnerName owner={owner} />.
-        </p>
-      )}
-      {canPublish && (
-        <Stack>
-          {isChanged && (
-            <div ref={contentRef}>
-              <SchemaImpact schemaId={schemaId} text={text} onChecked={setImpact} />
-            </div>
-          )}
-          {save.error && <ErrorAlert error={save.error} />}
-          <Group align="flex-end" {...buttonRowProps}>
-            <TextInput
-              label="Reason"
-              placeholder="Optional"
-              className="grow"
-              maxLength={500}
-              value={note}
-              onChange={(event) => setNote(event.currentTarget.value)}
-            />
-            {!matchesBase && (
-              <Button variant="subtle" color="gray" onClick={() => editSession.discard()}>
-                Discard
-              </Button>
-            )}
-            <ChangeButton
-              onClick={trigger}
-              loading={save.isPending || isWaiting}
-              disabledReason={disabledReason}
-              isValidated={impact.isValidated}
-            >
-              Publish
-            </ChangeButton>
-          </Group>
-        </Stack>
-      )}
-      <SchemaVersions
-        schemaId={schemaId}
-        current={version}
-        onRestore={canPublish ? (earlier) => editSession.document.replace(earlier) : undefined}
-      />
-    </Screen>
+      {save.error && <ErrorAlert error={save.error} />}
+      <Group align="flex-end" {...buttonRowProps}>
+        <TextInput
+          label="Reason"
+          placeholder="Optional"
+          className="grow"
+          maxLength={500}
+          value={note}
+          onChange={(event) => setNote(event.currentTarget.value)}
+        />
+        {!matchesBase && (
+          <Button variant="subtle" color="gray" onClick={() => editSession.discard()}>
+            Discard
+          </Button>
+        )}
+        <ChangeButton
+          onClick={trigger}
+          loading={save.isPending || isWaiting}
+          disabledReason={disabledReason}
+          isValidated={impact.isValidated}
+        >
+          Publish
+        </ChangeButton>
+      </Group>
+    </Stack>
   );
 }

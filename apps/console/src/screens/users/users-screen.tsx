@@ -96,46 +96,7 @@ function AllUsers() {
           ) : (
             <Table columns={['User', 'Name', 'Created']} hasActions>
               {items.map((user) => (
-                <tr key={user.id}>
-                  <td>
-                    <span className="place-name">
-                      <Avatar name={user.email} />
-                      <UserText>{user.email}</UserText>
-                      {user.isAdmin && <span className="tag">system administrator</span>}{' '}
-                      {user.suspendedAt && <span className="tag">suspended</span>}
-                    </span>
-                  </td>
-                  <td>
-                    {user.name && (
-                      <div className="aside">
-                        <UserText>{user.name}</UserText>
-                      </div>
-                    )}
-                  </td>
-                  <td className="col-narrow col-optional">
-                    <RelativeTime time={user.createdAt} />
-                  </td>
-                  <td className="col-narrow">
-                    <Group gap="xs" justify="flex-end" wrap="nowrap">
-                      <Button
-                        size="compact-sm"
-                        variant="default"
-                        aria-label={`Edit ${user.email}`}
-                        onClick={() => setUserToEdit(user)}
-                      >
-                        Edit
-                      </Button>
-                      <Button
-                        size="compact-sm"
-                        variant="default"
-                        aria-label={`Delete ${user.email}`}
-                        onClick={() => setUserToDelete(user)}
-                      >
-                        Delete
-                      </Button>
-                    </Group>
-                  </td>
-                </tr>
+                <UserRow key={user.id} user={user} onEdit={setUserToEdit} onDelete={setUserToDelete} />
               ))}
             </Table>
           )
@@ -163,6 +124,45 @@ function AllUsers() {
     </Screen>
   );
 }
+
+interface UserRowProps {
+  readonly user: ApiSchemas['UserDto'];
+  readonly onEdit: (user: ApiSchemas['UserDto']) => void;
+  readonly onDelete: (user: ApiSchemas['UserDto']) => void;
+}
+
+const UserRow = ({ user, onEdit, onDelete }: UserRowProps) => (
+  <tr>
+    <td>
+      <span className="place-name">
+        <Avatar name={user.email} />
+        <UserText>{user.email}</UserText>
+        {user.isAdmin && <span className="tag">system administrator</span>}{' '}
+        {user.suspendedAt && <span className="tag">suspended</span>}
+      </span>
+    </td>
+    <td>
+      {user.name && (
+        <div className="aside">
+          <UserText>{user.name}</UserText>
+        </div>
+      )}
+    </td>
+    <td className="col-narrow col-optional">
+      <RelativeTime time={user.createdAt} />
+    </td>
+    <td className="col-narrow">
+      <Group gap="xs" justify="flex-end" wrap="nowrap">
+        <Button size="compact-sm" variant="default" aria-label={`Edit ${user.email}`} onClick={() => onEdit(user)}>
+          Edit
+        </Button>
+        <Button size="compact-sm" variant="default" aria-label={`Delete ${user.email}`} onClick={() => onDelete(user)}>
+          Delete
+        </Button>
+      </Group>
+    </td>
+  </tr>
+);
 
 function CreateUser({ onClose }: { onClose: () => void }) {
   const [email, setEmail] = useState('');

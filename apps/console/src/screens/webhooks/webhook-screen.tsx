@@ -48,44 +48,7 @@ function WebhookDetails({ projectId, current }: { projectId: string; current: Ap
   const url = webhookLabel(current);
   const [isEditing, editDialog] = useDisclosure();
   const [isDeleting, deleteDialog] = useDisclosure();
-  const navigate = useNavigate();
-  const path = { projectId, webhookId };
-  const affectedQueryKeys = [
-    ['project', projectId, 'webhooks'],
-    ['project', projectId, 'deliveries', webhookId],
-  ];
-  const route = '/v1/projects/{projectId}/webhooks/{webhookId}';
-  const setEnabled = useChange(
-    (next: boolean, header) => dataOf(api.PATCH(route, { params: { path, header }, body: { enabled: next } })),
-    {
-      invalidates: affectedQueryKeys,
-      successMessage: (changed) => (changed.enabled ? 'Webhook enabled.' : 'Webhook paused.'),
-    },
-  );
-  const sendTestEvent = useChange(
-    (_input: undefined, header) => dataOf(api.POST(`${route}/test`, { params: { path, header } })),
-    {
-      invalidates: affectedQueryKeys,
-      successMessage: () => 'Test event queued.',
-    },
-  );
-  const rotateSecret = useChange(
-    (_input: undefined, header) => dataOf(api.POST(`${route}/rotate-secret`, { params: { path, header } })),
-    { invalidates: affectedQueryKeys },
-  );
-  const remove = useChange((_input: undefined, header) => dataOf(api.DELETE(route, { params: { path, header } })), {
-    invalidates: [],
-    onDone: () => {
-      // Navigate away first, or this screen would refetch the deleted webhook.
-      void navigate({ to: '/projects/$projectId/webhooks', params: { projectId } }).then(() =>
-        queryClient.invalidateQueries({ queryKey: ['project', projectId, 'webhooks'] }),
-      );
-      notifySuccess('Webhook deleted.', {
-        label: 'Undo delete',
-        run: () => void restoreDeleted(toRestorableWebhook(current)),
-      });
-    },
-  });
+  const { setEnabled, sendTestEvent, rotateSecret, remove } = useWebhookActions(projectId, current);
   return (
     <Screen
       title={url}
@@ -163,4 +126,47 @@ function WebhookDetails({ projectId, current }: { projectId: string; current: Ap
       </Modal>
     </Screen>
   );
+}
+
+function useWebhookActions(projectId: string, current: ApiSchemas['WebhookDto']) {
+  const webhookId = current.id;
+  const navigate = useNavigate();
+  const path = { projectId, webhookId };
+  const affectedQueryKeys = [
+    ['project', projectId, 'webhooks'],
+    ['project', projectId, 'deliveries', webhookId],
+  ];
+  const route = '/v1/projects/{projectId}/webhooks/{webhookId}';
+  const setEnabled = useChange(
+    (next: boolean, header) => dataOf(api.PATCH(route, { params: { path, header }, body: { enabled: next } })),
+    {
+      invalidates: affectedQueryKeys,
+      successMessage: (changed) => (changed.enabled ? 'Webhook enabled.' : 'Webhook paused.'),
+    },
+  );
+  const sendTestEvent = useChange(
+    (_input: undefined, header) => dataOf(api.POST(`${route}/test`, { params: { path, header } })),
+    {
+      invalidates: affectedQueryKeys,
+      successMessage: () => 'Test event queued.',
+    },
+  );
+  const rotateSecret = useChange(
+    (_input: undefined, header) => dataOf(api.POST(`${route}/rotate-secret`, { params: { path, header } })),
+    { invalidates: affectedQueryKeys },
+  );
+  const remove = useChange((_input: undefined, header) => dataOf(api.DELETE(route, { params: { path, header } })), {
+    invalidates: [],
+    onDone: () => {
+      // Navigate away first, or this screen would refetch the deleted webhook.
+      void navigate({ to: '/projects/$projectId/webhooks', params: { projectId } }).then(() =>
+        queryClient.invalidateQueries({ queryKey: ['project', projectId, 'webhooks'] }),
+      );
+      notifySuccess('Webhook deleted.', {
+        label: 'Undo delete',
+        run: () => void restoreDeleted(toRestorableWebhook(current)),
+      });
+    },
+  });
+  return { setEnabled, sendTestEvent, rotateSecret, remove };
 }

@@ -22,66 +22,20 @@ const minEntriesForSearch = 8;
  * A list of objects, one row per entry. The selected entry opens next to the table, or replaces it on narrow screens.
  */
 export function EntryTable({ path, name, items, subschema, value, visibleCount }: ItemsProps) {
-  const { edit, isReadOnly, justAdded } = useForm();
-  const { keys, reorder } = useRowKeys(items.map(textOf));
-  const [openRowKey, setOpenRowKey] = useState(items.length === 1 ? keys[0] : undefined);
-  const [openedBy, setOpenedBy] = useState<OpenedBy>('start');
   const [query, setQuery] = useState('');
-  const id = useId();
+  const entries = useEntries({ path, items }, () => setQuery(''));
+  const { id, keys, openRowKey, openedBy, rowElement, openRow, closeEntry, move, duplicate, remove } = entries;
   // oxlint-disable-next-line react/exhaustive-deps -- Keep the columns stable while the user edits an entry.
   const columns = useMemo(() => columnsFor(items), [items.length]);
   const [first] = items;
   const firstItemSchema = first && subschemaForValue(childSubschema(subschema, 0, value), valueOf(first));
   const openIndex = keys.indexOf(openRowKey ?? -1);
-  const rowElement = (row: number | undefined) => document.getElementById(`${id}${row}`);
   const terms = query.toLowerCase().split(/\s+/).filter(Boolean);
   const matches = items.flatMap((item, index) => {
     const text = terms.length > 0 ? textOf(item).toLowerCase() : '';
     return terms.every((word) => text.includes(word)) ? { item, index, row: keys[index] ?? 0 } : [];
   });
 
-  useEffect(() => {
-    const row = keys.find((_row, index) => pointerOf([...path, index]) === justAdded.pointer);
-    if (row === undefined) return;
-    justAdded.pointer = undefined;
-    setQuery('');
-    setOpenRowKey(row);
-    setOpenedBy('adding');
-    // oxlint-disable-next-line react/exhaustive-deps -- Look for an added entry only when the number of entries changes.
-  }, [items.length]);
-
-  const openRow = (row: number): void => {
-    setOpenRowKey(row);
-    setOpenedBy('press');
-  };
-  const move = (index: number, direction: 1 | -1): void => {
-    const [upperIndex, row] = [Math.min(index, index + direction), keys[index]];
-    if (isReadOnly || upperIndex < 0 || upperIndex + 1 >= items.length) return;
-    const focused = document.activeElement;
-    flushSync(() => {
-      reorder((rows) => rows.toSpliced(upperIndex, 2, ...rows.slice(upperIndex, upperIndex + 2).toReversed()));
-      edit((text) => swapItems(text, path, [upperIndex, upperIndex + 1]));
-    });
-    // The browser drops the focus when a row moves in the DOM.
-    if (focused?.closest('tr')) rowElement(row)?.focus();
-  };
-  const duplicate = (index: number): void => {
-    const item = items[index];
-    justAdded.pointer = pointerOf([...path, index + 1]);
-    if (item) edit((text) => insertItem(text, [...path, index + 1], textOf(item)));
-  };
-  const closeEntry = (next: number | undefined): void => {
-    flushSync(() => setOpenRowKey(undefined));
-    rowElement(next)?.focus();
-  };
-  const remove = (index: number): void => {
-    const next = keys[index + 1] ?? keys[index - 1];
-    flushSync(() => {
-      reorder((rows) => rows.toSpliced(index, 1));
-      edit((text) => removeValue(text, [...path, index]));
-    });
-    closeEntry(next);
-  };
   const onRowKeyDown = (event: KeyboardEvent, matchIndex: number): void => {
     const direction = event.key === 'ArrowUp' ? -1 : event.key === 'ArrowDown' ? 1 : undefined;
     if (direction === undefined) return;
@@ -155,4 +109,57 @@ export function EntryTable({ path, name, items, subschema, value, visibleCount }
       </div>
     </div>
   );
+}
+
+/** Tracks the open entry, and keeps it and the focus with their row while the list is edited. */
+function useEntries({ path, items }: Pick<ItemsProps, 'path' | 'items'>, onAdded: () => void) {
+  const { edit, isReadOnly, justAdded } = useForm();
+  const { keys, reorder } = useRowKeys(items.map(textOf));
+  const [openRowKey, setOpenRowKey] = useState(items.length === 1 ? keys[0] : undefined);
+  const [openedBy, setOpenedBy] = useState<OpenedBy>('start');
+  const id = useId();
+  const rowElement = (row: number | undefined) => document.getElementById(`${id}${row}`);
+  useEffect(() => {
+    const row = keys.find((_row, index) => pointerOf([...path, index]) === justAdded.pointer);
+    if (row === undefined) return;
+    justAdded.pointer = undefined;
+    onAdded();
+    setOpenRowKey(row);
+    setOpenedBy('adding');
+    // oxlint-disable-next-line react/exhaustive-deps -- Look for an added entry only when the number of entries changes.
+  }, [items.length]);
+
+  const openRow = (row: number): void => {
+    setOpenRowKey(row);
+    setOpenedBy('press');
+  };
+  const move = (index: number, direction: 1 | -1): void => {
+    const [upperIndex, row] = [Math.min(index, index + direction), keys[index]];
+    if (isReadOnly || upperIndex < 0 || upperIndex + 1 >= items.length) return;
+    const focused = document.activeElement;
+    flushSync(() => {
+      reorder((rows) => rows.toSpliced(upperIndex, 2, ...rows.slice(upperIndex, upperIndex + 2).toReversed()));
+      edit((text) => swapItems(text, path, [upperIndex, upperIndex + 1]));
+    });
+    // The browser drops the focus when a row moves in the DOM.
+    if (focused?.closest('tr')) rowElement(row)?.focus();
+  };
+  const duplicate = (index: number): void => {
+    const item = items[index];
+    justAdded.pointer = pointerOf([...path, index + 1]);
+    if (item) edit((text) => insertItem(text, [...path, index + 1], textOf(item)));
+  };
+  const closeEntry = (next: number | undefined): void => {
+    flushSync(() => setOpenRowKey(undefined));
+    rowElement(next)?.focus();
+  };
+  const remove = (index: number): void => {
+    const next = keys[index + 1] ?? keys[index - 1];
+    flushSync(() => {
+      reorder((rows) => rows.toSpliced(index, 1));
+      edit((text) => removeValue(text, [...path, index]));
+    });
+    closeEntry(next);
+  };
+  return { id, keys, openRowKey, openedBy, rowElement, openRow, closeEntry, move, duplicate, remove };
 }

@@ -56,33 +56,10 @@ function canDisplay(control: Control, kind: Kind): boolean {
 /** Renders the control for one value, based on its type and schema. */
 export const Field = memo(function Field(props: FieldProps) {
   const { path, json, subschema } = props;
-  /** Keep the same control while it has focus, because swapping it would lose keystrokes. */
-  const [focusedControl, setFocusedControl] = useState<Control>();
-  const bestControl = controlFor(json, subschema);
-  const { edit, justAdded, isNew = false, configKey = '' } = useForm();
-  /**
-   * A new, empty value is a text input that infers its type from what the user types. An existing value keeps its type.
-   */
-  const [infersType, setInfersType] = useState(
-    () =>
-      textOf(json) === '""' &&
-      (justAdded.pointer === pointerOf(path) ? justAdded.untypedPointer === justAdded.pointer : isNew) &&
-      !isConfidential(subschema) &&
-      inferableKinds(subschema).length > 0,
-  );
-  const isInferred = infersType && (bestControl === 'number' || bestControl === 'boolean');
-  const control = isInferred
-    ? 'string'
-    : focusedControl && canDisplay(focusedControl, kindOf(json))
-      ? focusedControl
-      : bestControl;
-  const onTypeChosen = (): void => {
-    setInfersType(false);
-    setFocusedControl(undefined);
-  };
+  const { control, focusedControl, infersType, onTypeChosen, onFocusChange } = useControl(props);
+  const { edit, configKey = '' } = useForm();
   const projectSecrets = useProjectSecrets();
   const secret = projectSecrets?.resolvesReferences ? referencedSecret(json) : undefined;
-  const onFocusChange = (isFocused: boolean): void => setFocusedControl(isFocused ? control : undefined);
   const template = useIsPlainData() ? undefined : templateIn(json);
   const text = template ?? (control === 'string' && kindOf(json) === 'string' ? String(json.node.value) : undefined);
   /**
@@ -164,6 +141,35 @@ export const Field = memo(function Field(props: FieldProps) {
       return control satisfies never;
   }
 }, arePropsEqual);
+
+function useControl({ path, json, subschema }: FieldProps) {
+  /** Keep the same control while it has focus, because swapping it would lose keystrokes. */
+  const [focusedControl, setFocusedControl] = useState<Control>();
+  const bestControl = controlFor(json, subschema);
+  const { justAdded, isNew = false } = useForm();
+  /**
+   * A new, empty value is a text input that infers its type from what the user types. An existing value keeps its type.
+   */
+  const [infersType, setInfersType] = useState(
+    () =>
+      textOf(json) === '""' &&
+      (justAdded.pointer === pointerOf(path) ? justAdded.untypedPointer === justAdded.pointer : isNew) &&
+      !isConfidential(subschema) &&
+      inferableKinds(subschema).length > 0,
+  );
+  const isInferred = infersType && (bestControl === 'number' || bestControl === 'boolean');
+  const control = isInferred
+    ? 'string'
+    : focusedControl && canDisplay(focusedControl, kindOf(json))
+      ? focusedControl
+      : bestControl;
+  const onTypeChosen = (): void => {
+    setInfersType(false);
+    setFocusedControl(undefined);
+  };
+  const onFocusChange = (isFocused: boolean): void => setFocusedControl(isFocused ? control : undefined);
+  return { control, focusedControl, infersType, onTypeChosen, onFocusChange };
+}
 
 /** Skips re-rendering unchanged fields, which is most of them after a keystroke. */
 function arePropsEqual(before: FieldProps, after: FieldProps): boolean {

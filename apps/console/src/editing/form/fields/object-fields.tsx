@@ -36,7 +36,6 @@ export function ObjectFields({ path, label, json, subschema, isRemovable, kinds 
   const schemaNames = new Set(schemaFields);
   const isRequired = (name: string): boolean => Array.isArray(required) && required.includes(name);
   const value = valueOf(json);
-  const lastStep = path.at(-1);
   const title = titleOf(subschema);
   if ([...pendingNumbers].some((name) => fieldOf(json, name)))
     setPendingNumbers(new Set([...pendingNumbers].filter((name) => !fieldOf(json, name))));
@@ -106,14 +105,7 @@ export function ObjectFields({ path, label, json, subschema, isRemovable, kinds 
       {...{ path, json, description }}
       label={title ?? label}
       isGroup
-      legend={
-        <>
-          <UserText isCode={!title}>{title ?? label}</UserText>
-          {/* Objects may share a title, so also show the field name or list position. */}
-          {title && typeof lastStep === 'number' && <span className="count">{lastStep + 1}</span>}
-          {title && title !== label && typeof lastStep === 'string' && <UserText isCode>{label}</UserText>}
-        </>
-      }
+      legend={<Legend path={path} label={label} title={title} />}
       actions={
         <>
           {kinds.includes('null') && <ClearButton path={path} label={title ?? label} />}
@@ -126,6 +118,18 @@ export function ObjectFields({ path, label, json, subschema, isRemovable, kinds 
       {fields}
       {footer}
     </FieldGroup>
+  );
+}
+
+function Legend({ path, label, title }: Pick<TypedFieldProps, 'path' | 'label'> & { readonly title?: string }) {
+  const lastStep = path.at(-1);
+  return (
+    <>
+      <UserText isCode={!title}>{title ?? label}</UserText>
+      {/* Objects may share a title, so also show the field name or list position. */}
+      {title && typeof lastStep === 'number' && <span className="count">{lastStep + 1}</span>}
+      {title && title !== label && typeof lastStep === 'string' && <UserText isCode>{label}</UserText>}
+    </>
   );
 }
 
