@@ -1,22 +1,23 @@
-import { Center, Loader } from '@mantine/core';
-import { useDisclosure, useHotkeys } from '@mantine/hooks';
-import { Outlet, useLocation } from '@tanstack/react-router';
-import { useEffect, useState } from 'react';
+import { Center, Loader, Alert } from '@mantine/core';
+import { useDisclosure, useHotkeys, useFocusReturn, useDidUpdate } from '@mantine/hooks';
+import { Outlet, useLocation, useRouterState } from '@tanstack/react-router';
+import { useEffect, useState, lazy, Suspense } from 'react';
+import { formatCount } from '@config-guardian/values';
 import type { User } from '../api/login';
 import { login } from '../api/login';
-import { watchHealth } from '../api/node-health';
+import { watchHealth, health } from '../api/node-health';
 import { queryClient } from '../api/queries';
 import { useSubject } from '../api/subject';
-import { ssoResult } from './sign-in/sso-result';
+import { ssoResult, ssoUrl } from './sign-in/sso-result';
 import { SignInScreen } from './sign-in/sign-in-screen';
 import { ErrorAlert } from '../ui/error-alert';
 import { Header } from './header';
 import { Navigation } from './navigation';
-import { NodeBanner } from './node-banner';
 import { Palette } from './palette';
 import { SettingsFrame } from './settings-frame';
-import { ShellDialogs } from './shell-dialogs';
-import { ShortSessions } from './short-sessions';
+import { nameConflict } from './restore-deleted';
+import { Icon } from '../ui/icons';
+import { reloadPage } from '../editing/document/drafts';
 
 /** The root layout. Without a session, it shows the sign-in screen at the same URL. */
 export function Page() {
@@ -74,5 +75,76 @@ function Shell({ expiredUser }: { expiredUser: User | undefined }) {
       <Palette />
       <ShellDialogs expiredUser={expiredUser} />
     </div>
+  );
+}
+
+const KeyboardShortcuts = lazy(async () => ({ default: (await import('./keyboard-shortcuts')).KeyboardShortcuts }));
+const RestoreConflictDialog = lazy(async () => ({
+  default: (await import('./restore-conflict-dialog')).RestoreConflictDialog,
+}));
+const SessionExpiredDialog = lazy(async () => ({
+  default: (await import('./session-expired-dialog')).SessionExpiredDialog,
+}));
+
+/** The dialogs that can open on any screen. Each is downloaded when it is first needed. */
+function ShellDialogs({ expiredUser }: { expiredUser: User | undefined }) {
+  const conflict = useSubject(nameConflict);
+  const [showsShortcuts, shortcuts] = useDisclosure();
+  useHotkeys([
+    ['shift+?', shortcuts.open],
+    ['?', shortcuts.open],
+  ]);
+  // A dialog that is unmounted while open does not return the focus by itself.
+  useFocusReturn({ opened: Boolean(expiredUser ?? conflict ?? showsShortcuts) });
+  return (
+    <Suspense>
+      {expiredUser && <SessionExpiredDialog user={expiredUser} />}
+      {conflict && <RestoreConflictDialog key={conflict.id} deleted={conflict} />}
+      {showsShortcuts && <KeyboardShortcuts onClose={shortcuts.close} />}
+    </Suspense>
+  );
+}
+
+/** Reports a problem with the node, and what still works. */
+function NodeBanner() {
+  const state = useSubject(health);
+  if (state.status === 'healthy') return null;
+  const message = {
+    unreachable: 'This node is not responding. Your edits are not lost, and the page will reconnect automatically.',
+    noQuorum:
+      'This node cannot reach a quorum of the cluster, or the shared PostgreSQL database. You are seeing its ' +
+      'local state, and publishing is disabled until it reconnects.',
+    unready: `This node is not ready: ${state.status === 'unready' ? state.reason : ''}`,
+  }[state.status];
+  return (
+    <Alert color="orange" icon={<Icon name="alert" />} role="status" mb="md">
+      {message}
+    </Alert>
+  );
+}
+
+/**
+ * Without a refresh token, an SSO session lasts only 15 minutes. This component renews such a session by redirecting
+ * to the identity provider when the user moves to another screen, where a page load interrupts nothing. It also warns
+ * admins that the provider issues no refresh tokens.
+ */
+function ShortSessions() {
+  const state = useSubject(login.state);
+  const provider = useSubject(login.provider);
+  const pathname = useRouterState({
+    select: ({ resolvedLocation, location }) => (resolvedLocation ?? location).pathname,
+  });
+  const { renewAt = Infinity, shortSessions = 0 } = state.status === 'signedIn' ? state : {};
+  // Skip the first render: a failed renewal returns to this page, and would start a redirect loop.
+  useDidUpdate(() => {
+    if (Date.now() >= renewAt) reloadPage(ssoUrl());
+  }, [pathname]);
+  if (shortSessions === 0) return null;
+  return (
+    <Alert color="orange" icon={<Icon name="alert" />} role="status" mb="md">
+      There is no refresh token from {provider?.name} for {formatCount(shortSessions, 'user')}, so their sessions and
+      API tokens work only for 15 minutes after each sign-in. If signing in again does not help, allow the refresh_token
+      grant and the offline_access scope at the identity provider.
+    </Alert>
   );
 }

@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
 import { setTimeout as wait } from 'node:timers/promises';
+import { createHash, randomBytes } from 'node:crypto';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { ApiError } from '../../api/api-error';
 import type { Server } from '../../api/send-request';
@@ -10,7 +11,6 @@ import { abortCommand } from '../../terminal/command-error';
 import type { TokenPair } from '../../api/access';
 import { listenForCallback } from './callback-listener';
 import { openBrowser } from './browser';
-import { generateDeviceCode } from './device-code';
 
 export interface NewLogin {
   readonly email: string;
@@ -126,5 +126,26 @@ class LoginAttempt {
     const failure = new ApiError(response, this.server.url);
     if (failure.code === 'login-not-granted') return undefined;
     throw failure;
+  }
+}
+
+/**
+ * A valid code is a multiple of this prime, so that the console can detect typos: one wrong digit or two swapped
+ * digits never produce another multiple.
+ */
+const checksumModulus = 251n;
+
+interface DeviceCode {
+  /** Known only to the process that is logging in. */
+  readonly secret: string;
+  /** Derived from the secret, and shown to the user who approves the login. */
+  readonly code: string;
+}
+
+function generateDeviceCode(): DeviceCode {
+  for (;;) {
+    const secret = randomBytes(32).toString('base64url');
+    const code = createHash('sha256').update(secret).digest('hex').slice(0, 15);
+    if (BigInt(`0x${code}`) % checksumModulus === 0n) return { secret, code };
   }
 }

@@ -4,10 +4,8 @@ import { Option } from 'commander';
 import { formatCount } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
-import type { ApiSchemas } from '../../api/api-schemas';
-import { warnAboutFailedCheck } from '../change-requests/failed-checks';
-import { describeFormerHolders, fetchUnfinishedRollouts } from '../change-requests/stages/former-holders';
-import type { Rollout } from '../change-requests/stages/rollout';
+import type { ApiSchemas, Page } from '../../api/api-schemas';
+import { warnAboutFailedCheck, ignoreUnsupported } from '../change-requests/failed-checks';
 import { defineCommand, parseDurationMs, withContext, parsePositiveInteger } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import { escapeControls, hangingIndent } from '../../terminal/terminal-text';
@@ -15,7 +13,7 @@ import type { Project } from '../../api/find-project';
 import { requireKey } from '../../api/config-path';
 import { listRevisions } from '../shared/revisions';
 import { configUrlPath, requireConfig } from '../shared/stored-config';
-import { rolloutId } from '../change-requests/stages/rollout';
+import { rolloutId, type Rollout, type RolloutSummary, listNames } from '../change-requests/stages/rollout';
 
 /**
  * The running instances of a project's services. `lost` means that an instance disconnected without shutting down, and
@@ -131,4 +129,35 @@ function describeBlocker({ lost, refused, problem }: Instances['items'][number])
   if (refused) return 'is stuck on an older version: its API key is rejected, and it needs a new one';
   if (lost) return 'is lost: it disconnected without shutting down, and counts for a minute even if restarted';
   return problem === undefined ? 'has an older version' : `has not applied it: ${escapeControls(problem)}`;
+}
+
+// An instance that a halted rollout has brought down drops out of the instance list, so only the rollout still names it.
+
+type Instance = ApiSchemas['InstancesDto']['items'][number];
+
+/** Deployments rename instances, so older halts would mostly name instances that were replaced. */
+const maxHaltAgeMs = 24 * 3_600_000;
+
+/** Returns the config's rollouts that are in progress or were halted recently. */
+async function fetchUnfinishedRollouts(api: Api, projectId: string, key: string): Promise<readonly Rollout[]> {
+  const newest = await api.get<Page<RolloutSummary>>('/v1/rollouts', { projectId }).catch(ignoreUnsupported);
+  const unfinished = (newest?.items ?? [])
+    .filter(({ state, keys }) => state !== 'finished' && keys.includes(key))
+    .filter(({ endedAt }) => endedAt === null || Date.now() - Date.parse(endedAt) < maxHaltAgeMs);
+  return Promise.all(unfinished.map(({ requestId }) => api.get<Rollout>(`/v1/rollouts/${requestId}`)));
+}
+
+/** Names the instances that had a halted change, and are missing from `connected` or have not recovered. */
+function describeFormerHolders(rollout: Rollout, connected: readonly Instance[]): readonly string[] {
+  const connectedNames = new Set(connected.map(({ app, instance }) => `${app}/${instance}`));
+  const holders = rollout.apps.flatMap(({ app, instances }) => instances.map(({ instance }) => `${app}/${instance}`));
+  const gone = holders.filter((name) => !connectedNames.has(name));
+  const failing = rollout.recovery?.failing.filter((name) => connectedNames.has(name)) ?? [];
+  const describe = (status: string, names: readonly string[]): readonly string[] =>
+    names.length === 0
+      ? []
+      : [
+          `${status} after the halt of rollout ${rolloutId(rollout)}: ${listNames(names)}. Check that they were restarted or replaced.`,
+        ];
+  return [...describe('Not connected', gone), ...describe('Still failing', failing)];
 }

@@ -1,5 +1,5 @@
 import { closeSync, openSync, rmSync, writeFileSync } from 'node:fs';
-import { jsonText, setOwnField, type JsonValue, tokensOf } from '@config-guardian/values';
+import { jsonText, setOwnField, type JsonValue, tokensOf, parseStored, valueAt } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { Overrides } from '../../../../../libs/client/src/options/overrides';
 import { defineCommand, withContext } from '../shared/command';
@@ -24,7 +24,6 @@ import { toConfigVariables } from '../../processes/config-variables';
 import { initWarning } from '../../processes/init-process';
 import type { ProcessTree } from '../../processes/process-tree';
 import { describeUnsafeVariables, withoutUnsafeVariables } from '../../processes/unsafe-variables';
-import { overrideConfigs } from './override-configs';
 
 /**
  * Fails if the program would get an unresolved secret reference, because users cannot read secret values. A variable
@@ -234,4 +233,27 @@ function supervise(tree: ProcessTree, name: string, out: Output): Promise<Progra
       return { code, signal };
     },
   );
+}
+
+interface ConfigsWithSecrets {
+  readonly configs: readonly StoredConfig[];
+  readonly secrets: readonly SecretReference[];
+}
+
+const pathOf = ({ key, pointer }: SecretReference): readonly string[] => [key, ...(tokensOf(pointer) ?? [])];
+
+/** Returns the patched configs, and the secret references that remain in them. */
+function overrideConfigs({ configs, secrets }: ConfigsWithSecrets, overrides: Overrides): ConfigsWithSecrets {
+  const contents = Object.fromEntries(configs.map(({ key, content }) => [key, parseStored(jsonText(content))]));
+  const isOverridden = (secret: SecretReference): boolean => overrides.affects(secret.key, pathOf(secret).slice(1));
+  // A reference stands for a string, so a patch must not merge with it.
+  for (const path of secrets.filter(isOverridden).map(pathOf))
+    setOwnField(valueAt(contents, path.slice(0, -1)) as Record<string, JsonValue>, path.at(-1) ?? '', '');
+  const texts = new Map(Object.entries(contents).map(([key, content]) => [key, jsonText(content)]));
+  overrides.check((key) => texts.get(key));
+  for (const [key, text] of texts) contents[key] = parseStored(overrides.apply(key, text));
+  return {
+    configs: configs.map((config) => ({ ...config, content: contents[config.key] ?? null })),
+    secrets: secrets.filter((secret) => !isOverridden(secret) && valueAt(contents, pathOf(secret)) !== undefined),
+  };
 }

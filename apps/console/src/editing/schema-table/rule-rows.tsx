@@ -8,10 +8,18 @@ import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';
 import { BufferedInput } from './buffered-input';
 import { ConstraintButtons } from './constraint-buttons';
-import { KindSelect } from './kind-select';
-import { type ChildRule, type Rule, childRulesOf } from './rule';
+import { type ChildRule, type Rule, type RuleKind, childRulesOf, kindNames } from './rule';
 import { RuleConstraints } from './rule-constraints';
-import { addRule, unusedName, moveRule, removeRule, renameRule, setRequired, setKeyword } from './rule-edits';
+import {
+  addRule,
+  unusedName,
+  moveRule,
+  removeRule,
+  renameRule,
+  setRequired,
+  setKeyword,
+  changeKind,
+} from './rule-edits';
 import { useTable } from './table-context';
 
 /** Edits a field's `description`, which the form shows as help text. */
@@ -219,5 +227,42 @@ function ChildRows({ rule, name, depth }: ChildRowsProps) {
         </tr>
       )}
     </>
+  );
+}
+
+/** Selects a field's type: text, number, object and so on, or a shared definition. */
+function KindSelect({ rule, name }: { readonly rule: Rule; readonly name: string }) {
+  const { edit, isReadOnly } = useForm();
+  const { sharedDefinitions } = useTable();
+  const { kind = '', definition } = rule;
+  const change = (next: string): void => {
+    if (next.startsWith('#')) edit(changeKind(rule, 'shared', next));
+    else edit(changeKind(rule, next as RuleKind));
+  };
+  const reference = sharedDefinitions.find((each) => each.name === definition)?.reference;
+  return (
+    <select
+      aria-label={`Type of ${name}`}
+      disabled={isReadOnly}
+      value={reference ?? kind}
+      onChange={({ currentTarget }) => change(currentTarget.value)}
+    >
+      {kind === '' && <option value="">Defined in JSON</option>}
+      {kind === 'shared' && reference === undefined && <option value="shared">{definition}</option>}
+      {Object.entries(kindNames).map(([each, label]) => (
+        <option key={each} value={each}>
+          {label}
+        </option>
+      ))}
+      {sharedDefinitions.length > 0 && (
+        <optgroup label="Shared definitions">
+          {sharedDefinitions.map((each) => (
+            <option key={each.name} value={each.reference}>
+              {each.name}
+            </option>
+          ))}
+        </optgroup>
+      )}
+    </select>
   );
 }

@@ -1,4 +1,4 @@
-import { Button, PasswordInput, Title } from '@mantine/core';
+import { Button, PasswordInput, Title, Group, Stack } from '@mantine/core';
 import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
@@ -13,8 +13,10 @@ import { notifySuccess } from '../../ui/notices';
 import { Screen } from '../../ui/screen';
 import { RelativeTime } from '../../ui/relative-time';
 import { Table } from '../../ui/table';
-import { ChangePassword } from './change-password';
 import { Tokens } from './tokens';
+import { useChange } from '../../ui/use-change';
+import { ErrorAlert } from '../../ui/error-alert';
+import { Form } from '../../ui/form';
 
 type Session = ApiSchemas['SessionDto'];
 
@@ -141,5 +143,58 @@ function RevokeSessionsDialog({ revocation, onClose }: { revocation: Revocation;
         />
       )}
     </FormDialog>
+  );
+}
+
+const visibilityToggleProps = { 'aria-label': 'Show password', tabIndex: 0 };
+
+/** Changing the password revokes all sessions, including this one, so the user has to sign in again. */
+function ChangePassword({ userId }: { userId: string }) {
+  const [currentPassword, setCurrentPassword] = useState('');
+  const [password, setPassword] = useState('');
+  const changePassword = useChange(
+    (_input: undefined, header) =>
+      dataOf(
+        api.PATCH('/v1/users/{userId}', { params: { path: { userId }, header }, body: { currentPassword, password } }),
+      ),
+    {
+      invalidates: [['logins']],
+      successMessage: () => 'Password changed. All your sessions have been revoked.',
+      onDone: () => {
+        setCurrentPassword('');
+        setPassword('');
+      },
+      showsErrorsInline: true,
+    },
+  );
+  return (
+    <Form onSubmit={() => changePassword.mutate(undefined)}>
+      <Stack maw={420}>
+        <PasswordInput
+          label="Current password"
+          autoComplete="current-password"
+          required
+          withAsterisk={false}
+          value={currentPassword}
+          onChange={(event) => setCurrentPassword(event.currentTarget.value)}
+          visibilityToggleButtonProps={visibilityToggleProps}
+        />
+        <PasswordInput
+          label="New password"
+          autoComplete="new-password"
+          required
+          withAsterisk={false}
+          value={password}
+          onChange={(event) => setPassword(event.currentTarget.value)}
+          visibilityToggleButtonProps={visibilityToggleProps}
+        />
+        {changePassword.error && <ErrorAlert error={changePassword.error} />}
+        <Group>
+          <Button type="submit" variant="default" loading={changePassword.isPending}>
+            Change password
+          </Button>
+        </Group>
+      </Stack>
+    </Form>
   );
 }

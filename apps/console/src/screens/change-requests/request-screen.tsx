@@ -1,9 +1,10 @@
-import { Skeleton } from '@mantine/core';
+import { Skeleton, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { useParams, useSearch } from '@tanstack/react-router';
+import { useParams, useSearch, useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
+import { formatCount } from '@config-guardian/values';
 import { hasCode } from '../../api/problem';
-import type { ChangeRequestDetail } from '../../api/change-requests';
+import type { ChangeRequestDetail, ChangeRequest } from '../../api/change-requests';
 import { changeRequestQuery as requestQuery, closedStates } from '../../api/change-requests';
 import { WriteWarnings } from '../../editing/publishing/write-warnings';
 import { Empty } from '../../ui/empty';
@@ -14,16 +15,20 @@ import { RequestStatus } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
 import '../config/config.css';
 import { EditRequest } from './edit-request';
-import { ReopenRequest } from './reopen-request';
 import { RequestActions } from './request-actions';
 import { RequestByline } from './request-byline';
 import { RequestProblem, RequestDetails } from './request-details';
 import { RequestDiscussion } from './request-discussion';
 import { RequestRollout } from './request-rollout';
 import { RequestedChanges } from './requested-changes';
-import { RequestedRotation } from './requested-rotation';
 import './requests.css';
 import type { RequestSearch } from './requests-search';
+import { api, dataOf } from '../../api/client';
+import { useChange } from '../../ui/use-change';
+import { ChangeButton } from '../../ui/change-button';
+import type { ApiSchemas } from '../../api/client';
+import { InstanceCount } from '../../editing/publishing/connected-instances';
+import { SecretUsages } from '../secrets/secret-usages';
 
 export function RequestScreen() {
   const { requestId = '' } = useParams({ strict: false });
@@ -99,5 +104,64 @@ function RequestView({ request }: { request: ChangeRequestDetail }) {
       </div>
       <RequestActions request={request} hash={reviewedHash} onReviewed={setReviewedHash} />
     </Screen>
+  );
+}
+
+/** Lets an editor take over a change request that its author can no longer publish. */
+function ReopenRequest({ request: { id: requestId, hash } }: { request: ChangeRequest }) {
+  const navigate = useNavigate();
+  const reopen = useChange(
+    (_input: undefined, header) =>
+      dataOf(api.POST('/v1/requests/{requestId}/reopen', { params: { path: { requestId }, header }, body: { hash } })),
+    {
+      invalidates: [['requests'], ['request', requestId]],
+      successMessage: () => 'Reopened as your change request.',
+      onDone: ({ id }) => void navigate({ to: '/requests/$requestId', params: { requestId: id } }),
+    },
+  );
+  return (
+    <p>
+      <ChangeButton variant="default" loading={reopen.isPending} onClick={() => reopen.mutate(undefined)}>
+        Reopen as mine
+      </ChangeButton>{' '}
+      <span className="hint">This withdraws it and opens a copy in your name, without its approvals.</span>
+    </p>
+  );
+}
+
+interface RequestedRotationProps {
+  readonly projectId: string;
+  readonly rotation: ApiSchemas['RotationDto'];
+}
+
+/** Takes the place of the diff in a change request that rotates a secret. */
+function RequestedRotation({ projectId, rotation: { name, usedBy, keepPrevious } }: RequestedRotationProps) {
+  return (
+    <>
+      <Title order={2}>Rotation</Title>
+      <dl className="facts">
+        <dt>Secret</dt>
+        <dd>
+          <TextLink to="/projects/$projectId/secrets" params={{ projectId }} underline="always">
+            <UserText isCode>{name}</UserText>
+          </TextLink>
+        </dd>
+        <dt>New value</dt>
+        <dd>Never shown</dd>
+        <dt>Previous value</dt>
+        <dd>{keepPrevious ? 'Kept for seven days, for an undo' : 'Not kept, so the rotation cannot be undone'}</dd>
+        <dt>Used by</dt>
+        <dd>
+          <SecretUsages projectId={projectId} keys={usedBy} />
+          {usedBy.length > 0 && (
+            <div>
+              <InstanceCount projectId={projectId} configKey={usedBy.length === 1 ? usedBy[0] : undefined}>
+                {(count) => `${formatCount(count, 'connected instance')} may read it.`}
+              </InstanceCount>
+            </div>
+          )}
+        </dd>
+      </dl>
+    </>
   );
 }

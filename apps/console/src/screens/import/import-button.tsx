@@ -1,11 +1,17 @@
-import { Button } from '@mantine/core';
+import { Button, Checkbox, Input, NativeSelect, Text } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import type { ComponentProps } from 'react';
+import { hasTemplateConstructs } from '@config-guardian/values';
+import { useMutation } from '@tanstack/react-query';
+import { useEffect, useState } from 'react';
 import { checkAgainstSchema } from '../../api/content-check';
 import type { EditedDocument } from '../../editing/document/edited-document';
 import { pretty } from '../../json/json-tree';
-import { ImportDialog } from './import-dialog';
-import type { ImportedFile } from './read-file';
+import type { ImportedFile, ImportFormat } from './read-file';
+import { ErrorAlert } from '../../ui/error-alert';
+import { FormDialog } from '../../ui/form-dialog';
+import { formatOptions, impliedFormat, readChosenFile } from './file-formats';
+import { FileWarnings } from './file-warnings';
 
 /** Replaces a document with a file's content, as one undo step. */
 export async function importInto(document: EditedDocument, file: ImportedFile, schemaId: string): Promise<void> {
@@ -24,5 +30,73 @@ export function ImportButton(props: Omit<ComponentProps<typeof ImportDialog>, 'o
       </Button>
       {isOpen && <ImportDialog {...props} onClose={dialog.close} />}
     </>
+  );
+}
+
+interface ImportDialogProps {
+  /** Whether the content that the file replaces is a template. */
+  readonly wasTemplate?: boolean;
+  readonly onImport: (file: ImportedFile) => Promise<void> | void;
+  readonly onClose: () => void;
+}
+
+/** Reads a file in the format that its name implies, or in one that the user chooses. It never guesses. */
+function ImportDialog({ wasTemplate = false, onImport, onClose }: ImportDialogProps) {
+  const [file, setFile] = useState<File>();
+  const [format, setFormat] = useState<ImportFormat>();
+  const [isTemplate, setIsTemplate] = useState(wasTemplate);
+  const { mutate: startReading, reset, data: imported, error } = useMutation({ mutationFn: readChosenFile });
+  useEffect(() => (file && format ? startReading({ file, format }) : reset()), [file, format, startReading, reset]);
+  const submit = useMutation({
+    mutationFn: async (content: ImportedFile) => {
+      // The server would store a new template without placeholders as an object.
+      const needsTemplate =
+        format === 'text' && isTemplate && (wasTemplate || hasTemplateConstructs(JSON.parse(content.json) as string));
+      await onImport(needsTemplate ? { ...content, json: `{"$template":${content.json}}` } : content);
+    },
+    onSuccess: onClose,
+  });
+  return (
+    <FormDialog
+      title="Import file"
+      submitLabel="Import"
+      canSubmit={imported !== undefined}
+      mutation={submit}
+      onSubmit={() => imported && submit.mutate(imported)}
+      onClose={onClose}
+    >
+      <Text size="sm">The file replaces the content in the editor. Nothing is published yet.</Text>
+      <Input.Wrapper label="File" id="imported-file">
+        <input
+          id="imported-file"
+          type="file"
+          className="file-input"
+          onChange={({ currentTarget }) => {
+            const chosen = currentTarget.files?.[0];
+            setFile(chosen);
+            setFormat(chosen && impliedFormat(chosen.name));
+          }}
+        />
+      </Input.Wrapper>
+      {file && (
+        <NativeSelect
+          label="Format"
+          description={format === undefined && 'The name of this file does not imply a format.'}
+          data={formatOptions}
+          value={format ?? ''}
+          onChange={({ currentTarget }) => setFormat(currentTarget.value as ImportFormat)}
+        />
+      )}
+      {format === 'text' && (
+        <Checkbox
+          label="Import as a template"
+          description="Services receive a secret in place of each {{secret NAME}}."
+          checked={isTemplate}
+          onChange={({ currentTarget }) => setIsTemplate(currentTarget.checked)}
+        />
+      )}
+      {error && <ErrorAlert error={error} />}
+      <FileWarnings warnings={imported?.warnings ?? []} />
+    </FormDialog>
   );
 }

@@ -1,11 +1,11 @@
-import { Button, Group, Skeleton, Stack, TextInput } from '@mantine/core';
-import { useQuery } from '@tanstack/react-query';
+import { Button, Group, Skeleton, Stack, TextInput, Title } from '@mantine/core';
+import { useQuery, useInfiniteQuery } from '@tanstack/react-query';
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
 import { useCallback, useEffect, useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
-import { queryClient, schemaQuery, schemaVersionQuery } from '../../api/queries';
+import { queryClient, schemaQuery, schemaVersionQuery, schemaVersionsQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import { useChange } from '../../ui/use-change';
 import type { EditSession } from '../../editing/document/edit-session';
@@ -14,7 +14,7 @@ import { schemaBundleQuery } from '../../editing/schema/schema-bundle';
 import { OrphanedDraft } from '../../editing/document/orphaned-draft';
 import { useEditSession } from '../../editing/document/use-edit-session';
 import { JsonText } from '../../json/json-text';
-import { compact } from '../../json/json-tree';
+import { compact, pretty } from '../../json/json-tree';
 import type { SchemaSearch } from '../../editing/schema-table/schema-search';
 import { SchemaEditor } from '../../editing/schema-table/schema-editor';
 import { ChangeButton } from '../../ui/change-button';
@@ -32,9 +32,13 @@ import { DeleteSchema } from './delete-schema';
 import { SchemaImpact, noImpact } from './schema-impact';
 import { OwnerName } from './owner-name';
 import { useSchemaPermissions } from './owners';
-import { SchemaVersions } from './schema-versions';
 import { useSchemaDraft } from './use-schema-draft';
 import type { SchemaDraft } from './use-schema-draft';
+import { QueryView } from '../../ui/query-view';
+import { LoadMore } from '../../ui/load-more';
+import { notifyError } from '../../ui/notices';
+import { Table } from '../../ui/table';
+import { UserText } from '../../ui/user-text';
 
 export function SchemaScreen() {
   const { schemaId } = useParams({ from: '/schemas/$schemaId' });
@@ -229,6 +233,57 @@ function PublishSchema({ current: { id: schemaId, version }, editSession, draft,
           Publish
         </ChangeButton>
       </Group>
+    </Stack>
+  );
+}
+
+interface SchemaVersionsProps {
+  readonly schemaId: string;
+  readonly current: number;
+  /** Loads a version's text into the editor. Undefined for read-only users. */
+  readonly onRestore: ((text: string) => void) | undefined;
+}
+
+/** Lists all versions with their notes, and offers to restore each. */
+function SchemaVersions({ schemaId, current, onRestore }: SchemaVersionsProps) {
+  const list = useInfiniteQuery(schemaVersionsQuery(schemaId));
+  const restore = async (version: number): Promise<void> => {
+    const { content } = await queryClient.fetchQuery(schemaVersionQuery(schemaId, version));
+    onRestore?.(pretty(content.text));
+  };
+  return (
+    <Stack gap="xs">
+      <Title order={2}>Versions</Title>
+      <QueryView query={list} height={80}>
+        {(items) => (
+          <Table columns={['Version', 'Reason', 'When']} hasActions>
+            {items.map(({ version, note, createdAt }) => (
+              <tr key={version}>
+                <td className="col-narrow" data-label="Version">
+                  {version}
+                </td>
+                <td className="col-wide">{note && <UserText>{note}</UserText>}</td>
+                <td className="col-narrow">
+                  <RelativeTime time={createdAt} />
+                </td>
+                <td className="col-narrow">
+                  {onRestore && version !== current && (
+                    <Button
+                      size="compact-sm"
+                      variant="default"
+                      onClick={() => void restore(version).catch(notifyError)}
+                      aria-label={`Restore version ${version}`}
+                    >
+                      Restore
+                    </Button>
+                  )}
+                </td>
+              </tr>
+            ))}
+          </Table>
+        )}
+      </QueryView>
+      <LoadMore {...list} />
     </Stack>
   );
 }

@@ -1,13 +1,24 @@
 import { lazy, useEffect, useState } from 'react';
+import { Modal } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
 import { queryClient } from '../../api/queries';
 import { valuesRevisionQuery } from '../../api/values';
 import type { ProjectFamily } from '../../ui/project-family';
-import { ReviewDraftsDialog } from '../drafts/review-drafts-dialog';
 import { PromoteDialog } from '../promotion/promote-dialog';
 import { AddEnvironment } from '../settings/add-environment';
-import { ConfigDiffDialog } from './config-diff-dialog';
 import { DeletedConfigsDialog } from './deleted-configs';
 import type { TableDialog } from './table-context';
+import { useDrafts } from '../../editing/document/drafts';
+import { PublishDrafts } from '../drafts/publish-drafts';
+import type { ValueColumn } from '../../api/values';
+import { changesBetween } from '../../json/json-changes';
+import { parseJson } from '../../json/json-tree';
+import { holdsPlainData } from '../../ui/plain-data-context';
+import { ChangeList } from '../../ui/change-list';
+import { environmentNameOf } from '../../ui/environment';
+import { QueryView } from '../../ui/query-view';
+import { UserText } from '../../ui/user-text';
+import { fetchLatest } from './field-edits';
 
 const ImportConfigsDialog = lazy(async () => ({
   default: (await import('../import/import-configs-dialog')).ImportConfigsDialog,
@@ -58,4 +69,57 @@ export function TableDialogs({ family, dialog, onClose }: TableDialogsProps) {
         />
       );
   }
+}
+
+/** Reviews the drafts of all environments. It stays open until none is left, so they can be published in parts. */
+function ReviewDraftsDialog({ family, onClose }: { family: ProjectFamily; onClose: () => void }) {
+  const drafts = useDrafts(...family.accessible.map(({ id }) => id));
+  useEffect(() => {
+    if (drafts.length === 0) onClose();
+  }, [drafts.length, onClose]);
+  if (drafts.length === 0) return null;
+  return (
+    <Modal opened onClose={onClose} size="xl" title="Review drafts">
+      <PublishDrafts family={family} drafts={drafts} />
+    </Modal>
+  );
+}
+
+interface ConfigDiffDialogProps {
+  readonly configKey: string;
+  /** Two columns, in promotion order. */
+  readonly sides: readonly ValueColumn[];
+  readonly onClose: () => void;
+}
+
+/** Shows the differences that do not fit in a cell, such as the lines of a text and the items of a long list. */
+function ConfigDiffDialog({ configKey: key, sides, onClose }: ConfigDiffDialogProps) {
+  const query = useQuery({
+    queryKey: ['config diff', key, sides],
+    gcTime: 0,
+    queryFn: async () => {
+      const configs = await Promise.all(sides.map(({ id }) => fetchLatest({ projectId: id, key })));
+      const [before, after] = configs.map(({ content }) => parseJson(content.text).root);
+      if (!before || !after) throw new Error('The node returned invalid JSON.');
+      return { changes: changesBetween(before, after), isPlainData: configs.some(holdsPlainData) };
+    },
+  });
+  return (
+    <Modal
+      opened
+      onClose={onClose}
+      size="xl"
+      title={<UserText>{`${key}: ${sides.map(environmentNameOf).join(' → ')}`}</UserText>}
+    >
+      <QueryView query={query}>
+        {({ changes, isPlainData }) =>
+          changes.length === 0 ? (
+            <p>The published values are the same.</p>
+          ) : (
+            <ChangeList changes={changes} isPlainData={isPlainData} />
+          )
+        }
+      </QueryView>
+    </Modal>
+  );
 }

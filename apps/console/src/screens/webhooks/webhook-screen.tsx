@@ -1,4 +1,4 @@
-import { webhookLabel } from '@config-guardian/values';
+import { webhookLabel, isChatFormat } from '@config-guardian/values';
 import { Button, Modal } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
@@ -18,12 +18,13 @@ import { TextLink } from '../../ui/links';
 import { notifySuccess } from '../../ui/notices';
 import { Screen } from '../../ui/screen';
 import { RelativeTime } from '../../ui/relative-time';
-import { EditWebhook } from './edit-webhook';
 import { SecretReveal } from './create-webhook';
 import { toRestorableWebhook } from './deleted-webhook';
 import { Deliveries } from './deliveries';
 import { describeTriggers } from './event-labels';
 import { WebhookState } from './webhook-state';
+import type { WebhookInput } from './webhook-form';
+import { WebhookForm } from './webhook-form';
 
 export function WebhookScreen() {
   const { projectId, webhookId } = useParams({ from: '/projects/$projectId/webhooks/$webhookId' });
@@ -169,4 +170,49 @@ function useWebhookActions(projectId: string, current: ApiSchemas['WebhookDto'])
     },
   });
   return { setEnabled, sendTestEvent, rotateSecret, remove };
+}
+
+interface EditWebhookProps {
+  readonly webhook: ApiSchemas['WebhookDto'];
+  readonly onClose: () => void;
+}
+
+/** The dialog that edits a webhook. Editing keeps the signing secret, so the receiver needs no changes. */
+function EditWebhook({ webhook, onClose }: EditWebhookProps) {
+  const { projectId, id: webhookId, url, description, events, format, includeEnvironments } = webhook;
+  const maskedUrl = isChatFormat(format) ? webhookLabel(webhook) : undefined;
+  const updateWebhook = useChange(
+    (input: WebhookInput, header) =>
+      dataOf(
+        api.PATCH('/v1/projects/{projectId}/webhooks/{webhookId}', {
+          params: { path: { projectId, webhookId }, header },
+          body: { ...input, url: input.url || undefined, description: input.description || null },
+        }),
+      ),
+    {
+      invalidates: [['project', projectId, 'webhooks']],
+      successMessage: () => 'Webhook updated.',
+      onDone: onClose,
+      showsErrorsInline: true,
+    },
+  );
+  return (
+    <Modal opened onClose={onClose} title="Edit webhook" size="lg">
+      <WebhookForm
+        projectId={projectId}
+        maskedUrl={maskedUrl}
+        initial={{
+          url: maskedUrl === undefined ? url : '',
+          description: description ?? '',
+          events,
+          format,
+          includeEnvironments,
+        }}
+        label="Save"
+        onSubmit={(input) => updateWebhook.mutate(input)}
+        isPending={updateWebhook.isPending}
+        error={updateWebhook.error}
+      />
+    </Modal>
+  );
 }

@@ -1,13 +1,17 @@
-import { Alert, Center, Paper, Stack, Text, Title } from '@mantine/core';
+import { Alert, Center, Paper, Stack, Text, Title, Button, PasswordInput, TextInput } from '@mantine/core';
 import { useDocumentTitle } from '@mantine/hooks';
+import { useMutation } from '@tanstack/react-query';
+import { useState } from 'react';
 import { login } from '../../api/login';
 import { useSubject } from '../../api/subject';
 import { hasDrafts } from '../../editing/document/drafts';
 import logoUrl from '../../ui/icon.svg';
-import { ssoResult } from './sso-result';
-import { LinkAccount } from './link-account';
+import { ssoResult, ssoUrl } from './sso-result';
 import { SsoError } from './sso-error';
 import { SignInOptions } from './sign-in-options';
+import { hasCode } from '../../api/problem';
+import { ErrorAlert } from '../../ui/error-alert';
+import { Form } from '../../ui/form';
 
 interface SignInScreenProps {
   /** Why signing in is not possible at this URL. */
@@ -63,5 +67,57 @@ export function SignInScreen({ blockedReason, signedOutElsewhere = false }: Sign
         </Stack>
       </Paper>
     </Center>
+  );
+}
+
+interface LinkAccountProps {
+  /** The address shared by the SSO identity and the existing user. */
+  readonly email: string;
+  readonly provider: string;
+  readonly onCancel: () => void;
+}
+
+/** Links an existing password user to their SSO identity, by asking for the password once. */
+function LinkAccount({ email, provider, onCancel }: LinkAccountProps) {
+  const [password, setPassword] = useState('');
+  const link = useMutation({
+    mutationFn: () => login.link(password),
+    onSuccess: (next) => location.assign(ssoUrl(undefined, next)),
+  });
+  return (
+    <Form onSubmit={() => link.mutate()}>
+      <Stack>
+        <Title order={2}>Link your existing account</Title>
+        <Text>
+          You have been signing in with a password. Enter it one last time to switch to {provider}. You keep your
+          projects and roles.
+        </Text>
+        <TextInput label="Email" autoComplete="username" readOnly value={email} />
+        <PasswordInput
+          label="Password"
+          autoComplete="current-password"
+          required
+          withAsterisk={false}
+          autoFocus
+          value={password}
+          onChange={(event) => setPassword(event.currentTarget.value)}
+          visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
+        />
+        {link.error && (
+          <ErrorAlert
+            error={hasCode(link.error, 'invalid-credentials') ? new Error('Incorrect password.') : link.error}
+          />
+        )}
+        <Button type="submit" loading={link.isPending || link.isSuccess} fullWidth>
+          Continue with {provider}
+        </Button>
+        <Button variant="subtle" onClick={onCancel}>
+          Sign in another way
+        </Button>
+        <Text size="sm" c="dimmed">
+          Forgot your password? A system administrator can reset it under Users.
+        </Text>
+      </Stack>
+    </Form>
   );
 }

@@ -2,6 +2,8 @@ import type { RequestListener, Server } from 'node:http';
 import { NestFactory } from '@nestjs/core';
 import type { NestExpressApplication } from '@nestjs/platform-express';
 import { PinoLogger } from 'nestjs-pino';
+import { join } from 'node:path';
+import type { Express } from 'express';
 import { AppModule } from './app.module';
 import type { AppOptions } from './app.module';
 import { AccessTokenSecrets } from '../../access/auth/access-token-secrets';
@@ -34,8 +36,7 @@ import { setTracer, tracing } from '../../common/tracing';
 import { StrictValidationPipe } from '../../common/http/validation/strict-validation.pipe';
 import { handleUnreadableRequests } from '../../common/http/server/unreadable-requests';
 import { OpenRequests } from '../../common/http/server/open-requests';
-import { serveConsoleFiles } from '../../access/console/console-files';
-import { serveDownloads } from './downloads';
+import { serveConsoleFiles, consoleDir } from '../../access/console/console-files';
 import { serveOpenApi } from './openapi';
 import { FastReads } from '../../delivery/read/fast/fast-reads';
 import { FastWatches } from '../../delivery/read/fast/fast-watches';
@@ -118,4 +119,18 @@ function configureApp(app: NestExpressApplication, { settings }: AppOptions, log
   app.useGlobalPipes(new StrictValidationPipe());
   serveDownloads(app);
   serveOpenApi(app);
+}
+
+/** Serves the client packages and their index, which `scripts/pack-clients.mjs` builds. They need no login. */
+function serveDownloads(app: NestExpressApplication): void {
+  const http = app.getHttpAdapter().getInstance() as Express;
+  // The redirect and the index's links are relative, so that they work under a proxy's subpath.
+  http.get('/downloads', ({ path }, response, next) => (path.endsWith('/') ? next() : response.redirect('downloads/')));
+  app.useStaticAssets(join(consoleDir, '..', 'downloads'), {
+    prefix: '/downloads',
+    // An upgrade changes a file's content, but not its URL, and perhaps neither its size nor its time.
+    etag: false,
+    lastModified: false,
+    setHeaders: (response) => response.setHeader('Cache-Control', 'no-store'),
+  });
 }

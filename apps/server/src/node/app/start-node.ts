@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { join, resolve } from 'node:path';
 import { DirectoryInUse, lockDirectory, LogMismatch } from '@config-guardian/raft-node';
 import type { NestExpressApplication } from '@nestjs/platform-express';
+import { stat } from 'node:fs/promises';
 import type { Settings } from '../../common/settings/settings';
 import { enforceConnectionLimits, connectionLimitsOf } from '../../common/http/server/connection-limits';
 import { OpenRequests } from '../../common/http/server/open-requests';
@@ -17,7 +18,6 @@ import { requireValidPeerCertificate } from '../../common/tls/certificates';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import { createApp } from './create-app';
 import { generateMissingKey } from '../../storage/encryption/node-keys';
-import { watchLogDirectory } from './log-directory-watch';
 import { ReadWorkers } from '../../delivery/read/workers/read-workers';
 import { stopNode } from './stop-node';
 import type { StopSignals } from './stop-signals';
@@ -155,4 +155,31 @@ function exitOnFatalError(error: Error): void {
 function exitImmediately(err: string): never {
   printText(process.stderr, `${JSON.stringify({ level: 60, time: Date.now(), msg: 'the node must stop', err })}\n`);
   process.exit(1);
+}
+
+const checkIntervalMs = 1_000;
+
+/**
+ * Calls back if the log directory is removed while the node runs, because Linux would let the node keep writing to the
+ * deleted files. A restore moves the directory briefly, so it must be missing in two consecutive checks.
+ */
+function watchLogDirectory(directory: string, onRemoved: (message: string) => void): void {
+  let wasMissing = false;
+  const checkDirectory = async (): Promise<void> => {
+    const isMissing = await stat(directory).then(
+      () => false,
+      ({ code }: NodeJS.ErrnoException) => code === 'ENOENT',
+    );
+    if (isMissing && wasMissing) {
+      clearInterval(timer);
+      onRemoved(
+        `${directory} was removed while the node was running. Exiting, because new writes would be lost. If the ` +
+          'directory was moved, move it back. Otherwise replace this node, or restore a backup if it is the only ' +
+          'node.',
+      );
+    }
+    wasMissing = isMissing;
+  };
+  const timer = setInterval(() => void checkDirectory(), checkIntervalMs);
+  timer.unref();
 }

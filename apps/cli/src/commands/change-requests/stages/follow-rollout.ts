@@ -8,7 +8,6 @@ import type { Context } from '../../shared/command';
 import { abortCommand } from '../../../terminal/command-error';
 import type { Signal } from '../../../terminal/signals';
 import { dieBySignal, isStopSignal, withSignalHandler } from '../../../terminal/signals';
-import { describeAddedFields } from './added-fields';
 import { describeNewWarnings } from './evidence';
 import type { Rollout } from './rollout';
 import {
@@ -20,6 +19,7 @@ import {
   describeStage,
   hasEnded,
   rolloutId,
+  listNames,
 } from './rollout';
 
 export interface RolloutContext extends Pick<Context, 'api' | 'out' | 'targetFlags'> {
@@ -169,5 +169,16 @@ export function describeProgress(previous: Rollout | undefined, rollout: Rollout
     ...(hasNewCounts ? [`  Instances with the change: ${holderCounts || 'none'}`] : []),
     ...(waitingFor !== null && hasNewReason ? [`  Waiting: ${waitingFor}`] : []),
     ...notes.map((line) => `  ${line}`),
+  ];
+}
+
+/** A service that merges new values into its old ones keeps an added field after a halt. */
+function describeAddedFields({ items }: ChangeRequestDetails): readonly string[] {
+  const fields = items.flatMap(({ key, changes }) =>
+    changes.filter(({ kind, positions }) => kind === 'added' && !positions).map(({ pointer }) => `${key}#${pointer}`),
+  );
+  if (fields.length === 0) return [];
+  return [
+    `The change added ${listNames(fields)}. Restart services that keep removed fields, as Spring beans without @RefreshScope can.`,
   ];
 }

@@ -7,9 +7,10 @@ import {
   type MaybeJson,
   isSameJsonValue,
   mergeDocuments,
+  getOwnField,
+  isJsonObject,
 } from '@config-guardian/values';
 import type { StoredConfig } from '../../shared/stored-config';
-import { placeNewFields } from './field-order';
 import { type LocalConfig, normalizeLike } from '../directory/local-configs';
 import { mergeText } from './merge-text';
 
@@ -205,4 +206,32 @@ function toMergedOutcome(base: JsonValue, local: LocalConfig, remote: StoredConf
   if (isSameJsonValue(content, remote.content)) return { kind: 'outdated', key: remote.key };
   const value = placeNewFields(content, local.value, remote.content);
   return { kind: 'update', local: { ...local, value }, remote, base, isMerged: !isSameJsonValue(content, local.value) };
+}
+
+// A merge appends a new field to its object. Its position matters to services that bind an object to an
+// ordered map, such as routes where the first match wins.
+
+/**
+ * Moves the fields that the file added back to their positions in the file, recursively. For example, if the file has
+ * `a, new, b` and the merge gave `a, b, new`, the result is `a, new, b`. All other fields keep the server's order.
+ */
+function placeNewFields(merged: JsonValue, local: MaybeJson, remote: MaybeJson): JsonValue {
+  if (!isJsonObject(merged) || !isJsonObject(local) || !isJsonObject(remote)) return merged;
+  // For each field on the server, collect the new fields that directly precede it in the file.
+  const newNamesBefore = new Map<string, readonly string[]>();
+  let newNames: string[] = [];
+  for (const name of Object.keys(local).filter((localName) => Object.hasOwn(merged, localName))) {
+    if (Object.hasOwn(remote, name)) {
+      newNamesBefore.set(name, newNames);
+      newNames = [];
+    } else newNames.push(name);
+  }
+  // A set keeps only the first occurrence of a name, which drops the appended one.
+  const names = new Set(Object.keys(merged).flatMap((name) => [...(newNamesBefore.get(name) ?? []), name]));
+  return Object.fromEntries(
+    Array.from(names, (name) => [
+      name,
+      placeNewFields(getOwnField(merged, name) ?? null, getOwnField(local, name), getOwnField(remote, name)),
+    ]),
+  );
 }

@@ -3,17 +3,18 @@ import { useEffect, useId, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { pointerOf } from '@config-guardian/values';
 import { insertItem, removeValue, swapItems } from '../../../json/json-edits';
-import { textOf, valueOf } from '../../../json/json-tree';
+import { textOf, valueOf, fieldOf } from '../../../json/json-tree';
 import { UserText } from '../../../ui/user-text';
-import { EntryRow } from './entry-row';
 import { titleOf } from '../fields/field-frame';
 import { childSubschema, subschemaForValue } from '../../schema/subschema';
-import { useForm } from '../form-context';
+import { useForm, useErrorsIn } from '../form-context';
 import type { ItemsProps } from '../fields/item-fields';
 import type { OpenedBy } from './entry-panel';
 import { EntryPanel } from './entry-panel';
 import { useRowKeys } from '../fields/row-keys';
-import { columnsFor } from './entry-columns';
+import { columnsFor, summarize } from './entry-columns';
+import type { Path, JsonNode } from '../../../json/json-tree';
+import { useIsPlainData } from '../../../ui/plain-data-context';
 
 /** Lists with at least this many entries get a search box. */
 const minEntriesForSearch = 8;
@@ -162,4 +163,60 @@ function useEntries({ path, items }: Pick<ItemsProps, 'path' | 'items'>, onAdded
     closeEntry(next);
   };
   return { id, keys, openRowKey, openedBy, rowElement, openRow, closeEntry, move, duplicate, remove };
+}
+
+interface EntryRowProps {
+  readonly id: string;
+  readonly path: Path;
+  /** The name of the list. */
+  readonly name: string;
+  readonly item: JsonNode;
+  /** The fields shown as columns. */
+  readonly columns: readonly string[];
+  readonly isOpen: boolean;
+  readonly onOpen: () => void;
+  readonly onKeyDown: (event: KeyboardEvent) => void;
+}
+
+/** The table row for one list entry. */
+function EntryRow({ id, path, name, item, columns, isOpen, onOpen, onKeyDown }: EntryRowProps) {
+  const error = useErrorsIn(path);
+  const isPlainData = useIsPlainData();
+  const position = Number(path.at(-1)) + 1;
+  const cells = columns.map((column) => {
+    const value = fieldOf(item, column);
+    return value ? summarize(value, isPlainData) : '';
+  });
+  const [first, ...others] = columns.length > 0 ? cells : [summarize(item, isPlainData)];
+  return (
+    <tr data-open={isOpen || undefined} onClick={onOpen}>
+      <td>{position}</td>
+      <td>
+        <button
+          id={id}
+          type="button"
+          className="clipped"
+          data-entry
+          aria-expanded={isOpen}
+          aria-keyshortcuts="Alt+ArrowUp Alt+ArrowDown"
+          onKeyDown={onKeyDown}
+        >
+          {error !== undefined && (
+            <span className="error" title={error}>
+              <span aria-hidden="true">●</span>
+              <span className="sr-only">Invalid:</span>{' '}
+            </span>
+          )}
+          <UserText>{first || `${name} ${position}`}</UserText>
+        </button>
+      </td>
+      {others.map((text, index) => (
+        <td key={columns[index + 1]}>
+          <span className="clipped">
+            <UserText>{text}</UserText>
+          </span>
+        </td>
+      ))}
+    </tr>
+  );
 }

@@ -1,6 +1,7 @@
 import type { EditorView } from '@codemirror/view';
-import { pointerOf } from '@config-guardian/values';
+import { pointerOf, parseTemplate, templateFilters } from '@config-guardian/values';
 import { lazy, Suspense, useEffect, useMemo, useRef, useState } from 'react';
+import type { Diagnostic } from '@codemirror/lint';
 import { describeEncoding, toEditorText } from '../../document/exact-text';
 import { TextEditor } from '../../document/text-editor';
 import type { TextValue } from '../../../json/text-values';
@@ -9,7 +10,6 @@ import { FieldFrame, titleOf } from './field-frame';
 import type { FieldProps, TextProps } from './field-props';
 import { useForm } from '../form-context';
 import { InsertPlaceholder, TemplateSwitch } from '../secrets/template-controls';
-import { findTemplateProblems } from '../secrets/template-problems';
 import { download } from '../../../ui/download';
 
 const PutSecret = lazy(async () => ({ default: (await import('../../secret-inputs/put-secret')).PutSecret }));
@@ -107,4 +107,28 @@ export function CodeField({ value, takesFocus, ...props }: CodeFieldProps) {
       )}
     </FieldFrame>
   );
+}
+
+interface TemplateProblem extends Diagnostic {
+  readonly line: number;
+  /** The name of the secret that does not exist. */
+  readonly missingSecret?: string;
+}
+
+const malformedMessage = `Write {{secret NAME}} or {{secret NAME | FILTER}}, with the filter ${templateFilters.join(', ')}. For the literal text, write {{"{{secret"}}.`;
+
+/** Locates the malformed placeholders of a template, and the secrets that are not among `secretNames`, if known. */
+function findTemplateProblems(text: string, secretNames: readonly string[] | undefined): TemplateProblem[] {
+  const problems: TemplateProblem[] = [];
+  let [from, line] = [0, 1];
+  for (const part of parseTemplate(text)) {
+    const location = { from, to: from + part.source.length, line, severity: 'error' } as const;
+    if (part.kind === 'malformed')
+      problems.push({ ...location, message: `Malformed placeholder. ${malformedMessage}` });
+    if (part.kind === 'secret' && secretNames?.includes(part.name) === false)
+      problems.push({ ...location, message: `The secret ${part.name} does not exist here.`, missingSecret: part.name });
+    from = location.to;
+    line += part.source.split('\n').length - 1;
+  }
+  return problems;
 }

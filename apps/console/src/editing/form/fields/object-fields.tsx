@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { pointerOf } from '@config-guardian/values';
 import { removeValue, setValue } from '../../../json/json-edits';
-import type { JsonNode } from '../../../json/json-tree';
+import type { JsonNode, Kind, Path } from '../../../json/json-tree';
 import { fieldOf, fieldsOf, valueOf } from '../../../json/json-tree';
 import { Icon } from '../../../ui/icons';
 import { UserText } from '../../../ui/user-text';
@@ -10,14 +10,14 @@ import { annotatedNames, useAnnotations } from '../annotations';
 import { FieldGroup } from './field-group';
 import { FieldMarks } from './field-marks';
 import { AbsentField, requiredHint, titleOf } from './field-frame';
-import { childSubschema, keywordsOf } from '../../schema/subschema';
-import { isBlankNumber } from '../../schema/initial-value';
+import { childSubschema, keywordsOf, declaredKinds, subschemaForValue } from '../../schema/subschema';
+import { isBlankNumber, initialValue } from '../../schema/initial-value';
 import { useErrorAt, useForm } from '../form-context';
 import { KindChoice } from './kind-choice';
-import { NewField } from './new-field';
 import { ClearButton } from './null-field';
 import { RemoveButton } from './remove-button';
-import { kindsToChoose } from '../../schema/value-kinds';
+import { kindsToChoose, kindNames } from '../../schema/value-kinds';
+import type { Subschema } from '../../schema/subschema';
 
 /** How many fields are rendered per page. */
 const pageSize = 600;
@@ -172,6 +172,74 @@ function UnsetFields({ path, subschema, names, onAddNumber }: UnsetFieldsProps) 
           </KindChoice>
         );
       })}
+    </div>
+  );
+}
+
+interface NewFieldProps {
+  readonly path: Path;
+  readonly subschema: Subschema;
+  readonly existingNames: readonly string[];
+}
+
+/** Adds a field that the schema does not define, if it allows additional properties. */
+function NewField({ path, subschema, existingNames }: NewFieldProps) {
+  const { edit, isReadOnly, justAdded } = useForm();
+  const [name, setName] = useState<string>();
+  const [kind, setKind] = useState<Kind>();
+  const { additionalProperties, unevaluatedProperties, patternProperties } = keywordsOf(subschema);
+  const forbidsAdditionalFields = (additionalProperties ?? unevaluatedProperties) === false && !patternProperties;
+  if (isReadOnly || forbidsAdditionalFields) return null;
+  if (name === undefined)
+    return (
+      <button type="button" className="add" onClick={() => setName('')}>
+        <Icon name="add" size={15} /> Add field
+      </button>
+    );
+  const fieldSchema = name === '' ? undefined : childSubschema(subschema, name, { [name]: null });
+  const allowed = declaredKinds(subschemaForValue(fieldSchema, undefined));
+  const isDuplicate = existingNames.includes(name);
+  const add = (): void => {
+    if (name === '' || isDuplicate) return;
+    const fieldPath = [...path, name];
+    justAdded.pointer = pointerOf(fieldPath);
+    justAdded.untypedPointer = kind === undefined ? justAdded.pointer : undefined;
+    const initial = initialValue(fieldSchema, { kind: allowed.length > 0 ? undefined : kind, isForm: true });
+    edit((text) => setValue(text, fieldPath, initial));
+    setName(undefined);
+    setKind(undefined);
+  };
+  return (
+    <div className="new-member" role="group" aria-label="New field">
+      <input
+        aria-label="Field name"
+        placeholder="Name"
+        autoFocus
+        value={name}
+        onChange={({ currentTarget }) => setName(currentTarget.value)}
+        onKeyDown={({ key }) => (key === 'Enter' ? add() : key === 'Escape' && setName(undefined))}
+      />
+      {allowed.length === 0 && (
+        <select
+          aria-label="Field type"
+          value={kind ?? ''}
+          onChange={({ currentTarget }) => setKind((currentTarget.value || undefined) as Kind | undefined)}
+        >
+          <option value="">Auto-detect</option>
+          {Object.entries(kindNames).map(([value, label]) => (
+            <option key={value} value={value}>
+              {label}
+            </option>
+          ))}
+        </select>
+      )}
+      <button type="button" onClick={add} disabled={name === '' || isDuplicate}>
+        Add
+      </button>
+      <button type="button" onClick={() => setName(undefined)}>
+        Cancel
+      </button>
+      {isDuplicate && <span className="error">A field with this name already exists.</span>}
     </div>
   );
 }
