@@ -97,6 +97,7 @@ export {
 export type { TemplateFilter, TemplatePart } from './json/templates';
 export { formatNames, formatOfFileName, isFormatName } from './formats/file-names';
 export type { FormatName } from './formats/file-names';
+export { metadataKeywords } from './json/metadata-keywords';
 export { inferSchema } from './json/infer-schema';
 export { FileFormatError } from './formats/file-format-error';
 export { moveLines, textWriteOf } from './merge/inverse';

@@ -1,7 +1,7 @@
 import { Button, Group, Modal, Stack, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { useState } from 'react';
 import { formatCount } from '@config-guardian/values';
 import type { DeletionPreview } from '../api/deletion';
 import { deletionPreviewQuery } from '../api/deletion';
@@ -55,7 +55,7 @@ type ConfirmationProps = Omit<DeletionDialogProps, 'path' | 'name'> & { readonly
 
 function Confirmation({ kind, preview, children, footer, onConfirm, onClose }: ConfirmationProps) {
   const { name, changeRequests } = preview;
-  const [typedName, setTypedName] = useState('');
+  const [typedName, setTypedName] = useInputState('');
   const targets = targetsOf(kind, preview);
   const requiresName = targets.some(isProduction);
   const isConfirmed = !requiresName || typedName.trim() === name;
@@ -91,7 +91,7 @@ function Confirmation({ kind, preview, children, footer, onConfirm, onClose }: C
             autoComplete="off"
             data-autofocus
             value={typedName}
-            onChange={(event) => setTypedName(event.currentTarget.value)}
+            onChange={setTypedName}
           />
         )}
         {footer?.(isConfirmed) ?? (

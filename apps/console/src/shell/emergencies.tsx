@@ -7,7 +7,7 @@ import { useChange } from '../ui/use-change';
 import { ChangeButton } from '../ui/change-button';
 import { environmentNameOf } from '../ui/environment';
 import { Icon } from '../ui/icons';
-import { TextLink } from '../ui/links';
+import { InlineLink } from '../ui/links';
 import { Person } from '../ui/people';
 import { RelativeTime } from '../ui/relative-time';
 import { UserText } from '../ui/user-text';
@@ -63,22 +63,17 @@ function Emergency({ projectId, heading, request, otherCount }: EmergencyProps) 
       <span>
         <strong>{heading}</strong>{' '}
         <span>
-          <TextLink
-            to="/projects/$projectId/requests/$requestId"
-            params={{ projectId, requestId }}
-            underline="always"
-            inherit
-          >
+          <InlineLink to="/projects/$projectId/requests/$requestId" params={{ projectId, requestId }}>
             <UserText>{title}</UserText>
-          </TextLink>{' '}
+          </InlineLink>{' '}
           by <Person id={createdBy} name={createdByName} />, <RelativeTime time={createdAt} />:{' '}
           <UserText>{shorten(emergency ?? '', maxReasonLength)}</UserText>
           {otherCount > 0 && (
             <>
               {' '}
-              <TextLink to="/projects/$projectId/requests" params={{ projectId }} underline="always" inherit>
+              <InlineLink to="/projects/$projectId/requests" params={{ projectId }}>
                 {otherCount === 1 ? '1 more' : `${otherCount} more`}
-              </TextLink>
+              </InlineLink>
             </>
           )}
         </span>

@@ -1,5 +1,5 @@
 import { Button, Group, Modal, Stack, TextInput } from '@mantine/core';
-import { useState } from 'react';
+import { useInputState } from '@mantine/hooks';
 import { useChange } from '../ui/use-change';
 import { ErrorAlert } from '../ui/error-alert';
 import { UserText } from '../ui/user-text';
@@ -12,7 +12,7 @@ import { nameConflict, notifyRestored } from './restore-deleted';
  * notification can start a restore on any screen.
  */
 export function RestoreConflictDialog({ deleted }: { deleted: Restorable }) {
-  const [name, setName] = useState('');
+  const [name, setName] = useInputState('');
   const close = (): void => nameConflict.set(undefined);
   const change = useChange((_input: undefined) => deleted.restore(name), {
     invalidates: [],
@@ -29,14 +29,7 @@ export function RestoreConflictDialog({ deleted }: { deleted: Restorable }) {
           <p>
             The name <UserText>{deleted.name}</UserText> is already in use.
           </p>
-          <TextInput
-            label={deleted.nameLabel ?? 'New name'}
-            required
-            withAsterisk={false}
-            data-autofocus
-            value={name}
-            onChange={(event) => setName(event.currentTarget.value)}
-          />
+          <TextInput label={deleted.nameLabel ?? 'New name'} required data-autofocus value={name} onChange={setName} />
           {change.error && <ErrorAlert error={change.error} />}
           <Group justify="flex-end">
             <Button variant="default" onClick={close}>

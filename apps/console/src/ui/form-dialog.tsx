@@ -1,5 +1,6 @@
 import { Button, Modal, Stack } from '@mantine/core';
 import type { ReactNode } from 'react';
+import type { ModalProps } from '@mantine/core';
 import { ErrorAlert } from './error-alert';
 import { Form } from './form';
 
@@ -16,19 +17,16 @@ interface DialogFormProps {
 interface FormDialogProps extends DialogFormProps {
   readonly title: string;
   readonly size?: 'lg';
-  /**
-   * Replaces the form with a credential that is shown only once, such as a new API key. While it is set, neither an
-   * outside click nor Escape closes the dialog.
-   */
+  /** Replaces the form with a credential, such as a new API key. */
   readonly result?: ReactNode;
   readonly onClose: () => void;
 }
 
 /** A dialog with a form, the error of its last submission, and a submit button. */
 export const FormDialog = ({ title, size, result, onClose, ...formProps }: FormDialogProps) => (
-  <Modal opened onClose={onClose} title={title} size={size} closeOnClickOutside={!result} closeOnEscape={!result}>
+  <CredentialDialog opened onClose={onClose} title={title} size={size} isRevealed={Boolean(result)}>
     {result ?? <DialogForm {...formProps} />}
-  </Modal>
+  </CredentialDialog>
 );
 
 /** The form of a `FormDialog`, for components that render their own `Modal`. */
@@ -47,3 +45,8 @@ export function DialogForm({ submitLabel, canSubmit = true, mutation, onSubmit, 
     </Form>
   );
 }
+
+/** A credential is shown only once, so neither an outside click nor Escape closes the dialog while it is visible. */
+export const CredentialDialog = ({ isRevealed, ...props }: ModalProps & { readonly isRevealed: boolean }) => (
+  <Modal size="lg" closeOnClickOutside={!isRevealed} closeOnEscape={!isRevealed} {...props} />
+);

@@ -9,6 +9,10 @@ type WithAnchorProps<Props> = Props &
   Omit<AnchorHTMLAttributes<HTMLAnchorElement>, keyof Props> & { ref?: Ref<HTMLAnchorElement> };
 
 export const TextLink = createLink((props: WithAnchorProps<AnchorProps>) => <Anchor {...props} />);
+/** A link within a sentence. It is underlined, because color alone does not set it apart. */
+export const InlineLink = createLink((props: WithAnchorProps<AnchorProps>) => (
+  <Anchor underline="always" inherit {...props} />
+));
 export const ButtonLink = createLink((props: WithAnchorProps<ButtonProps>) => <Button component="a" {...props} />);
 
 interface NavigationLinkProps {

@@ -57,6 +57,9 @@ export const theme = createTheme({
     Tooltip: { defaultProps: { withArrow: true, openDelay: 300, events: { hover: true, focus: true, touch: false } } },
     // The default title colors lack contrast on the tinted background, so only the icon keeps them.
     Alert: { styles: { title: { color: 'var(--mantine-color-text)' } } },
+    InputWrapper: { defaultProps: { withAsterisk: false } },
+    // By default, the keyboard cannot reach this button.
+    PasswordInput: { defaultProps: { visibilityToggleButtonProps: { 'aria-label': 'Show password', tabIndex: 0 } } },
     Anchor: { defaultProps: { underline: 'hover' } },
   },
 });

@@ -13,6 +13,7 @@ import { describeRestore, findDeleted, listDeleted, restoreAs } from '../deletio
 import { confirmDeletion } from '../deletions/deletion-preview';
 import type { Project } from '../../api/find-project';
 import { loadQualifiedNames } from '../projects/project-labels';
+import { findBaseProject } from '../environments/environments.command';
 
 /** A stored JSON Schema. Older servers do not send `projectId`. */
 type Schema = WithOptional<ApiSchemas['SchemaDto'], 'projectId'>;
@@ -58,7 +59,7 @@ const listCommand = (): Command =>
     .action(
       withContext(async (context, { deleted }: { readonly deleted?: true }) => {
         const { api, out, projectFlag } = context;
-        const owner = projectFlag === undefined ? undefined : await findOwner(context);
+        const owner = projectFlag === undefined ? undefined : await findBaseProject(context);
         if (deleted) return listDeleted(api, out, { ...deletedSchemas, projectId: owner?.id });
         const items = await api.list<Schema>('/v1/schemas', { projectId: owner?.id });
         if (items.length === 0)
@@ -73,12 +74,6 @@ const listCommand = (): Command =>
         });
       }),
     );
-
-/** Returns the project that owns schemas for the current project. Schemas belong to base projects, not to environments. */
-async function findOwner({ api, currentProject }: Context): Promise<Pick<Project, 'id' | 'name'>> {
-  const project = await currentProject();
-  return project.parentId === null ? project : api.get<Project>(`/v1/projects/${project.parentId}`);
-}
 
 /** Returns the names of the owning projects that the user can see. */
 async function fetchOwnerNames(api: Api, items: readonly Schema[]): Promise<ReadonlyMap<string, string>> {
@@ -156,7 +151,7 @@ async function createSchema(context: Context, body: object): Promise<WrittenSche
       if (!(error instanceof ApiError) || error.code !== 'forbidden') throw error;
     }
   }
-  return send({ projectId: (await findOwner(context)).id });
+  return send({ projectId: (await findBaseProject(context)).id });
 }
 
 const deleteCommand = (): Command =>

@@ -3,7 +3,7 @@ import { retryWrite } from '../../api/retry-write';
 import { hasCode, messageOf } from '../../api/problem';
 import type { ChangeRequestInput, ChangeRequestDetail } from '../../api/change-requests';
 import { openRequest, cacheRequest } from '../../api/change-requests';
-import { TextLink } from '../../ui/links';
+import { InlineLink } from '../../ui/links';
 import { ScheduledTime } from '../../ui/scheduled-time';
 import { notifySuccess, notifyError, notifyWarning } from '../../ui/notices';
 
@@ -45,14 +45,12 @@ function notifyRequestOpened(request: ChangeRequestDetail): void {
   const message = (
     <>
       <RequestStatusText request={request} />{' '}
-      <TextLink
+      <InlineLink
         to="/projects/$projectId/requests/$requestId"
         params={{ projectId: request.projectIds[0] ?? '', requestId: request.id }}
-        underline="always"
-        inherit
       >
         View change request
-      </TextLink>
+      </InlineLink>
     </>
   );
   if (request.rollout?.state === 'halted') notifyWarning(message);

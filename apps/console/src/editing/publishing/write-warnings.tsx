@@ -3,7 +3,7 @@ import type { Warning } from '@config-guardian/values';
 import { Alert } from '@mantine/core';
 import { isRisk } from '../../api/dry-run';
 import { Icon } from '../../ui/icons';
-import { TextLink } from '../../ui/links';
+import { InlineLink } from '../../ui/links';
 import { UserText } from '../../ui/user-text';
 import { RequestProject } from './request-project';
 
@@ -44,9 +44,9 @@ function WarningList({ warnings, namesProjects }: { warnings: readonly Warning[]
           {namesProjects && <RequestProject projectId={projectId} />} <UserText>{message}</UserText>{' '}
           {requestId !== undefined && (
             // A new tab keeps the dialog and its input.
-            <TextLink to="/requests/$requestId" params={{ requestId }} target="_blank" underline="always" inherit>
+            <InlineLink to="/requests/$requestId" params={{ requestId }} target="_blank">
               View that change request
-            </TextLink>
+            </InlineLink>
           )}
         </li>
       ))}

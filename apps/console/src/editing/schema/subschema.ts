@@ -1,5 +1,6 @@
 import type { JsonSchema, SchemaNode } from 'json-schema-library';
 import { compileSchema } from 'json-schema-library';
+import { metadataKeywords } from '@config-guardian/values';
 import type { SchemaBundle } from './schema-bundle';
 import { writeJson } from '../../json/json-text';
 import type { Kind } from '../../json/json-tree';
@@ -75,17 +76,7 @@ const targets = new WeakMap<SchemaNode, SchemaNode>();
 const shouldFollow = (subschema: SchemaNode): boolean =>
   '$ref' in keywordsOf(subschema) && !('enum' in keywordsOf(subschema));
 
-const annotations: ReadonlySet<string> = new Set([
-  '$ref',
-  '$comment',
-  'title',
-  'description',
-  'default',
-  'examples',
-  'deprecated',
-  'readOnly',
-  'writeOnly',
-]);
+const annotations: ReadonlySet<string> = new Set(['$ref', '$comment', ...metadataKeywords]);
 /** Whether the reference has only annotations as siblings, so that all constraints come from its target. */
 const isPlainReference = (subschema: Subschema): boolean =>
   '$ref' in keywordsOf(subschema) && Object.keys(keywordsOf(subschema)).every((keyword) => annotations.has(keyword));

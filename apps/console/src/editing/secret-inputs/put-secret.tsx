@@ -1,4 +1,5 @@
 import { Checkbox, Text, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useState } from 'react';
 import { dataOf, api } from '../../api/client';
 import { hasCode } from '../../api/problem';
@@ -38,8 +39,8 @@ const versionOfMissingSecret = 0;
 export function PutSecret({ projectId, name: fixedName, existing, onClose }: PutSecretProps) {
   const [name, setName] = useState(fixedName ?? '');
   const [value, setValue] = useState('');
-  const [shouldKeepPrevious, setShouldKeepPrevious] = useState(existing !== undefined);
-  const [note, setNote] = useState('');
+  const [shouldKeepPrevious, setShouldKeepPrevious] = useInputState(existing !== undefined);
+  const [note, setNote] = useInputState('');
   // Reusing the name of a deleted secret can need approval, which only the server's rejection reveals. The dialog then
   // treats that name as a rotation, so that the user can open a change request.
   const [nameNeedingApproval, setNameNeedingApproval] = useState<string>();
@@ -119,7 +120,7 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
           label="Keep the previous value for seven days"
           description="Lets any editor undo this rotation. Turn it off if that value has leaked."
           checked={shouldKeepPrevious}
-          onChange={(event) => setShouldKeepPrevious(event.currentTarget.checked)}
+          onChange={setShouldKeepPrevious}
         />
       )}
       {existing && <RotationEffects secret={existing} />}
@@ -129,7 +130,7 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
           description="Optional. They never see the value."
           maxLength={500}
           value={note}
-          onChange={(event) => setNote(event.currentTarget.value)}
+          onChange={setNote}
         />
       )}
     </SecretDialog>

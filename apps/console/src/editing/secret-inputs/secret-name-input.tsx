@@ -34,7 +34,6 @@ export const SecretNameInput = ({ name, onChange, autoFocus = false }: SecretNam
     label="Name"
     description="Configs reference the secret by this name. Each environment has its own value."
     required
-    withAsterisk={false}
     maxLength={255}
     data-autofocus={autoFocus || undefined}
     autoComplete="off"

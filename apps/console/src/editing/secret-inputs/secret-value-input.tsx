@@ -28,7 +28,6 @@ export function SecretValueInput({ value, onChange }: SecretValueInputProps) {
         label="Value"
         description="Only services can read it. It cannot be viewed here later."
         required
-        withAsterisk={false}
         data-autofocus
         data-shown={isRevealed || undefined}
         rows={isMultiline ? 8 : 1}

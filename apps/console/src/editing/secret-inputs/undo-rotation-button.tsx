@@ -1,6 +1,5 @@
 import { type ButtonProps, Stack, TextInput } from '@mantine/core';
-import { useDisclosure } from '@mantine/hooks';
-import { useState } from 'react';
+import { useInputState, useDisclosure } from '@mantine/hooks';
 import type { ApiSchemas } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import { useUndoSecret } from './secrets';
@@ -14,7 +13,7 @@ export function UndoRotationButton({ secret, ...props }: ButtonProps & { secret:
   const undo = useUndoSecret(secret);
   const { canMakeEmergency } = useProtection(secret.projectId);
   const [isEmergency, emergencyDialog] = useDisclosure();
-  const [reason, setReason] = useState('');
+  const [reason, setReason] = useInputState('');
   const onError = (error: Error): void => {
     undo.reset();
     if (!hasCode(error, 'approval-required')) notifyError(error);
@@ -51,7 +50,7 @@ export function UndoRotationButton({ secret, ...props }: ButtonProps & { secret:
             maxLength={500}
             data-autofocus
             value={reason}
-            onChange={(event) => setReason(event.currentTarget.value)}
+            onChange={setReason}
           />
         </FormDialog>
       )}

@@ -1,5 +1,5 @@
 import { Checkbox, Group, PasswordInput, Radio, TextInput } from '@mantine/core';
-import { useDebouncedValue } from '@mantine/hooks';
+import { useInputState, useDebouncedValue } from '@mantine/hooks';
 import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
@@ -60,8 +60,8 @@ async function grantRole(access: Access, member: Member, role: Role, projects: r
 export function AddMember({ access }: { access: Access }) {
   const provider = useSubject(login.provider);
   const [isGroup, setIsGroup] = useState(false);
-  const [text, setText] = useState('');
-  const [password, setPassword] = useState('');
+  const [text, setText] = useInputState('');
+  const [password, setPassword] = useInputState('');
   const [role, setRole] = useState<Role>('viewer');
   const [projectIds, setProjectIds] = useState(access.managed.map(({ id }) => id));
   // A pasted name may have invisible surrounding whitespace, and would then match no group.
@@ -84,14 +84,13 @@ export function AddMember({ access }: { access: Access }) {
           type={isGroup ? 'text' : 'email'}
           placeholder={isGroup ? `Group name in ${provider?.name}` : 'Email address'}
           required
-          withAsterisk={false}
           // On a phone, the keyboard would cover the list of members.
           autoFocus={matchMedia('(pointer: fine)').matches}
           autoComplete="off"
           spellCheck={false}
           className="grow"
           value={text}
-          onChange={({ currentTarget }) => setText(currentTarget.value)}
+          onChange={setText}
         />
         {provider && <Checkbox label="SSO group" mb={7} checked={isGroup} onChange={() => setIsGroup(!isGroup)} />}
       </Group>
@@ -101,10 +100,8 @@ export function AddMember({ access }: { access: Access }) {
           description="This address has no account yet. Choose at least 8 characters, and ask the user to change them."
           autoComplete="new-password"
           required
-          withAsterisk={false}
           value={password}
-          onChange={({ currentTarget }) => setPassword(currentTarget.value)}
-          visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
+          onChange={setPassword}
         />
       )}
       <div className="add-member-options">

@@ -1,4 +1,5 @@
 import { Button, PasswordInput, Title, Group, Stack } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
@@ -94,7 +95,7 @@ function useIsSsoUser(): boolean {
 }
 
 function RevokeSessionsDialog({ revocation, onClose }: { revocation: Revocation; onClose: () => void }) {
-  const [currentPassword, setCurrentPassword] = useState('');
+  const [currentPassword, setCurrentPassword] = useInputState('');
   const { sessionId, createdAt } = revocation;
   const isAll = sessionId === undefined;
   const isSsoUser = useIsSsoUser();
@@ -135,23 +136,19 @@ function RevokeSessionsDialog({ revocation, onClose }: { revocation: Revocation;
           label="Your password"
           autoComplete="current-password"
           required
-          withAsterisk={false}
           data-autofocus
           value={currentPassword}
-          onChange={(event) => setCurrentPassword(event.currentTarget.value)}
-          visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
+          onChange={setCurrentPassword}
         />
       )}
     </FormDialog>
   );
 }
 
-const visibilityToggleProps = { 'aria-label': 'Show password', tabIndex: 0 };
-
 /** Changing the password revokes all sessions, including this one, so the user has to sign in again. */
 function ChangePassword({ userId }: { userId: string }) {
-  const [currentPassword, setCurrentPassword] = useState('');
-  const [password, setPassword] = useState('');
+  const [currentPassword, setCurrentPassword] = useInputState('');
+  const [password, setPassword] = useInputState('');
   const changePassword = useChange(
     (_input: undefined, header) =>
       dataOf(
@@ -174,19 +171,15 @@ function ChangePassword({ userId }: { userId: string }) {
           label="Current password"
           autoComplete="current-password"
           required
-          withAsterisk={false}
           value={currentPassword}
-          onChange={(event) => setCurrentPassword(event.currentTarget.value)}
-          visibilityToggleButtonProps={visibilityToggleProps}
+          onChange={setCurrentPassword}
         />
         <PasswordInput
           label="New password"
           autoComplete="new-password"
           required
-          withAsterisk={false}
           value={password}
-          onChange={(event) => setPassword(event.currentTarget.value)}
-          visibilityToggleButtonProps={visibilityToggleProps}
+          onChange={setPassword}
         />
         {changePassword.error && <ErrorAlert error={changePassword.error} />}
         <Group>

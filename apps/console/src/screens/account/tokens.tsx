@@ -1,5 +1,5 @@
 import { Button, Group, Select, Stack, TextInput } from '@mantine/core';
-import { useDisclosure } from '@mantine/hooks';
+import { useInputState, useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
@@ -104,7 +104,7 @@ const backupOption = { value: 'backup', label: 'Take backups only' };
 const lifetimeOptions = [7, 30, 90, 365].map((days) => ({ value: String(days), label: `${days} days` }));
 
 function CreateToken({ userId, isAdmin, onClose }: { userId: string; isAdmin: boolean; onClose: () => void }) {
-  const [name, setName] = useState('');
+  const [name, setName] = useInputState('');
   const [access, setAccess] = useState('viewer');
   const isBackup = access === backupOption.value;
   const [days, setDays] = useState('90');
@@ -149,10 +149,9 @@ function CreateToken({ userId, isAdmin, onClose }: { userId: string; isAdmin: bo
         label="Name"
         description="What the token is for, e.g. “CI deploy”. Shown in the audit log."
         required
-        withAsterisk={false}
         data-autofocus
         value={name}
-        onChange={(event) => setName(event.currentTarget.value)}
+        onChange={setName}
       />
       <Select
         label="Access"

@@ -1,5 +1,5 @@
 import { Button, Group, Modal, Stack, Text, Title, TextInput } from '@mantine/core';
-import { useDisclosure } from '@mantine/hooks';
+import { useInputState, useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
@@ -20,7 +20,7 @@ import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { ConnectionStatus } from './connection-status';
 import { RadioList } from '../../ui/radio-list';
-import { FormDialog } from '../../ui/form-dialog';
+import { FormDialog, CredentialDialog } from '../../ui/form-dialog';
 
 /** In seconds. */
 const gracePeriods = [
@@ -189,16 +189,15 @@ function RotateKeyDialog({ projectId, keyUse, onRotated, onClose }: RotateKeyDia
   );
   if (rotate.data)
     return (
-      <Modal
+      <CredentialDialog
         opened
         onClose={onClose}
         title="Your new API key"
-        size="lg"
-        closeOnClickOutside={false}
-        closeOnEscape={false}
+
+        isRevealed
       >
         <ApiKeyReveal apiKey={rotate.data.apiKey} onDone={onClose} />
-      </Modal>
+      </CredentialDialog>
     );
   return (
     <Modal opened onClose={onClose} title="Rotate API key">
@@ -229,8 +228,8 @@ function RotateKeyDialog({ projectId, keyUse, onRotated, onClose }: RotateKeyDia
 }
 
 function CreateKeyDialog({ projectId, onClose }: { projectId: string; onClose: () => void }) {
-  const [name, setName] = useState('');
-  const [patterns, setPatterns] = useState('');
+  const [name, setName] = useInputState('');
+  const [patterns, setPatterns] = useInputState('');
   const create = useChange(
     (_input: undefined, header) => {
       const body = { name: name.trim(), ...(patterns && { configs: patterns.split(/[\s,]+/).filter(Boolean) }) };
@@ -255,17 +254,16 @@ function CreateKeyDialog({ projectId, onClose }: { projectId: string; onClose: (
         label="Name"
         description="Usually the service that uses the key, in lowercase."
         required
-        withAsterisk={false}
         data-autofocus
         value={name}
-        onChange={(event) => setName(event.currentTarget.value)}
+        onChange={setName}
       />
       <TextInput
         label="Configs"
         description="Config keys, or prefixes followed by *, such as “orders, orders-*”. You cannot change this list later."
         placeholder="All configs"
         value={patterns}
-        onChange={(event) => setPatterns(event.currentTarget.value)}
+        onChange={setPatterns}
       />
     </FormDialog>
   );

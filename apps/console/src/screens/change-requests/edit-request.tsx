@@ -1,4 +1,5 @@
 import { Button, Checkbox, Group, Paper, Stack, TextInput, Title } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useNavigate } from '@tanstack/react-router';
 import { useCallback, useState } from 'react';
 import type { ChangeItem, ChangeRequestDetail } from '../../api/change-requests';
@@ -77,7 +78,7 @@ function toChangeItem(item: Item, edited: EditedItem | undefined): ChangeItem {
 export function EditRequest({ request }: { request: ChangeRequestDetail }) {
   const { id, items, approvalsNeeded } = request;
   const navigate = useNavigate();
-  const [title, setTitle] = useState(request.title);
+  const [title, setTitle] = useInputState(request.title);
   const [note, setNote] = useState(request.note ?? '');
   const [times, setTimes] = useState({
     publishAt: toDateTimeField(request.publishAt),
@@ -127,12 +128,7 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
   );
   return (
     <Screen title={`Edit ${request.title}`} isUserText>
-      <TextInput
-        label="Title"
-        maxLength={200}
-        value={title}
-        onChange={(event) => setTitle(event.currentTarget.value)}
-      />
+      <TextInput label="Title" maxLength={200} value={title} onChange={setTitle} />
       <NoteInput value={note} onChange={setNote} />
       <ScheduleFields
         isStaged={plan !== undefined}

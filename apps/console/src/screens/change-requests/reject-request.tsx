@@ -1,5 +1,5 @@
 import { Button, Group, Modal, Stack, Textarea } from '@mantine/core';
-import { useState } from 'react';
+import { useInputState } from '@mantine/hooks';
 import { ChangeButton } from '../../ui/change-button';
 import { Form } from '../../ui/form';
 
@@ -11,7 +11,7 @@ interface RejectRequestProps {
 
 /** The dialog that rejects a change request. It requires a reason, so that the author knows what to fix. */
 export function RejectRequest({ title, onReject, onClose }: RejectRequestProps) {
-  const [reason, setReason] = useState('');
+  const [reason, setReason] = useInputState('');
   const submit = (): void => {
     onClose();
     onReject(reason.trim());
@@ -28,7 +28,7 @@ export function RejectRequest({ title, onReject, onClose }: RejectRequestProps) 
             maxLength={500}
             data-autofocus
             value={reason}
-            onChange={(event) => setReason(event.currentTarget.value)}
+            onChange={setReason}
           />
           <Group justify="flex-end">
             <Button variant="default" onClick={onClose}>

@@ -1,6 +1,6 @@
 import { Textarea, Title } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
 import type { ChangeRequestDetail } from '../../api/change-requests';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
@@ -84,7 +84,7 @@ export function RequestDiscussion({ request }: { readonly request: ChangeRequest
 }
 
 function CommentForm({ requestId }: { readonly requestId: string }) {
-  const [text, setText] = useState('');
+  const [text, setText] = useInputState('');
   const addition = useChange(
     (body: { text: string }, header) =>
       dataOf(api.POST('/v1/requests/{requestId}/comments', { params: { path: { requestId }, header }, body })),
@@ -108,7 +108,7 @@ function CommentForm({ requestId }: { readonly requestId: string }) {
         value={text}
         readOnly={addition.isPending}
         error={isTooLong && `Shorten the comment to ${maxCommentLength} characters. It has ${text.length}.`}
-        onChange={({ currentTarget }) => setText(currentTarget.value)}
+        onChange={setText}
         onKeyDown={({ key, ctrlKey, metaKey }) => key === 'Enter' && (ctrlKey || metaKey) && submit()}
       />
       {addition.error && <ErrorAlert error={addition.error} />}

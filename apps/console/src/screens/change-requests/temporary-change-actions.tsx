@@ -17,6 +17,7 @@ import { notifySuccess, notifyWarning } from '../../ui/notices';
 import { QueryView } from '../../ui/query-view';
 import { UserText } from '../../ui/user-text';
 import { PatchList } from './patch-list';
+import { TextList } from '../../ui/text-list';
 
 const labels = { keep: 'Make permanent', extend: 'Extend', expire: 'Expire now' } as const;
 type Action = keyof typeof labels;
@@ -144,13 +145,7 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
       </QueryView>
       {rest.length > 0 && (
         <Alert color="orange" role="status" title={`This cannot be ${isExtension ? 'extended' : 'made permanent'}`}>
-          <ul className="changes">
-            {[...new Set(rest)].map((line) => (
-              <li key={line}>
-                <UserText>{line}</UserText>
-              </li>
-            ))}
-          </ul>
+          <TextList items={[...new Set(rest)]} />
           Choose “{labels.expire}”, then repeat the change {isExtension ? 'with the new expiry' : 'without an expiry'}.
           Services read the original config in between.
         </Alert>

@@ -1,7 +1,7 @@
 import { Alert, Button, Group, Stack, TextInput, Title } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
 import { currentUserQuery } from '../../api/queries';
 import { ErrorAlert } from '../../ui/error-alert';
@@ -59,7 +59,7 @@ function LocalLogin({ machine, code, url, goTo }: LocalLoginProps) {
 
 /** The CLI runs on a machine without a browser, and displays a code. */
 function CodeLogin({ machine }: { machine: string }) {
-  const [text, setText] = useState('');
+  const [text, setText] = useInputState('');
   const parsedCode = parseCode(text);
   const code = parsedCode !== undefined && isMistyped(parsedCode) ? undefined : parsedCode;
   const codeError = parsedCode
@@ -92,12 +92,11 @@ function CodeLogin({ machine }: { machine: string }) {
           label="Code"
           description="The 15-character code shown by cg"
           required
-          withAsterisk={false}
           autoComplete="off"
           spellCheck={false}
           value={text}
           error={text.replace(/[\s-]/g, '').length >= 15 && !code && codeError}
-          onChange={(event) => setText(event.currentTarget.value)}
+          onChange={setText}
         />
         {authorize.error && <ErrorAlert error={authorize.error} />}
         <Group>

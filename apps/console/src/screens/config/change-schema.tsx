@@ -16,10 +16,10 @@ import { QueryView } from '../../ui/query-view';
 import { formatPointer } from '../../json/pointer-labels';
 import { NoteInput } from '../../ui/note-input';
 import { ErrorAlert } from '../../ui/error-alert';
-import { UserText } from '../../ui/user-text';
 import { SchemaChoice } from '../new-config/schema-choice';
 import { publishText, buildPublishRequest } from './publish-config';
 import { notifyPublished } from './published-version';
+import { TextList } from '../../ui/text-list';
 
 interface ChangeSchemaProps {
   readonly current: ApiSchemas['ConfigDto'];
@@ -88,13 +88,7 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
               ) : (
                 <div role="status">
                   <p className="error">The values do not match this schema. Fix them in the form or the JSON editor:</p>
-                  <ul className="changes">
-                    {errors.map(({ pointer, message }) => (
-                      <li key={pointer + message}>
-                        <UserText>{`${formatPointer(pointer)} ${message}`}</UserText>
-                      </li>
-                    ))}
-                  </ul>
+                  <TextList items={errors.map(({ pointer, message }) => `${formatPointer(pointer)} ${message}`)} />
                 </div>
               )
             }

@@ -21,7 +21,7 @@ import { useProtection } from '../../editing/publishing/use-protection';
 import { SecretsProvider } from '../../editing/secret-inputs/secrets-provider';
 import { useAreInstancesLoaded } from '../../editing/publishing/connected-instances';
 import { Icon } from '../../ui/icons';
-import { TextLink } from '../../ui/links';
+import { TextLink, InlineLink } from '../../ui/links';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
 import { Screen } from '../../ui/screen';
@@ -240,9 +240,9 @@ const ConfigSummary = memo(function ConfigSummary({ current }: { current: ApiSch
     <>
       Version {version} by <Person id={updatedBy} name={updatedByName} />, <RelativeTime time={updatedAt} />
       {' · '}schema{' '}
-      <TextLink to="/schemas/$schemaId" params={{ schemaId }} underline="always" inherit>
+      <InlineLink to="/schemas/$schemaId" params={{ schemaId }}>
         <UserText>{schemaName}</UserText>
-      </TextLink>{' '}
+      </InlineLink>{' '}
       {requirements.length > 0 && (
         <span className="config-protection">
           <Icon name="protection" size={14} />

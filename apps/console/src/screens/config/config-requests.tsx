@@ -4,7 +4,7 @@ import type { ApiSchemas } from '../../api/client';
 import { isActive } from '../../api/rollouts';
 import { RolloutLink } from '../../editing/publishing/stages/rollout-link';
 import { Icon } from '../../ui/icons';
-import { TextLink } from '../../ui/links';
+import { InlineLink } from '../../ui/links';
 import { ScheduledTime } from '../../ui/scheduled-time';
 import { RequestStatus } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
@@ -52,9 +52,9 @@ export function ConfigRequests({ current: { projectId, key, until, untilBy } }: 
       ))}
       {pending.length > maxPending && (
         <div>
-          <TextLink to="/projects/$projectId/requests" params={{ projectId }} underline="always" inherit>
+          <InlineLink to="/projects/$projectId/requests" params={{ projectId }}>
             and {pending.length - maxPending} more
-          </TextLink>
+          </InlineLink>
         </div>
       )}
     </div>
@@ -67,9 +67,9 @@ interface RequestRef {
 }
 
 const RequestLink = ({ title, ...params }: RequestRef & { readonly title: string | undefined }) => (
-  <TextLink to="/projects/$projectId/requests/$requestId" params={params} underline="always" inherit>
+  <InlineLink to="/projects/$projectId/requests/$requestId" params={params}>
     {title === undefined ? 'a change request' : <UserText>{title}</UserText>}
-  </TextLink>
+  </InlineLink>
 );
 
 function TemporaryChangeNotice({ nextExpiry, ...params }: RequestRef & { readonly nextExpiry: string }) {

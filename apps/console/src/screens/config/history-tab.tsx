@@ -11,7 +11,7 @@ import { pretty } from '../../json/json-tree';
 import { holdsPlainData, PlainDataContext } from '../../ui/plain-data-context';
 import { QueryView } from '../../ui/query-view';
 import { ChangeList, isSchemaChanged, SchemaChange, schemaOf, toPreviewChanges } from '../../ui/change-list';
-import { TextLink } from '../../ui/links';
+import { InlineLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';
 import { Person } from '../../ui/people';
 import { ClockTime } from '../../ui/relative-time';
@@ -50,15 +50,9 @@ export function HistoryTab({ config: { projectId, key }, editor }: HistoryTabPro
         <p className="hint" style={{ margin: 0 }}>
           Select two versions to compare them.{' '}
           {access?.permissions.includes('audit.read') && (
-            <TextLink
-              to="/projects/$projectId/audit"
-              params={{ projectId }}
-              search={{ config: key }}
-              underline="always"
-              inherit
-            >
+            <InlineLink to="/projects/$projectId/audit" params={{ projectId }} search={{ config: key }}>
               See the audit log for rejected changes
-            </TextLink>
+            </InlineLink>
           )}
         </p>
       )}

@@ -1,6 +1,6 @@
 import { jsonText, parseStored, tokensOf, truncate, valueAt } from '@config-guardian/values';
 import { Button, Checkbox, Modal, Stack, TextInput } from '@mantine/core';
-import { useDisclosure } from '@mantine/hooks';
+import { useInputState, useDisclosure } from '@mantine/hooks';
 import { useMemo, useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { repeatPatch, schedulablePaths } from '../../api/json-patches';
@@ -32,7 +32,7 @@ function ScheduleValuesDialog({ current, onClose }: { current: Config; onClose: 
   // Captured once, so that exactly what the user saw is scheduled.
   const [{ projectId, key, content }] = useState(current);
   const [selected, setSelected] = useState<readonly string[]>([]);
-  const [filter, setFilter] = useState('');
+  const [filter, setFilter] = useInputState('');
   const [note, setNote] = useState('');
   const document = useMemo(() => parseStored(content.text), [content]);
   const paths = useMemo(() => [...schedulablePaths(document)], [document]);
@@ -52,7 +52,7 @@ function ScheduleValuesDialog({ current, onClose }: { current: Config; onClose: 
             label="Find a field"
             description={`Showing the first ${maxListed} matches`}
             value={filter}
-            onChange={({ currentTarget }) => setFilter(currentTarget.value)}
+            onChange={setFilter}
           />
         )}
         <Stack gap="xs">

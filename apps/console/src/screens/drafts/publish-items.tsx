@@ -30,6 +30,7 @@ import { DeletionWarning } from '../promotion/deletion-warning';
 import { ItemList } from './item-list';
 import { SkippedConfigs } from './skipped-configs';
 import { StagedProjects } from './staged-projects';
+import { TextList } from '../../ui/text-list';
 
 type Item = ApiSchemas['DryRunItemDto'];
 type ConfigRef = Pick<Item, 'projectId' | 'key'>;
@@ -121,14 +122,7 @@ function LeftAloneWarning({ leftAlone }: { leftAlone: readonly LeftAlone[] }) {
   if (parts.length === 0) return null;
   return (
     <Alert color="orange" icon={<Icon name="alert" />} role="status" title="These parts are not undone">
-      <ul className="changes">
-        {parts.slice(0, maxLeftAlone).map((part) => (
-          <li key={part}>
-            <UserText>{part}</UserText>
-          </li>
-        ))}
-        {parts.length > maxLeftAlone && <li>and {parts.length - maxLeftAlone} more</li>}
-      </ul>
+      <TextList items={parts} max={maxLeftAlone} />
     </Alert>
   );
 }

@@ -12,7 +12,7 @@ import { ConnectSnippets } from '../../ui/connect-snippets';
 import { CopyableText } from '../../ui/copyable-text';
 import { ErrorAlert } from '../../ui/error-alert';
 import { Icon } from '../../ui/icons';
-import { ButtonLink, TextLink } from '../../ui/links';
+import { ButtonLink, InlineLink } from '../../ui/links';
 import { UserText } from '../../ui/user-text';
 import { ConnectionStatus } from '../api-key/connection-status';
 import { NewProjectForm } from '../projects/create-project';
@@ -95,9 +95,9 @@ export function SetupChecklist({ projectId = '' }: { projectId: string | undefin
             {apiKey === undefined ? (
               <Text size="sm">
                 The API key is shown only once. If you have not copied it,{' '}
-                <TextLink to="/projects/$projectId/api-key" params={{ projectId }} underline="always" inherit>
+                <InlineLink to="/projects/$projectId/api-key" params={{ projectId }}>
                   rotate the key
-                </TextLink>
+                </InlineLink>
                 .
               </Text>
             ) : (

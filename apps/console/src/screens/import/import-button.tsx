@@ -1,5 +1,5 @@
 import { Button, Checkbox, Input, NativeSelect, Text } from '@mantine/core';
-import { useDisclosure } from '@mantine/hooks';
+import { useInputState, useDisclosure } from '@mantine/hooks';
 import type { ComponentProps } from 'react';
 import { hasTemplateConstructs } from '@config-guardian/values';
 import { useMutation } from '@tanstack/react-query';
@@ -44,7 +44,7 @@ interface ImportDialogProps {
 function ImportDialog({ wasTemplate = false, onImport, onClose }: ImportDialogProps) {
   const [file, setFile] = useState<File>();
   const [format, setFormat] = useState<ImportFormat>();
-  const [isTemplate, setIsTemplate] = useState(wasTemplate);
+  const [isTemplate, setIsTemplate] = useInputState(wasTemplate);
   const { mutate: startReading, reset, data: imported, error } = useMutation({ mutationFn: readChosenFile });
   useEffect(() => (file && format ? startReading({ file, format }) : reset()), [file, format, startReading, reset]);
   const submit = useMutation({
@@ -92,7 +92,7 @@ function ImportDialog({ wasTemplate = false, onImport, onClose }: ImportDialogPr
           label="Import as a template"
           description="Services receive a secret in place of each {{secret NAME}}."
           checked={isTemplate}
-          onChange={({ currentTarget }) => setIsTemplate(currentTarget.checked)}
+          onChange={setIsTemplate}
         />
       )}
       {error && <ErrorAlert error={error} />}

@@ -1,4 +1,5 @@
 import { Checkbox, CloseButton, Modal, NativeSelect, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { type ProjectFamily, useProjectFamily } from '../../ui/project-family';
@@ -17,7 +18,7 @@ import './import.css';
 export function ImportConfigsDialog({ projectId, onClose }: { projectId: string; onClose: () => void }) {
   const [targetId, setTargetId] = useState(projectId);
   const [files, setFiles] = useState<readonly ChosenFile[]>([]);
-  const [replaces, setReplaces] = useState(true);
+  const [replaces, setReplaces] = useInputState(true);
   const family = useProjectFamily(projectId);
   const preview = useMutation({
     mutationFn: async (targetFamily: ProjectFamily) =>
@@ -71,11 +72,7 @@ export function ImportConfigsDialog({ projectId, onClose }: { projectId: string;
               onRemove={() => setFiles(files.toSpliced(index, 1))}
             />
           ))}
-          <Checkbox
-            label="Replace configs that already exist"
-            checked={replaces}
-            onChange={({ currentTarget }) => setReplaces(currentTarget.checked)}
-          />
+          <Checkbox label="Replace configs that already exist" checked={replaces} onChange={setReplaces} />
         </DialogForm>
       )}
     </Modal>

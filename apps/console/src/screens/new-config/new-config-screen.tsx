@@ -195,7 +195,6 @@ const KeyInput = ({ value, onChange }: { readonly value: string; readonly onChan
     label="Key"
     description="The name that services use to read the config, e.g. checkout.limits. Letters, digits, dots, dashes and underscores only."
     required
-    withAsterisk={false}
     autoFocus
     maxLength={255}
     styles={{ input: { fontFamily: 'var(--mantine-font-family-monospace)' } }}

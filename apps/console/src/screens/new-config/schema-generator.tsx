@@ -1,5 +1,6 @@
 import { inferSchema, jsonText, parseStored } from '@config-guardian/values';
 import { Group, Stack, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import type { PublishedVersion } from '../../editing/document/edit-session';
@@ -52,7 +53,7 @@ const hashSchema = (schema: string): number =>
 /** Generates a schema from a config's values, and lets the user edit it before it is saved. */
 export function SchemaGenerator(props: SchemaGeneratorProps) {
   const { projectId, name: suggestedName, draftKey, values, subtitle, children } = props;
-  const [name, setName] = useState(suggestedName);
+  const [name, setName] = useInputState(suggestedName);
   const [owner, setOwner] = useNewOwner(projectId);
   const [search, setSearch] = useState<SchemaSearch>({});
   const isPlainData = useIsPlainData();
@@ -75,12 +76,7 @@ export function SchemaGenerator(props: SchemaGeneratorProps) {
     <Screen title="Generated schema" subtitle={subtitle}>
       <Stack>
         <Group align="flex-start">
-          <TextInput
-            label="Schema name"
-            className="grow"
-            value={name}
-            onChange={(event) => setName(event.currentTarget.value)}
-          />
+          <TextInput label="Schema name" className="grow" value={name} onChange={setName} />
           <OwnerChoice value={owner} onChange={setOwner} />
         </Group>
         <SchemaEditor

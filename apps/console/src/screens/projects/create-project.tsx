@@ -1,4 +1,5 @@
-import { Modal, Textarea, TextInput } from '@mantine/core';
+import { Textarea, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useMutation } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
@@ -7,7 +8,7 @@ import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
 import { queryClient } from '../../api/queries';
 import { ApiKeyReveal } from '../../ui/api-key-reveal';
-import { DialogForm } from '../../ui/form-dialog';
+import { DialogForm, CredentialDialog } from '../../ui/form-dialog';
 
 export function CreateProject({ onClose }: { onClose: () => void }) {
   const [created, setCreated] = useState<ApiSchemas['CreatedProjectDto']>();
@@ -17,23 +18,21 @@ export function CreateProject({ onClose }: { onClose: () => void }) {
     if (created) void navigate({ to: '/projects/$projectId/configs', params: { projectId: created.id } });
   };
   return (
-    <Modal
+    <CredentialDialog
       opened
       onClose={close}
       title={created ? 'API key for the new project' : 'Create project'}
-      size="lg"
-      // The key is shown only once, so neither an outside click nor Escape may close the dialog.
-      closeOnClickOutside={!created}
-      closeOnEscape={!created}
+
+      isRevealed={Boolean(created)}
     >
       {created ? <ApiKeyReveal apiKey={created.apiKey} onDone={close} /> : <NewProjectForm onCreated={setCreated} />}
-    </Modal>
+    </CredentialDialog>
   );
 }
 
 export function NewProjectForm({ onCreated }: { onCreated: (project: ApiSchemas['CreatedProjectDto']) => void }) {
-  const [name, setName] = useState('');
-  const [description, setDescription] = useState('');
+  const [name, setName] = useInputState('');
+  const [description, setDescription] = useInputState('');
   const create = useMutation({
     mutationFn: () =>
       retryWrite((header) =>
@@ -51,18 +50,11 @@ export function NewProjectForm({ onCreated }: { onCreated: (project: ApiSchemas[
         label="Name"
         description="Usually a product or team name, e.g. shop"
         required
-        withAsterisk={false}
         data-autofocus
         value={name}
-        onChange={(event) => setName(event.currentTarget.value)}
+        onChange={setName}
       />
-      <Textarea
-        label="Description"
-        description="Optional"
-        autosize
-        value={description}
-        onChange={(event) => setDescription(event.currentTarget.value)}
-      />
+      <Textarea label="Description" description="Optional" autosize value={description} onChange={setDescription} />
     </DialogForm>
   );
 }

@@ -1,4 +1,5 @@
 import { Button, Checkbox, Group, Alert } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useState } from 'react';
 import { truncate } from '@config-guardian/values';
 import { useQuery } from '@tanstack/react-query';
@@ -44,7 +45,7 @@ export function PromotionForm(props: PromotionFormProps) {
   const { scope, onChooseBase } = props;
   const { source, target, configKey } = scope;
   const [choices, setChoices] = useState<Choices>(new Map());
-  const [keepConflicts, setKeepConflicts] = useState(false);
+  const [keepConflicts, setKeepConflicts] = useInputState(false);
   const [note, setNote] = useState('');
   const [visibleCount, setVisibleCount] = useState(pageSize);
   const hasDrafts = useDrafts(source.id).some(({ key }) => configKey === undefined || key === configKey);
@@ -81,7 +82,7 @@ export function PromotionForm(props: PromotionFormProps) {
               label={`Keep the conflicting lines of ${target.environment}, and merge the rest`}
               mb="xs"
               checked={keepConflicts}
-              onChange={({ currentTarget }) => setKeepConflicts(currentTarget.checked)}
+              onChange={setKeepConflicts}
             />
           }
         />

@@ -1,4 +1,5 @@
 import { Checkbox, Group, Select, Stack, TextInput, Textarea } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
@@ -78,11 +79,11 @@ const useSaveProtection = (projectId: string, environments: readonly Project[]) 
 export function ProtectionForm({ projectId, current, access, environments = [] }: ProtectionFormProps) {
   const [formValues, setFormValues] = useState(current);
   const [hours, setHours] = useState(String(current.undoHours));
-  const [coversSecrets, setCoversSecrets] = useState(current.secrets ?? current.approvals === 0);
+  const [coversSecrets, setCoversSecrets] = useInputState(current.secrets ?? current.approvals === 0);
   const { toName, toApprover } = useApproverNames(projectId);
   const [editedApprovers, setEditedApprovers] = useState<string>();
   const approversText = editedApprovers ?? current.approvers?.map(toName).join('\n') ?? '';
-  const [includesEnvironments, setIncludesEnvironments] = useState(false);
+  const [includesEnvironments, setIncludesEnvironments] = useInputState(false);
   const save = useSaveProtection(projectId, includesEnvironments ? environments : []);
   const isProtected = formValues.approvals > 0;
   const isValidHours = /^\d+$/.test(hours) && Number(hours) <= maxUndoHours;
@@ -122,7 +123,7 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
               label="Protect secrets too"
               description="Rotating a secret requires the same approvals and stages as changing a config."
               checked={coversSecrets}
-              onChange={({ currentTarget }) => setCoversSecrets(currentTarget.checked)}
+              onChange={setCoversSecrets}
             />
             <Textarea
               label="Approvers"
@@ -157,7 +158,7 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
               .map(({ name, isProtected: isOn }) => `${name} is ${isOn ? '' : 'NOT '}protected.`)
               .join(' ')}
             checked={includesEnvironments}
-            onChange={({ currentTarget }) => setIncludesEnvironments(currentTarget.checked)}
+            onChange={setIncludesEnvironments}
           />
         )}
         {save.error && <ErrorAlert error={save.error} />}

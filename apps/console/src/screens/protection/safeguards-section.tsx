@@ -1,4 +1,5 @@
 import { Alert, Checkbox, Group, Stack } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
@@ -21,7 +22,7 @@ import { changeEach } from '../../shell/use-environments';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
 import { FormSection } from '../../ui/form-section';
-import { TextLink } from '../../ui/links';
+import { InlineLink } from '../../ui/links';
 import { QueryView } from '../../ui/query-view';
 import { UserText } from '../../ui/user-text';
 import { Form } from '../../ui/form';
@@ -73,14 +74,9 @@ const BlockedSchedules = ({ requests }: { readonly requests: readonly BlockedSch
     <ul className="changes">
       {requests.map(({ projectId, id: requestId, title }) => (
         <li key={`${projectId} ${requestId}`}>
-          <TextLink
-            to="/projects/$projectId/requests/$requestId"
-            params={{ projectId, requestId }}
-            underline="always"
-            inherit
-          >
+          <InlineLink to="/projects/$projectId/requests/$requestId" params={{ projectId, requestId }}>
             <UserText>{title}</UserText>
-          </TextLink>
+          </InlineLink>
         </li>
       ))}
     </ul>
@@ -111,9 +107,9 @@ interface FormProps extends SafeguardsProps {
 function SafeguardsForm({ projectId, environments, current, onBlocked }: FormProps) {
   const savedPlan = toPlan(current.defaultStages, current.checks);
   const [plan, setPlan] = useState(savedPlan);
-  const [requiresStages, setRequiresStages] = useState(current.stages !== null);
-  const [sizeGuard, setSizeGuard] = useState(current.sizeGuard);
-  const [includesEnvironments, setIncludesEnvironments] = useState(false);
+  const [requiresStages, setRequiresStages] = useInputState(current.stages !== null);
+  const [sizeGuard, setSizeGuard] = useInputState(current.sizeGuard);
+  const [includesEnvironments, setIncludesEnvironments] = useInputState(false);
   const save = useChange(
     async (requested: Settings) => {
       const blocked: BlockedSchedule[] = [];
@@ -146,7 +142,7 @@ function SafeguardsForm({ projectId, environments, current, onBlocked }: FormPro
           label="Require rollouts"
           description="Updates need stages that are at least as cautious as the required ones. Emergency changes, and undo within the undo window, are still published immediately."
           checked={requiresStages}
-          onChange={({ currentTarget }) => setRequiresStages(currentTarget.checked)}
+          onChange={setRequiresStages}
         />
         {requiresStages && <StageFields plan={plan} onChange={setPlan} error={save.error} />}
         <CheckFields plan={plan} onChange={setPlan} error={save.error} />
@@ -154,7 +150,7 @@ function SafeguardsForm({ projectId, environments, current, onBlocked }: FormPro
           label="Size guard"
           description="Asks for confirmation if a list, object or text of ten or more entries or lines loses over half of them, or doubles."
           checked={sizeGuard}
-          onChange={({ currentTarget }) => setSizeGuard(currentTarget.checked)}
+          onChange={setSizeGuard}
         />
         {environments.length > 0 && (
           <div>
@@ -162,7 +158,7 @@ function SafeguardsForm({ projectId, environments, current, onBlocked }: FormPro
               label="Also replace the safeguards of all environments"
               description="Otherwise each environment keeps its own:"
               checked={includesEnvironments}
-              onChange={({ currentTarget }) => setIncludesEnvironments(currentTarget.checked)}
+              onChange={setIncludesEnvironments}
             />
             <EnvironmentSafeguards environments={environments} />
           </div>
@@ -196,9 +192,9 @@ function EnvironmentSafeguards({ environments }: Pick<SafeguardsProps, 'environm
         const { data, error } = queries[index] ?? {};
         return (
           <li key={id}>
-            <TextLink to="/projects/$projectId/protection" params={{ projectId: id }} underline="always" inherit>
+            <InlineLink to="/projects/$projectId/protection" params={{ projectId: id }}>
               <UserText>{name}</UserText>
-            </TextLink>
+            </InlineLink>
             : {data ? summarizeSafeguards(data) : error ? `unknown. ${error.message}` : '…'}
           </li>
         );

@@ -1,6 +1,6 @@
 import { Alert, Button, Checkbox, Group, Modal, Stack, Text } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { queryOptions, useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
 import { pluralize } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
@@ -10,7 +10,7 @@ import { useChange } from '../../ui/use-change';
 import type { DraftKey } from '../../editing/document/drafts';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
-import { TextLink } from '../../ui/links';
+import { InlineLink } from '../../ui/links';
 import { QueryView } from '../../ui/query-view';
 import { UserText } from '../../ui/user-text';
 
@@ -39,7 +39,7 @@ interface EraseDialogProps {
 /** Previews an erasure with a dry run, and afterwards stays open to list the copies that remain. */
 export function EraseDialog({ config, version, onClose }: EraseDialogProps) {
   const { projectId, key } = config;
-  const [includesCopies, setIncludesCopies] = useState(false);
+  const [includesCopies, setIncludesCopies] = useInputState(false);
   const erase = useChange(
     (versions: readonly number[], header) =>
       dataOf(api.POST(route, { params: { path: config, header }, body: { versions: [...versions] } })),
@@ -80,7 +80,7 @@ export function EraseDialog({ config, version, onClose }: EraseDialogProps) {
           <Checkbox
             label={`Also erase the copies in ${formatVersions(otherVersions)}`}
             checked={includesCopies}
-            onChange={({ currentTarget }) => setIncludesCopies(currentTarget.checked)}
+            onChange={setIncludesCopies}
           />
         )}
         {hasCode(preview.error, 'version-in-use') ? (
@@ -180,20 +180,18 @@ function Copy({
     <li>
       <UserText>{[projectName ?? projectId, environment].filter(Boolean).join('/')}</UserText>:{' '}
       {requestId === null ? (
-        <TextLink
+        <InlineLink
           to="/projects/$projectId/configs/$key"
           params={{ projectId, key }}
           search={{ tab: 'history' }}
           target="_blank"
-          underline="always"
-          inherit
         >
           version {version}
-        </TextLink>
+        </InlineLink>
       ) : (
-        <TextLink to="/requests/$requestId" params={{ requestId }} target="_blank" underline="always" inherit>
+        <InlineLink to="/requests/$requestId" params={{ requestId }} target="_blank">
           {copy.commentId !== undefined && 'a comment on '}change request {requestId.slice(0, 8)}
-        </TextLink>
+        </InlineLink>
       )}{' '}
       {copy.returnsOnExpiry
         ? 'publishes one of the values again when it expires'

@@ -1,8 +1,7 @@
 import { Checkbox, Group, Stack, TextInput } from '@mantine/core';
-import { useDisclosure } from '@mantine/hooks';
+import { useInputState, useDisclosure } from '@mantine/hooks';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
-import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
@@ -13,7 +12,7 @@ import { changeEach, useEnvironments } from '../../shell/use-environments';
 import { ChangeButton } from '../../ui/change-button';
 import { ConfirmDialog } from '../../ui/confirm-dialog';
 import { ErrorAlert } from '../../ui/error-alert';
-import { TextLink } from '../../ui/links';
+import { InlineLink } from '../../ui/links';
 import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import { UserText } from '../../ui/user-text';
@@ -56,10 +55,10 @@ export function RetentionScreen() {
 
 function RetentionForm({ projectId, current }: { readonly projectId: string; readonly current: Policy }) {
   const environments = useEnvironments(projectId);
-  const [isOn, setIsOn] = useState(current.versions !== null);
-  const [versions, setVersions] = useState(String(current.versions ?? 100));
-  const [days, setDays] = useState(String(current.days ?? 30));
-  const [includesEnvironments, setIncludesEnvironments] = useState(false);
+  const [isOn, setIsOn] = useInputState(current.versions !== null);
+  const [versions, setVersions] = useInputState(String(current.versions ?? 100));
+  const [days, setDays] = useInputState(String(current.days ?? 30));
+  const [includesEnvironments, setIncludesEnvironments] = useInputState(false);
   const [isConfirming, dialog] = useDisclosure();
   const policy = isOn ? { versions: Number(versions), days: Number(days) } : { versions: null, days: null };
   const save = useChange(
@@ -81,27 +80,29 @@ function RetentionForm({ projectId, current }: { readonly projectId: string; rea
           label="Prune old versions"
           description="Versions that are in use, such as the base of an environment, are always kept. Turning this off does not restore pruned contents."
           checked={isOn}
-          onChange={({ currentTarget }) => setIsOn(currentTarget.checked)}
+          onChange={setIsOn}
         />
         {isOn && (
           <>
             <TextInput
               type="number"
               required
+              withAsterisk
               min={1}
               label="Versions to keep"
               description="Each config keeps this many of its newest versions. Undoing the last change needs at least 2."
               value={versions}
-              onChange={({ currentTarget }) => setVersions(currentTarget.value)}
+              onChange={setVersions}
             />
             <TextInput
               type="number"
               required
+              withAsterisk
               min={0}
               label="Days to keep"
               description="It also keeps every content that was current within this many days."
               value={days}
-              onChange={({ currentTarget }) => setDays(currentTarget.value)}
+              onChange={setDays}
             />
           </>
         )}
@@ -111,7 +112,7 @@ function RetentionForm({ projectId, current }: { readonly projectId: string; rea
               label="Also replace the policy of all environments"
               description="Otherwise each environment keeps its own:"
               checked={includesEnvironments}
-              onChange={({ currentTarget }) => setIncludesEnvironments(currentTarget.checked)}
+              onChange={setIncludesEnvironments}
             />
             <ul className="changes hint" style={{ paddingInlineStart: '2rem' }}>
               {environments.map((environment) => (
@@ -149,9 +150,9 @@ function EnvironmentPolicy({ environment: { id, name } }: { readonly environment
   const { data, error } = useQuery(retentionQuery(id));
   return (
     <li>
-      <TextLink to="/projects/$projectId/retention" params={{ projectId: id }} underline="always" inherit>
+      <InlineLink to="/projects/$projectId/retention" params={{ projectId: id }}>
         <UserText>{name}</UserText>
-      </TextLink>
+      </InlineLink>
       : {data ? describePolicy(data) : error ? `unknown. ${error.message}` : '…'}
     </li>
   );

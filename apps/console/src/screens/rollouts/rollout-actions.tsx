@@ -1,4 +1,5 @@
 import { Text, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useEffect, useRef, useState } from 'react';
 import type { ChangeRequestDetail } from '../../api/change-requests';
 import { api, dataOf } from '../../api/client';
@@ -106,7 +107,7 @@ interface EndDialogProps {
 }
 
 function EndDialog({ rollout: { requestId, projectId }, action, areStagesRequired, onClose }: EndDialogProps) {
-  const [text, setText] = useState('');
+  const [text, setText] = useInputState('');
   const control = useControl(requestId, onClose);
   const isRejectedForStages = hasCode(control.error, 'stages-required');
   const isEmergency = action === 'finish' && (areStagesRequired || isRejectedForStages);
@@ -136,7 +137,7 @@ function EndDialog({ rollout: { requestId, projectId }, action, areStagesRequire
         maxLength={500}
         data-autofocus
         value={text}
-        onChange={({ currentTarget }) => setText(currentTarget.value)}
+        onChange={setText}
       />
     </FormDialog>
   );

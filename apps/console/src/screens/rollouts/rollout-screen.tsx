@@ -11,7 +11,7 @@ import type { Rollout } from '../../api/rollouts';
 import { Empty } from '../../ui/empty';
 import { ErrorAlert } from '../../ui/error-alert';
 import { formatIgnored } from '../../editing/publishing/stages/ignored-signals';
-import { TextLink } from '../../ui/links';
+import { TextLink, InlineLink } from '../../ui/links';
 import { Screen } from '../../ui/screen';
 import { RolloutStatus } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
@@ -69,14 +69,9 @@ function RolloutView({ rollout, refreshError }: { readonly rollout: Rollout; rea
             <RequestProject projectId={projectId} />
           </span>
           <RolloutByline rollout={rollout} />
-          <TextLink
-            to="/projects/$projectId/requests/$requestId"
-            params={{ projectId, requestId }}
-            underline="always"
-            inherit
-          >
+          <InlineLink to="/projects/$projectId/requests/$requestId" params={{ projectId, requestId }}>
             View change request
-          </TextLink>
+          </InlineLink>
         </div>
       }
     >

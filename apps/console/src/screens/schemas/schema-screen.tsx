@@ -1,4 +1,5 @@
 import { Button, Group, Skeleton, Stack, TextInput, Title } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQuery, useInfiniteQuery } from '@tanstack/react-query';
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
 import { useCallback, useEffect, useState } from 'react';
@@ -164,7 +165,7 @@ function PublishSchema({ current: { id: schemaId, version }, editSession, draft,
   const { text, parsed, isInputComplete } = draft;
   /** The version that the edit is based on, so that publishing cannot overwrite a newer one. */
   const base = useSubject(editSession.base);
-  const [note, setNote] = useState('');
+  const [note, setNote] = useInputState('');
   const [impact, setImpact] = useState(noImpact);
   const isChanged = parsed.root !== undefined && !matchesBase;
   const save = useChange(
@@ -217,7 +218,7 @@ function PublishSchema({ current: { id: schemaId, version }, editSession, draft,
           className="grow"
           maxLength={500}
           value={note}
-          onChange={(event) => setNote(event.currentTarget.value)}
+          onChange={setNote}
         />
         {!matchesBase && (
           <Button variant="subtle" color="gray" onClick={() => editSession.discard()}>

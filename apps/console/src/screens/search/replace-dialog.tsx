@@ -3,9 +3,9 @@ import { Alert, Button, Checkbox, Group, Modal, Stack, TextInput } from '@mantin
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { UserText } from '../../ui/user-text';
 import { PublishItems } from '../drafts/publish-items';
 import { Form } from '../../ui/form';
+import { TextList } from '../../ui/text-list';
 
 interface ReplaceDialogProps {
   /** The current search query. */
@@ -47,14 +47,7 @@ const maxListedMatches = 10;
 const PartialMatches = ({ matches }: { matches: readonly PartialMatch[] }) =>
   matches.length > 0 && (
     <Alert color="orange" role="status" title="Some matches are part of a longer word or number">
-      <ul className="changes">
-        {matches.slice(0, maxListedMatches).map(({ projectId, key, excerpt }) => (
-          <li key={`${projectId} ${key}`}>
-            <UserText isCode>{`${key}: ${excerpt}`}</UserText>
-          </li>
-        ))}
-        {matches.length > maxListedMatches && <li>and {matches.length - maxListedMatches} more</li>}
-      </ul>
+      <TextList items={matches.map(({ key, excerpt }) => `${key}: ${excerpt}`)} max={maxListedMatches} isCode />
       Select "Whole words only" to skip them.
     </Alert>
   );
@@ -75,7 +68,6 @@ export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
               label="Find"
               className="grow"
               required
-              withAsterisk={false}
               maxLength={200}
               data-autofocus={find === '' || undefined}
               value={input.find}

@@ -1,5 +1,6 @@
 import { isProductionName } from '@config-guardian/values';
 import { Checkbox, Stack, Text, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
 import { promote } from '../../api/promotions';
@@ -21,8 +22,8 @@ const protect = (projectId: string): Promise<unknown> =>
   });
 
 export function AddEnvironment({ parentId, onClose }: { parentId: string; onClose: () => void }) {
-  const [name, setName] = useState('');
-  const [shouldCopy, setShouldCopy] = useState(true);
+  const [name, setName] = useInputState('');
+  const [shouldCopy, setShouldCopy] = useInputState(true);
   const [protectionChoice, setProtectionChoice] = useState<boolean>();
   const shouldProtect = protectionChoice ?? isProductionName(name);
   const create = useChange(
@@ -66,16 +67,15 @@ export function AddEnvironment({ parentId, onClose }: { parentId: string; onClos
         label="Name"
         description="For example, staging or production. It gets its own API key, and the same members as the project."
         required
-        withAsterisk={false}
         data-autofocus
         value={name}
-        onChange={(event) => setName(event.currentTarget.value)}
+        onChange={setName}
       />
       <Checkbox
         label="Copy the values from base"
         description="Secrets are not copied. If base uses any, add them to the environment first, and promote afterwards."
         checked={shouldCopy}
-        onChange={({ currentTarget }) => setShouldCopy(currentTarget.checked)}
+        onChange={setShouldCopy}
       />
       <Checkbox
         label="Protect it"

@@ -37,7 +37,6 @@ export function ProjectForm({ project, onSaved }: { project: Project; onSaved?: 
           label="Name"
           description="After a rename, update the scripts and clients that use the name. The ID and API key stay the same."
           required
-          withAsterisk={false}
           data-autofocus
           value={name}
           onChange={({ currentTarget }) => setEdits({ ...edits, name: currentTarget.value })}

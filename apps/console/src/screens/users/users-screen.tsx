@@ -1,5 +1,5 @@
 import { Button, Checkbox, Group, PasswordInput, Skeleton, TextInput } from '@mantine/core';
-import { useDisclosure } from '@mantine/hooks';
+import { useInputState, useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
@@ -164,10 +164,10 @@ const UserRow = ({ user, onEdit, onDelete }: UserRowProps) => (
 );
 
 function CreateUser({ onClose }: { onClose: () => void }) {
-  const [email, setEmail] = useState('');
-  const [name, setName] = useState('');
-  const [password, setPassword] = useState('');
-  const [isAdmin, setIsAdmin] = useState(false);
+  const [email, setEmail] = useInputState('');
+  const [name, setName] = useInputState('');
+  const [password, setPassword] = useInputState('');
+  const [isAdmin, setIsAdmin] = useInputState(false);
   const create = useChange(
     (_input: undefined, header) =>
       dataOf(api.POST('/v1/users', { params: { header }, body: { email, password, isAdmin, ...(name && { name }) } })),
@@ -191,33 +191,24 @@ function CreateUser({ onClose }: { onClose: () => void }) {
         type="email"
         autoComplete="off"
         required
-        withAsterisk={false}
         data-autofocus
         value={email}
-        onChange={(event) => setEmail(event.currentTarget.value)}
+        onChange={setEmail}
       />
-      <TextInput
-        label="Name"
-        description="Optional"
-        autoComplete="off"
-        value={name}
-        onChange={(event) => setName(event.currentTarget.value)}
-      />
+      <TextInput label="Name" description="Optional" autoComplete="off" value={name} onChange={setName} />
       <PasswordInput
         label="Initial password"
         description="At least 8 characters. Ask the user to change it under “Sessions and tokens”."
         autoComplete="new-password"
         required
-        withAsterisk={false}
         value={password}
-        onChange={(event) => setPassword(event.currentTarget.value)}
-        visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
+        onChange={setPassword}
       />
       <Checkbox
         label="System administrator"
         description="Full access to every project"
         checked={isAdmin}
-        onChange={(event) => setIsAdmin(event.currentTarget.checked)}
+        onChange={setIsAdmin}
       />
     </FormDialog>
   );
@@ -232,9 +223,9 @@ interface EditUserProps {
 function EditUser({ user, onClose }: EditUserProps) {
   const { id: userId, email } = user;
   const { data: currentUser } = useQuery(currentUserQuery());
-  const [name, setName] = useState(user.name ?? '');
-  const [password, setPassword] = useState('');
-  const [isAdmin, setIsAdmin] = useState(user.isAdmin);
+  const [name, setName] = useInputState(user.name ?? '');
+  const [password, setPassword] = useInputState('');
+  const [isAdmin, setIsAdmin] = useInputState(user.isAdmin);
   const body = {
     ...(name !== (user.name ?? '') && { name: name || null }),
     ...(password && { password }),
@@ -265,7 +256,7 @@ function EditUser({ user, onClose }: EditUserProps) {
         autoComplete="off"
         data-autofocus
         value={name}
-        onChange={(event) => setName(event.currentTarget.value)}
+        onChange={setName}
       />
       {/* Users change their own password under “Sessions and tokens”, which also asks for the current one. */}
       {currentUser && currentUser.id !== userId && (
@@ -274,15 +265,14 @@ function EditUser({ user, onClose }: EditUserProps) {
           description="Use this to reset a lost password. It signs the user out everywhere. Ask them to change it under “Sessions and tokens”."
           autoComplete="new-password"
           value={password}
-          onChange={(event) => setPassword(event.currentTarget.value)}
-          visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
+          onChange={setPassword}
         />
       )}
       <Checkbox
         label="System administrator"
         description="Full access to every project"
         checked={isAdmin}
-        onChange={(event) => setIsAdmin(event.currentTarget.checked)}
+        onChange={setIsAdmin}
       />
     </FormDialog>
   );

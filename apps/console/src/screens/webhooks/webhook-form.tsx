@@ -1,5 +1,6 @@
 import { chatEventTypes, isChatFormat } from '@config-guardian/values';
 import { Checkbox, Radio, Stack, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
@@ -35,11 +36,11 @@ interface WebhookFormProps {
 
 /** The form for a webhook's URL, description, payload format and events. */
 export function WebhookForm({ projectId, initial, maskedUrl, label, onSubmit, isPending, error }: WebhookFormProps) {
-  const [url, setUrl] = useState(initial?.url ?? '');
-  const [description, setDescription] = useState(initial?.description ?? '');
+  const [url, setUrl] = useInputState(initial?.url ?? '');
+  const [description, setDescription] = useInputState(initial?.description ?? '');
   const [chosenEvents, setEvents] = useState<string[] | undefined>(initial?.events);
   const [chosenFormat, setFormat] = useState<string | undefined>(initial?.format);
-  const [chosenInclusion, setIncludeEnvironments] = useState(initial?.includeEnvironments);
+  const [chosenInclusion, setIncludeEnvironments] = useInputState(initial?.includeEnvironments);
   const { data: currentProject } = useQuery(projectQuery(projectId));
   const format = chosenFormat ?? (url.startsWith('https://hooks.slack.com/services/') ? 'slack' : 'standard');
   const events = chosenEvents ?? (isChatFormat(format) ? [...chatEventTypes] : ['config.changed']);
@@ -62,17 +63,11 @@ export function WebhookForm({ projectId, initial, maskedUrl, label, onSubmit, is
         description={maskedUrl && 'Hidden, because it is a credential. Leave it empty to keep it.'}
         placeholder={maskedUrl ?? 'https://example.com/hooks/config'}
         required={maskedUrl === undefined}
-        withAsterisk={false}
         data-autofocus
         value={url}
-        onChange={(event) => setUrl(event.currentTarget.value)}
+        onChange={setUrl}
       />
-      <TextInput
-        label="Description"
-        description="Optional"
-        value={description}
-        onChange={(event) => setDescription(event.currentTarget.value)}
-      />
+      <TextInput label="Description" description="Optional" value={description} onChange={setDescription} />
       <Radio.Group label="Format" value={format} onChange={setFormat}>
         <Stack gap="xs" mt="xs">
           <Radio value="standard" label="Standard JSON" />
@@ -94,7 +89,7 @@ export function WebhookForm({ projectId, initial, maskedUrl, label, onSubmit, is
             !includeEnvironments && environmentNames !== '' && `Changes in ${environmentNames} are NOT sent.`
           }
           checked={includeEnvironments}
-          onChange={(event) => setIncludeEnvironments(event.currentTarget.checked)}
+          onChange={setIncludeEnvironments}
         />
       )}
     </DialogForm>

@@ -25,6 +25,7 @@ import { describeTriggers } from './event-labels';
 import { WebhookState } from './webhook-state';
 import type { WebhookInput } from './webhook-form';
 import { WebhookForm } from './webhook-form';
+import { CredentialDialog } from '../../ui/form-dialog';
 
 export function WebhookScreen() {
   const { projectId, webhookId } = useParams({ from: '/projects/$projectId/webhooks/$webhookId' });
@@ -115,16 +116,15 @@ function WebhookDetails({ projectId, current }: { projectId: string; current: Ap
         </DeletionDialog>
       )}
       {isEditing && <EditWebhook webhook={current} onClose={editDialog.close} />}
-      <Modal
+      <CredentialDialog
         opened={rotateSecret.data !== undefined}
         onClose={rotateSecret.reset}
         title="New signing secret"
-        size="lg"
-        closeOnClickOutside={false}
-        closeOnEscape={false}
+
+        isRevealed
       >
         <SecretReveal secret={rotateSecret.data?.secret} onDone={rotateSecret.reset} />
-      </Modal>
+      </CredentialDialog>
     </Screen>
   );
 }

@@ -1,6 +1,6 @@
 import { Button, PasswordInput, Stack, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useMutation } from '@tanstack/react-query';
-import { useState } from 'react';
 import { login } from '../../api/login';
 import { ErrorAlert } from '../../ui/error-alert';
 import { Form } from '../../ui/form';
@@ -12,8 +12,8 @@ interface SignInFormProps {
 }
 
 export function SignInForm({ knownEmail = '', isSecondary = false }: SignInFormProps) {
-  const [email, setEmail] = useState(knownEmail);
-  const [password, setPassword] = useState('');
+  const [email, setEmail] = useInputState(knownEmail);
+  const [password, setPassword] = useInputState('');
   const signIn = useMutation({ mutationFn: () => login.signIn(email, password) });
   return (
     <Form onSubmit={() => signIn.mutate()}>
@@ -24,9 +24,8 @@ export function SignInForm({ knownEmail = '', isSecondary = false }: SignInFormP
           name="email"
           autoComplete="username"
           required
-          withAsterisk={false}
           value={email}
-          onChange={(event) => setEmail(event.currentTarget.value)}
+          onChange={setEmail}
           data-autofocus={(!isSecondary && knownEmail === '') || undefined}
           autoFocus={!isSecondary && knownEmail === ''}
         />
@@ -35,11 +34,9 @@ export function SignInForm({ knownEmail = '', isSecondary = false }: SignInFormP
           name="password"
           autoComplete="current-password"
           required
-          withAsterisk={false}
           value={password}
-          onChange={(event) => setPassword(event.currentTarget.value)}
+          onChange={setPassword}
           data-autofocus={(!isSecondary && knownEmail !== '') || undefined}
-          visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
         />
         {signIn.error && <ErrorAlert error={signIn.error} />}
         <Button type="submit" variant={isSecondary ? 'default' : 'filled'} loading={signIn.isPending} fullWidth>

@@ -1,7 +1,6 @@
 import { Alert, Center, Paper, Stack, Text, Title, Button, PasswordInput, TextInput } from '@mantine/core';
-import { useDocumentTitle } from '@mantine/hooks';
+import { useInputState, useDocumentTitle } from '@mantine/hooks';
 import { useMutation } from '@tanstack/react-query';
-import { useState } from 'react';
 import { login } from '../../api/login';
 import { useSubject } from '../../api/subject';
 import { hasDrafts } from '../../editing/document/drafts';
@@ -79,7 +78,7 @@ interface LinkAccountProps {
 
 /** Links an existing password user to their SSO identity, by asking for the password once. */
 function LinkAccount({ email, provider, onCancel }: LinkAccountProps) {
-  const [password, setPassword] = useState('');
+  const [password, setPassword] = useInputState('');
   const link = useMutation({
     mutationFn: () => login.link(password),
     onSuccess: (next) => location.assign(ssoUrl(undefined, next)),
@@ -97,11 +96,9 @@ function LinkAccount({ email, provider, onCancel }: LinkAccountProps) {
           label="Password"
           autoComplete="current-password"
           required
-          withAsterisk={false}
           autoFocus
           value={password}
-          onChange={(event) => setPassword(event.currentTarget.value)}
-          visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
+          onChange={setPassword}
         />
         {link.error && (
           <ErrorAlert

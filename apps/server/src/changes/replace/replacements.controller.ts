@@ -1,10 +1,9 @@
 import { Body, Controller, HttpCode, Post } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { Reads } from '../../common/http/api-docs';
+import { Reads, bodyProblems } from '../../common/http/api-docs';
 import { Ctx } from '../../common/http/decorators';
 import type { RequestContext } from '../../common/http/request-context';
 import { AllowApiTokens, Requires } from '../../storage/consensus/access.decorators';
-import { bodyProblems } from '../../content/schemas/body-problems';
 import { anyUser } from '../../access/users/users.permissions';
 import { ProposedReplacementDto, ReplaceDto } from './replacements.dto';
 import { ReplacementsService } from './replacements.service';

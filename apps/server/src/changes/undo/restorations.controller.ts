@@ -1,12 +1,11 @@
 import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiBearerAuth, ApiExtraModels, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { ProposedChangesDto } from './proposed-changes.dto';
-import { Reads } from '../../common/http/api-docs';
+import { Reads, bodyProblems } from '../../common/http/api-docs';
 import { Ctx } from '../../common/http/decorators';
 import type { RequestContext } from '../../common/http/request-context';
 import { AllowApiTokens, Requires } from '../../storage/consensus/access.decorators';
 import { projectRole } from '../../access/roles/roles.permissions';
-import { bodyProblems } from '../../content/schemas/body-problems';
 import { RestorationDto, RestoreDto } from './restorations.dto';
 import { RestorationsService } from './restorations.service';
 

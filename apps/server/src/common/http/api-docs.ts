@@ -17,15 +17,15 @@ const commonProblems: readonly ProblemCode[] = [
 /** Includes `forbidden`, because a backup token gets it on every route but one. */
 const authProblems: readonly ProblemCode[] = ['unauthenticated', 'token-expired', 'forbidden'];
 const readProblems: readonly ProblemCode[] = ['too-stale', 'index-not-reached'];
-const writeProblems: readonly ProblemCode[] = [
+/** The problems that a request body can cause. */
+export const bodyProblems: readonly ProblemCode[] = [
   'malformed-json',
   'request-timeout',
   'payload-too-large',
   'unsupported-media-type',
   'value-not-representable',
-  'outcome-unknown',
-  'idempotency-mismatch',
 ];
+const writeProblems: readonly ProblemCode[] = [...bodyProblems, 'outcome-unknown', 'idempotency-mismatch'];
 
 const consistencyParameters = applyDecorators(
   ApiQuery({

@@ -1,13 +1,12 @@
 import { Body, Controller, Get, HttpCode, Param, Post, Put, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { writePolicyProblems } from '../write-gate/write-policy.rules';
-import { PageOf, Reads, Writes } from '../../common/http/api-docs';
+import { PageOf, Reads, Writes, bodyProblems } from '../../common/http/api-docs';
 import { Ctx } from '../../common/http/decorators';
 import type { RequestContext } from '../../common/http/request-context';
 import { Created, WithEtag } from '../../common/http/response.interceptor';
 import { Executes, AllowApiTokens, CheckedAgainOnApply, Requires } from '../../storage/consensus/access.decorators';
 import { projectRole } from '../../access/roles/roles.permissions';
-import { bodyProblems } from '../schemas/body-problems';
 import { ContentDto, VerdictDto } from '../schemas/schemas.dto';
 import { createConfig } from './commands/create-config.command';
 import { updateConfig } from './commands/update-config.command';

@@ -1,4 +1,11 @@
-import { canonicalText, isJsonObject, getOwnField, parseStored, setOwnField } from '@config-guardian/values';
+import {
+  canonicalText,
+  isJsonObject,
+  getOwnField,
+  parseStored,
+  setOwnField,
+  metadataKeywords,
+} from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 
 /** JSON Schema keywords that either ignore field values or constrain each field independently. */
@@ -7,13 +14,7 @@ const safeKeywords: ReadonlySet<string> = new Set([
   '$id',
   'id',
   '$comment',
-  'title',
-  'description',
-  'default',
-  'examples',
-  'deprecated',
-  'readOnly',
-  'writeOnly',
+  ...metadataKeywords,
   'type',
   'properties',
   'required',

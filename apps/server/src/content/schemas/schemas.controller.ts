@@ -1,7 +1,7 @@
 import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { Created, WithEtag } from '../../common/http/response.interceptor';
-import { PageOf, Reads, Writes } from '../../common/http/api-docs';
+import { PageOf, Reads, Writes, bodyProblems } from '../../common/http/api-docs';
 import { Ctx } from '../../common/http/decorators';
 import type { RequestContext } from '../../common/http/request-context';
 import { Executes, AllowApiTokens, Requires } from '../../storage/consensus/access.decorators';
@@ -17,7 +17,6 @@ import {
   VerdictDto,
   WrittenSchemaDto,
 } from './schemas.dto';
-import { bodyProblems } from './body-problems';
 import { schemaEtag } from './schema.rules';
 import { SchemasService } from './schemas.service';
 import { VersionsQuery } from './version-page';

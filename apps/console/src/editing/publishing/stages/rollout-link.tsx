@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { RolloutSummary } from '../../../api/rollouts';
-import { TextLink } from '../../../ui/links';
+import { InlineLink } from '../../../ui/links';
 
 export type RolloutRef = Pick<RolloutSummary, 'projectId' | 'requestId'>;
 
@@ -9,9 +9,7 @@ export const toRollout = ({ projectId, requestId }: RolloutRef) =>
   ({ to: '/projects/$projectId/requests/$requestId/rollout', params: { projectId, requestId } }) as const;
 
 export const RolloutLink = ({ rollout, children }: { readonly rollout: RolloutRef; readonly children: ReactNode }) => (
-  <TextLink {...toRollout(rollout)} underline="always" inherit>
-    {children}
-  </TextLink>
+  <InlineLink {...toRollout(rollout)}>{children}</InlineLink>
 );
 
 export function describeProgress({ state, stage, stages }: RolloutSummary): string {

@@ -10,6 +10,7 @@ import { Icon } from '../../../ui/icons';
 import { UserText } from '../../../ui/user-text';
 import { describeProgress, RolloutLink } from './rollout-link';
 import { formatStages, planErrorsOf } from './rollout-plan';
+import { TextList } from '../../../ui/text-list';
 
 const keywords = ['stages-required', 'rollout-running', 'suspicious-change'] as const;
 type Keyword = (typeof keywords)[number];
@@ -68,13 +69,7 @@ export function SafeguardNotices({ state }: { readonly state: ReturnType<typeof 
       {rolloutConflicts.length > 0 && <RolloutConflict rolloutIds={rolloutConflicts} />}
       {sizeWarnings.length > 0 && (
         <Alert color="orange" icon={<Icon name="alert" />} role="alert" title="This change is unusually large">
-          <ul className="changes">
-            {sizeWarnings.map((message) => (
-              <li key={message}>
-                <UserText>{message}</UserText>
-              </li>
-            ))}
-          </ul>
+          <TextList items={sizeWarnings} />
           <Checkbox
             mt="xs"
             label="This is intended"

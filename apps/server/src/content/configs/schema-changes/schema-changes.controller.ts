@@ -1,14 +1,13 @@
 import { Body, Controller, Delete, HttpCode, Param, Post, Put, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { WithEtag } from '../../../common/http/response.interceptor';
-import { Reads, Writes } from '../../../common/http/api-docs';
+import { Reads, Writes, bodyProblems } from '../../../common/http/api-docs';
 import { Ctx } from '../../../common/http/decorators';
 import { ApiDeletionPreview } from '../../../common/http/deletion-preview';
 import { OptionalBody, ApiOptionalBody } from '../../../common/http/validation/optional-body';
 import type { RequestContext } from '../../../common/http/request-context';
 import { Executes, AllowApiTokens, Requires } from '../../../storage/consensus/access.decorators';
 import { restoreSchema } from '../../schemas/commands/restore-schema.command';
-import { bodyProblems } from '../../schemas/body-problems';
 import { DeletionBody, DeletionQuery, ExpectedVersionQuery } from '../../schemas/expected-version';
 import type { DeletionOptions } from '../../schemas/expected-version';
 import { schemaEtag } from '../../schemas/schema.rules';

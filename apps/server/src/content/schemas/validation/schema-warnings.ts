@@ -1,4 +1,4 @@
-import { appendToken, isJsonObject, spellingDistance } from '@config-guardian/values';
+import { appendToken, isJsonObject, spellingDistance, metadataKeywords } from '@config-guardian/values';
 import { shortenError } from '../../../common/problems/input-errors';
 import { drafts } from './validation.types';
 import type { ValidationError } from './validation.types';
@@ -26,13 +26,7 @@ const annotationKeywords: ReadonlySet<string> = new Set([
   '$recursiveRef',
   'definitions',
   '$defs',
-  'title',
-  'description',
-  'default',
-  'examples',
-  'deprecated',
-  'readOnly',
-  'writeOnly',
+  ...metadataKeywords,
   'contentMediaType',
   'contentEncoding',
   'contentSchema',

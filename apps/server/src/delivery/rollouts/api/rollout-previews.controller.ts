@@ -1,11 +1,10 @@
 import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { projectRole } from '../../../access/roles/roles.permissions';
-import { Reads } from '../../../common/http/api-docs';
+import { Reads, bodyProblems } from '../../../common/http/api-docs';
 import { Ctx } from '../../../common/http/decorators';
 import type { RequestContext } from '../../../common/http/request-context';
 import { LongRunning } from '../../../common/http/response.interceptor';
-import { bodyProblems } from '../../../content/schemas/body-problems';
 import { AllowApiTokens, Requires } from '../../../storage/consensus/access.decorators';
 import { PreviewRolloutDto, RolloutPreviewDto } from './rollouts.dto';
 import { RolloutsService } from './rollouts.service';
