@@ -15,7 +15,7 @@ import { Icon } from '../../ui/icons';
 import { ButtonLink, InlineLink } from '../../ui/links';
 import { UserText } from '../../ui/user-text';
 import { ConnectionStatus } from '../api-key/connection-status';
-import { NewProjectForm } from '../projects/create-project';
+import { NewProjectForm } from '../projects/new-project-form';
 import './setup-checklist.css';
 
 const ImportConfigsDialog = lazy(async () => ({

@@ -3,7 +3,7 @@ import { useInputState } from '@mantine/hooks';
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { type ProjectFamily, useProjectFamily } from '../../ui/project-family';
-import { DialogForm } from '../../ui/form-dialog';
+import { DialogForm } from '../../ui/form';
 import { UserText } from '../../ui/user-text';
 import { EnvironmentSelect } from './environment-select';
 import { formatOptions } from './file-formats';

@@ -6,7 +6,7 @@ import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { projectQuery } from '../../api/queries';
 import { useEnvironments } from '../../shell/use-environments';
-import { DialogForm } from '../../ui/form-dialog';
+import { DialogForm } from '../../ui/form';
 import type { EventType } from './event-labels';
 import { eventLabels } from './event-labels';
 
