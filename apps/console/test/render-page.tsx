@@ -8,6 +8,7 @@ import type { ReactNode } from 'react';
 import type { User } from '../src/api/login';
 import { login } from '../src/api/login';
 import { dismissAllNotices } from '../src/ui/notices';
+import { theme } from '../src/ui/theme';
 
 // Disable React's `act` environment, so that the page updates whenever data loads, as in a real browser. Tests wait
 // for what they expect, with a timeout that suits a busy machine.
@@ -24,7 +25,7 @@ export function renderPage(ui: ReactNode): Rendered {
   dismissAllNotices();
   const queryClient = new QueryClient({ defaultOptions: { queries: { retry: false } } });
   const page = render(
-    <MantineProvider env="test">
+    <MantineProvider env="test" theme={theme}>
       <QueryClientProvider client={queryClient}>{ui}</QueryClientProvider>
     </MantineProvider>,
   );
