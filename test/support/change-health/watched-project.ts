@@ -53,8 +53,8 @@ export class WatchedProject {
     return [...this.windows.values()].at(-1)!;
   }
 
-  publish(key = 'checkout'): number {
-    const change = { index: this.#changes.length, at: this.now, keys: [key] };
+  publish(key = 'checkout', ...otherKeys: string[]): number {
+    const change = { index: this.#changes.length, at: this.now, keys: [key, ...otherKeys] };
     this.#changes.push(change);
     this.noted.note(change);
     return change.index;

@@ -16,16 +16,20 @@ import type { Failure, HealthWindow, WatchedApp } from './window.rules';
 /** A baseline's failure share is at most this far above a share that the app has shown since. */
 const maxStaleShare = 0.1;
 
+/** The crashes that halted a rollout must not make crashes look normal. */
+const isUsual = (process: WatchedProcess): boolean => process.isConnected || !isInRollout(process, process.lastSeenAt);
+
+/** A process that has ended since then was still running. */
+function rewindTo(at: number, process: WatchedProcess): WatchedProcess {
+  const wasRunning = process.lastSeenAt + clockToleranceMs >= at;
+  if (wasRunning) return { ...process, lastSeenAt: at, isConnected: true, hasLeft: false };
+  return { ...process, hasLeft: hasLeftCleanly(process) };
+}
+
 /** Notes whether the app's processes kept ending before the window, as those of a cron job or a crash loop do. */
 export function openApp(app: string, processes: readonly WatchedProcess[], { startedAt }: HealthWindow): WatchedApp {
-  const atStart = processes
-    .filter((process) => process.startedAt < startedAt && !isInRollout(process, process.lastSeenAt))
-    .map((process) =>
-      process.lastSeenAt + clockToleranceMs >= startedAt
-        ? { ...process, lastSeenAt: startedAt, isConnected: true, hasLeft: false }
-        : { ...process, hasLeft: hasLeftCleanly(process) },
-    );
-  const { running, ended } = splitByEnd(atStart);
+  const earlier = processes.filter((process) => process.startedAt < startedAt);
+  const { running, ended } = splitByEnd(earlier.filter(isUsual).map((process) => rewindTo(startedAt, process)));
   const endedYoung = ended.filter((process) => process.lastSeenAt - process.startedAt < youthMs);
   const { earlierLossRate, isShortLived } = summarizePast(endedYoung, running, startedAt);
   return { app, earlierLossRate, isShortLived, work: [], failures: [] };

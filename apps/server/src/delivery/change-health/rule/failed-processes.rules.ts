@@ -1,8 +1,9 @@
 // Finds the failures that no counter shows: processes that crash, hang or exit, and values that they could not apply.
+import type { Finding } from '../../rollouts/rule/comparison.rules';
 import { groupBy, heardAtOf, instancesOf, isLive, isSilent, silentAfterMs } from '../../rollouts/rule/evidence.rules';
 import type { ObservedProcess } from '../../rollouts/rule/evidence.rules';
 import { judgeExits } from '../../rollouts/rule/exits.rules';
-import { findLosses, judgeLosses, replacementMs } from '../../rollouts/rule/losses.rules';
+import { earlyMs, findLosses, judgeLosses, replacementMs } from '../../rollouts/rule/losses.rules';
 import type { AppView, Loss } from '../../rollouts/rule/losses.rules';
 import { clockToleranceMs, followsAny } from './evidence.rules';
 import { workedUntil } from './stage.rules';
@@ -62,9 +63,34 @@ export function findMissing(view: AppView): readonly ObservedProcess[] {
     .filter((holder) => now - holder.lastSeenAt > 2 * clockToleranceMs || now - heardAtOf(holder) > silentAfterMs / 2);
 }
 
+/** Returns whether most instances were lost within one report of each other, or none is left. */
+function isMassLoss(view: AppView, losses: readonly Loss[]): boolean {
+  const live = holdersOf(view).filter((holder) => isLive(holder, view.now));
+  const size = instancesOf([...live, ...losses.filter(({ isReplaced }) => !isReplaced)]).length;
+  const countAround = ({ at }: Loss): number => losses.filter((other) => Math.abs(other.at - at) <= reportMs).length;
+  return live.length === 0 || losses.some((loss) => countAround(loss) > size / 2);
+}
+
+/** In this view no loss is sudden, and every process has been at risk for the whole window. */
+function withoutChangeTimes(view: AppView): AppView {
+  const longAgo = view.rollout.startedAt - 2 * earlyMs;
+  return { ...view, processes: view.processes.map((it) => ({ ...it, roleSince: Math.max(it.startedAt, longAgo) })) };
+}
+
+/**
+ * A redeployment without goodbyes loses a few processes soon after any change, and no controls show that this is normal.
+ * So timing counts only in a mass loss. Other losses must repeat, or stay unreplaced.
+ */
+function weighLosses(view: AppView): { losses: readonly Loss[]; findings: readonly Finding[] } {
+  const timed = findLosses(view);
+  if (timed.length === 0) return { losses: [], findings: [] };
+  const untimedView = withoutChangeTimes(view);
+  const losses = isMassLoss(view, timed) ? timed : findLosses(untimedView);
+  return { losses, findings: judgeLosses(untimedView, losses) };
+}
+
 export function findEndedProcesses(context: AppContext, view: AppView): readonly Symptom[] {
-  const losses = findLosses(view);
-  const findings = judgeLosses(view, losses);
+  const { losses, findings } = weighLosses(view);
   const isConclusive = findings.some((finding) => finding.isConclusive);
   const isRecent = losses.some(({ at }) => view.now - at <= replacementMs);
   if (isConclusive || (findings.length > 0 && isRecent))

@@ -5,7 +5,6 @@ import { minSampleSize } from '../../rollouts/rule/baseline.rules';
 import { wholeApp } from '../../rollouts/rule/comparison.rules';
 import type { Count } from '../../rollouts/rule/counters.rules';
 import { scoreSamples } from '../../rollouts/rule/debt.rules';
-import { groupBy } from '../../rollouts/rule/evidence.rules';
 import { isSuspicious, judgeFailedWork, newLeaderWatchMs } from '../../rollouts/rule/failures.rules';
 import { stepApp } from '../../rollouts/rule/ledger.rules';
 import type { AppView } from '../../rollouts/rule/losses.rules';
@@ -17,6 +16,7 @@ import type { StepWork } from './samples.rules';
 import { isInRollout } from './stage.rules';
 import type { AppContext, Symptom } from './stage.rules';
 import { counterPeriods, reportMs } from './window.rules';
+import type { NotedChange } from './window.rules';
 
 /** A run of failed work. */
 interface Onset {
@@ -47,6 +47,7 @@ export interface TrackStep extends StepWork {
   readonly hasNewChange: boolean;
 }
 
+const { recentMs } = counterPeriods;
 export const priorFailureShare = 0.2;
 const minPriorFailures = 3;
 /** A smaller debt is everyday noise, and must not date a later failure. */
@@ -54,25 +55,36 @@ const onsetDebt = 0.5;
 const minCalmMs = 2 * reportMs;
 
 /** The baseline of ten minutes hides a fresh incident, so clients also report the 20 s before the newest change. */
-export function findPriorFailures({ app, window, processes, changes }: AppContext): readonly PriorFailure[] {
-  const reporters = processes.filter(({ report }) => report?.counters);
-  return [...groupBy(reporters, ({ report }) => String(report?.change)).values()].flatMap((group) => {
-    const change = changes.findLast(({ index }) => index === group[0].report?.change);
-    if (!change) return [];
-    const from = change.at - counterPeriods.recentMs;
-    if (from < (app.clearedAt ?? -Infinity)) return [];
-    const recent = group.flatMap((it) => (isInRollout(it, from) ? [] : (it.report?.counters?.recent ?? [])));
-    return signalsIn(recent).flatMap((signal) => {
+export function findPriorFailures(context: AppContext): readonly PriorFailure[] {
+  const { app, processes, changes } = context;
+  const reported = new Set(processes.map(({ report }) => report?.change));
+  const followsRecovery = ({ at }: NotedChange): boolean => at - recentMs < (app.clearedAt ?? -Infinity);
+  return changes
+    .filter((change) => reported.has(change.index) && !followsRecovery(change))
+    .flatMap((change) => findFailuresBefore(change, context));
+}
+
+function findFailuresBefore(change: NotedChange, context: AppContext): readonly PriorFailure[] {
+  const recent = context.processes
+    .filter((process) => process.report?.change === change.index && !isInRollout(process, change.at - recentMs))
+    .flatMap(({ report }) => report?.counters?.recent ?? []);
+  return signalsIn(recent)
+    .filter(isFailureSignal)
+    .flatMap((signal) => {
       const { all, bad } = sumWork(signal, recent);
-      if (!isFailureSignal(signal) || bad < Math.max(minPriorFailures, priorFailureShare * all)) return [];
-      // Of several changes in the window's first seconds, clients may hear only of the last one.
-      const minDurationMs = (bad / all) * counterPeriods.recentMs;
-      const precedesWindow =
-        change.at - minDurationMs + reportMs / 2 < window.startedAt && (app.before?.[signal]?.bad ?? 0) >= bad / 2;
-      const onsetAt = Math.min(change.at, precedesWindow ? window.startedAt : Infinity) - 1;
-      return { signal, onsetAt, count: { all, bad } };
+      if (bad < Math.max(minPriorFailures, priorFailureShare * all)) return [];
+      const prior = { signal, onsetAt: change.at - 1, count: { all, bad } };
+      return precedesWindow(prior, context)
+        ? { ...prior, onsetAt: Math.min(change.at, context.window.startedAt) - 1 }
+        : prior;
     });
-  });
+}
+
+/** Of several changes in a window's first seconds, the leader may get the preceding counts of only the last one. */
+function precedesWindow({ signal, onsetAt, count }: PriorFailure, { app, window }: AppContext): boolean {
+  const minDurationMs = (count.bad / count.all) * recentMs;
+  const isInBaseline = (app.before?.[signal]?.bad ?? 0) >= count.bad / 2;
+  return isInBaseline && onsetAt - minDurationMs < window.startedAt - reportMs / 2;
 }
 
 const hasEnded = ({ lastBadAt, badCount, goodCount }: Onset, now: number): boolean =>
@@ -81,13 +93,17 @@ const hasEnded = ({ lastBadAt, badCount, goodCount }: Onset, now: number): boole
 /** A change that follows the end of a run starts without its debt, so that a new failure is early and has its own onset. */
 function forgetEndedRun(track: Track, { readChanges, window }: AppContext): Track {
   const { scorecard, onset } = track;
-  if (!onset) return scorecard.episode ? { ...track, scorecard: { ...scorecard, episode: undefined } } : track;
-  const hasChangedSince = (readChanges.at(-1)?.at ?? -Infinity) > onset.lastBadAt - reportMs;
+  // An episode of mere noise would make the next failure look late, and dilute its counts.
+  if (!onset) return { ...track, scorecard: withoutEpisode(scorecard, scorecard.holders.debt) };
+  if (!hasEnded(onset, window.observedUntil)) return track;
+
+  const hasChangedSince = readChanges.some(({ at }) => at > onset.lastBadAt - reportMs);
   const isRepaid = scorecard.holders.debt < onsetDebt;
-  if (!hasEnded(onset, window.observedUntil) || !(hasChangedSince || isRepaid)) return track;
-  const holders = { ...scorecard.holders, debt: 0 };
-  return { scorecard: { ...scorecard, holders, episode: undefined }, endedAt: onset.lastBadAt };
+  return hasChangedSince || isRepaid ? { scorecard: withoutEpisode(scorecard, 0), endedAt: onset.lastBadAt } : track;
 }
+
+const withoutEpisode = (scorecard: Scorecard, debt: number): Scorecard =>
+  scorecard.episode ? { ...scorecard, holders: { ...scorecard.holders, debt }, episode: undefined } : scorecard;
 
 export function stepTracks(
   previous: readonly Track[],
@@ -136,7 +152,7 @@ export function inheritedSuspicionOf({ app, window, watchedSince, now }: AppCont
 function backdate(track: Track, { priorFailures }: TrackStep): Track {
   const { scorecard, onset, endedAt = -Infinity } = track;
   const prior = priorFailures.find(
-    ({ signal, onsetAt }) => signal === scorecard.signal && onsetAt - counterPeriods.recentMs > endedAt,
+    ({ signal, onsetAt }) => signal === scorecard.signal && onsetAt - recentMs > endedAt,
   );
   if (!prior || prior.onsetAt >= (onset?.at ?? Infinity)) return track;
   const run = onset ?? { lastBadAt: prior.onsetAt, badCount: prior.count.bad, goodCount: 0 };
@@ -157,10 +173,13 @@ export function findFailedWork(
     if (!onset || hasEnded(onset, now)) return [];
     const { signal } = scorecard;
     const group = scorecard.group === wholeApp ? undefined : scorecard.group;
-    const failure = { signal, group, onsetAt: onset.at, before: app.before?.[signal] };
+    // A group can appear during a failure of its app.
+    const ofApp = tracks.find((track) => track.scorecard.signal === signal && track.scorecard.group === wholeApp);
+    const onsetAt = Math.min(onset.at, ofApp?.onset?.at ?? Infinity);
+    const failure = { signal, group, onsetAt, before: app.before?.[signal] };
     // The waits protect changes from blame, so a failure that precedes them all needs none.
     const prior = priorFailures.find((it) => it.signal === signal);
-    if (prior && changes.every(({ at }) => at > onset.at))
+    if (prior && changes.every(({ at }) => at > onsetAt))
       return { failure: { ...failure, after: prior.count }, isConclusive: true, changes };
     if (!isSuspicious(scorecard, view.rollout)) return [];
     const isConclusive = judgeFailedWork(view, [scorecard]).some((finding) => finding.isConclusive);

@@ -1,10 +1,11 @@
 // Derives the health of one change from the windows that cover its ten minutes. A change is `no-harm-seen` only on
 // evidence: an app that uses it has worked well, and nothing is missing or suspicious.
+import { listNames } from '../../../common/problems/list-names';
 import { minSampleSize } from '../../rollouts/rule/baseline.rules';
 import type { Count } from '../../rollouts/rule/counters.rules';
 import { groupBy } from '../../rollouts/rule/evidence.rules';
 import { describeFailure, describePriorFailure } from './messages.rules';
-import { maxPauseMs } from './samples.rules';
+import { maxOfferedKeyBytes, maxOfferedKeys } from './noted-changes';
 import { isOngoing, maxApps, maxOvertimeMs, maxSuspects, reportMs, wasFailingAt, watchMs } from './window.rules';
 import type { Failure, HealthWindow, NotedChange, Period, WatchedApp, WorkPeriod } from './window.rules';
 
@@ -59,7 +60,11 @@ interface Watch extends NotedChange {
   readonly until: number;
   /** Whether a window may still add evidence. */
   readonly isOpen: boolean;
+  /** Whether the ten minutes are still being watched. */
   readonly isRunning: boolean;
+  /** Whether the leader's current state is missing from a running watch. */
+  readonly isStale: boolean;
+  readonly windows: readonly HealthWindow[];
 }
 
 const minHealthyMs = watchMs / 2;
@@ -88,8 +93,16 @@ export function healthOf(
     suspects: [...new Set(suspects)].slice(0, maxSuspects),
     apps: all.flatMap(toAppHealth),
     healthyMs: Math.min(...deciding.map(({ healthyMs }) => healthyMs)),
-    message: first.message,
+    message: first.message + (first.healthyMs > 0 ? describeUnmeasured(all) : ''),
   };
+}
+
+function describeUnmeasured(all: readonly Assessment[]): string {
+  const unmeasured = all.filter(
+    ({ state, healthyMs, isOptional }) => isOptional && (state === 'unknown' || healthyMs === 0),
+  );
+  const names = unmeasured.flatMap(({ source }) => source?.app ?? []);
+  return names.length > 0 ? ` Too little work was measured for ${listNames(names)}.` : '';
 }
 
 function toAppHealth({ source, state, message, failure }: Assessment): readonly AppHealth[] {
@@ -107,44 +120,51 @@ const cannotTell = (isRunning: boolean, message: string): Assessment => ({
 const overlapOf = ({ from, to }: Period, { at, until }: Watch): number =>
   Math.max(0, Math.min(to, until) - Math.max(from, at));
 
-function assessScope(change: NotedChange, scope: HealthScope, now: number): readonly Assessment[] {
-  const { index, at, keys } = change;
-  const { projectId, live } = scope;
-  const until = at + watchMs;
-  const windows = scope.windows
-    .map((window) =>
-      live?.id === window.id && live.observedUntil > window.observedUntil && window.closedAt === null ? live : window,
-    )
-    .filter(
-      ({ watchesFrom, startedAt, closedAt }) =>
-        watchesFrom <= index && startedAt <= until && at <= (closedAt ?? Infinity),
-    );
+function toWatch(change: NotedChange, { windows: logged, live }: HealthScope, now: number): Watch {
+  const until = change.at + watchMs;
+  const coversChange = ({ watchesFrom, startedAt, closedAt }: HealthWindow): boolean =>
+    watchesFrom <= change.index && startedAt <= until && change.at <= (closedAt ?? Infinity);
+  const preferLive = (window: HealthWindow): HealthWindow =>
+    window.closedAt === null && live?.id === window.id && live.observedUntil > window.observedUntil ? live : window;
+  const windows = logged.filter(coversChange).map(preferLive);
+
   const last = windows.at(-1);
   const isOpen = last?.closedAt === null && now < until + maxOvertimeMs;
-  const watch = { ...change, until, isOpen, isRunning: isOpen && last.observedUntil < until };
-  const apps = [...historiesOf(windows, watch)].map(([app, history]) => ({
-    ...assessApp(history, watch),
-    source: { app, projectId },
-  }));
+  const isRunning = isOpen && last.observedUntil < until;
+  const isStale = isRunning && (!live || now - last.observedUntil > maxLiveAgeMs);
+  return { ...change, until, isOpen, isRunning, isStale, windows };
+}
 
-  const isKnown = apps.length > 0 || windows.some((window) => window.keys.some(({ key }) => keys.includes(key)));
-  if (!last || !isKnown) {
-    const isAwaited = last ? isOpen && last.observedUntil < at + reportMs : now - at < maxLiveAgeMs;
-    return scope.isFollowed && isAwaited ? [cannotTell(true, 'Waiting for the first reports.')] : [];
-  }
-  const isStale = watch.isRunning && (!live || now - last.observedUntil > maxLiveAgeMs);
-  const obstacle = isStale
-    ? 'Reports may be missing, because a node is unavailable or the leader is new.'
-    : findBlindSpot(windows, watch);
-  if (obstacle) {
-    const unproven = cannotTell(watch.isRunning, obstacle);
+/** Returns whether the leader has yet to take its first step after the change. */
+function isAwaited({ windows, isOpen, at }: Watch, now: number): boolean {
+  const last = windows.at(-1);
+  return last ? isOpen && last.observedUntil < at + reportMs : now - at < maxLiveAgeMs;
+}
+
+function assessScope(change: NotedChange, scope: HealthScope, now: number): readonly Assessment[] {
+  const watch = toWatch(change, scope, now);
+  const apps = Array.from(historiesOf(watch), ([app, history]) => ({
+    ...assessApp(history, watch),
+    source: { app, projectId: scope.projectId },
+  }));
+  const wasFollowed = watch.windows.some(({ keys }) => keys.some(({ key }) => change.keys.includes(key)));
+  if (apps.length === 0 && !wasFollowed)
+    return scope.isFollowed && isAwaited(watch, now) ? [cannotTell(true, 'Waiting for the first reports.')] : [];
+
+  const blindSpot = findBlindSpot(watch);
+  if (blindSpot) {
+    const unproven = cannotTell(watch.isRunning, blindSpot);
     return [unproven, ...apps.map((app) => (app.state === 'no-harm-seen' ? { ...app, ...unproven } : app))];
   }
   if (apps.length > 0) return apps;
   return [{ ...cannotTell(watch.isRunning, 'No instance has reported that it uses this change.'), isOptional: true }];
 }
 
-function findBlindSpot(windows: readonly HealthWindow[], watch: Watch): string | undefined {
+function findBlindSpot(watch: Watch): string | undefined {
+  const { windows, keys, isStale } = watch;
+  if (isStale) return 'Reports may be missing, because a node is unavailable or the leader is new.';
+  if (keys.length > maxOfferedKeys || keys.join('').length > maxOfferedKeyBytes)
+    return 'This change has too many configs to watch them all. Publish fewer at a time.';
   const hasEndedEarly = !watch.isRunning && windows.every(({ observedUntil }) => observedUntil < watch.until);
   const hasGap = windows.some(({ gaps }) => gaps.some((gap) => overlapOf(gap, watch) > 0));
   if (hasEndedEarly || hasGap) return 'The cluster could not watch all ten minutes after this change.';
@@ -153,10 +173,7 @@ function findBlindSpot(windows: readonly HealthWindow[], watch: Watch): string |
 }
 
 /** Returns the states in successive windows of each app that uses the change, or may have crashed on it. */
-function historiesOf(
-  windows: readonly HealthWindow[],
-  { index, keys }: Watch,
-): ReadonlyMap<string, readonly [WatchedApp, ...WatchedApp[]]> {
+function historiesOf({ index, keys, windows }: Watch): ReadonlyMap<string, readonly [WatchedApp, ...WatchedApp[]]> {
   const affected = windows.flatMap((window) => {
     const readers = window.keys.flatMap((watched) => (keys.includes(watched.key) ? watched.readers : []));
     return window.apps.filter(
@@ -219,9 +236,9 @@ function assessWork(history: readonly [WatchedApp, ...WatchedApp[]], watch: Watc
     return { ...cannotTell(watch.isRunning, message), healthyMs, isOptional };
   return {
     state: 'no-harm-seen',
-    message: `${app} worked normally after the change.`,
-    // A pause at either end counts like one in between.
-    healthyMs: watchMs - healthyMs <= maxPauseMs ? watchMs : healthyMs,
+    message: `${app} had no lasting failure after the change.`,
+    // The last reports may arrive after the window has closed.
+    healthyMs: watchMs - healthyMs <= maxLiveAgeMs ? watchMs : healthyMs,
     isOptional,
   };
 }

@@ -6,6 +6,8 @@ import type { HealthWindow, NotedChange } from './window.rules';
 export const changeMemoryMs = watchMs + maxOvertimeMs;
 export const maxNotedChanges = 2_000;
 export const maxOfferedKeys = 200;
+/** A report repeats the keys, and must fit into the 16 KiB that a public route accepts. */
+export const maxOfferedKeyBytes = 8 * 1024;
 
 export class NotedChanges {
   #changes: NotedChange[] = [];

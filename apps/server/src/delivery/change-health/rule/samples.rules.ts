@@ -1,8 +1,8 @@
 // Turns an app's cumulative reports into the work of one step, and records when the app has worked.
 import { noCounters, subtract } from '../../rollouts/rule/counters.rules';
+import type { Counters } from '../../rollouts/rule/counters.rules';
 import type { Sample } from '../../rollouts/rule/debt.rules';
 import { isResponsesOrOutcomes } from '../../rollouts/rule/signals.rules';
-import { signalsIn, sumWork } from '../../rollouts/rule/work.rules';
 import type { WindowReport } from './evidence.rules';
 import { isInRollout } from './stage.rules';
 import type { AppContext } from './stage.rules';
@@ -15,18 +15,26 @@ export interface StepWork {
   readonly samples: readonly Sample[];
   /** The time of the newest report. The samples have no later work. */
   readonly until: number;
+  /** The time of the newest report that added requests or jobs. */
+  readonly busyUntil: number;
   readonly lastReports: LastReports;
 }
 
 /** A longer time without work ends a period. */
-export const maxPauseMs = 60_000;
+const maxPauseMs = 60_000;
 const maxWorkPeriods = 40;
+
+const countRequestsAndJobs = ({ counts }: Counters): number =>
+  Object.keys(counts)
+    .filter(isResponsesOrOutcomes)
+    .reduce((sum, signal) => sum + (counts[signal]?.all ?? 0), 0);
 
 export function takeSamples({ window, processes, now }: AppContext, previousReports: LastReports): StepWork {
   const maxNewMs = now - window.observedUntil + 2 * reportMs;
   const lastReports = new Map<string, WindowReport>();
   const samples: Sample[] = [];
   let until = window.startedAt;
+  let busyUntil = window.startedAt;
   for (const process of processes) {
     const { instance, client, group, report } = process;
     const key = `${window.id} ${client} ${instance}`;
@@ -45,24 +53,28 @@ export function takeSamples({ window, processes, now }: AppContext, previousRepo
     // The process's own earlier counts may include an outage, so only the app's baseline applies.
     samples.push({ instance, group, isHolder: true, before: noCounters, work });
     until = Math.max(until, report.at);
+    if (countRequestsAndJobs(work) > 0) busyUntil = Math.max(busyUntil, report.at);
   }
-  return { samples, until, lastReports };
+  return { samples, until, busyUntil, lastReports };
 }
 
 export const samplesIn = (samples: readonly Sample[], group: string | undefined): readonly Sample[] =>
   group ? samples.filter((sample) => sample.group === group) : samples;
 
 /** Adds a step in which the app worked well to its periods. */
-export function recordWork({ app, window }: AppContext, { samples, until }: StepWork): readonly WorkPeriod[] {
-  const counters = samples.map(({ work }) => work);
-  const signals = signalsIn(counters).filter(isResponsesOrOutcomes);
-  const count = signals.reduce((sum, signal) => sum + sumWork(signal, counters).all, 0);
+export function recordWork(
+  { app, window, watchedSince }: AppContext,
+  { samples, busyUntil }: StepWork,
+): readonly WorkPeriod[] {
+  const count = samples.reduce((sum, { work }) => sum + countRequestsAndJobs(work), 0);
   if (count === 0) return app.work;
 
+  // A period spans neither a failure nor the time that a new leader has missed.
+  const resumedAt = watchedSince > window.openedAt ? watchedSince : window.startedAt;
+  const earliest = Math.max(resumedAt, app.clearedAt ?? -Infinity);
   const last = app.work.at(-1);
-  const hasFailedSince = last !== undefined && last.to < (app.clearedAt ?? -Infinity) - reportMs;
-  if (last && !hasFailedSince && until - last.to <= maxPauseMs)
-    return app.work.with(-1, { from: last.from, to: Math.max(last.to, until), count: last.count + count });
-  const from = Math.max(last?.to ?? window.startedAt, until - 2 * reportMs);
-  return [...app.work, { from, to: until, count }].slice(-maxWorkPeriods);
+  const to = Math.max(busyUntil, earliest, last?.to ?? -Infinity);
+  if (last && last.from >= earliest && to - last.to <= maxPauseMs)
+    return app.work.with(-1, { from: last.from, to, count: last.count + count });
+  return [...app.work, { from: Math.max(earliest, to - 2 * reportMs), to, count }].slice(-maxWorkPeriods);
 }

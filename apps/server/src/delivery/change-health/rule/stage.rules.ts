@@ -100,13 +100,33 @@ const toStage = (startedAt: number, apps: Progress['apps']): Progress => ({
   isUnstaged: true,
 });
 
+/** When the first known worker of each pool started. Nodes forget a recycled worker after a minute. */
+export type PoolStarts = ReadonlyMap<string, number>;
+
+export function updatePoolStarts(previous: PoolStarts, processes: readonly WatchedProcess[]): PoolStarts {
+  const starts = new Map<string, number>();
+  for (const { pool, startedAt } of processes)
+    if (pool) starts.set(pool, Math.min(startedAt, starts.get(pool) ?? previous.get(pool) ?? Infinity));
+  return starts;
+}
+
+/** A worker is as old as its pool, unless it follows a crash. Otherwise, killing a pool would look like a crash loop. */
+function withPoolAges(processes: readonly ObservedProcess[], starts: PoolStarts): readonly ObservedProcess[] {
+  const crashed = processes.filter(({ isConnected, hasLeft }) => !isConnected && !hasLeft);
+  return processes.map((process) => {
+    const { pool, startedAt } = process;
+    if (!pool || crashed.some((other) => other.pool === pool && other.lastSeenAt <= startedAt)) return process;
+    return { ...process, startedAt: starts.get(pool) ?? startedAt };
+  });
+}
+
 /** The stage begins again after a recovery from losses, so that they do not count towards the next failure. */
-export function toAppView(context: AppContext): AppView {
+export function toAppView(context: AppContext, poolStarts: PoolStarts): AppView {
   const { window, now } = context;
   const startedAt = Math.max(window.startedAt, context.app.lossesClearedAt ?? -Infinity);
   const app = { ...newApp(context.app.app), ...context.app };
   const processes = context.processes
     .filter((process) => workedUntil(process, window) >= startedAt)
     .map((process) => toObserved(process, context));
-  return { rollout: toStage(startedAt, [app]), app, processes: joinWorkers(processes), now };
+  return { rollout: toStage(startedAt, [app]), app, processes: withPoolAges(joinWorkers(processes), poolStarts), now };
 }

@@ -16,8 +16,8 @@ import { hasEndedProcesses, stepStreaks, withRecoveries } from './recovery.rules
 import type { Streaks } from './recovery.rules';
 import { recordWork, takeSamples } from './samples.rules';
 import type { LastReports } from './samples.rules';
-import { toAppView } from './stage.rules';
-import type { AppContext, Symptom } from './stage.rules';
+import { toAppView, updatePoolStarts } from './stage.rules';
+import type { AppContext, PoolStarts, Symptom } from './stage.rules';
 import { isBlamed, isOngoing, maxSuspects, wasFailingAt, watchMs } from './window.rules';
 import type { Failure, WatchedApp } from './window.rules';
 
@@ -25,17 +25,24 @@ export interface AppLedger {
   readonly lastReports: LastReports;
   readonly tracks: readonly Track[];
   readonly streaks: Streaks;
+  readonly poolStarts: PoolStarts;
   /** The index of the newest change that the app uses. */
   readonly readIndex?: number | undefined;
 }
 
-export const newAppLedger: AppLedger = { lastReports: new Map(), tracks: [], streaks: new Map() };
+export const newAppLedger: AppLedger = {
+  lastReports: new Map(),
+  tracks: [],
+  streaks: new Map(),
+  poolStarts: new Map(),
+};
 
 const maxFailures = 10;
 
 export function judgeApp(input: AppContext, previous: AppLedger): { app: WatchedApp; ledger: AppLedger } {
   const context = { ...input, app: withBaseline(input) };
-  const view = toAppView(context);
+  const poolStarts = updatePoolStarts(previous.poolStarts, context.processes);
+  const view = toAppView(context, poolStarts);
   const readIndex = context.readChanges.at(-1)?.index ?? previous.readIndex;
   const step = {
     ...takeSamples(context, previous.lastReports),
@@ -44,7 +51,7 @@ export function judgeApp(input: AppContext, previous: AppLedger): { app: Watched
   };
   const tracks = stepTracks(previous.tracks, context, view, step);
   const streaks = stepStreaks(previous.streaks, context.app, view, step);
-  const ledger = { lastReports: step.lastReports, tracks, streaks, readIndex };
+  const ledger = { lastReports: step.lastReports, tracks, streaks, poolStarts, readIndex };
 
   const recovered = withRecoveries(context, view, streaks);
   // The remaining debts of a failure that is over must not raise it again.

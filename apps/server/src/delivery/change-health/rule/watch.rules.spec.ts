@@ -76,6 +76,26 @@ describe('lost processes', () => {
     expect(statesOf(good)).toEqual(['no-harm-seen']);
   });
 
+  it('does not blame frequent changes during a redeployment without goodbyes', () => {
+    for (const name of 'cdef') project.start(name);
+    project.run(700);
+    for (const old of project.processes.slice()) {
+      publishWithErrors(0, 2);
+      project.end(old, { hasLeft: false });
+      project.start(`new-${old.instance}`);
+      project.run(15);
+    }
+    project.run(300);
+    expect(project.transitions).toEqual([]);
+  });
+
+  it('blames a change after which every instance exits cleanly', () => {
+    const index = publishWithErrors(0, 7);
+    project.endAll({ hasLeft: true });
+    project.run(190);
+    expect(project.healthOf(index)?.apps).toMatchObject([{ state: 'worse', signal: 'exits' }]);
+  });
+
   it('counts no healthy time while another app may have crashed on the change', () => {
     const worker = project.start('w', { app: 'worker' });
     const index = project.publish();
@@ -238,6 +258,37 @@ describe('the watch', () => {
     expect(project.window.closedAt).not.toBeNull();
   });
 
+  it.each(['hang', 'fail'])('counts no more than one report as healthy if requests %s', (fault) => {
+    publishWithErrors(0, 62);
+    const bad = publishWithErrors(0.4, 0);
+    for (const process of project.processes) process.isIdle = fault === 'hang';
+    for (let second = 0; second < 30; second++) {
+      project.run(1);
+      expect(project.healthOf(bad)?.healthyMs).toBeLessThanOrEqual(5_000);
+    }
+  });
+
+  it('does not count the time that a new leader has missed as healthy', () => {
+    const index = publishWithErrors(0, 121);
+    project.ledger = undefined;
+    project.hasGap = true;
+    project.run(30);
+    project.hasGap = false;
+    project.run(31);
+    expect(project.healthOf(index)?.healthyMs).toBe(150_000);
+  });
+
+  it('names an app that uses the change but shows no work', () => {
+    project.start('w', { app: 'worker', isIdle: true });
+    expect(project.healthOf(publishWithErrors(0, 610))?.message).toMatch(/Too little work was measured for worker/);
+  });
+
+  it('cannot tell about a change with more configs than clients are asked about', () => {
+    const index = project.publish('checkout', ...Array.from({ length: 200 }, (_, n) => `key-${n}`));
+    project.run(610);
+    expect(project.healthOf(index)).toMatchObject({ state: 'unknown', healthyMs: 0 });
+  });
+
   it('opens no window for configs that no instance follows', () => {
     for (const process of project.processes) process.keys = ['limits'];
     expect(statesOf(publishWithErrors(1, 60))).toEqual([undefined]);
@@ -246,6 +297,7 @@ describe('the watch', () => {
 
   it('cannot tell if a busy app stops getting work, although another one works', () => {
     project.start('c', { app: 'api' });
+    project.run(60);
     const index = publishWithErrors(0, 20);
     for (const process of project.processes) process.isIdle = process.app === 'web';
     project.run(600);
