@@ -20,11 +20,11 @@ const rollout = {
 };
 
 /** Serves the same values in each library's format. */
-export function flagServer({ hasRollout = false } = {}): RequestListener {
+export function flagServer({ hasRollout = false, count = clientConfigCount } = {}): RequestListener {
   const candidates = hasRollout
     ? `event: candidates\ndata: ${JSON.stringify({ index: 10, rollouts: [rollout] })}\n\n`
     : '';
-  const all = Array.from({ length: clientConfigCount }, (_, n) => ({ key: flagOf(n), text: contentOf(n) }));
+  const all = Array.from({ length: count }, (_, n) => ({ key: flagOf(n), text: contentOf(n) }));
   const items = all.map(({ key, text }) => `{"key":"${key}","version":1,"content":${text}}`);
   const bodies: Readonly<Record<string, string>> = {
     '/v1/read': `{"index":10,"items":[${items.join()}]}`,
