@@ -22,6 +22,13 @@ jobs:
         with:
           node-version: '20.19'
           cache: npm
+      - uses: actions/setup-python@v5
+        with:
+          python-version: '3.13'
+      - uses: actions/setup-go@v5
+        with:
+          go-version: stable
+          cache-dependency-path: libs/go/go.mod
       # .ci/install gets Helm and other test tools from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run

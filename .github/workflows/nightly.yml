@@ -29,12 +29,14 @@ jobs:
             interop,
             languages,
             services,
+            sdks,
             generated,
             kubernetes,
           ]
         node: ['20.19', '24']
         exclude:
           - { part: simulators, node: '20.19' }
+          - { part: sdks, node: '20.19' }
           - { part: generated, node: '20.19' }
           - { part: kubernetes, node: '20.19' }
     steps:
@@ -46,6 +48,10 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
+      - uses: actions/setup-go@v5
+        with:
+          go-version: stable
+          cache-dependency-path: libs/go/go.mod
       # .ci/install and the interop tests get Helm, Consul and other tools from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
       - if: matrix.part == 'kubernetes'

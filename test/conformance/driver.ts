@@ -9,7 +9,7 @@ const goDriver = '../../node_modules/.cache/conformance/go-driver';
 const launchCommands: Readonly<Record<string, string>> = {
   node: `exec "${process.execPath}" -r ./test/sim/register.cjs test/conformance/drivers/node-driver.ts`,
   python: 'PYTHONPATH=libs/python exec python3 -B test/conformance/drivers/python_driver.py',
-  go: `cd libs/go && go test -c -race -o ${goDriver} >&2 && CONFORMANCE_DRIVER=1 GORACE=halt_on_error=1 exec ${goDriver}`,
+  go: `cd libs/go && go test -c -race -vet=off -o ${goDriver} >&2 && CONFORMANCE_DRIVER=1 GORACE=halt_on_error=1 exec ${goDriver}`,
 };
 
 /** A driver's process. */

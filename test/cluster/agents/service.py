@@ -6,7 +6,7 @@ import sys
 import time
 
 path, log = sys.argv[1:]
-out = open(log, "a", buffering=1)
+out = open(log, "a", buffering=1)  # noqa: SIM115 (the log stays open until the process is killed)
 due = [True]
 signal.signal(signal.SIGHUP, lambda *_: due.append(True))
 

@@ -102,14 +102,6 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the manual, followed page b
       expectExampleToWork(reader, directory, name),
     );
 
-  itUnless(withoutTools('pyflakes3'), 'examples/python and the client story pass pyflakes', async () => {
-    expect(await reader.run([shellStep(`pyflakes3 '${root}/examples/python' '${clientStories}'\n`)])).toEqual(['']);
-  });
-
-  itUnless(withoutTools('gofmt'), 'examples/go and the client story pass gofmt', async () => {
-    expect(await reader.run([shellStep(`gofmt -s -d '${root}/examples/go' '${clientStories}'\n`)])).toEqual(['']);
-  });
-
   itUnless(withoutTools('checkstyle'), 'examples/spring and the client story pass Checkstyle', async () => {
     const step = shellStep(`checkstyle -c /google_checks.xml '${root}/examples/spring/src' '${clientStories}'\n`);
     expect(await reader.run([step])).toEqual(['Starting audit...\nAudit done.\n']);

@@ -26,27 +26,31 @@ def watch_consul(url):
     index = None
     while True:
         index, pairs = kv.get("checkout/", recurse=True, index=index)
-        report({
-            "tree": {pair["Key"]: pair["Value"].decode() for pair in pairs},
-            "keys": kv.get("checkout/", keys=True, separator="/")[1],
-            "currency": kv.get("checkout/currency")[1]["Value"].decode(),
-            "missing": kv.get("checkout/missing")[1],
-        })
+        report(
+            {
+                "tree": {pair["Key"]: pair["Value"].decode() for pair in pairs},
+                "keys": kv.get("checkout/", keys=True, separator="/")[1],
+                "currency": kv.get("checkout/currency")[1]["Value"].decode(),
+                "missing": kv.get("checkout/missing")[1],
+            }
+        )
 
 
 def poll_flags(url):
     api.set_provider(OFREPProvider(base_url=url))
     client = api.get_client()
     while True:
-        report({
-            "boolean": client.get_boolean_value("checkout/express", False),
-            "string": client.get_string_value("checkout/currency", ""),
-            "integer": client.get_integer_value("checkout/database/port", 0),
-            "float": client.get_float_value("checkout/fee", 0.0),
-            "object": client.get_object_value("checkout/database", {}),
-            "missing": client.get_boolean_details("missing", False).error_code,
-            "mismatch": client.get_boolean_details("checkout/currency", False).error_code,
-        })
+        report(
+            {
+                "boolean": client.get_boolean_value("checkout/express", False),
+                "string": client.get_string_value("checkout/currency", ""),
+                "integer": client.get_integer_value("checkout/database/port", 0),
+                "float": client.get_float_value("checkout/fee", 0.0),
+                "object": client.get_object_value("checkout/database", {}),
+                "missing": client.get_boolean_details("missing", False).error_code,
+                "mismatch": client.get_boolean_details("checkout/currency", False).error_code,
+            }
+        )
         time.sleep(0.25)
 
 
