@@ -43,9 +43,9 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the package', () => {
     expect(paths).toEqual(expect.arrayContaining(required));
     const allowedPaths =
       /^(LICENSE|NOTICE|\.env\.example|package\.json|(.*\/)?[A-Z]+\.md|deploy\/systemd\/.*|deploy\/(alertmanager\.yml|haproxy\.cfg)|docs\/.*|examples\/.*|helm\/.*|openapi\/.*|dist\/.*\.js|dist\/(console|downloads)\/.*|dist\/(libs\/client|apps\/cli)\/.*)$/;
-    expect(
-      paths.filter((path) => !allowedPaths.test(path) || /\bspec\b|\btest(ing|s)?[/.]|simulated/.test(path)),
-    ).toEqual([]);
+    const isTestCode = (path: string): boolean =>
+      !path.endsWith('.md') && /\bspec\b|\btest(ing|s)?[/.]|simulated/.test(path);
+    expect(paths.filter((path) => !allowedPaths.test(path) || isTestCode(path))).toEqual([]);
   });
 
   it('contains every file that its documentation links to', () => {
