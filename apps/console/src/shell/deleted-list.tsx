@@ -1,4 +1,4 @@
-import { Button, Stack, Title } from '@mantine/core';
+import { Stack, Title } from '@mantine/core';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import type { ApiSchemas } from '../api/client';
@@ -6,7 +6,7 @@ import type { pagedQuery } from '../api/queries';
 import { LoadMore } from '../ui/load-more';
 import { Person } from '../ui/people';
 import { ClockTime, RelativeTime } from '../ui/relative-time';
-import { Table } from '../ui/table';
+import { Table, RowButton } from '../ui/table';
 import { UserText } from '../ui/user-text';
 import type { Restorable } from './restore-deleted';
 import { restoreDeleted } from './restore-deleted';
@@ -42,14 +42,12 @@ export function DeletedList<Item extends Deletion>({ query, toRestorable, render
                 {restorableUntil && <ClockTime time={restorableUntil} />}
               </td>
               <td className="col-narrow">
-                <Button
-                  size="compact-sm"
-                  variant="default"
-                  aria-label={`Restore ${deleted.name}`}
+                <RowButton
+                  label="Restore"
+
+                  target={deleted.name}
                   onClick={() => void restoreDeleted(deleted)}
-                >
-                  Restore
-                </Button>
+                />
               </td>
             </tr>
           );

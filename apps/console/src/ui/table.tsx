@@ -1,3 +1,4 @@
+import { Button } from '@mantine/core';
 import type { ReactNode } from 'react';
 
 interface TableProps {
@@ -24,4 +25,17 @@ export const Table = ({ columns, hasActions = false, children }: TableProps) => 
     </thead>
     <tbody>{children}</tbody>
   </table>
+);
+
+interface RowButtonProps {
+  readonly label: string;
+  /** The name of the row's item. Screen readers may announce the button without its row. */
+  readonly target?: string;
+  readonly onClick: () => void;
+}
+
+export const RowButton = ({ label, target, onClick }: RowButtonProps) => (
+  <Button size="compact-sm" variant="default" aria-label={target && `${label} ${target}`} onClick={onClick}>
+    {label}
+  </Button>
 );

@@ -13,7 +13,7 @@ import { LoadMore } from '../../ui/load-more';
 import { notifySuccess } from '../../ui/notices';
 import { Screen } from '../../ui/screen';
 import { RelativeTime } from '../../ui/relative-time';
-import { Table } from '../../ui/table';
+import { Table, RowButton } from '../../ui/table';
 import { Tokens } from './tokens';
 import { useChange } from '../../ui/use-change';
 import { ErrorAlert } from '../../ui/error-alert';
@@ -60,13 +60,11 @@ export function AccountScreen() {
                 </td>
                 <td className="col-narrow">
                   {!isCurrent && (
-                    <Button
-                      size="compact-sm"
-                      variant="default"
+                    <RowButton
+                      label="Revoke"
+
                       onClick={() => setRevocation({ sessionId: id, createdAt })}
-                    >
-                      Revoke
-                    </Button>
+                    />
                   )}
                 </td>
               </tr>

@@ -16,7 +16,7 @@ import { ConnectSnippets } from '../../ui/connect-snippets';
 import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import { ClockTime, RelativeTime } from '../../ui/relative-time';
-import { Table } from '../../ui/table';
+import { Table, RowButton } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { ConnectionStatus } from './connection-status';
 import { RadioList } from '../../ui/radio-list';
@@ -93,11 +93,7 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
                     {lastUsedAt ? <RelativeTime time={lastUsedAt} /> : 'Not seen'}
                   </td>
                   <td className="col-narrow">
-                    {canManage && name === 'default' && (
-                      <Button size="compact-sm" variant="default" onClick={rotateDialog.open}>
-                        Rotate key
-                      </Button>
-                    )}
+                    {canManage && name === 'default' && <RowButton label="Rotate key" onClick={rotateDialog.open} />}
                     {canManage && name !== 'default' && (
                       <RevokeButton projectId={projectId} name={name} keyUse={{ instanceCount, recentlyUsed }} />
                     )}

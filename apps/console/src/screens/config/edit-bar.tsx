@@ -1,6 +1,7 @@
-import { ActionIcon, Button, Group, Tooltip } from '@mantine/core';
-import { useId } from 'react';
-import { formatCount } from '@config-guardian/values';
+import { ActionIcon, Button, Group, Tooltip, Checkbox, Modal, Stack, TextInput } from '@mantine/core';
+import { useId, useMemo, useState } from 'react';
+import { formatCount, jsonText, parseStored, tokensOf, truncate, valueAt } from '@config-guardian/values';
+import { useInputState, useDisclosure } from '@mantine/hooks';
 import type { ApiSchemas } from '../../api/client';
 import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../editing/document/edit-session';
@@ -8,9 +9,16 @@ import { CurrentEnvironment } from '../../shell/current-environment';
 import { Icon } from '../../ui/icons';
 import { disabledAttributes } from '../../ui/use-deferred-action';
 import { goToNewerVersion } from './newer-version';
-import { ScheduleValues } from './schedule-values';
 import { newerVersionReason } from './use-disabled-reason';
 import type { DraftState } from './use-draft-state';
+import { repeatPatch, schedulablePaths } from '../../api/json-patches';
+import { PublishActions } from '../../editing/publishing/publish-actions';
+import { truncateTitle } from '../../editing/publishing/request-notices';
+import { formatPointer } from '../../json/pointer-labels';
+import { NoteInput } from '../../ui/note-input';
+import { UserText } from '../../ui/user-text';
+
+const iconStyle = { variant: 'subtle', color: 'gray', size: 'lg' } as const;
 
 interface EditBarProps {
   readonly current: ApiSchemas['ConfigDto'];
@@ -57,26 +65,12 @@ export function EditBar({
     <div className="edit-bar">
       <Group gap={4} wrap="nowrap">
         <Tooltip label="Undo edit (Ctrl+Z)">
-          <ActionIcon
-            variant="subtle"
-            color="gray"
-            size="lg"
-            onClick={undo}
-            disabled={!view.canUndo}
-            aria-label="Undo edit"
-          >
+          <ActionIcon {...iconStyle} onClick={undo} disabled={!view.canUndo} aria-label="Undo edit">
             <Icon name="undo" />
           </ActionIcon>
         </Tooltip>
         <Tooltip label="Redo edit (Ctrl+Shift+Z)">
-          <ActionIcon
-            variant="subtle"
-            color="gray"
-            size="lg"
-            onClick={redo}
-            disabled={!view.canRedo}
-            aria-label="Redo edit"
-          >
+          <ActionIcon {...iconStyle} onClick={redo} disabled={!view.canRedo} aria-label="Redo edit">
             <Icon name="redo" />
           </ActionIcon>
         </Tooltip>
@@ -126,5 +120,82 @@ export function EditBar({
         </Tooltip>
       </Group>
     </div>
+  );
+}
+
+type Config = ApiSchemas['ConfigDto'];
+
+/** Schedules values that the config has now. A draft cannot express that, because it equals the published version. */
+function ScheduleValues({ current }: { current: Config }) {
+  const [isOpen, dialog] = useDisclosure();
+  return (
+    <>
+      <Button variant="subtle" color="gray" onClick={dialog.open}>
+        Set again later…
+      </Button>
+      {isOpen && <ScheduleValuesDialog current={current} onClose={dialog.close} />}
+    </>
+  );
+}
+
+const maxListed = 12;
+const maxValueLength = 60;
+
+function ScheduleValuesDialog({ current, onClose }: { current: Config; onClose: () => void }) {
+  // Captured once, so that exactly what the user saw is scheduled.
+  const [{ projectId, key, content }] = useState(current);
+  const [selected, setSelected] = useState<readonly string[]>([]);
+  const [filter, setFilter] = useInputState('');
+  const [note, setNote] = useState('');
+  const document = useMemo(() => parseStored(content.text), [content]);
+  const paths = useMemo(() => [...schedulablePaths(document)], [document]);
+  const matches = paths.filter((path) => path.toLowerCase().includes(filter.trim().toLowerCase()));
+  const listed = new Set([...matches.slice(0, maxListed), ...selected]);
+  const describe = (path: string): string =>
+    `${formatPointer(path)}: ${truncate(jsonText(valueAt(document, tokensOf(path) ?? []) ?? null), maxValueLength)}`;
+  return (
+    <Modal opened onClose={onClose} size="lg" title={`Set values of ${key} again later`}>
+      <Stack>
+        <p>
+          The selected values are set to what they are now, even if another change replaces them before then. Values in
+          lists cannot be scheduled this way.
+        </p>
+        {paths.length > maxListed && (
+          <TextInput
+            label="Find a field"
+            description={`Showing the first ${maxListed} matches`}
+            value={filter}
+            onChange={setFilter}
+          />
+        )}
+        <Stack gap="xs">
+          {[...listed].map((path) => (
+            <Checkbox
+              key={path}
+              label={<UserText isCode>{describe(path)}</UserText>}
+              checked={selected.includes(path)}
+              onChange={({ currentTarget: { checked } }) =>
+                setSelected(checked ? [...selected, path] : selected.filter((other) => other !== path))
+              }
+            />
+          ))}
+        </Stack>
+        <NoteInput value={note} onChange={setNote} />
+        <PublishActions
+          projectId={projectId}
+          label="Schedule"
+          scheduling="publishAt"
+          canRollOut
+          disabledReason={selected.length === 0 ? 'Select at least one value' : undefined}
+          buildRequest={() => ({
+            title: truncateTitle(`${key}: ${selected.map(formatPointer).join(', ')}`),
+            note: note || null,
+            items: [{ projectId, key, operation: 'patch', patch: [...repeatPatch(selected, content.text)] }],
+          })}
+          onRequested={onClose}
+          onBack={onClose}
+        />
+      </Stack>
+    </Modal>
   );
 }

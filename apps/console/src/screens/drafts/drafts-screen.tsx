@@ -1,4 +1,4 @@
-import { Button, Group, Paper, Stack, Title } from '@mantine/core';
+import { Group, Paper, Stack, Title } from '@mantine/core';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
@@ -14,7 +14,7 @@ import { LoadMore } from '../../ui/load-more';
 import { Person } from '../../ui/people';
 import { Screen } from '../../ui/screen';
 import { RelativeTime } from '../../ui/relative-time';
-import { Table } from '../../ui/table';
+import { Table, RowButton } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { PublishDrafts } from './publish-drafts';
 import { UndoDialog } from './undo-dialog';
@@ -118,14 +118,12 @@ function Changesets({ projectId, changesets: items }: ChangesetsProps) {
                     <span className="tag">undone</span>
                   ) : (
                     access?.permissions.includes('config.update') && (
-                      <Button
-                        size="compact-sm"
-                        variant="default"
-                        aria-label={`Undo ${name}`}
+                      <RowButton
+                        label="Undo"
+
+                        target={name}
                         onClick={() => setChangesetToUndo({ ...changeset, title: name })}
-                      >
-                        Undo
-                      </Button>
+                      />
                     )
                   )}
                 </Group>

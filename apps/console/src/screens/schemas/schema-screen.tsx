@@ -38,7 +38,7 @@ import type { SchemaDraft } from './use-schema-draft';
 import { QueryView } from '../../ui/query-view';
 import { LoadMore } from '../../ui/load-more';
 import { notifyError } from '../../ui/notices';
-import { Table } from '../../ui/table';
+import { Table, RowButton } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 
 export function SchemaScreen() {
@@ -269,14 +269,12 @@ function SchemaVersions({ schemaId, current, onRestore }: SchemaVersionsProps) {
                 </td>
                 <td className="col-narrow">
                   {onRestore && version !== current && (
-                    <Button
-                      size="compact-sm"
-                      variant="default"
+                    <RowButton
+                      label="Restore"
+
                       onClick={() => void restore(version).catch(notifyError)}
-                      aria-label={`Restore version ${version}`}
-                    >
-                      Restore
-                    </Button>
+                      target={`version ${version}`}
+                    />
                   )}
                 </td>
               </tr>

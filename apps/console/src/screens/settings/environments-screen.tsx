@@ -14,7 +14,7 @@ import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
 import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
-import { Table } from '../../ui/table';
+import { Table, RowButton } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { summarizeSafeguards } from '../protection/safeguards-section';
 import { AddEnvironment } from './add-environment';
@@ -105,9 +105,7 @@ function EnvironmentRow({ project }: { project: Project }) {
       <td className="col-narrow">
         {parentId && access?.permissions.includes('project.update') && (
           <Group gap="xs" wrap="nowrap">
-            <Button size="compact-sm" variant="default" aria-label={`Edit ${name}`} onClick={editDialog.open}>
-              Edit
-            </Button>
+            <RowButton label="Edit" target={name} onClick={editDialog.open} />
             <DeleteProject project={project} />
             <Modal opened={isEditing} onClose={editDialog.close} title={`Edit ${name}`}>
               <ProjectForm project={project} onSaved={editDialog.close} />

@@ -22,7 +22,7 @@ import { notifySuccess } from '../../ui/notices';
 import { QueryView } from '../../ui/query-view';
 import { RelativeTime } from '../../ui/relative-time';
 import { Screen } from '../../ui/screen';
-import { Table } from '../../ui/table';
+import { Table, RowButton } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { PendingRequests } from './pending-requests';
 
@@ -152,12 +152,8 @@ const UserRow = ({ user, onEdit, onDelete }: UserRowProps) => (
     </td>
     <td className="col-narrow">
       <Group gap="xs" justify="flex-end" wrap="nowrap">
-        <Button size="compact-sm" variant="default" aria-label={`Edit ${user.email}`} onClick={() => onEdit(user)}>
-          Edit
-        </Button>
-        <Button size="compact-sm" variant="default" aria-label={`Delete ${user.email}`} onClick={() => onDelete(user)}>
-          Delete
-        </Button>
+        <RowButton label="Edit" target={user.email} onClick={() => onEdit(user)} />
+        <RowButton label="Delete" target={user.email} onClick={() => onDelete(user)} />
       </Group>
     </td>
   </tr>

@@ -1,4 +1,4 @@
-import { Button, Group } from '@mantine/core';
+import { Group } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
@@ -9,7 +9,7 @@ import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { LoadMore } from '../../ui/load-more';
 import { ClockTime, RelativeTime } from '../../ui/relative-time';
-import { Table } from '../../ui/table';
+import { Table, RowButton } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { eventName } from './event-labels';
 
@@ -77,9 +77,7 @@ function Row({ projectId, webhookId, url, item }: DeliveriesProps & { readonly i
         <td className="col-narrow">{item.lastAttemptAt && <RelativeTime time={item.lastAttemptAt} />}</td>
         <td className="col-narrow">
           <Group justify="flex-end">
-            <Button size="compact-sm" variant="default" onClick={() => redeliver.mutate(item.id)}>
-              Redeliver
-            </Button>
+            <RowButton label="Redeliver" onClick={() => redeliver.mutate(item.id)} />
           </Group>
         </td>
       </tr>

@@ -1,7 +1,7 @@
 import { Body, Controller, Get, Param, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiResponse, ApiTags } from '@nestjs/swagger';
 import { writePolicyProblems } from '../../content/write-gate/write-policy.rules';
-import { PageOf, Reads, Writes } from '../../common/http/api-docs';
+import { PageOf, Reads, Writes, contentProblems } from '../../common/http/api-docs';
 import { Ctx } from '../../common/http/decorators';
 import { OptionalBody, ApiOptionalBody } from '../../common/http/validation/optional-body';
 import type { RequestContext } from '../../common/http/request-context';
@@ -40,10 +40,7 @@ const writeProblems: readonly ProblemCode[] = [
   'version-required',
   'version-conflict',
   'key-taken',
-  'content-invalid',
-  'secrets-key-missing',
-  'too-many-secrets',
-  'validation-cut-off',
+  ...contentProblems,
 ];
 
 @ApiTags('Changesets')

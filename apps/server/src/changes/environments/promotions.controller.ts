@@ -1,7 +1,7 @@
 import { Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { writePolicyProblems } from '../../content/write-gate/write-policy.rules';
-import { Reads, Writes } from '../../common/http/api-docs';
+import { Reads, Writes, contentProblems } from '../../common/http/api-docs';
 import { Ctx } from '../../common/http/decorators';
 import { OptionalBody, ApiOptionalBody } from '../../common/http/validation/optional-body';
 import type { RequestContext } from '../../common/http/request-context';
@@ -49,10 +49,7 @@ export class PromotionsController {
       'schema-not-found',
       'version-conflict',
       'key-taken',
-      'content-invalid',
-      'validation-cut-off',
-      'secrets-key-missing',
-      'too-many-secrets',
+      ...contentProblems,
       'risky-change',
     ],
   })

@@ -2,7 +2,7 @@ import { Controller, Get, HttpCode, Param, Post, Query, Req, Res } from '@nestjs
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
 import { writePolicyProblems } from '../../content/write-gate/write-policy.rules';
-import { ReadsStream, AcceptsStream } from '../../common/http/api-docs';
+import { ReadsStream, AcceptsStream, contentProblems } from '../../common/http/api-docs';
 import type { ContextRequest } from '../../common/http/request-context';
 import { LongRunning } from '../../common/http/response.interceptor';
 import { Executes, AllowApiTokens, Requires } from '../../storage/consensus/access.decorators';
@@ -75,10 +75,7 @@ export class TransferController {
       'schema-not-found',
       'schema-invalid',
       'schema-id-taken',
-      'content-invalid',
-      'validation-cut-off',
-      'secrets-key-missing',
-      'too-many-secrets',
+      ...contentProblems,
       'request-not-ready',
       'key-taken',
       'version-conflict',

@@ -25,6 +25,13 @@ export const bodyProblems: readonly ProblemCode[] = [
   'unsupported-media-type',
   'value-not-representable',
 ];
+/** The problems that the new content of a config can cause. */
+export const contentProblems: readonly ProblemCode[] = [
+  'content-invalid',
+  'secrets-key-missing',
+  'too-many-secrets',
+  'validation-cut-off',
+];
 const writeProblems: readonly ProblemCode[] = [...bodyProblems, 'outcome-unknown', 'idempotency-mismatch'];
 
 const consistencyParameters = applyDecorators(

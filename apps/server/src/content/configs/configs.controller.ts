@@ -1,7 +1,7 @@
 import { Body, Controller, Get, HttpCode, Param, Post, Put, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { writePolicyProblems } from '../write-gate/write-policy.rules';
-import { PageOf, Reads, Writes, bodyProblems } from '../../common/http/api-docs';
+import { PageOf, Reads, Writes, bodyProblems, contentProblems } from '../../common/http/api-docs';
 import { Ctx } from '../../common/http/decorators';
 import type { RequestContext } from '../../common/http/request-context';
 import { Created, WithEtag } from '../../common/http/response.interceptor';
@@ -77,10 +77,7 @@ export class ConfigsController {
       'project-not-found',
       'schema-not-found',
       'key-taken',
-      'content-invalid',
-      'secrets-key-missing',
-      'too-many-secrets',
-      'validation-cut-off',
+      ...contentProblems,
       'risky-change',
     ],
   })
@@ -134,10 +131,7 @@ export class ConfigsController {
       'schema-not-found',
       'version-required',
       'version-conflict',
-      'content-invalid',
-      'secrets-key-missing',
-      'too-many-secrets',
-      'validation-cut-off',
+      ...contentProblems,
       'risky-change',
     ],
   })

@@ -1,21 +1,19 @@
 import { formatOfFileName, hasTemplateConstructs, pointerOf } from '@config-guardian/values';
 import { memo, useState } from 'react';
 import { setValue } from '../../../json/json-edits';
-import { type Kind, type JsonNode, kindOf, textOf, valueOf } from '../../../json/json-tree';
+import { type Kind, type JsonNode, kindOf, textOf, valueOf, compact, parseJson } from '../../../json/json-tree';
 import { referencedSecret, templateIn } from '../../../json/secret-references';
 import type { TextValue } from '../../../json/text-values';
 import { textValueJson } from '../../../json/text-values';
 import { useIsPlainData } from '../../../ui/plain-data-context';
 import { useProjectSecrets } from '../../secret-inputs/secrets-context';
-import { ChoiceField } from './choice-field';
 import { CodeField } from './code-field';
 import type { FieldProps } from './field-props';
-import { useForm } from '../form-context';
+import { useForm, useIncompleteInput } from '../form-context';
 import { inferableKinds } from '../../schema/inferred-type';
 import { ListFields } from './list-fields';
 import { NullField } from './null-field';
 import { ObjectFields } from './object-fields';
-import { RawJsonField } from './raw-json-field';
 import { longTextLength, NumberField, SwitchField, TextField } from './scalar-fields';
 import { SecretField } from '../secrets/secret-field';
 import {
@@ -28,6 +26,8 @@ import {
   subschemaForValue,
   keywordsOf,
 } from '../../schema/subschema';
+import { FieldFrame } from './field-frame';
+import type { Choice } from '../../schema/subschema';
 
 /** Whether the schema marks the value as sensitive. */
 const isConfidential = (subschema: Subschema): boolean =>
@@ -180,5 +180,75 @@ function arePropsEqual(before: FieldProps, after: FieldProps): boolean {
     before.missingHint === after.missingHint &&
     pointerOf(before.path) === pointerOf(after.path) &&
     textOf(before.json) === textOf(after.json)
+  );
+}
+
+/** A dropdown of allowed values. A current value that is not in the list stays visible until the user picks another. */
+function ChoiceField({ choices, ...props }: FieldProps & { readonly choices: readonly Choice[] }) {
+  const { path, json } = props;
+  const { edit, isReadOnly } = useForm();
+  // Normalize, because JSON can escape the same string in several ways.
+  const current = kindOf(json) === 'string' ? JSON.stringify(json.node.value) : compact(textOf(json));
+  const isListed = choices.some(({ text }) => text === current);
+  return (
+    <FieldFrame {...props}>
+      {(attributes) => (
+        <>
+          <select
+            {...attributes}
+            disabled={isReadOnly}
+            value={current}
+            onChange={({ currentTarget }) => edit((text) => setValue(text, path, currentTarget.value))}
+          >
+            {!isListed && <option value={current}>{current}</option>}
+            {choices.map(({ text, label }) => (
+              <option key={text} value={text}>
+                {text === 'null' ? 'not set' : label}
+              </option>
+            ))}
+          </select>
+        </>
+      )}
+    </FieldFrame>
+  );
+}
+
+/** Edits a value as raw JSON when no other control fits. The value does not change until the input is valid. */
+function RawJsonField(props: FieldProps) {
+  const { path, json } = props;
+  const { edit, isReadOnly } = useForm();
+  const current = textOf(json);
+  const [pending, setPending] = useState<{ readonly typedText: string; readonly baseValue: string }>();
+  // An external change to the value, such as an undo, discards the typed text.
+  const typedText = pending?.baseValue === compact(current) ? pending.typedText : undefined;
+  const syntaxError = typedText === undefined ? undefined : parseJson(typedText).syntaxErrors[0];
+  useIncompleteInput(syntaxError !== undefined);
+  const change = (next: string): void => {
+    const isJson = parseJson(next).root !== undefined;
+    setPending({ typedText: next, baseValue: compact(isJson ? next : current) });
+    if (isJson) edit((text) => setValue(text, path, next.trim()));
+  };
+  return (
+    <FieldFrame {...props}>
+      {(attributes) => (
+        <span className="tall">
+          <textarea
+            {...attributes}
+            className="code"
+            spellCheck={false}
+            readOnly={isReadOnly}
+            rows={Math.min(12, (typedText ?? current).split('\n').length + 1)}
+            value={typedText ?? current}
+            onBlur={() => !syntaxError && setPending(undefined)}
+            onChange={({ currentTarget }) => change(currentTarget.value)}
+          />
+          {syntaxError && (
+            <span role="alert" className="error">
+              {syntaxError.message}. The value is unchanged until this is valid JSON.
+            </span>
+          )}
+        </span>
+      )}
+    </FieldFrame>
   );
 }

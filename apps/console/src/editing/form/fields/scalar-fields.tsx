@@ -1,5 +1,5 @@
 import type { ChangeEvent, ClipboardEvent } from 'react';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState, lazy, Suspense } from 'react';
 import { pointerOf } from '@config-guardian/values';
 import { applyEditorEdits, editBetween, toEditorText } from '../../document/exact-text';
 import { setValue } from '../../../json/json-edits';
@@ -10,9 +10,12 @@ import { keywordsOf } from '../../schema/subschema';
 import { useForm, useIncompleteInput } from '../form-context';
 import { inferableKinds, parseLiteral } from '../../schema/inferred-type';
 import { ClearButton } from './null-field';
-import { MoveToSecretButton } from '../secrets/move-to-secret-button';
 import { TemplateSwitch } from '../secrets/template-controls';
 import { kindNames } from '../../schema/value-kinds';
+import { referenceTo } from '../../../json/secret-references';
+import { useProjectSecrets } from '../../secret-inputs/secrets-context';
+import { Icon } from '../../../ui/icons';
+import '../../secret-inputs/secrets.css';
 
 const jsonNumber = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 /** Strings longer than this get a textarea. */
@@ -191,5 +194,48 @@ export function SwitchField(props: TypedFieldProps) {
         </>
       )}
     </FieldFrame>
+  );
+}
+
+const MoveToSecret = lazy(async () => ({ default: (await import('../../secret-inputs/move-to-secret')).MoveToSecret }));
+
+/** Offers to move a string to a secret. If the schema marks it as sensitive, also warns who can read it. */
+function MoveToSecretButton({ path, label, json, subschema, isConfidential }: Omit<TypedFieldProps, 'kinds'>) {
+  const projectSecrets = useProjectSecrets();
+  const { edit, isReadOnly, justAdded } = useForm();
+  const [isOpen, setIsOpen] = useState(false);
+  if (!projectSecrets || isReadOnly) return null;
+  const text = String(json.node.value);
+  const setReference = (name: string): void => {
+    justAdded.pointer = pointerOf(path);
+    edit((source) => setValue(source, path, referenceTo(name)));
+  };
+  return (
+    <>
+      <button
+        type="button"
+        className={isConfidential ? undefined : 'quiet to-secret'}
+        title="Move to secret"
+        aria-label={`Move to secret: ${titleOf(subschema) ?? label}`}
+        onClick={() => setIsOpen(true)}
+      >
+        <Icon name="secret" size={15} />
+        {isConfidential && 'Move to secret'}
+      </button>
+      {isConfidential && text !== '' && (
+        <span className="below-input hint">Anyone who can view this config can read this value.</span>
+      )}
+      {isOpen && (
+        <Suspense>
+          <MoveToSecret
+            projectSecrets={projectSecrets}
+            path={path}
+            text={text}
+            onMoved={setReference}
+            onClose={() => setIsOpen(false)}
+          />
+        </Suspense>
+      )}
+    </>
   );
 }

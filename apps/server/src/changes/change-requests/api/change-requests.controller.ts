@@ -2,7 +2,7 @@ import { Body, Controller, Get, HttpCode, Injectable, Param, Post, Put, Query, U
 import type { CallHandler, ExecutionContext, NestInterceptor } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { type Observable, catchError } from 'rxjs';
-import { PageOf, Reads, Writes } from '../../../common/http/api-docs';
+import { PageOf, Reads, Writes, contentProblems } from '../../../common/http/api-docs';
 import { Ctx } from '../../../common/http/decorators';
 import { OptionalBody, ApiOptionalBody } from '../../../common/http/validation/optional-body';
 import type { RequestContext, ContextRequest } from '../../../common/http/request-context';
@@ -82,10 +82,7 @@ const writeProblems: readonly ProblemCode[] = [
   'version-required',
   'version-conflict',
   'key-taken',
-  'content-invalid',
-  'validation-cut-off',
-  'secrets-key-missing',
-  'too-many-secrets',
+  ...contentProblems,
 ];
 
 /** Documents a write to an existing change request, with the problems that it adds to the common ones. */

@@ -1,7 +1,7 @@
 import { Body, Controller, Get, Param, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { writePolicyProblems } from '../../write-gate/write-policy.rules';
-import { PageOf, Reads, Writes } from '../../../common/http/api-docs';
+import { PageOf, Reads, Writes, contentProblems } from '../../../common/http/api-docs';
 import { Ctx } from '../../../common/http/decorators';
 import type { RequestContext } from '../../../common/http/request-context';
 import { WithEtag } from '../../../common/http/response.interceptor';
@@ -106,10 +106,7 @@ export class ConfigRevisionsController {
       'schema-not-found',
       'version-required',
       'version-conflict',
-      'content-invalid',
-      'secrets-key-missing',
-      'too-many-secrets',
-      'validation-cut-off',
+      ...contentProblems,
       'risky-change',
     ],
   })
