@@ -1,7 +1,7 @@
 // Describes how an app behaved before a window. An outage in that time must not become its normal level.
 import { baselineOf, minSampleSize } from '../../rollouts/rule/baseline.rules';
 import { youthMs } from '../../rollouts/rule/comparison.rules';
-import type { Count, Counters } from '../../rollouts/rule/counters.rules';
+import type { Counters } from '../../rollouts/rule/counters.rules';
 import { summarizePast } from '../../rollouts/rule/cuts.rules';
 import { splitByEnd } from '../../rollouts/rule/pools.rules';
 import { isFailureSignal } from '../../rollouts/rule/signals.rules';
@@ -50,17 +50,18 @@ export function carryOver(previous: HealthWindow, startedAt: number): readonly W
   });
 }
 
-/** Takes the baseline once, from the first reports that have one. */
+/** Takes each signal's baseline once, from the first reports that have one. */
 export function withBaseline({ app, window, processes }: AppContext): WatchedApp {
-  if (app.before) return app;
   const reported = processes.flatMap(({ report }) => (report?.window === window.id ? (report.counters ?? []) : []));
   const earlier = reported.map(({ before }) => before).filter(({ seconds }) => seconds > 0);
-  if (earlier.length === 0) return app;
+  const known = Object.keys(app.before ?? {});
+  const missing = signalsIn(earlier, known).filter((signal) => !known.includes(signal));
+  if (missing.length === 0) return app;
 
-  const before: Record<string, Count> = {};
-  const earlierShares: Record<string, number> = {};
-  const earlierRates: Record<string, number> = {};
-  for (const signal of signalsIn(earlier)) {
+  const before = { ...app.before };
+  const earlierShares = { ...app.earlierShares };
+  const earlierRates = { ...app.earlierRates };
+  for (const signal of missing) {
     const work = sumWork(signal, earlier);
     const { badPerEvent, goodRate } = baselineOf(signal, work, {});
     before[signal] = { all: work.all, bad: work.bad };
