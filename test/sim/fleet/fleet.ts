@@ -21,7 +21,7 @@ interface Slot {
   backoffMs?: number;
 }
 
-interface Pod {
+export interface Pod {
   readonly slot: Slot;
   seen: { -readonly [Field in keyof ObservedProcess]: ObservedProcess[Field] };
   readonly rank: number;
@@ -81,6 +81,10 @@ export class Fleet {
   assign(roleOf: RoleLookup): void {
     this.#roleOf = roleOf;
     for (const pod of this.#pods) if (pod.seen.isConnected) this.#offer(pod);
+  }
+
+  get pods(): readonly Pod[] {
+    return this.#pods;
   }
 
   get audience(): Audience {

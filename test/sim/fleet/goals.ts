@@ -2,13 +2,17 @@ import { workFaults } from './scenario';
 import type { AppEvent, AppPlan, Change, Scenario } from './scenario';
 import type { Result } from './simulation';
 
-/** An upper limit for the share of rollouts that go wrong in one way. */
-export interface Goal {
+interface SeededRun {
+  readonly scenario: { readonly seed: number };
+}
+
+/** An upper limit for the share of runs that go wrong in one way. */
+export interface Goal<Run extends SeededRun = Result> {
   readonly name: string;
-  readonly selects: (scenario: Scenario) => boolean;
+  readonly selects: (scenario: Run['scenario']) => boolean;
   readonly maxPercent: number;
-  readonly appliesTo?: (result: Result) => boolean;
-  readonly isWrong: (result: Result) => boolean;
+  readonly appliesTo?: (result: Run) => boolean;
+  readonly isWrong: (result: Run) => boolean;
 }
 
 const is =
@@ -169,7 +173,7 @@ export interface Score {
 }
 
 /** With `allowsChance`, a small sample may exceed the limit by two standard deviations. */
-export function score(goal: Goal, results: readonly Result[], allowsChance = false): Score {
+export function score<Run extends SeededRun>(goal: Goal<Run>, results: readonly Run[], allowsChance = false): Score {
   const { name, selects, maxPercent, appliesTo = () => true, isWrong } = goal;
   const relevant = results.filter((result) => selects(result.scenario) && appliesTo(result));
   const wrong = relevant.filter(isWrong).map(({ scenario }) => scenario.seed);

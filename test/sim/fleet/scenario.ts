@@ -96,8 +96,10 @@ export interface Scenario {
 
 const maxInstances = 2_000;
 
-export function drawScenario(seed: number): Scenario {
-  const [change, random] = [changes[seed % changes.length]!, new Random(seed).fork()];
+export const drawScenario = (seed: number): Scenario => drawFleet(seed, changes[seed % changes.length]!);
+
+export function drawFleet(seed: number, change: Change): Scenario {
+  const random = new Random(seed).fork();
   const appCount = random.happens(0.85) ? random.between(1, 3) : Math.floor(logUniform(random, 4, 21));
   const total = random.happens(0.97) ? logUniform(random, 1, 60) : logUniform(random, 60, maxInstances);
   const apps = Array.from({ length: appCount }, (_, n) => {
@@ -120,9 +122,10 @@ export function drawScenario(seed: number): Scenario {
   };
 }
 
+export const drawPoolScenario = (seed: number): Scenario => drawPool(seed, poolChanges[seed % poolChanges.length]!);
+
 /** Draws one app whose workers are recycled, as by gunicorn's `--max-requests`. */
-export function drawPoolScenario(seed: number): Scenario {
-  const change = poolChanges[seed % poolChanges.length]!;
+export function drawPool(seed: number, change: Change): Scenario {
   const random = new Random(seed).fork();
   const app = {
     ...drawApp('app-0', random.between(1, 10), random, 'sdk'),

@@ -9,10 +9,13 @@ import { drawPoolScenario, drawScenario } from './scenario';
 import type { AppEvent, Scenario } from './scenario';
 import { simulate } from './simulation';
 import type { Result } from './simulation';
+import { checkUnstagedGoals } from './unstaged/goals';
+import { drawUnstaged } from './unstaged/scenario';
 
-const usage = `npm run sim:fleet -- [--fleets 20000] [--first 3000000] [--changes NAME,...] [--ambiguous | --mutants [--only TEXT]]
+const usage = `npm run sim:fleet -- [--fleets 20000] [--first 3000000] [--changes NAME,...] [--unstaged | --ambiguous | --mutants [--only TEXT]]
   --fleets 1  also prints the scenario and its result
   --changes   runs only the fleets with these changes, such as good,outage
+  --unstaged  runs only changes without stages. Otherwise, they are run for half of the seeds
   --ambiguous runs only the good changes that meet an ambiguous event, and counts the halts by event and stage
   --mutants   removes each part of the rule in turn, and requires a goal to fail
 Tune the rule on seeds below 2000000, so that the default ones remain a fair test.`;
@@ -79,7 +82,7 @@ function isCaught(mutant: FleetMutant, scenarios: readonly Scenario[]): boolean 
 function main(): number {
   const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const;
   const { values } = parseArgs({
-    options: { fleets: text, first: text, changes: text, only: text, mutants: flag, ambiguous: flag },
+    options: { fleets: text, first: text, changes: text, only: text, mutants: flag, ambiguous: flag, unstaged: flag },
   });
   const [count, first] = [Number(values.fleets ?? fullRun), Number(values.first ?? 3_000_000)];
   const mutants = fleetMutants.filter(({ name }) => name.includes(values.only ?? ''));
@@ -88,15 +91,22 @@ function main(): number {
     return 2;
   }
   const seeds = Array.from({ length: count }, (_, n) => first + n);
+  const isSelected = (name: string): boolean => values.changes?.split(',').includes(name) ?? true;
   const poolSeeds = seeds.slice(0, values.changes ? count : count / 50);
-  const scenarios = [...seeds.map(drawScenario), ...poolSeeds.map(drawPoolScenario)].filter(
-    ({ change }) => values.changes?.split(',').includes(change) ?? true,
+  const scenarios = [...seeds.map(drawScenario), ...poolSeeds.map(drawPoolScenario)].filter(({ change }) =>
+    isSelected(change),
   );
+  const unstaged = seeds
+    .slice(0, values.unstaged ? count : count / 2)
+    .map(drawUnstaged)
+    .filter(({ kind }) => isSelected(kind));
   if (values.ambiguous) {
     printAmbiguous(scenarios.filter(({ hasAmbiguousEvent }) => hasAmbiguousEvent).map(simulate));
     return 0;
   }
-  const outcomes = values.mutants ? mutants.map((mutant) => isCaught(mutant, scenarios)) : [checkGoals(scenarios)];
+  const outcomes = values.mutants
+    ? mutants.map((mutant) => isCaught(mutant, scenarios))
+    : [values.unstaged || checkGoals(scenarios), checkUnstagedGoals(unstaged, count < fullRun)];
   console.log(`${count} fleets, ${(process.cpuUsage().user / 1e6).toFixed(0)} s of CPU time`);
   return outcomes.every(Boolean) ? 0 : 1;
 }

@@ -116,7 +116,7 @@ function startStage(
   };
 }
 
-function gapsOf({ leaderChangeAt, nodeDownAt }: Scenario): (now: number) => string | null {
+export function gapsOf({ leaderChangeAt, nodeDownAt }: Scenario): (now: number) => string | null {
   const nodes = new UnreachableNodes();
   if (nodeDownAt < 0) nodes.update(['node-3'], nodeDownAt);
   return (now) => {

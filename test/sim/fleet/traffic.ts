@@ -151,6 +151,11 @@ export class Traffic {
     };
   }
 
+  /** Includes the warm-up. */
+  countBetween(from: number, to: number, plan: AppPlan): Counters {
+    return toCounters(this.#firstFrom(from), this.#firstFrom(to), plan);
+  }
+
   /** Returns the last sample if there is none from that time on. */
   #firstFrom(at: number): Sample {
     let low = 0;
