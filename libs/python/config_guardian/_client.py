@@ -9,7 +9,7 @@ from typing import Any, Generic, TypeVar
 
 from . import _settings as options
 from ._clock import Clock
-from ._integrations import track_calls, track_celery
+from ._integrations import CeleryTasks, track_calls
 from ._lifecycle import Lifecycle
 from ._middleware import AsgiApp, AsgiMiddleware, WsgiApp, wrap_wsgi
 from ._overrides import Overrides
@@ -47,7 +47,7 @@ class Binding(Generic[T]):
 
     def get(self) -> T:
         """Returns the last value that could be parsed. All callers share it, so do not change it."""
-        if self._lifecycle.may_be_forked:
+        if self._lifecycle.may_need_session:
             self._lifecycle.ensure_running()
         if self._slot.key in self._store.unread_candidates:
             self._store.mark_candidate_read(self._slot.key)
@@ -89,7 +89,7 @@ class Client:
 
     def get(self, key: str) -> Any:
         """Returns a new copy of a config's content or default. Raises a ConfigError if it has neither."""
-        if self._lifecycle.may_be_forked:
+        if self._lifecycle.may_need_session:
             self._lifecycle.ensure_running()
         if key in self._store.unread_candidates:
             self._store.mark_candidate_read(key)
@@ -122,7 +122,7 @@ class Client:
 
     def track_celery(self) -> None:
         """Counts this process's Celery tasks as the outcome `tasks`. Retries are failures."""
-        track_celery(self._lifecycle)
+        CeleryTasks(self._lifecycle).subscribe()
 
     def record(self, name: str, ok: bool) -> None:
         """Counts the result of other work, under at most 10 names. Record successes too. It never raises."""

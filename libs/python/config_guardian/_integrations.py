@@ -2,18 +2,21 @@
 
 import importlib
 import inspect
+import mmap
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass
+from enum import IntEnum
 from typing import Any
 
 from ._lifecycle import Lifecycle
 from ._settings import invalid_option
-from ._signals import Work
+from ._signals import STALL_TIME, Work
 
 # asyncio implements timeouts as cancellations. Only the wait tells one from a hedged or superseded call.
 MIN_TIMEOUT = 1
+SPEED_TABLE_BYTES = 65_536
 
 # requests calls `send` again for each redirect.
 _is_sending = ContextVar("config_guardian_is_sending", default=False)
@@ -72,24 +75,42 @@ def _count_call(lifecycle: Lifecycle) -> Iterator[_Call]:
             signals.count_call(call.has_failed)
 
 
-def track_celery(lifecycle: Lifecycle) -> None:
-    running: dict[str, Work] = {}
+class _Speed(IntEnum):
+    UNKNOWN = 0
+    QUICK = 1
+    SLOW = 2
 
-    def on_worker_start(**_: object) -> None:
-        lifecycle.ensure_running()
 
-    def on_task_start(task_id: str, task: Any, **_: object) -> None:
-        lifecycle.ensure_running()
+class CeleryTasks:
+    """Many tasks are slow by nature, so only those that have always been quick can stall."""
+
+    def __init__(self, lifecycle: Lifecycle) -> None:
+        self._lifecycle = lifecycle
+        self._running: dict[str, Work] = {}
+        # Forks share this table, so that a new worker notices if its very first task hangs.
+        self._speeds = mmap.mmap(-1, SPEED_TABLE_BYTES)
+
+    def subscribe(self) -> None:
+        signals = importlib.import_module("celery.signals")
+        options = {"weak": False, "dispatch_uid": f"config-guardian-{id(self._lifecycle)}"}
+        signals.worker_process_init.connect(lambda **_: self._lifecycle.ensure_running(), **options)
+        signals.task_prerun.connect(lambda task_id, task, **_: self.begin(task_id, task.name), **options)
+        signals.task_postrun.connect(lambda task_id, state, **_: self.end(task_id, state), **options)
+
+    def begin(self, task_id: str, name: str) -> None:
+        self._lifecycle.ensure_running()
         # An eager retry runs inside the first attempt, with the same ID.
-        if task_id not in running:
-            running[task_id] = lifecycle.signals.begin_task(task.name)
+        if task_id not in self._running:
+            can_stall = self._speeds[hash(name) % SPEED_TABLE_BYTES] == _Speed.QUICK
+            self._running[task_id] = self._lifecycle.signals.begin_task(name, can_stall)
 
-    def on_task_end(task_id: str, state: str | None, **_: object) -> None:
-        if work := running.pop(task_id, None):
-            lifecycle.signals.end_task(work, ok=state in ("SUCCESS", "IGNORED"))
-
-    signals = importlib.import_module("celery.signals")
-    options = {"weak": False, "dispatch_uid": f"config-guardian-{id(lifecycle)}"}
-    signals.worker_process_init.connect(on_worker_start, **options)
-    signals.task_prerun.connect(on_task_start, **options)
-    signals.task_postrun.connect(on_task_end, **options)
+    def end(self, task_id: str, state: str | None) -> None:
+        work = self._running.pop(task_id, None)
+        if work is None:
+            return
+        signals = self._lifecycle.signals
+        signals.end_task(work, ok=state in ("SUCCESS", "IGNORED"))
+        if state == "SUCCESS":
+            position = hash(work.name) % SPEED_TABLE_BYTES
+            speed = _Speed.SLOW if signals.clock.now() - work.started_at >= STALL_TIME else _Speed.QUICK
+            self._speeds[position] = max(speed, self._speeds[position])

@@ -5,6 +5,7 @@ A clean exit sends a goodbye and a crash does not, which is how a rollout tells 
 
 import _thread
 import atexit
+import math
 import os
 import signal
 import sys
@@ -19,6 +20,9 @@ from ._session import CLOSE_TIMEOUT, Session
 from ._signals import Signals
 from ._store import Store
 
+# A process that still uses its client this long after an ASGI lifespan is not about to exit.
+RESUME_DELAY = 5
+
 _open: set["Lifecycle"] = set()
 _hooked_pid: int | None = None
 
@@ -28,12 +32,12 @@ class Lifecycle:
         self.signals = session.signals if session else Signals(Clock())
         self.has_crashed = False
         # Asking for the PID is a system call, so reads do it only after a fork. uWSGI forks without telling Python.
-        self.may_be_forked = "uwsgi" in sys.modules
+        self.may_need_session = "uwsgi" in sys.modules
         self._store = store
         self._session = session
         self._pid = os.getpid()
         self._claims: dict[int, object] = {}
-        self._is_suspended = False
+        self._resume_at: float | None = None
         if session:
             _open.add(self)
             _install_exit_hooks()
@@ -44,14 +48,14 @@ class Lifecycle:
         A fork hook would be too early: gevent has not patched threads yet, and many children never read a config.
         """
         pid = os.getpid()
-        if pid == self._pid and not self._is_suspended:
+        if not self._needs_session(pid):
             return
         # `setdefault` is atomic and elects one thread. A lock could have been inherited in its locked state.
         claim = object()
         if self._claims.setdefault(pid, claim) is not claim:
             return
         try:
-            if pid != self._pid or self._is_suspended:
+            if self._needs_session(pid):
                 self._renew(pid)
         except Exception:
             log.exception("Cannot start watching in process %d, so its configs are no longer updated.", pid)
@@ -59,9 +63,15 @@ class Lifecycle:
             del self._claims[pid]
 
     def suspend(self) -> None:
-        """Ends the session until the next request. A test client runs many ASGI lifespans in one process."""
+        """Ends the session of a process that will probably exit. A test client runs many ASGI lifespans, though."""
         self._end_session()
-        self._is_suspended = True
+        self._resume_at = self.signals.clock.now() + RESUME_DELAY
+        self.may_need_session = True
+
+    def resume(self) -> None:
+        if self._resume_at is not None:
+            self._resume_at = -math.inf
+        self.ensure_running()
 
     def close(self) -> None:
         for slot in self._store.view.bound:
@@ -70,10 +80,16 @@ class Lifecycle:
         _open.discard(self)
 
     def note_fork(self) -> None:
-        self.may_be_forked = True
+        self.may_need_session = True
+        # While one thread starts the session, the others must not wait for locks that the parent held.
+        self.signals = Signals(Clock())
+        self._store.on_candidate_read = lambda: None
         # Otherwise the node would not notice the death of the parent.
         if self._session:
             self._session.transport.close_inherited_sockets()
+
+    def _needs_session(self, pid: int) -> bool:
+        return pid != self._pid or (self._resume_at is not None and self._resume_at <= self.signals.clock.now())
 
     def _end_session(self) -> None:
         if self._session and self._pid == os.getpid():
@@ -85,9 +101,9 @@ class Lifecycle:
             self.note_fork()
             self._store.renew_locks()
         self._pid = pid
-        self._is_suspended = False
+        self._resume_at = None
         self.has_crashed = False
-        self.may_be_forked = "uwsgi" in sys.modules
+        self.may_need_session = "uwsgi" in sys.modules
         if (previous := self._session) and self in _open:
             self._session = previous.create_successor(is_forked)
             self.signals = self._session.signals

@@ -102,7 +102,7 @@ class AsgiMiddleware:
         self._get_running_loop = get_running_loop
 
     async def __call__(self, scope: Message, receive: Receive, send: Send) -> None:
-        self._lifecycle.ensure_running()
+        self._lifecycle.resume()
         signals = self._lifecycle.signals
         if signals.loop is None or not signals.loop.is_running():
             # There is no asyncio loop under Trio.

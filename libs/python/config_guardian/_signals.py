@@ -20,7 +20,7 @@ MAX_OPEN_TIME = 30
 MAX_LATENCY = 10
 PROBE_FAILURE_TIME = 10
 STALL_TIME = 10
-MAX_WORK_NAMES = 1000
+MAX_LONG_POLLS = 1000
 MAX_OUTCOMES = 10
 MAX_OUTCOME_NAME_LENGTH = 64
 # A request without a response counts like the error that a proxy would return for it.
@@ -62,7 +62,7 @@ class Signals:
         self._outcomes: Totals = {}
         self._latency = (0, 0.0)
         self._open: set[Work] = set()
-        self._is_slow_by_name: dict[str, bool] = {}
+        self._long_polls: set[str] = set()
         self._last_finished_at = -math.inf
         self._probe_failed_until: float | None = None
         self._is_ping_pending = False
@@ -80,7 +80,7 @@ class Signals:
 
     def begin_request(self, path: str, is_probe: bool, blocks_thread: bool) -> Work:
         """A path that has succeeded after a long wait is a long poll, so waiting on it is no stall."""
-        work = Work(path, self.clock.now(), blocks_thread and path not in self._is_slow_by_name, is_probe)
+        work = Work(path, self.clock.now(), blocks_thread and path not in self._long_polls, is_probe)
         self._open.add(work)
         return work
 
@@ -89,21 +89,18 @@ class Signals:
         duration = now - work.started_at
         self._open.discard(work)
         self._count_response(work, duration)
-        if duration >= STALL_TIME and (work.status or UNANSWERED) < 500:
-            self._remember_speed(work.name, is_slow=True)
+        if duration >= STALL_TIME and (work.status or UNANSWERED) < 500 and len(self._long_polls) < MAX_LONG_POLLS:
+            self._long_polls.add(work.name)
 
-    def begin_task(self, name: str) -> Work:
-        """Many tasks are slow by nature, so only those that have always been quick can stall."""
-        work = Work(name, self.clock.now(), self._is_slow_by_name.get(name) is False, needs_count=False)
+    def begin_task(self, name: str, can_stall: bool) -> Work:
+        work = Work(name, self.clock.now(), can_stall, needs_count=False)
         self._open.add(work)
         return work
 
     def end_task(self, work: Work, ok: bool) -> None:
-        now = self._last_finished_at = self.clock.now()
+        self._last_finished_at = self.clock.now()
         self._open.discard(work)
         self.record("tasks", ok)
-        if ok:
-            self._remember_speed(work.name, is_slow=now - work.started_at >= STALL_TIME)
 
     def count_call(self, has_failed: bool) -> None:
         with self._lock:
@@ -135,15 +132,11 @@ class Signals:
     def _find_problem(self, name: object, ok: object) -> str | None:
         if not isinstance(ok, bool):
             return "the second argument must be True or False"
-        if not (isinstance(name, str) and name.isprintable() and 0 < len(name) <= MAX_OUTCOME_NAME_LENGTH):
+        if not (isinstance(name, str) and name.isprintable() and 0 < _utf16_length(name) <= MAX_OUTCOME_NAME_LENGTH):
             return f"the name must be a string of 1 to {MAX_OUTCOME_NAME_LENGTH} printable characters"
         if name not in self._outcomes and len(self._outcomes) >= MAX_OUTCOMES:
             return f"a client counts at most {MAX_OUTCOMES} names. Use one for each kind of work, without IDs"
         return None
-
-    def _remember_speed(self, name: str, is_slow: bool) -> None:
-        if name in self._is_slow_by_name or len(self._is_slow_by_name) < MAX_WORK_NAMES:
-            self._is_slow_by_name[name] = is_slow or self._is_slow_by_name.get(name, False)
 
     def _count_response(self, work: Work, duration: float | None) -> None:
         status = work.status or UNANSWERED
@@ -238,6 +231,11 @@ def count_between(first: Sample, last: Sample) -> Counters:
     if last.outcomes:
         counters["outcomes"] = _subtract(last.outcomes, first.outcomes)
     return counters
+
+
+def _utf16_length(text: str) -> int:
+    """Nodes count an emoji as two characters."""
+    return len(text.encode("utf-16-le")) // 2
 
 
 def _add(totals: Totals, name: str, is_bad: bool, amount: float = 1) -> None:

@@ -106,6 +106,18 @@ class ForkTest(ProcessTest):
         """
         self.finish(self.start(script))
 
+    def test_a_task_that_was_quick_in_one_worker_can_stall_in_another(self) -> None:
+        script = """
+            from config_guardian._integrations import CeleryTasks
+            tasks = CeleryTasks(connect()._lifecycle)
+            worker = Process(target=lambda: (tasks.begin("first", "email"), tasks.end("first", "SUCCESS")))
+            worker.start()
+            worker.join()
+            tasks.begin("second", "email")
+            assert tasks._running["second"].can_stall
+        """
+        self.finish(self.start(script))
+
 
 class ExitTest(ProcessTest):
     def count_goodbyes(self, script: str, code: int = 0) -> int:
@@ -150,6 +162,37 @@ class ExitTest(ProcessTest):
             os._exit(0)
         """
         self.assertEqual(self.count_goodbyes(script), 2)
+
+
+class FrozenValuesTest(ProcessTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.clock = SimulatedClock()
+        self.config = connect(app="shop", urls=self.node.url, api_key="cfg_test", _clock=self.clock)
+        self.addCleanup(self.config.close)
+
+    def test_a_hung_listener_costs_the_stream_but_blocks_no_reader(self) -> None:
+        entered, released = threading.Event(), threading.Event()
+        self.addCleanup(released.set)
+
+        def hang(old: str, new: str) -> None:
+            entered.set()
+            released.wait()
+
+        self.config.bind("banner", str).on_change(hang)
+        self.node.publish("second")
+        until(entered.is_set)
+        self.assertEqual(self.config.bind("banner", str).get(), "second")
+        self.clock.advance(15)
+        until(lambda: not self.node.open_streams)
+
+    def test_a_process_that_outlives_its_lifespan_connects_again(self) -> None:
+        self.config._lifecycle.suspend()
+        self.config.record("late work", True)
+        self.assertIs(self.config._lifecycle.signals.clock, self.clock)
+        self.clock.advance(5)
+        self.config.get("banner")
+        until(lambda: len(self.node.stream_headers) == 2)
 
 
 class LeakTest(ProcessTest):

@@ -10,6 +10,7 @@ from wsgiref.util import FileWrapper
 import httpx
 
 from config_guardian import from_values
+from config_guardian._integrations import CeleryTasks
 from config_guardian._middleware import AsgiApp, Message, Receive, Send, WsgiApp
 from config_guardian._signals import Signals, count_between
 
@@ -148,10 +149,11 @@ class AsgiTest(SignalsTest):
 
 class TaskTest(SignalsTest):
     def test_only_a_task_that_has_always_been_quick_stalls(self) -> None:
+        tasks = CeleryTasks(self.config._lifecycle)
         for name, duration in (("report", 60), ("report", 60), ("email", 1), ("email", 19)):
-            work = self.signals.begin_task(name)
+            tasks.begin("id", name)
             self.clock.advance(duration)
-            self.signals.end_task(work, ok=True)
+            tasks.end("id", "SUCCESS")
         self.assertEqual(self.count("stalls"), {"all": 140, "bad": 10})
 
 
