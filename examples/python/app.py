@@ -1,25 +1,32 @@
-"""Serves a greeting, a health check, and the metrics of all gunicorn workers."""
+"""Serves a greeting from a live, typed config."""
 
 import random
 import time
 
 from flask import Flask, Response, abort
-from prometheus_flask_exporter.multiprocess import GunicornInternalPrometheusMetrics
+from pydantic import BaseModel, Field
 
-import settings
+from config_guardian import connect
+
+
+class Greeting(BaseModel, frozen=True):
+    text: str
+    # These two let you try a bad change.
+    delay_ms: int = Field(default=0, alias="delayMs", ge=0)
+    fail_percent: int = Field(default=0, alias="failPercent")
+
+
+config = connect(app="greeter", cache_file="cache/greeter.json")
+greeting = config.bind("greeting", Greeting.model_validate)
 
 app = Flask(__name__)
-GunicornInternalPrometheusMetrics(app)
+app.wsgi_app = config.wsgi(app.wsgi_app)  # type: ignore[method-assign, assignment]
 
 
 @app.get("/")
 def greet() -> Response:
-    time.sleep(settings.DELAY_MS / 1000)
-    if random.randrange(100) < settings.FAIL_PERCENT:
+    current = greeting.get()
+    time.sleep(current.delay_ms / 1000)
+    if random.randrange(100) < current.fail_percent:
         abort(500)
-    return Response(f"{settings.TEXT}\n", mimetype="text/plain")
-
-
-@app.get("/health")
-def health() -> str:
-    return "OK\n"
+    return Response(f"{current.text}\n", mimetype="text/plain")

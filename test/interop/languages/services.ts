@@ -74,11 +74,14 @@ export const services: readonly Service[] = [
   {
     name: 'Flask under gunicorn, SIGHUP',
     protocol: 'http',
-    build: () => install('python-example', installPython, join(process.cwd(), 'examples/python')),
+    build: () => install('flask-service', installPython, join(__dirname, 'flask')),
     script: `
       cp "$BUILD"/*.py .; . "$BUILD/venv/bin/activate"
       export PROMETHEUS_MULTIPROC_DIR=$(mktemp -d)
-      ${documentedCommand('examples/python/README.md')}`,
+      cg agent --url http://127.0.0.1:8080 --api-key-file api.key --app greeter --write greeting=greeting.json \
+        --validate 'python3 settings.py' --reload 'kill -HUP $(cat gunicorn.pid)' \
+        --health http://127.0.0.1:3000/health --metrics http://127.0.0.1:3000/metrics \
+        -- gunicorn --bind 127.0.0.1:3000 --workers 3 --pid gunicorn.pid app:app`,
   },
   {
     name: 'FastAPI, restart',

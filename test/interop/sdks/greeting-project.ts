@@ -1,8 +1,10 @@
 import { randomUUID } from 'node:crypto';
+import { setTimeout as wait } from 'node:timers/promises';
 import type { ChangeHealthDto } from '../../../apps/server/src/delivery/change-health/api/change-health.dto';
 import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
 import type { Administrator } from '../../cluster/clients/administrator';
 import { poll } from '../../cluster/drills/drill';
+import { eventually } from '../../support/common/eventually';
 
 const initial = { text: 'Hello', delayMs: 0, failPercent: 0 };
 const defaultStages = [10, 50, 100].map((percent) => ({ percent, seconds: 600 }));
@@ -30,7 +32,13 @@ export class GreetingProject {
   /** Returns the rollout once it has ended, or after a timeout. */
   async rollOut(change: object, stages: readonly object[] = defaultStages): Promise<RolloutDto> {
     const { id, hash } = await this.admin.do('POST', '/v1/requests', { ...(await this.#toChangeset(change)), stages });
-    await this.admin.do('POST', '/v1/rollouts', { requestId: id, hash });
+    await eventually('the rollout has a participant', () =>
+      this.admin.do('POST', '/v1/rollouts', { requestId: id, hash }).catch((error: unknown) => {
+        // All workers of a service may be restarting.
+        if (String(error).includes('no-participants')) return wait(1_000, undefined);
+        throw error;
+      }),
+    );
     const startedAt = Date.now();
     const read = (): Promise<RolloutDto> => this.#get(`/v1/rollouts/${String(id)}`);
     const rollout = await poll(read, ({ endedAt }) => endedAt !== null, verdictTimeoutMs, pollIntervalMs);
@@ -39,7 +47,13 @@ export class GreetingProject {
   }
 
   async publish(change: object): Promise<void> {
-    await this.admin.do('POST', '/v1/changesets', await this.#toChangeset(change));
+    const changeset = await this.#toChangeset(change);
+    // The cluster does not watch a change that is published while all workers are restarting.
+    await eventually('an instance is connected', async () => {
+      const { items } = await this.#get<{ items: unknown[] }>(`/v1/projects/${this.projectId}/instances`);
+      return items.length > 0;
+    });
+    await this.admin.do('POST', '/v1/changesets', changeset);
   }
 
   /** Returns the health of the newest change once it is worse, has been healthy for this long, or after a timeout. */
