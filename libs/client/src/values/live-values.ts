@@ -125,6 +125,13 @@ export class LiveValues {
 
   /** Returns the value for the service to use. Reading a candidate counts as using it. */
   read(key: string): ConfigValue | undefined {
+    // Services call this on every request, so the usual case makes no further calls.
+    const stored = this.#store.get(key);
+    const isPlain = this.#candidates === undefined && this.overrides === undefined;
+    return isPlain && stored?.wasRead === true ? stored : this.#readAndRecord(key);
+  }
+
+  #readAndRecord(key: string): ConfigValue | undefined {
     const candidate = this.#candidates?.get(key);
     if (candidate === undefined) return this.#override(key, this.readPublished(key));
     this.#recordRead(key, candidate.value);
