@@ -13,6 +13,8 @@ import type { NotedChange } from './window.rules';
 
 /** A process sends its first report while it connects, before it has read anything. */
 const minReadingMs = reportMs - 1_000;
+/** A running agent reports `crash` for a service that turns unhealthy, which one instance of many may do at any time. */
+const minUnhealthyShare = 0.2;
 
 export const holdersOf = ({ processes }: AppView): readonly ObservedProcess[] =>
   processes.filter(({ role }) => role === 'holder');
@@ -107,7 +109,7 @@ export function findEndedProcesses(context: AppContext, view: AppView): readonly
   }));
 }
 
-/** One report is conclusive, as a rejection is in a rollout. It names the config, so it has one suspect. */
+/** One report is normally conclusive, as a rejection is in a rollout. It names the config, so it has one suspect. */
 export function findReportedFailures({ window, processes, changes, now }: AppContext): readonly Symptom[] {
   const running = processes.filter(({ hasLeft, lastSeenAt }) => !hasLeft && now - lastSeenAt < silentAfterMs);
   const reported = running
@@ -119,7 +121,7 @@ export function findReportedFailures({ window, processes, changes, now }: AppCon
     const after = { all: instancesOf(running).length, bad: instancesOf(reports).length };
     return {
       failure: { signal: reports[0].kind, key, onsetAt, after },
-      isConclusive: true,
+      isConclusive: reports.some(({ kind }) => kind !== 'crash') || after.bad >= minUnhealthyShare * after.all,
       changes: changes.filter(({ at, keys }) => at <= onsetAt && keys.includes(key)).slice(-1),
     };
   });

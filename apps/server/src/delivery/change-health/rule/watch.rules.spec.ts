@@ -220,6 +220,17 @@ describe('reported failures', () => {
     expect(statesOf(bad)).toEqual(['recovered']);
   });
 
+  it('blames a change for services that turn unhealthy only if they are a fifth of the app', () => {
+    for (let n = 0; n < 8; n++) project.start(`extra-${n}`);
+    const change = publishWithErrors(0, 60);
+    const states = project.processes.slice(0, 2).flatMap((process) => {
+      process.failures = [{ key: 'checkout', kind: 'crash', at: project.now }];
+      project.run(10);
+      return statesOf(change);
+    });
+    expect(states).toEqual(['watching', 'worse']);
+  });
+
   it('does not let one hide an outage after another change', () => {
     const first = project.publish('limits');
     project.processes[0]!.failures = [{ key: 'limits', kind: 'parse', at: project.now }];
