@@ -14,6 +14,10 @@ export interface AppSpec {
   /** Runs `workload.cjs`, whose work is separate from the supervisor's probes. */
   readonly workload?: 'http' | 'grpc' | 'jobs';
   readonly isNeverRestarted?: true;
+  readonly hasMetrics?: true;
+  /** Whether the agent passes the config as environment variables instead of a file. */
+  readonly readsVariables?: true;
+  readonly skipsValidation?: true;
 }
 
 const httpPair = { runtime: 'node', size: 2, workload: 'http' } as const;
@@ -43,6 +47,9 @@ const specs = {
   prices: { runtime: 'node', size: 2 },
   ads: { runtime: 'node', size: 2, follows: 'prices' },
   payroll: { runtime: 'pod', size: 2 },
+  invoices: { runtime: 'python', size: 2, hasMetrics: true },
+  reports: { runtime: 'python', size: 2, readsVariables: true },
+  proxy: { runtime: 'nginx', size: 2, skipsValidation: true },
   errors: httpPair,
   unready: httpPair,
   'unknown-probes': httpPair,

@@ -32,6 +32,7 @@ export interface Plan {
   readonly checks?: readonly object[];
 }
 
+const mainProject = 'drills';
 const hosts = Array.from({ length: 12 }, (_, n) => `db-${n}`);
 const initialFields = {
   node: { fault: 'none', hosts },
@@ -40,10 +41,10 @@ const initialFields = {
   nginx: { maxBodySize: '1m' },
 };
 
-/** A cluster, a Prometheus, and the supervised instances of some apps. */
+/** A cluster, a Prometheus, and the supervised instances of one project's apps. */
 export class Deployment {
   readonly #services = new Set<SupervisedService>();
-  readonly #reaper = new Reaper();
+  readonly #otherProjects: Deployment[] = [];
   #projectId = '';
   #serviceCount = 0;
 
@@ -51,6 +52,8 @@ export class Deployment {
     readonly cluster: ClusterOfProcesses,
     private readonly dist: string,
     private readonly prometheusPort: number,
+    private readonly projectName = mainProject,
+    private readonly reaper = new Reaper(),
   ) {}
 
   static async create(dist: string, nodeCount: number): Promise<Deployment> {
@@ -58,16 +61,34 @@ export class Deployment {
     const cluster = await ClusterOfProcesses.create({
       size: nodeCount,
       databases: 'own',
-      variables: { PROMETHEUS_URL: `http://127.0.0.1:${prometheusPort}` },
+      variables: { PROMETHEUS_URL: `http://127.0.0.1:${prometheusPort}`, SECRETS_KEYS: `drills:${randomUUID()}` },
       entryOf: () => join(dist, 'apps', 'server', 'src', 'main.js'),
     });
     return new Deployment(cluster, dist, prometheusPort);
   }
 
+  get projectId(): string {
+    return this.#projectId;
+  }
+
   async start(selected: readonly App[]): Promise<void> {
-    const { admin } = this.cluster;
     await this.cluster.start();
-    const { projectId, schemaId, apiKey } = await createProject(admin, 'drills', []);
+    if (selected.length === 0) return;
+    await this.#startProject(selected);
+    await this.cluster.admin.do('PUT', `/v1/projects/${this.#projectId}/safeguards`, { sizeGuard: true });
+  }
+
+  /** Starts apps in a new project of this cluster. They end with this deployment at the latest. */
+  async addProject(name: string, selected: readonly App[]): Promise<Deployment> {
+    const project = new Deployment(this.cluster, this.dist, this.prometheusPort, name, this.reaper);
+    this.#otherProjects.push(project);
+    await project.#startProject(selected);
+    return project;
+  }
+
+  async #startProject(selected: readonly App[]): Promise<void> {
+    const { admin } = this.cluster;
+    const { projectId, schemaId, apiKey } = await createProject(admin, this.projectName, []);
     this.#projectId = projectId;
     mkdirSync(this.directory, { recursive: true });
     writeFileSync(join(this.directory, 'api-key'), apiKey);
@@ -76,7 +97,6 @@ export class Deployment {
       return { projectId, key, operation: 'create', schemaId, content };
     });
     await admin.do('POST', '/v1/changesets', { title: 'Create the configs', items });
-    await admin.do('PUT', `/v1/projects/${projectId}/safeguards`, { sizeGuard: true });
     for (const app of selected) for (let n = 0; n < apps[app].size; n++) await this.addService(app);
     if (selected.includes('api')) this.#startPrometheus();
     for (const service of this.#services) await service.untilResponding();
@@ -84,9 +104,13 @@ export class Deployment {
   }
 
   async close({ keepLogs }: { readonly keepLogs: boolean }): Promise<void> {
-    await Promise.all([...this.#services].map((service) => service.stop()));
-    await this.#reaper.close();
+    await Promise.all([this, ...this.#otherProjects].map((project) => project.stopServices()));
+    await this.reaper.close();
     await this.cluster.close({ keepLogs });
+  }
+
+  async stopServices(): Promise<void> {
+    await Promise.all([...this.#services].map((service) => service.stop()));
   }
 
   servicesOf(selected: readonly App[]): readonly SupervisedService[] {
@@ -142,6 +166,7 @@ export class Deployment {
 
   /** Waits until every instance serves the published value, has cached it, and is connected. */
   async untilSettled(selected: readonly App[], timeoutMs = 60_000): Promise<void> {
+    if (selected.length === 0) return;
     const isSettled = async (seen: (names: readonly string[]) => readonly string[]): Promise<boolean> => {
       const { items } = await this.cluster.admin.do('GET', `/v1/projects/${this.#projectId}/instances`);
       const listed = items as readonly { readonly instance: string; readonly lost?: unknown }[];
@@ -169,7 +194,8 @@ export class Deployment {
       dist: this.dist,
       nodeUrls: this.cluster.nodes.map(({ url }) => url),
       apiKeyFile: join(this.directory, 'api-key'),
-      reaper: this.#reaper,
+      reaper: this.reaper,
+      sparesNodes: this.projectName !== mainProject,
     });
     this.#services.add(service);
     return service;
@@ -179,12 +205,12 @@ export class Deployment {
   startProgram(program: string, flags: readonly string[]): ChildProcess {
     const env = { PATH: `${process.env['PATH']}:/usr/sbin` };
     const child = spawn(program, flags, { cwd: this.directory, env, stdio: 'ignore' });
-    this.#reaper.watch(child);
+    this.reaper.watch(child);
     return child;
   }
 
   get directory(): string {
-    return join(this.cluster.directory, 'logs', 'services');
+    return join(this.cluster.directory, 'logs', this.projectName);
   }
 
   #startPrometheus(): void {

@@ -1,5 +1,5 @@
 /**
- * Rolls out bad and good changes to supervised services, and prints the results as a Markdown table.
+ * Rolls out or publishes bad and good changes to supervised services, and prints the results as a Markdown table.
  * Usage: `npm run drills -- [NAME…] [--runs N]`. With `--mutants [NAME…]`, it removes each halt rule in turn from a copy
  * of the build, and requires the rule's drill to fail.
  */
@@ -22,6 +22,7 @@ import { lostWorkDrills } from './lost-work';
 import { nodeFailureDrills } from './node-failures';
 import { noisyTrafficDrills } from './noisy-traffic';
 import { partialFailureDrills } from './partial-failures';
+import { publishedChangeDrills } from './published-changes';
 import { globalModules } from './supervised-service';
 
 /** Drills that share a cluster. */
@@ -97,7 +98,7 @@ async function runDrills(batches: readonly Batch[]): Promise<boolean> {
     if (batch.drills.length > 0) results.push(...(await deployAndRun(join(process.cwd(), 'dist'), batch, hasPassed)));
   const rows = results.map((result, n) => {
     const { name, description, apps: drillApps } = drills[n]!;
-    const { touched, total = apps[drillApps[0]!].size, haltMs, recoveryMs, summary, failures } = result;
+    const { touched, total = drillApps[0] && apps[drillApps[0]].size, haltMs, recoveryMs, summary, failures } = result;
     return [
       `\`${name}\``,
       description,
@@ -152,6 +153,7 @@ async function main(): Promise<boolean> {
     // A new leader waits longer before it halts, so an election on a busy machine would distort these times.
     { nodeCount: 1, drills: [...lostWorkDrills, ...noisyTrafficDrills] },
     { nodeCount: 3, drills: nodeFailureDrills },
+    { nodeCount: 1, drills: publishedChangeDrills },
   ];
   const allDrills = batches.flatMap((batch) => batch.drills);
   const selected = select(allDrills, names);

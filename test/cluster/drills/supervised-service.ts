@@ -24,9 +24,12 @@ export interface ServiceOptions {
   readonly nodeUrls: readonly string[];
   readonly apiKeyFile: string;
   readonly reaper: Reaper;
+  /** Restarts slowly and runs in its own process session, so that long crash loops do not starve the nodes. */
+  readonly sparesNodes: boolean;
 }
 
 const restartDelayMs = 1_000;
+const slowRestartDelayMs = 8_000;
 const probeIntervalMs = 2_000;
 /** Longer than a rollout may take to notice a hung instance, so that the restart does not help it. */
 const livenessTimeoutMs = 50_000;
@@ -132,7 +135,7 @@ export class SupervisedService {
   }
 
   #spawn(): void {
-    const { app, zone, port, dist, apiKeyFile, reaper } = this.options;
+    const { app, zone, port, dist, apiKeyFile, reaper, sparesNodes } = this.options;
     const env = {
       PATH: process.env['PATH'],
       PORT: String(port),
@@ -152,7 +155,7 @@ export class SupervisedService {
       reaper.watch(this.#podService);
     }
     // Linux can share the CPU by process session. A workload gets its own, as a pod does, because its latency is judged.
-    const detached = apps[app].workload !== undefined;
+    const detached = sparesNodes || apps[app].workload !== undefined;
     const child = spawn(process.execPath, this.#arguments(), { cwd: this.#directory, env, stdio: 'pipe', detached });
     reaper.watch(child);
     this.#child = child;
@@ -170,7 +173,7 @@ export class SupervisedService {
       this.#child = undefined;
       if (this.#isStopping || apps[app].isNeverRestarted) return;
       this.restarts += 1;
-      this.#restartTimer = setTimeout(() => this.#spawn(), restartDelayMs);
+      this.#restartTimer = setTimeout(() => this.#spawn(), sparesNodes ? slowRestartDelayMs : restartDelayMs);
     });
   }
 
@@ -182,19 +185,22 @@ export class SupervisedService {
       ['--app', app, '--instance', name, '--cache-dir', 'cache', '--safe-env', '--spread', '1s'],
       ['--health', `http://127.0.0.1:${port}/`],
       apps[app].hasGroups ? ['--group', zone] : [],
+      apps[app].hasMetrics ? ['--metrics', `http://127.0.0.1:${port}/metrics`] : [],
     ].flat();
     const nginx = program('nginx.sh');
     switch (apps[app].runtime) {
       case 'node':
         return [program(apps[app].workload ? 'workload.cjs' : 'service.cjs')];
       case 'python':
+        if (apps[app].readsVariables) return [...agent, '--restart', '--', 'python3', program('service.py'), '--env'];
         return [...agent, '--write', `${app}=config/service.json`, '--', 'python3', program('service.py')];
       case 'pod':
         return [...agent, '--keys', app, '--write', `${app}=config/service.json`];
       case 'nginx':
         return [
           [...agent, '--write', `${app}=config/service.env`],
-          ['--validate', `sh '${nginx}' validate`, '--reload', `sh '${nginx}' reload`, '--', 'sh', nginx, 'run'],
+          apps[app].skipsValidation ? [] : ['--validate', `sh '${nginx}' validate`],
+          ['--reload', `sh '${nginx}' reload`, '--', 'sh', nginx, 'run'],
         ].flat();
     }
   }

@@ -84,7 +84,7 @@ export class Surroundings {
     }
   }
 
-  async startRedis(maxClients: number): Promise<number> {
+  async startRedis(maxClients: number, password = ''): Promise<number> {
     const port = await freePort();
     this.#run('redis-server', [
       '--bind',
@@ -93,6 +93,8 @@ export class Surroundings {
       `${port}`,
       '--maxclients',
       `${maxClients}`,
+      '--requirepass',
+      password,
       '--save',
       '',
     ]);

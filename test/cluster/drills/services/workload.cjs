@@ -1,7 +1,7 @@
 // A service whose config decides how well its work ends. Only its liveness route, `/`, always succeeds.
 'use strict';
 const { once } = require('node:events');
-const { appendFileSync } = require('node:fs');
+const { appendFileSync, existsSync } = require('node:fs');
 const { createServer } = require('node:http');
 const { connect } = require('node:net');
 const { resolve } = require('node:path');
@@ -10,6 +10,7 @@ const { setTimeout: wait } = require('node:timers/promises');
 const { LIBRARY, URLS, API_KEY, APP, INSTANCE, PORT, SPEC } = process.env;
 const { workload } = JSON.parse(SPEC);
 const longPollMs = 40_000;
+let config;
 let settings;
 let appliedAt;
 let pool = [];
@@ -33,10 +34,10 @@ function fillPool() {
 
 async function query() {
   const socket = connectDatabase();
-  socket.write('PING\r\n');
+  socket.write(settings.password ? `AUTH ${settings.password}\r\n` : 'PING\r\n');
   const [reply] = await once(socket, 'data');
   socket.destroy();
-  if (!String(reply).startsWith('+PONG')) throw new Error(String(reply));
+  if (!String(reply).startsWith('+')) throw new Error(String(reply));
 }
 
 const fetchWithFallback = (url) =>
@@ -48,6 +49,9 @@ async function respond({ url, socket }, response) {
   if (url === '/') return response.end(settings.revision);
   if (url === '/events') return setTimeout(() => response.writeHead(204).end(), longPollMs);
   if (url !== '/ready' && url !== '/orders') return response.writeHead(404).end();
+  // This throws if the config has been deleted.
+  const { failsOnFile } = config.get(APP);
+  if (failsOnFile && existsSync(failsOnFile)) return response.writeHead(500).end();
   if (settings.fault === 'reset') return socket.resetAndDestroy();
   if (performance.now() - appliedAt < settings.blipMs) return response.writeHead(503).end();
   if (settings.databasePort) await query();
@@ -69,7 +73,7 @@ function serveGrpc() {
 }
 
 async function main() {
-  const config = await require(LIBRARY).connect({
+  config = await require(LIBRARY).connect({
     urls: URLS.split(','),
     apiKey: API_KEY,
     app: APP,
@@ -79,7 +83,7 @@ async function main() {
     waitMs: 60_000,
   });
   apply(config.get(APP));
-  config.on(APP, ({ after }) => apply(after));
+  config.on(APP, ({ after }) => after && apply(after));
   setInterval(fillPool, 1_000);
   if (workload === 'jobs') setInterval(() => config.record('emails', settings.fault !== 'fail'), 1_000);
   if (workload === 'grpc') serveGrpc();
