@@ -18583,6 +18583,10 @@ components:
           description: The same counts during the failure.
           allOf:
             - $ref: "#/components/schemas/CountDto"
+        healthyMs:
+          type: integer
+          description: For how long this app has worked normally after the change.
+          format: int64
         message:
           type: string
           description: A sentence for people. Untrusted text.
@@ -18590,6 +18594,7 @@ components:
         - app
         - projectId
         - state
+        - healthyMs
         - message
     ChangeHealthDto:
       type: object

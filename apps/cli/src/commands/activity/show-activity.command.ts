@@ -136,6 +136,16 @@ function formatExpiry({ temporary }: Activity): string | null {
   return `temporary change, ${temporary.isLive ? 'due' : 'expired or replaced, was due'} to expire ${formatTime(temporary.until)}`;
 }
 
+function formatHealth({ health }: Activity): readonly string[] {
+  if (!health) return [];
+  const { state, message, apps, suspects } = health;
+  return [
+    `health: ${state}. ${message}`,
+    ...apps.filter((app) => app.state === 'worse' && app.message !== message).map((app) => app.message),
+    ...(suspects.length > 1 ? [`suspects, most likely first: ${suspects.join(', ')}`] : []),
+  ];
+}
+
 function formatActivity(change: Activity, nameOf: NameOf): readonly string[] {
   // `places` are the projects and environments that the change affected, and `configs` is the number of changed
   // configs.
@@ -146,6 +156,7 @@ function formatActivity(change: Activity, nameOf: NameOf): readonly string[] {
     note === title ? null : note,
     formatOrigin(change, nameOf),
     formatExpiry(change),
+    ...formatHealth(change),
   ].flatMap((text) => (text ? [text.replace(/\s+/g, ' ')] : []));
   const moreLines = hasMore ? [`… and more (${formatCount(configs, 'config')} in total)`] : [];
   const entry = [

@@ -7,6 +7,8 @@ import { ApiError } from '../../api/api-error';
 import type { ApiSchemas, Page } from '../../api/api-schemas';
 import { warnAboutFailedCheck, ignoreUnsupported } from '../change-requests/failed-checks';
 import { defineCommand, parseDurationMs, withContext, parsePositiveInteger } from '../shared/command';
+import type { Context } from '../shared/command';
+import { type AwaitedVersion, parseHealthyFor, requireNotWorse, waitForHealth } from './wait-for-health';
 import { abortCommand } from '../../terminal/command-error';
 import { escapeControls, hangingIndent } from '../../terminal/terminal-text';
 import type { Project } from '../../api/find-project';
@@ -24,6 +26,7 @@ export type Instances = ApiSchemas['InstancesDto'];
 interface Options {
   readonly version?: number;
   readonly timeout: number;
+  readonly healthyFor?: number;
 }
 
 const pollIntervalMs = 500;
@@ -32,42 +35,79 @@ export const waitCommand = (): Command =>
   defineCommand('wait', 'Wait until every running instance has applied a version of a config', [
     'cg wait checkout -p shop/production',
     'cg wait checkout --version 12 --timeout 5m',
+    'cg wait checkout --healthy-for 2m',
   ])
     .argument('<key>', 'Config key')
     .option('--version <n>', 'Version to wait for; defaults to the current one', parsePositiveInteger)
     .addOption(
-      new Option('--timeout <duration>', 'Exit with 1 after this time')
+      new Option('--timeout <duration>', 'Exit with 1 if the delivery takes longer')
         .argParser(parseDurationMs)
         .default(60_000, '60s'),
     )
-    .action(
-      withContext(async ({ api, out, currentProject, progress }, key: string, { version, timeout }: Options) => {
-        const project = await currentProject();
-        const targetVersion = version ?? (await requireConfig(api, project, requireKey(key))).version;
-        const modIndex = await findLogIndex(api, project, key, targetVersion);
-        const deadline = Date.now() + timeout;
-        await progress.during(`Waiting for all instances to apply version ${targetVersion} of ${key}`, async () => {
-          for (;;) {
-            const instances = await api.get<Instances>(`/v1/projects/${project.id}/instances`, { key });
-            const blockers = listBlockers(instances, modIndex);
-            if (blockers.length === 0) {
-              const rollouts = await fetchUnfinishedRollouts(api, project.id, key).catch(
-                warnAboutFailedCheck({ out }, 'rollouts'),
-              );
-              return out.message(
-                hangingIndent(describeArrival(`version ${targetVersion} of ${key}`, instances.items, rollouts ?? [])),
-              );
-            }
-            if (Date.now() > deadline)
-              abortCommand(
-                'differs',
-                hangingIndent([`Timed out waiting for version ${targetVersion} of ${key}:`, ...blockers]),
-              );
-            await wait(pollIntervalMs);
-          }
-        });
-      }),
-    );
+    .option(
+      '--healthy-for <duration>',
+      'Also require this much measured work without harm after the change, at most 10m',
+      parseHealthyFor,
+    )
+    .addHelpText(
+      'after',
+      '\nWith --healthy-for, exits with 1 if an app is worse after the change, or if it cannot tell.',
+    )
+    .action(withContext(waitForVersion));
+
+async function waitForVersion(context: Context, key: string, options: Options): Promise<void> {
+  const { api, out, progress } = context;
+  const { healthyFor: durationMs } = options;
+  const project = await context.currentProject();
+  const version = options.version ?? (await findCurrentVersion(api, project, requireKey(key), options));
+  const label = `version ${version} of ${key}`;
+  const target = { project, key, label, modIndex: await findLogIndex(api, project, key, version) };
+  const { instances, lastBlockedAt } = await progress.during(`Waiting for all instances to apply ${label}`, () =>
+    waitForDelivery(context, target, options),
+  );
+  const rollouts = await fetchUnfinishedRollouts(api, project.id, key).catch(warnAboutFailedCheck({ out }, 'rollouts'));
+  out.message(
+    hangingIndent([...describeArrival(label, instances.items, rollouts ?? []), ...describeFailures(instances, key)]),
+  );
+  if (durationMs === undefined) return;
+  await progress.during('Watching', () => waitForHealth(context, target, { durationMs, lastBlockedAt }));
+}
+
+/** A deletion is watched like any other change. Without `--healthy-for`, a deleted config is an error. */
+async function findCurrentVersion(api: Api, project: Project, key: string, { healthyFor }: Options): Promise<number> {
+  if (healthyFor !== undefined) {
+    const newest = await listRevisions(api, project, key, { pageSize: 1, content: false }).next();
+    if (!newest.done) return newest.value.version;
+  }
+  return (await requireConfig(api, project, key)).version;
+}
+
+async function waitForDelivery(context: Context, target: AwaitedVersion, { timeout, healthyFor }: Options) {
+  const { project, key, modIndex, label } = target;
+  const deadline = Date.now() + timeout;
+  let lastBlockedAt = -Infinity;
+  for (;;) {
+    // An instance that crashes on the version never reports it as applied.
+    if (healthyFor !== undefined) await requireNotWorse(context, target);
+    const instances = await context.api.get<Instances>(`/v1/projects/${project.id}/instances`, { key });
+    const blockers = listBlockers(instances, modIndex);
+    if (blockers.length === 0) return { instances, lastBlockedAt };
+    lastBlockedAt = Date.now();
+    if (lastBlockedAt > deadline)
+      abortCommand(
+        'differs',
+        hangingIndent([`Timed out waiting for ${label}:`, ...blockers, ...describeFailures(instances, key)]),
+      );
+    await wait(pollIntervalMs);
+  }
+}
+
+const describeFailures = ({ items }: Instances, key: string): readonly string[] =>
+  items.flatMap(({ app, instance, failures = [] }) =>
+    failures
+      .filter((failure) => failure.key === key)
+      .map(({ kind }) => `Warning: ${app} ${instance} failed on ${key} (${kind}). See its log.`),
+  );
 
 /** A missing instance does not fail the command, because one with another name may have replaced it. */
 export function describeArrival(

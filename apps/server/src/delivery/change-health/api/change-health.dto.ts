@@ -22,6 +22,9 @@ export class AppHealthDto {
   @ApiPropertyOptional({ type: CountDto, description: 'The same counts during the failure.' })
   readonly after?: CountDto;
 
+  @ApiProperty({ type: 'integer', description: 'For how long this app has worked normally after the change.' })
+  readonly healthyMs: number;
+
   @ApiProperty({ description: 'A sentence for people. Untrusted text.' })
   readonly message: string;
 }

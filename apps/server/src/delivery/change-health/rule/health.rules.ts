@@ -32,6 +32,7 @@ export interface AppHealth {
   readonly signal?: string | undefined;
   readonly before?: Count | undefined;
   readonly after?: Count | undefined;
+  readonly healthyMs: number;
   readonly message: string;
 }
 
@@ -105,10 +106,10 @@ function describeUnmeasured(all: readonly Assessment[]): string {
   return names.length > 0 ? ` Too little work was measured for ${listNames(names)}.` : '';
 }
 
-function toAppHealth({ source, state, message, failure }: Assessment): readonly AppHealth[] {
+function toAppHealth({ source, state, healthyMs, message, failure }: Assessment): readonly AppHealth[] {
   if (!source) return [];
   const counts = failure && { signal: failure.signal, before: failure.before, after: failure.after };
-  return [{ ...source, state, ...counts, message }];
+  return [{ ...source, state, ...counts, healthyMs, message }];
 }
 
 const cannotTell = (isRunning: boolean, message: string): Assessment => ({

@@ -1,0 +1,96 @@
+import { CommandLine, like, waitForExit } from '../support/cli/command-line';
+import { eventually } from '../support/common/eventually';
+import type { HealthReporter } from '../support/delivery/health-reporter';
+import { HealthSuite } from '../support/delivery/health-suite';
+
+describe('cg wait --healthy-for', () => {
+  const suite = new HealthSuite();
+  let shell: CommandLine;
+  let web: HealthReporter;
+  beforeEach(async () => {
+    shell = CommandLine.in(suite.world, suite.fixture.project);
+    web = await suite.connect({ instance: 'a' });
+    await reportApplied();
+    // A node that has just started blocks the delivery.
+    await shell.cg('wait', 'menu');
+  });
+  afterEach(() => shell.remove());
+
+  const wait = (...args: readonly string[]) => shell.cg('wait', 'menu', '--healthy-for', '30s', ...args);
+  const reportApplied = (fields: object = {}) => web.post('applied', { index: suite.fixture.appliedIndex, ...fields });
+  const failure = (message: RegExp) => ({ code: 1, err: like(message) });
+
+  it('waits for measured work, but does not credit it to a version that was replaced', async () => {
+    await suite.publish('replaced');
+    await suite.publish('good');
+    await reportApplied();
+    const child = shell.start(['wait', 'menu', '--healthy-for', '30s', '--timeout', '1ms']);
+    const result = waitForExit(child);
+    await new Promise((resolve) => child.stderr?.once('data', resolve));
+    await suite.run(60, 'good');
+    expect(await result).toMatchObject({ code: 0, err: like(/No harm seen for 30 s after version 3 of menu/) });
+    expect(await wait('--version', '2')).toMatchObject(failure(/Cannot tell.*\s+Version 3 replaced it/));
+  });
+
+  it('fails before the delivery if the change is worse, and passes for the undo after the recovery', async () => {
+    const index = await suite.publish('bad');
+    await suite.run(30, 'bad');
+    expect(await wait()).toMatchObject(failure(new RegExp(`^.*Worse after.*\\s+web: .*\n.*cg undo ${index}\n`)));
+    expect((await shell.cg('activity')).out).toContain('health: worse. web: ');
+    await shell.cg('undo', String(index));
+    await reportApplied();
+    await suite.run(120, 'good');
+    expect(await wait()).toMatchObject({ code: 0 });
+    expect(await wait('--version', '2')).toMatchObject(failure(/has recovered.*\n.*has been undone/));
+  });
+
+  it('watches a deletion, which plain cg wait rejects', async () => {
+    await suite.fixture.remove('menu');
+    await eventually(() => web.window !== null);
+    await suite.run(30, 'bad');
+    expect(await wait()).toMatchObject(failure(/Worse after version 2 of menu/));
+    expect(await shell.cg('wait', 'menu')).toMatchObject({ code: 2 });
+  });
+
+  it('prints the command that undoes a rotation', async () => {
+    await shell.with({}, 'right-password', 'secret', 'set', 'db');
+    await suite.publish({ password: { $secret: 'db' } });
+    await suite.run(30, 'good');
+    await shell.with({}, 'wrong-password', 'secret', 'set', 'db', '--keep');
+    await suite.run(40, 'bad');
+    expect(await wait()).toMatchObject(failure(/run: cg secret undo db\n/));
+    expect(await shell.cg('secret', 'undo', 'db')).toMatchObject({ code: 0 });
+    expect(await wait('--version', '3')).toMatchObject(failure(/has been undone/));
+  });
+
+  it('cannot tell for a change that was not watched, or for over ten minutes', async () => {
+    expect(await wait()).toMatchObject(failure(/Cannot tell.*\s+The change was not watched/));
+    expect(await wait('--healthy-for', '11m')).toMatchObject({ code: 2, err: like(/1s to 10m/) });
+  });
+
+  it('does not count the work of another environment in the same changeset', async () => {
+    const { world, fixture } = suite;
+    const { id } = (await world.asAdmin('post', fixture.path('environments')).send({ name: 'production' })).body;
+    await world.asAdmin('post', `/v1/projects/${id}/promotions`).send({});
+    const items = [fixture.project.id, id].map((projectId: string) => ({
+      projectId,
+      key: 'menu',
+      operation: 'update',
+      expectedVersion: 1,
+      content: 2,
+    }));
+    await world.asAdmin('post', '/v1/changesets').send({ title: 'Both', items }).expect(201);
+    await eventually(() => web.window !== null);
+    await suite.run(630, 'good', 10);
+    const unmeasured = await suite.connect({ instance: 'b' }, await world.anApiKey({ id }, 'web'));
+    await unmeasured.post('applied', { index: fixture.appliedIndex });
+    await reportApplied();
+    expect(await wait('--healthy-for', '10m')).toMatchObject({ code: 0 });
+    expect(await wait('-p', id)).toMatchObject(failure(/No app in production has reported/));
+  });
+
+  it('is not needed to see the instances that failed on a version', async () => {
+    await reportApplied({ failures: [{ key: 'menu', kind: 'listener' }] });
+    expect(await shell.cg('wait', 'menu')).toMatchObject({ code: 0, err: like(/web a failed on menu \(listener\)/) });
+  });
+});
