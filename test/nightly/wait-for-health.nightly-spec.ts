@@ -60,7 +60,7 @@ describe('cg wait --healthy-for', () => {
     await suite.run(40, 'bad');
     expect(await wait()).toMatchObject(failure(/run: cg secret undo db\n/));
     expect(await shell.cg('secret', 'undo', 'db')).toMatchObject({ code: 0 });
-    expect(await wait('--version', '3')).toMatchObject(failure(/has been undone/));
+    expect(await wait('--version', '3')).toMatchObject(failure(/already undone/));
   });
 
   it('cannot tell for a change that was not watched, or for over ten minutes', async () => {

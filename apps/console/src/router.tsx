@@ -10,12 +10,13 @@ import { readActivitySearch } from './screens/activity/activity-search';
 import { readAuditSearch } from './screens/audit/audit-search';
 import type { ConfigSearch } from './screens/config/config-search';
 import { readConfigSearch } from './screens/config/config-search';
+import { HealthAlerts } from './screens/change-health/health-alerts';
 import { readCliLoginSearch } from './screens/cli-login/cli-login-search';
 import { readRequestSearch, readRequestsSearch } from './screens/change-requests/requests-search';
 import { readNewSchemaSearch, readSchemaSearch } from './editing/schema-table/schema-search';
 import { Notices } from './ui/notices';
 
-const root = createRootRoute({ component: Page, notFoundComponent: NotFound });
+const root = createRootRoute({ component: () => <Page alerts={<HealthAlerts />} />, notFoundComponent: NotFound });
 
 const projects = createRoute({
   getParentRoute: () => root,

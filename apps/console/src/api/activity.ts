@@ -9,6 +9,9 @@ export type FeedEntry = Activity | RolloutActivity;
 
 export const isChange = (entry: FeedEntry): entry is Activity => 'items' in entry;
 
+export const describeActivity = ({ title, items, configs }: Activity): string =>
+  title ?? (configs === 1 ? String(items[0]?.key) : `${configs} configs`);
+
 export interface ActivityFilter {
   /** A project (including its environments) or a single environment. Defaults to everything the user can see. */
   readonly projectId?: string | undefined;

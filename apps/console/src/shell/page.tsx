@@ -1,7 +1,7 @@
 import { Center, Loader, Alert } from '@mantine/core';
 import { useDisclosure, useHotkeys, useFocusReturn, useDidUpdate } from '@mantine/hooks';
 import { Outlet, useLocation, useRouterState } from '@tanstack/react-router';
-import { useEffect, useState, lazy, Suspense } from 'react';
+import { type ReactNode, useEffect, useState, lazy, Suspense } from 'react';
 import { formatCount } from '@config-guardian/values';
 import type { User } from '../api/login';
 import { login } from '../api/login';
@@ -20,7 +20,7 @@ import { Icon } from '../ui/icons';
 import { reloadPage } from '../editing/document/drafts';
 
 /** The root layout. Without a session, it shows the sign-in screen at the same URL. */
-export function Page() {
+export function Page({ alerts }: { alerts: ReactNode }) {
   const state = useSubject(login.state);
   const [failure, setFailure] = useState<unknown>();
   useEffect(() => {
@@ -43,10 +43,10 @@ export function Page() {
         {failure ? <ErrorAlert error={failure} onRetry={retry} /> : <Loader aria-label="Loading" />}
       </Center>
     );
-  return <Shell expiredUser={state.status === 'signedOut' ? state.lastUser : undefined} />;
+  return <Shell alerts={alerts} expiredUser={state.status === 'signedOut' ? state.lastUser : undefined} />;
 }
 
-function Shell({ expiredUser }: { expiredUser: User | undefined }) {
+function Shell({ alerts, expiredUser }: { alerts: ReactNode; expiredUser: User | undefined }) {
   const [isMenuOpen, menu] = useDisclosure();
   const pathname = useLocation({ select: (location) => location.pathname });
   useHotkeys([['/', () => document.querySelector<HTMLInputElement>('main [data-filter]')?.focus()]]);
@@ -68,6 +68,7 @@ function Shell({ expiredUser }: { expiredUser: User | undefined }) {
       <main id="content" tabIndex={-1}>
         <NodeBanner />
         <ShortSessions />
+        {alerts}
         <SettingsFrame>
           <Outlet />
         </SettingsFrame>

@@ -13,6 +13,7 @@ interface Action {
 interface Notice {
   readonly id: number;
   readonly isError: boolean;
+  readonly isNeutral?: true;
   readonly message: ReactNode;
   readonly action?: Action | undefined;
   /** If absent, the notification stays until it is dismissed. */
@@ -35,6 +36,10 @@ export const dismissAllNotices = (): void => notices.set([]);
 export const notifySuccess = (message: ReactNode, action?: Action, durationMs = 5_000): void =>
   showNotice({ isError: false, message, action, ...(!action && { durationMs }) });
 
+/** Reports news that the user was not waiting for, and that must not look like a success. */
+export const notifyInfo = (message: ReactNode): void =>
+  showNotice({ isError: false, isNeutral: true, message, durationMs: 30_000 });
+
 export const notifyError = (error: unknown, action?: Action): void =>
   showNotice({ isError: true, message: messageOf(error), action, ...(!action && { durationMs: 12_000 }) });
 
@@ -52,7 +57,7 @@ export const Notices = () => (
 );
 
 /** A single notification. It does not time out while it is hovered or focused. */
-function Toast({ id, isError, message, action, durationMs }: Notice) {
+function Toast({ id, isError, isNeutral, message, action, durationMs }: Notice) {
   const [isPaused, setIsPaused] = useState(false);
   useEffect(() => {
     if (isPaused || durationMs === undefined) return undefined;
@@ -65,6 +70,7 @@ function Toast({ id, isError, message, action, durationMs }: Notice) {
       className="notice"
       role={isError ? 'alert' : undefined}
       data-trouble={isError || undefined}
+      data-neutral={isNeutral}
       onMouseEnter={pause}
       onMouseLeave={resume}
       onFocus={pause}

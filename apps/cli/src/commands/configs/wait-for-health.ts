@@ -91,7 +91,7 @@ function describeUndo({ index, isUndone, rotation, undoableSecret }: Change, tar
   if (!rotation) return `To undo this change, run: cg undo ${index}${targetFlags}`;
   return undoableSecret
     ? `To undo this rotation, run: cg secret undo ${rotation.name}${targetFlags}`
-    : `The previous value is not kept. To set a working one, run: cg secret set ${rotation.name}${targetFlags}`;
+    : `The rotation is already undone, or its previous value is not kept. To set a value, run: cg secret set ${rotation.name}${targetFlags}`;
 }
 
 /** The server keeps measuring after a later version, which may have fixed this one. */

@@ -1,7 +1,7 @@
 import { Button, Alert } from '@mantine/core';
 import { useQueries } from '@tanstack/react-query';
 import { useState } from 'react';
-import { type Activity, type FeedEntry, type RolloutActivity, isChange } from '../../api/activity';
+import { type Activity, type FeedEntry, type RolloutActivity, describeActivity, isChange } from '../../api/activity';
 import { isActive } from '../../api/rollouts';
 import { projectPermissionsQuery } from '../../api/queries';
 import { UndoRotationButton } from '../../editing/secret-inputs/undo-rotation-button';
@@ -14,6 +14,7 @@ import { RollbackToChangeDialog } from './rollback-to-time-dialog';
 import { RolloutLink } from '../../editing/publishing/stages/rollout-link';
 import { ClampedText } from '../../ui/clamped-text';
 import { ProjectName } from '../../ui/environment';
+import { HealthBadge } from '../../ui/health-badge';
 import { Icon } from '../../ui/icons';
 import { StatusBadge } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
@@ -28,9 +29,6 @@ interface ActivityRowsProps {
   /** Whether that project has environments. If not, rows need no environment badge. */
   readonly hasEnvironments: boolean;
 }
-
-const describeActivity = ({ title, items, configs }: Activity): string =>
-  title ?? (configs === 1 ? String(items[0]?.key) : `${configs} configs`);
 
 const isInProgress = (entry: FeedEntry): entry is RolloutActivity =>
   !isChange(entry) && isActive({ state: entry.type });
@@ -69,6 +67,7 @@ export function ActivityRows({ entries, isStale, configKey, isSingleProject, has
               {showsPlaces && <PlacesCell places={change.places} isSingleProject={isSingleProject} />}
               <td className="day-main">
                 <ChangeSummary change={change} />
+                <HealthLine change={change} />
               </td>
               <PeopleCell change={change} />
               <td className="feed-actions">
@@ -113,6 +112,21 @@ export function ActivityRows({ entries, isStale, configKey, isSingleProject, has
         />
       )}
     </>
+  );
+}
+
+function HealthLine({ change: { index, health } }: { readonly change: Activity }) {
+  if (!health) return null;
+  const { state, message, suspects } = health;
+  return (
+    <div>
+      <HealthBadge health={health} />{' '}
+      <span className="hint">
+        {state !== 'no-harm-seen' && <UserText>{message}</UserText>}
+        {suspects.length > 1 &&
+          (suspects[0] === index ? ' This is the most likely suspect.' : ' Another suspect is more likely.')}
+      </span>
+    </div>
   );
 }
 

@@ -16,9 +16,15 @@ export function ConnectionStatus({ projectId }: { projectId: string }) {
   });
   if (error) return <ErrorAlert error={error} title="Could not check for connected services" />;
   if (!data) return null;
-  const { instanceCount, apps, appCount, apiKeyUsedAt, unreachableNodes } = data;
+  const { instanceCount, apps, appCount, apiKeyUsedAt, unreachableNodes, failingApps = [] } = data;
   const caveat =
     unreachableNodes.length > 0 && ` ${unreachableNodes.join(', ')} did not respond, so services may be missing.`;
+  if (failingApps.length > 0)
+    return (
+      <Alert role="status" color="red" icon={<Icon name="alert" />} title="A service is failing">
+        Check <UserText>{failingApps.join(', ')}</UserText>. Connected instances: {instanceCount}.{caveat}
+      </Alert>
+    );
   if (instanceCount > 0)
     return (
       <Alert

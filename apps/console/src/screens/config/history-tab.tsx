@@ -2,6 +2,7 @@ import { Button, Checkbox, Group, Stack } from '@mantine/core';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
+import { changeHealthQuery } from '../../api/change-health';
 import type { ApiSchemas } from '../../api/client';
 import { projectPermissionsQuery, revisionQuery, revisionsQuery } from '../../api/queries';
 import type { DraftKey } from '../../editing/document/drafts';
@@ -12,6 +13,7 @@ import { holdsPlainData, PlainDataContext } from '../../ui/plain-data-context';
 import { QueryView } from '../../ui/query-view';
 import { ChangeList, isSchemaChanged, SchemaChange, schemaOf, toPreviewChanges } from '../../ui/change-list';
 import { InlineLink } from '../../ui/links';
+import { HealthBadge } from '../../ui/health-badge';
 import { LoadMore } from '../../ui/load-more';
 import { Person } from '../../ui/people';
 import { ClockTime } from '../../ui/relative-time';
@@ -42,6 +44,7 @@ export function HistoryTab({ config: { projectId, key }, editor }: HistoryTabPro
   const [versionToErase, setVersionToErase] = useState<number>();
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const list = useInfiniteQuery(revisionsQuery(projectId, key));
+  const { data: changes } = useQuery(changeHealthQuery({ projectId, key, limit: 50 }));
   return (
     <Stack gap="xs">
       {from !== undefined && to !== undefined ? (
@@ -73,7 +76,8 @@ export function HistoryTab({ config: { projectId, key }, editor }: HistoryTabPro
                   />
                 </td>
                 <td className="col-wide">
-                  <RevisionSummary revision={entry} before={items[index + 1]} />
+                  <RevisionSummary revision={entry} before={items[index + 1]} />{' '}
+                  <HealthBadge health={changes?.find((change) => change.index === entry.modIndex)?.health} />
                 </td>
                 <td data-label="By">
                   <Person id={entry.createdBy} name={entry.createdByName} />

@@ -1,6 +1,7 @@
 import { formatCount } from '@config-guardian/values';
 import { CloseButton } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
+import { changeHealthQuery } from '../../api/change-health';
 import type { ApiSchemas } from '../../api/client';
 import { instancesQuery } from '../../api/queries';
 import { Subject, useSubject } from '../../api/subject';
@@ -11,10 +12,11 @@ import { InstanceCount } from '../../editing/publishing/connected-instances';
 import { type Project, useProjectFamily } from '../../ui/project-family';
 import { PublishButton } from '../../editing/publishing/publish-button';
 import { environmentNameOf } from '../../ui/environment';
+import { HealthBadge } from '../../ui/health-badge';
 import { PromoteConfig } from './promote-config';
 import { reloadConfig, type SeenVersion } from './publish-config';
 
-/** Shows how many connected instances have applied a change. */
+/** Shows how many connected instances have applied a change, and its health. */
 function RolloutStatus({ projectId, configKey, index }: { projectId: string; configKey: string; index: number }) {
   const { data } = useQuery({
     ...instancesQuery(projectId, configKey),
@@ -23,12 +25,16 @@ function RolloutStatus({ projectId, configKey, index }: { projectId: string; con
       state.data?.items.some(({ appliedIndex, lost }) => !lost && appliedIndex < index) ? 1_000 : false,
   });
   const appliedCount = data?.items.filter(({ appliedIndex, lost }) => !lost && appliedIndex >= index).length ?? 0;
+  const { data: changes } = useQuery(changeHealthQuery({ projectId, index }));
   return (
-    <InstanceCount projectId={projectId} configKey={configKey}>
-      {(count) =>
-        count === 0 ? 'No connected instances' : `${appliedCount} of ${formatCount(count, 'instance')} running it`
-      }
-    </InstanceCount>
+    <>
+      <InstanceCount projectId={projectId} configKey={configKey}>
+        {(count) =>
+          count === 0 ? 'No connected instances' : `${appliedCount} of ${formatCount(count, 'instance')} running it`
+        }
+      </InstanceCount>{' '}
+      <HealthBadge health={changes?.[0]?.health} />
+    </>
   );
 }
 

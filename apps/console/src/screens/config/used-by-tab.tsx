@@ -31,29 +31,36 @@ export function UsedByTab({ current }: { current: ApiSchemas['ConfigDto'] }) {
               <p className="error">Instances on unreachable nodes are not listed: {unreachableNodes.join(', ')}</p>
             )}
             <Table columns={['Service', 'Instance', 'API key', 'Status', 'Connected']}>
-              {items.map(({ app, instance, apiKeyName, appliedIndex, lost, refused, connectedSince, node }) => (
-                <tr key={`${app} ${instance} ${node}`}>
-                  <td>
-                    <UserText>{app}</UserText>
-                  </td>
-                  <td>
-                    <UserText isCode>{instance}</UserText>
-                  </td>
-                  <td data-label="API key">{apiKeyName ?? 'default'}</td>
-                  <td className="col-narrow">
-                    {lost
-                      ? 'disconnected'
-                      : appliedIndex >= current.modIndex
-                        ? 'up to date'
-                        : refused
-                          ? 'needs the new API key'
-                          : 'pending'}
-                  </td>
-                  <td className="col-narrow" data-label="Connected">
-                    <RelativeTime time={connectedSince} />
-                  </td>
-                </tr>
-              ))}
+              {items.map(
+                ({ app, instance, apiKeyName, appliedIndex, lost, refused, failures, connectedSince, node }) => (
+                  <tr key={`${app} ${instance} ${node}`}>
+                    <td>
+                      <UserText>{app}</UserText>
+                    </td>
+                    <td>
+                      <UserText isCode>{instance}</UserText>
+                    </td>
+                    <td data-label="API key">{apiKeyName ?? 'default'}</td>
+                    <td className="col-narrow">
+                      {lost
+                        ? 'disconnected'
+                        : appliedIndex >= current.modIndex
+                          ? 'up to date'
+                          : refused
+                            ? 'needs the new API key'
+                            : 'pending'}
+                      {failures?.map(({ key, kind }) => (
+                        <div key={key} className="error">
+                          failed on <UserText isCode>{key}</UserText> ({kind})
+                        </div>
+                      ))}
+                    </td>
+                    <td className="col-narrow" data-label="Connected">
+                      <RelativeTime time={connectedSince} />
+                    </td>
+                  </tr>
+                ),
+              )}
             </Table>
           </>
         )

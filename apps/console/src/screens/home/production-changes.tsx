@@ -3,6 +3,7 @@ import { Link } from '@tanstack/react-router';
 import type { Activity } from '../../api/activity';
 import { api, dataOf } from '../../api/client';
 import { homePollIntervalMs } from '../../api/overview';
+import { HealthBadge } from '../../ui/health-badge';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
 import { QueryView } from '../../ui/query-view';
@@ -56,6 +57,7 @@ function ChangeRow({ change }: { change: Activity }) {
         <Link className="home-link" to="/activity" search={{ production: true, around: at }}>
           <UserText>{title ?? note ?? `Change to ${subject}`}</UserText>
         </Link>
+        <HealthBadge health={change.health} />
         {emergency && <StatusBadge tone="red">Emergency</StatusBadge>}
         {(isUndone || isPartlyUndone) && <StatusBadge tone="gray">{isUndone ? 'Undone' : 'Partly undone'}</StatusBadge>}
         <span className="home-meta">

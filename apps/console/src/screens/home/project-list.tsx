@@ -73,7 +73,10 @@ function ProjectRow({
   project: ApiSchemas['ProjectOverviewDto'];
 }) {
   const statuses = project.environments.toSorted(byStage);
-  const used = statuses.filter(({ connections }) => connections.instanceCount > 0 || connections.apiKeyUsedAt !== null);
+  const used = statuses.filter(
+    ({ connections }) =>
+      connections.instanceCount > 0 || connections.apiKeyUsedAt !== null || connections.failingApps?.length > 0,
+  );
   const badges = statuses.filter(
     (status) => status.environment !== null || status.isProtected || status.requiresRollouts,
   );
@@ -127,13 +130,22 @@ function ProjectRow({
 }
 
 function Services({ status, showsEnvironment }: { status: Status; showsEnvironment: boolean }) {
-  const { instanceCount, apps, appCount, apiKeyUsedAt } = status.connections;
+  const { instanceCount, apps, appCount, apiKeyUsedAt, failingApps = [] } = status.connections;
   return (
-    <div className="home-services" data-connected={instanceCount > 0 || undefined}>
+    <div
+      className="home-services"
+      data-connected={instanceCount > 0 || undefined}
+      data-failing={failingApps.length > 0 || undefined}
+    >
       {showsEnvironment && (
         <>
           <UserText>{environmentNameOf(status)}</UserText>:{' '}
         </>
+      )}
+      {failingApps.length > 0 && (
+        <strong className="error">
+          <UserText>{failingApps.join(', ')}</UserText> failing.{' '}
+        </strong>
       )}
       {instanceCount > 0 ? (
         <>

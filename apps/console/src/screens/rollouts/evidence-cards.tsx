@@ -1,5 +1,9 @@
 import { formatCount, formatLevel, formatSample, levelOf } from '@config-guardian/values';
 import type { MeasuredCounts } from '@config-guardian/values';
+import { useQuery } from '@tanstack/react-query';
+import { healthPollIntervalMs } from '../../api/change-health';
+import { connectionsQuery } from '../../api/overview';
+import { projectQuery } from '../../api/queries';
 import type { Assessment, EvidenceRow, Rollout } from '../../api/rollouts';
 import { JsonText } from '../../json/json-text';
 import { StatusBadge } from '../../ui/status-badge';
@@ -99,13 +103,20 @@ const SignalTable = ({ rows }: { readonly rows: readonly EvidenceRow[] }) => (
   </table>
 );
 
+interface AppCardProps {
+  readonly rollout: Rollout;
+  readonly assessment: Assessment;
+  /** An app can begin to fail after the rollout has collected its evidence. */
+  readonly isFailingNow: boolean;
+}
+
 /** Plots the main signal, on which the server based its assessment of the app, and lists the others in a table. */
-function AppCard({ rollout, assessment }: { readonly rollout: Rollout; readonly assessment: Assessment }) {
+function AppCard({ rollout, assessment, isFailingNow }: AppCardProps) {
   const { app, code, signal, message } = assessment;
   const rows = rollout.evidence.filter((row) => row.app === app);
   const main = rows.find((row) => row.signal === signal);
   const others = rows.filter((row) => row !== main);
-  const [label, defaultTone] = badges[code];
+  const [label, defaultTone] = isFailingNow && code === 'good' ? (['Failing now', 'red'] as const) : badges[code];
   const showsHarm = code === 'worse' || code === 'lost';
   const tone = rollout.state === 'halted' && showsHarm ? 'red' : defaultTone;
   const messageRepeatsTotals = main !== undefined && ['good', 'worse', 'failing-anyway'].includes(code);
@@ -143,12 +154,24 @@ function AppCard({ rollout, assessment }: { readonly rollout: Rollout; readonly 
 export function EvidenceCards({ rollout }: { readonly rollout: Rollout }) {
   // Nodes before 0.6.0 send no evidence.
   const { assessments = [] } = rollout;
+  const { data: project } = useQuery(projectQuery(rollout.projectId));
+  const { data: connections } = useQuery({
+    ...connectionsQuery(rollout.projectId, project?.parentId),
+    enabled: project !== undefined,
+    refetchInterval: healthPollIntervalMs,
+  });
+  const failingApps = connections?.failingApps ?? [];
   if (assessments.length === 0) return null;
   return (
     <div className="evidence">
       <h2 className="sr-only">Evidence</h2>
       {assessments.map((assessment) => (
-        <AppCard key={assessment.app} rollout={rollout} assessment={assessment} />
+        <AppCard
+          key={assessment.app}
+          rollout={rollout}
+          assessment={assessment}
+          isFailingNow={failingApps.includes(assessment.app)}
+        />
       ))}
     </div>
   );
