@@ -11,7 +11,7 @@ import { DocumentationPage, withoutChromium } from '../support/docs/documentatio
 import { startServerProcess } from '../support/http/server-process';
 import { OperatorCommand } from '../support/node/operator-command';
 import { aWorld, type TestProject, type World } from '../support/node/world';
-import { describeUnless, requiredInCi, withoutTools } from '../support/runner/skip-reasons';
+import { describeUnless, itUnless, requiredInCi, withoutTools } from '../support/runner/skip-reasons';
 
 const withoutNginx = existsSync('/usr/sbin/nginx') ? undefined : withoutTools('nginx');
 const [, documentedLocation = ''] = /```nginx\n([^`]+)```/.exec(readFileSync('docs/operate/proxies.md', 'utf8')) ?? [];
@@ -198,6 +198,23 @@ describeUnless(
       await page.getByRole('tab', { name: 'curl' }).click();
       await page.getByText(`curl ${url}/v1/read`).waitFor();
       expect(user.browserErrors).toEqual([]);
+    });
+
+    itUnless(withoutTools('python3', 'go', 'curl'), "the console's Python and Go snippets read a config", async () => {
+      const variables = { API_KEY: project.apiKey, PIP_CERT: 'ca.pem', CURL_CA_BUNDLE: 'ca.pem', GOPROXY: 'off' };
+      for (const [name, file, setup] of [
+        ['Python', 'service.py', 'python3 -m venv venv; . venv/bin/activate'],
+        ['Go', 'main.go', 'go telemetry off; go mod init shop'],
+      ] as const) {
+        await user.page.getByRole('tab', { name }).click();
+        const panel = user.page.getByRole('tabpanel', { name });
+        const read = (label: string) => panel.getByLabel(label, { exact: true }).innerText();
+        shell.write(file, await read('code'));
+        // The service ends at its next write after grep has exited.
+        const run = `${await read('command')} app 2>&1 | grep -m 1 -B 20 3333 || true`;
+        const script = [setup, await read('installation'), run].join('\n');
+        expect(await shell.bash(script, variables)).toMatchObject({ code: 0, out: like(/app .*port.*3333/) });
+      }
     });
 
     it("cg and the console report a redirect to the proxy's sign-in page", async () => {

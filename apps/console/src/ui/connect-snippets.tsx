@@ -11,6 +11,9 @@ interface Snippet {
   readonly command: string;
 }
 
+/** pip ignores a remote node without TLS unless its host is trusted. */
+const pipFlags = nodeUrl.startsWith('http:') ? ` --trusted-host '${new URL(nodeUrl).host}'` : '';
+
 /** `key` is a shell word: the API key itself, or a variable. */
 const snippetsFor = (key: string): readonly Snippet[] => [
   {
@@ -33,9 +36,68 @@ setInterval(() => {
     command: `API_KEY=${key} node service.mjs`,
   },
   {
+    client: 'Python',
+    instructions:
+      'Install the SDK in your virtual environment. Save the code as `service.py`, and run it. To print configs, add their keys to the command.',
+    install: `pip install --no-index${pipFlags} -f ${nodeUrl}/downloads/ config-guardian`,
+    code: `import sys
+import time
+
+from config_guardian import connect
+
+config = connect(app="my-service", cache_file="cache/configs.json")
+print("Connected", flush=True)
+# config.get always returns the latest value.
+while True:
+    for key in sys.argv[1:]:
+        print(key, config.get(key), flush=True)
+    time.sleep(1)`,
+    command: `CG_URL=${nodeUrl} CG_API_KEY=${key} python3 service.py`,
+  },
+  {
+    client: 'Go',
+    instructions:
+      'Unpack the SDK into your module, and commit it. Save the code as `main.go`, and run it. To print configs, add their keys to the command.',
+    install: `mkdir -p third_party
+curl -fsS ${nodeUrl}/downloads/config-guardian-go.tgz | tar -xz -C third_party
+go mod edit -require config-guardian.invalid/guardian@v0.0.0 \\
+  -replace config-guardian.invalid/guardian=./third_party/guardian`,
+    code: `package main
+
+import (
+	"context"
+	"log"
+	"os"
+	"time"
+
+	"config-guardian.invalid/guardian"
+)
+
+func main() {
+	options := guardian.Options{App: "my-service", CacheFile: "cache/configs.json"}
+	config, err := guardian.Connect(context.Background(), options)
+	if err != nil {
+		log.Fatal(err)
+	}
+	log.Println("Connected")
+	// config.Get always returns the latest value.
+	for range time.Tick(time.Second) {
+		for _, key := range os.Args[1:] {
+			var value any
+			if err := config.Get(key, &value); err != nil {
+				log.Fatal(err)
+			}
+			log.Println(key, value)
+		}
+	}
+}`,
+    command: `go build -o service
+CG_URL=${nodeUrl} CG_API_KEY=${key} ./service`,
+  },
+  {
     client: 'Agent',
     instructions:
-      'For any language. Install `cg` and start its agent, which serves live configs at `http://127.0.0.1:8016/configs`. Add `--write KEY=FILE` to keep a file up to date.',
+      'For other languages. Install `cg` and start its agent, which serves live configs at `http://127.0.0.1:8016/configs`. Add `--write KEY=FILE` to keep a file up to date.',
     // npm 12 installs from a URL only with this flag, which older versions accept.
     install: `npm install --allow-remote=root --global ${nodeUrl}/downloads/config-guardian-cli.tgz`,
     command: `(umask 077; echo ${key} > api.key)
