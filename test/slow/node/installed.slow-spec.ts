@@ -137,6 +137,7 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the package', () => {
       const items = [{ projectId, key: 'search', operation: 'patch', patch }];
       const good = await visitor('POST', '/requests', { title: 'Show more', items, stages, publishOnApproval: true });
       expect((await waitForEnd(good.id)).state).toBe('finished');
+      await eventually('the demo invites a direct change', () => installed.output.includes('without stages'));
 
       expect(await installed.run('ps -A -ww -o args')).toContain(temporary);
       await installed.stop();

@@ -23,6 +23,7 @@ export interface Instance {
 export interface Company {
   readonly visitorId: string;
   readonly badRequestId: string;
+  readonly stagingId: string;
   readonly instances: readonly Instance[];
   readonly reviewer: ApiSession;
 }
@@ -76,5 +77,11 @@ export async function createCompany(url: string, password: string): Promise<Comp
     stages,
     publishOnApproval: true,
   });
-  return { visitorId: (await admin('GET', '/auth/me')).id, badRequestId, instances, reviewer: alan };
+  return {
+    visitorId: (await admin('GET', '/auth/me')).id,
+    badRequestId,
+    stagingId: staging,
+    instances,
+    reviewer: alan,
+  };
 }

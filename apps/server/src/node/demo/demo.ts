@@ -57,7 +57,7 @@ Press Ctrl-C to stop the demo and delete its data.
   for (;;) {
     await wait(2_000, undefined, { signal: stopping.signal });
     await approveVisitorRequests(company).catch((error: Error) => print(`Alan could not approve: ${error.message}`));
-    await narrator.reportResults().catch((error: Error) => print(`Could not read the rollouts: ${error.message}`));
+    await narrator.reportResults().catch((error: Error) => print(`Could not read the results: ${error.message}`));
   }
 }
 
