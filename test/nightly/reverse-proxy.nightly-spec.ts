@@ -204,7 +204,8 @@ describeUnless(
       const variables = { API_KEY: project.apiKey, PIP_CERT: 'ca.pem', CURL_CA_BUNDLE: 'ca.pem', GOPROXY: 'off' };
       for (const [name, file, setup] of [
         ['Python', 'service.py', 'python3 -m venv venv; . venv/bin/activate'],
-        ['Go', 'main.go', 'go telemetry off; go mod init shop'],
+        // Go ignores a module whose root is TMPDIR.
+        ['Go', 'main.go', 'unset TMPDIR; go telemetry off; go mod init shop'],
       ] as const) {
         await user.page.getByRole('tab', { name }).click();
         const panel = user.page.getByRole('tabpanel', { name });
