@@ -1,16 +1,15 @@
 import { loadavg } from 'node:os';
 import { setTimeout as wait } from 'node:timers/promises';
 import { parseOffers } from '../../libs/client/src/rollouts/rollout-offer';
-import { replyText, send } from '../cluster/clients/request';
 import { eventually } from '../support/common/eventually';
 import type { NodeProcess } from '../support/node/node-process';
 import { openClients } from './bare-clients';
 import { BenchCluster } from './bench-cluster';
 import { createBenchDirectory } from './bench-directory';
-import { cpuTime } from './cpu-time';
 import type { Target } from './http-target';
 import { prepareTarget, sampleConfig } from './http-target';
 import { printTable, quantilesOf } from './load-run';
+import { call, coresDuring, cpuMicrosecondsOf, goodWork, totalOf } from './report-load';
 import { RolloutStream } from './rollout-stream';
 
 /**
@@ -23,32 +22,12 @@ const [streamCount = 10_000, appCount = 1, halts = 20, seconds = 30] = process.a
 const stages = [{ percent: 100, seconds: 3_600 }];
 /** The interval at which `cg` follows a rollout. */
 const statusIntervalMs = 1_000;
-const timeoutMs = 60_000;
 
 const openStreams = (urls: readonly string[], apiKey: string): Promise<readonly RolloutStream[]> =>
   openClients(streamCount, (n) => {
     const identity = { app: `app-${n % appCount}`, instance: `pod-${n}`, client: n.toString(16).padStart(16, '0') };
     return RolloutStream.open(urls[n % urls.length] ?? '', apiKey, identity);
   });
-
-async function call(url: string, headers: Record<string, string>, path: string, body?: object) {
-  const reply = await send(url, { method: body ? 'POST' : 'GET', path, body, headers, timeoutMs });
-  if (reply.type !== 'response' || reply.status >= 300) throw new Error(`${path}: ${replyText(reply)}`);
-  return reply.body;
-}
-
-/** The counters of a Node service that handles ten requests a second. */
-function goodWork(duration: number): object {
-  const requests = { all: 10 * duration, bad: 0 };
-  return {
-    seconds: duration,
-    responses: requests,
-    refusals: requests,
-    calls: requests,
-    latency: { all: requests.all, totalMs: 20 * requests.all },
-    stalls: { all: duration, bad: 0 },
-  };
-}
 
 /** Sends the health reports of the instances that the rollout has picked, spread over the report interval. */
 function startReports(streams: readonly RolloutStream[], apiKey: string): { count: number; stop(): Promise<void> } {
@@ -75,23 +54,6 @@ function startReports(streams: readonly RolloutStream[], apiKey: string): { coun
       await Promise.all(loops);
     },
   };
-}
-
-/** Includes the node's database. */
-function cpuMicrosecondsOf({ pid }: NodeProcess): number {
-  const { own, descendants } = cpuTime(pid);
-  return own + descendants;
-}
-
-const totalOf = (values: readonly number[]): number => values.reduce((total, value) => total + value);
-
-/** Returns the cores that each node used during `work`. */
-async function coresDuring(nodes: readonly NodeProcess[], work: () => Promise<unknown>): Promise<readonly number[]> {
-  const microseconds = () => nodes.map(cpuMicrosecondsOf);
-  const [before, startedAt] = [microseconds(), performance.now()];
-  await work();
-  const elapsed = (performance.now() - startedAt) * 1_000;
-  return microseconds().map((after, n) => (after - (before[n] ?? 0)) / elapsed);
 }
 
 class Measurement {

@@ -26,7 +26,7 @@ import { sampleBySeed } from './seed';
 import { hangTimeoutMs } from './timeout';
 
 /** Release 0.4.0 has rollouts without controls, and its clients decide from the cuts whether they hold a candidate. */
-const releases = ['0.4.0', '0.5.0'] as const;
+const releases = ['0.4.0', '0.5.0', '0.6.0'] as const;
 const stages = [
   { percent: 10, seconds: 15 },
   { percent: 50, seconds: 2 },
@@ -88,6 +88,18 @@ async function expectHaltAfterOneCrash(staged: StagedProject, id: string, { frag
   });
 }
 
+/** Released clients are not asked to report after a change, so they must not count as silent. */
+async function expectHealthFromNewClients(staged: StagedProject, { services }: MixedFleet): Promise<void> {
+  for (const { config } of services)
+    config.on(key, () => {
+      throw new Error('Unusable.');
+    });
+  const index = await staged.publish(key, { origin: 'emergency' }, 2);
+  await eventually(() => services.every(({ config }) => config.version(key) === 3));
+  await staged.waitForHealth(index, 'worse');
+  expect((await staged.healthOf(index))?.apps).toMatchObject([{ app: 'mixed', signal: 'listener', after: { all: 5 } }]);
+}
+
 async function rollOutToMixedFleet(staged: StagedProject): Promise<void> {
   const { admin } = staged.cluster;
   const fleet = await startFleet(staged);
@@ -146,6 +158,7 @@ async function upgradeDuringRollouts(staged: StagedProject): Promise<void> {
   await staged.control(good, 'resume');
   await expectFinish(staged, good, fleet);
   await expectHaltAfterOneCrash(staged, crashing, fleet);
+  await expectHealthFromNewClients(staged, fleet);
   await cluster.waitForConvergence();
 }
 

@@ -1,10 +1,12 @@
 import { randomUUID } from 'node:crypto';
+import type { ActivityDto } from '../../../apps/server/src/views/activity/activity.dto';
 import { eventually } from '../../support/common/eventually';
 import type { TestedProject } from '../clients/config-client';
 import type { NodeResponse, Reply } from '../clients/request';
 import { isAmbiguous, isRetryable, replyText } from '../clients/request';
 import { createProject } from '../clients/workload';
 import type { ClusterOfProcesses } from '../processes/cluster-of-processes';
+import { hangTimeoutMs } from '../timeout';
 
 /** Each value names its origin, so that a test can tell where it may appear. */
 export interface Value {
@@ -51,6 +53,26 @@ export class StagedProject {
     await this.cluster.admin.do('POST', this.configsPath, { key, schemaId: this.project.schemaId, content });
   }
 
+  /** Replaces a config without stages. Returns the log index. */
+  async publish(key: string, content: Value, expectedVersion: number): Promise<number> {
+    const { modIndex } = await this.cluster.admin.do('PUT', `${this.configsPath}/${key}`, { content, expectedVersion });
+    return Number(modIndex);
+  }
+
+  /** Each call asks the next node. */
+  async healthOf(index: number): Promise<ActivityDto['health']> {
+    const { body } = await this.send('GET', `/v1/activity?index=${index}`, undefined);
+    return (body['items'] as ActivityDto[])[0]!.health;
+  }
+
+  async waitForHealth(index: number, state: string): Promise<void> {
+    await eventually(
+      `change ${index} is ${state}`,
+      async (seen) => seen(await this.healthOf(index))?.state === state,
+      hangTimeoutMs,
+    );
+  }
+
   /** Returns the body of a change request that replaces the config's first version with the candidate. */
   toRequest(key: string, stages: readonly Stage[]): object {
     const content: Value = { origin: 'candidate' };
@@ -82,7 +104,12 @@ export class StagedProject {
   }
 
   /** Unlike `Administrator.do`, this returns refusals too, and sends concurrent requests to different nodes. */
-  send(method: string, path: string, body: object, headers: Record<string, string> = {}): Promise<NodeResponse> {
+  send(
+    method: string,
+    path: string,
+    body: object | undefined,
+    headers: Record<string, string> = {},
+  ): Promise<NodeResponse> {
     const request = { body, headers: { 'idempotency-key': randomUUID(), ...headers } };
     const isDefinite = (reply: Reply): reply is NodeResponse => !isRetryable(reply) && !isAmbiguous(reply);
     return eventually(`${method} ${path} gets a definite response`, async (seen) => {

@@ -4,10 +4,12 @@ import { eventually } from '../../support/common/eventually';
 import { skipSeconds } from '../../support/common/frozen-clock';
 import { HealthReporter } from '../../support/delivery/health-reporter';
 import { HealthSuite } from '../../support/delivery/health-suite';
+import { longStages, Rollouts } from '../../support/delivery/rollouts';
 import { WatchFixture } from '../../support/delivery/watch-fixture';
 import { WebhookReceiver } from '../../support/delivery/webhook-receiver';
 import { takeBackup } from '../../support/node/backup-fixture';
 import { logIn, RemoteWorld } from '../../support/node/remote-world';
+import { queryOnce } from '../../support/postgres/postgres-directory';
 import { adminEmail, adminPassword, aWorld } from '../../support/node/world';
 
 const suite = new HealthSuite();
@@ -21,16 +23,14 @@ it('has no health for a change that no instance followed', async () => {
 it('blames a change if every instance crashes before the window opens', async () => {
   const reporters = [await suite.connect({ instance: 'a' }), await suite.connect({ instance: 'b' })];
   skipSeconds(900);
-  const paused = jest.spyOn(suite.world.app.get(WindowConductor), 'perform').mockResolvedValue();
-  try {
+  const index = await suite.withLeaderPaused(async () => {
     const { modIndex } = await suite.fixture.update('menu', 2);
     expect(await suite.healthOf(modIndex)).toMatchObject({ state: 'watching' });
     await suite.crash(reporters);
-    await suite.run(60, 'good');
-    expect(await suite.healthOf(modIndex)).toMatchObject({ state: 'worse', apps: [{ signal: 'losses' }] });
-  } finally {
-    paused.mockRestore();
-  }
+    return modIndex;
+  });
+  await suite.run(60, 'good');
+  expect(await suite.healthOf(index)).toMatchObject({ state: 'worse', apps: [{ signal: 'losses' }] });
 });
 
 it('does not take the instances of a revoked API key for crashed', async () => {
@@ -41,6 +41,48 @@ it('does not take the instances of a revoked API key for crashed', async () => {
   await suite.crash([reporter]);
   await suite.run(60, 'good');
   expect(await suite.healthOf(index)).toMatchObject({ state: 'watching' });
+});
+
+it('blames no published change while the instances hold a candidate, but the rollout once it has finished', async () => {
+  const { world, fixture } = suite;
+  const reporter = await suite.connect({ instance: 'a' });
+  const published = await suite.publish(2);
+  await suite.run(10, 'good');
+  const rollouts = new Rollouts(world, fixture.project);
+  const items = [{ projectId: fixture.project.id, key: 'menu', operation: 'update', content: 3, expectedVersion: 2 }];
+  const { id } = (
+    await world.asAdmin('post', '/v1/requests').send({ title: 'Try', items, stages: longStages }).expect(201)
+  ).body;
+  expect(await rollouts.start(id)).toMatchObject({ status: 201 });
+  await suite.run(40, 'bad');
+  expect(await suite.healthOf(published)).toMatchObject({ state: 'watching' });
+
+  await suite.run(30, 'good');
+  await rollouts.control(id, 'finish').expect(200);
+  const finished = await eventually(() => reporter.window?.change.index !== published && reporter.window?.change.index);
+  await suite.run(70, 'bad');
+  expect(await suite.healthOf(finished)).toMatchObject({ state: 'worse' });
+});
+
+it('rolls a window over under constant changes, with few log entries, and drops it with its project', async () => {
+  const { world, fixture } = suite;
+  const reporter = await suite.connect({ instance: 'a' });
+  const first = await suite.publish(0);
+  let last = first;
+  for (let n = 1; n <= 4; n++) {
+    last = await suite.publish(n);
+    await suite.run(460, 'good', 20);
+  }
+  await eventually(() => reporter.window?.id === last);
+  expect(fixture.appliedIndex - first).toBeLessThan(30);
+  expect(await suite.healthOf(first)).toMatchObject({ state: 'no-harm-seen' });
+  expect(await suite.healthOf(last)).toMatchObject({ state: 'watching' });
+
+  await world.asAdmin('delete', `/v1/projects/${fixture.project.id}`).expect(204);
+  await suite.crash([reporter]);
+  const { appliedIndex } = fixture;
+  await suite.run(300, 'good', 20);
+  expect(fixture.appliedIndex).toBe(appliedIndex);
 });
 
 it('asks 20 instances of an app, and a successor as it connects', async () => {
@@ -110,6 +152,13 @@ it('keeps verdicts in a backup, but not after pruning, and does not resume a win
   await eventually(() => reporter.window === null);
   const verdict = await suite.healthOf(second);
   expect(verdict).toMatchObject({ state: 'no-harm-seen', healthyMs: 600_000 });
+  for (const table of ['closed_windows', 'health_windows']) {
+    const rows = await queryOnce(
+      world.databaseUrl,
+      `SELECT summary FROM ${table} WHERE project_id = '${fixture.project.id}'`,
+    );
+    expect(rows).toEqual([{ summary: expect.not.stringContaining('invoices') }]);
+  }
   const interrupted = await suite.publish(4);
 
   const { bytes } = await takeBackup(world);

@@ -29,6 +29,8 @@ export class HealthSuite {
     afterEach(async () => {
       this.fixture.close();
       await this.crash([...this.#reporters]);
+      // Its window would write to the log during later tests.
+      await this.world.asAdmin('delete', `/v1/projects/${this.fixture.project.id}`);
     });
   }
 
@@ -58,9 +60,10 @@ export class HealthSuite {
   /** Advances the clock, while the instances with a place report and the leader judges. */
   async run(seconds: number, result: 'good' | 'bad', stepSeconds = 5): Promise<void> {
     for (let elapsed = 0; elapsed < seconds; elapsed += stepSeconds) {
-      await this.#judge();
-      for (const reporter of this.#reporters) if (reporter.window) await reporter.work(stepSeconds, result);
-      skipSeconds(stepSeconds);
+      await this.withLeaderPaused(async () => {
+        skipSeconds(stepSeconds);
+        for (const reporter of this.#reporters) if (reporter.window) await reporter.work(stepSeconds, result);
+      });
     }
     await this.#judge();
   }
@@ -69,6 +72,17 @@ export class HealthSuite {
     const { items } = (await world.asAdmin('get', `/v1/activity?index=${index}`).expect(200)).body;
     expect(items).toMatchObject([{ index }]);
     return items[0].health;
+  }
+
+  /** Lets the leader catch up, and then keeps it from seeing `work` half done. */
+  async withLeaderPaused<Result>(work: () => Promise<Result>): Promise<Result> {
+    const paused = jest.spyOn(this.world.app.get(WindowConductor), 'perform').mockResolvedValue();
+    try {
+      await this.#judge();
+      return await work();
+    } finally {
+      paused.mockRestore();
+    }
   }
 
   /** The first call may only join a pass that began earlier. */

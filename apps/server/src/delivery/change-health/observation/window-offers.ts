@@ -10,7 +10,7 @@ import { HolderTracker } from '../../rollouts/conductor/holder-tracker';
 import type { FollowerStream } from '../../rollouts/conductor/holder-tracker';
 import { follows } from '../../rollouts/conductor/process-records';
 import { appsOf } from '../../rollouts/rule/progress.rules';
-import { changesOf, maxOfferedKeys } from '../rule/noted-changes';
+import { changesOf, maxOfferedKeyBytes, maxOfferedKeys } from '../rule/noted-changes';
 import { counterPeriods, reportMs } from '../rule/window.rules';
 import type { NotedChange } from '../rule/window.rules';
 import { windowRecorded } from '../log/health.events';
@@ -36,8 +36,6 @@ interface Audience {
 
 /** A reporter gets at most one event in this time for new changes, however many there are. */
 const refreshIntervalMs = 1_000;
-/** A report repeats the keys, and must fit into the 16 KiB that a public route accepts. */
-const maxKeyBytes = 8 * 1024;
 /** A rollout has one control for every two holders that report. */
 const reportersPerHolder = 1.5;
 
@@ -183,6 +181,6 @@ function fitIntoReport(keys: readonly string[]): readonly string[] {
   let bytes = 0;
   return keys.slice(0, maxOfferedKeys).filter((key) => {
     bytes += key.length;
-    return bytes <= maxKeyBytes;
+    return bytes <= maxOfferedKeyBytes;
   });
 }

@@ -1,0 +1,63 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import { counterPeriods } from '../../apps/server/src/delivery/change-health/rule/window.rules';
+import { connect } from '../../libs/client/src';
+import { eventually } from '../support/common/eventually';
+import { WebhookReceiver } from '../support/delivery/webhook-receiver';
+import { engines } from './rollouts/engines';
+import { key, startService, stopWithProject, withStagedProject } from './rollouts/mixed-builds';
+import type { StagedProject } from './rollouts/staged-project';
+import { hangTimeoutMs } from './timeout';
+
+/** Starts services whose jobs fail unless they have the initial value, and waits until they have a baseline. */
+async function startWorkers(staged: StagedProject): Promise<void> {
+  for (const instance of ['a', 'b', 'c', 'd']) {
+    const { config } = await startService(connect, staged, 'billing', instance);
+    const timer = setInterval(() => config.record('invoices', config.get(key).origin === 'initial'), 100);
+    stopWithProject(async () => clearInterval(timer));
+  }
+  await wait(counterPeriods.warmUpMs + 5_000);
+}
+
+async function replaceLeader({ cluster }: StagedProject): Promise<void> {
+  await (await cluster.leader()).kill();
+  await cluster.leader();
+  await cluster.heal();
+}
+
+async function watchAcrossLeaders(staged: StagedProject): Promise<void> {
+  const { cluster, project } = staged;
+  const receiver = await WebhookReceiver.start();
+  stopWithProject(() => receiver.stop());
+  const events = ['health.worsened', 'health.recovered'];
+  await cluster.admin.do('POST', `/v1/projects/${project.projectId}/webhooks`, { url: receiver.url, events });
+  await startWorkers(staged);
+
+  const bad = await staged.publish(key, { origin: 'emergency' }, 1);
+  await eventually('the instances have reported', async () => (await staged.healthOf(bad))?.apps.length === 1);
+  await replaceLeader(staged);
+  await staged.waitForHealth(bad, 'worse');
+
+  await replaceLeader(staged);
+  const fix = await staged.publish(key, { origin: 'initial' }, 2);
+  await staged.waitForHealth(bad, 'recovered');
+  await eventually('every node shows healthy work after the fix', async (seen) => {
+    const views = seen(await Promise.all(cluster.nodes.map(() => staged.healthOf(fix))));
+    return views.every((health) => health?.state === 'failing-before' && health.healthyMs > 0);
+  });
+
+  await receiver.waitFor('the recovery', ({ event }) => event.type === 'health.recovered');
+  // A new leader may repeat a delivery, with the same ID.
+  const distinct = new Map(receiver.received.map(({ id, event }) => [id, event]));
+  const health = { app: 'billing', signal: 'outcomes', suspects: [bad] };
+  expect([...distinct.values()]).toMatchObject(events.map((type) => ({ type, data: { health } })));
+  await cluster.waitForConvergence();
+}
+
+it.each(Object.entries(engines))(
+  'with %s, a failure and its recovery are announced once, although the leader is killed before each',
+  (_engine, withEngine) =>
+    withEngine((cluster) => withStagedProject(cluster, watchAcrossLeaders), {
+      variables: { WEBHOOK_ALLOWED_HOSTS: '127.0.0.1', READ_WORKERS: '1' },
+    }),
+  2 * hangTimeoutMs,
+);
