@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { createHash, createPublicKey } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -201,7 +202,15 @@ describeUnless(
     });
 
     itUnless(withoutTools('python3', 'go', 'curl'), "the console's Python and Go snippets read a config", async () => {
-      const variables = { API_KEY: project.apiKey, PIP_CERT: 'ca.pem', CURL_CA_BUNDLE: 'ca.pem', GOPROXY: 'off' };
+      // The shell has its own home, where Go would compile its standard library again.
+      const GOCACHE = execFileSync('go', ['env', 'GOCACHE'], { encoding: 'utf8' }).trim();
+      const variables = {
+        API_KEY: project.apiKey,
+        PIP_CERT: 'ca.pem',
+        CURL_CA_BUNDLE: 'ca.pem',
+        GOPROXY: 'off',
+        GOCACHE,
+      };
       for (const [name, file, setup] of [
         ['Python', 'service.py', 'python3 -m venv venv; . venv/bin/activate'],
         // Go ignores a module whose root is TMPDIR.
