@@ -32,6 +32,12 @@ export interface Plan {
   readonly checks?: readonly object[];
 }
 
+interface ListedInstance {
+  readonly instance: string;
+  readonly appliedIndex: number;
+  readonly lost?: unknown;
+}
+
 const mainProject = 'drills';
 const hosts = Array.from({ length: 12 }, (_, n) => `db-${n}`);
 const initialFields = {
@@ -169,7 +175,8 @@ export class Deployment {
     if (selected.length === 0) return;
     const isSettled = async (seen: (names: readonly string[]) => readonly string[]): Promise<boolean> => {
       const { items } = await this.cluster.admin.do('GET', `/v1/projects/${this.#projectId}/instances`);
-      const listed = items as readonly { readonly instance: string; readonly lost?: unknown }[];
+      // A rollout leaves out an agent that has yet to report its first good probe.
+      const listed = (items as readonly ListedInstance[]).filter(({ appliedIndex }) => appliedIndex > 0);
       const unsettled: string[] = [];
       for (const app of selected) {
         const { revision } = (await this.config(app)).content;
