@@ -31,6 +31,10 @@ import type { SignalSource } from './signals/signal-source';
 import { Trials } from './rollouts/trials';
 import { WindowReports } from './change-health/window-reports';
 
+// The agent implements `ExternalService` with these.
+export type { FailureKind } from './values/failures';
+export { ReadKeys } from './values/read-keys';
+
 /** The parts of a client through which the agent reports the failures of its service. */
 export interface ServiceClient {
   readonly values: LiveValues;

@@ -1,8 +1,6 @@
 import type { ConfigChange } from '@config-guardian/client';
-import type { Clock } from '../../../../libs/client/src/common/clock';
-import type { ExternalService, ServiceClient } from '../../../../libs/client/src/connect';
-import type { FailureKind } from '../../../../libs/client/src/values/failures';
-import { ReadKeys } from '../../../../libs/client/src/values/read-keys';
+import type { ExternalService, FailureKind, Runtime, ServiceClient } from '../../../../libs/client/src/connect';
+import { ReadKeys } from '../../../../libs/client/src/connect';
 
 interface Project extends ServiceClient {
   /** When each config last got a new published value. */
@@ -40,7 +38,7 @@ export class ServiceFailures {
   #appliedUpTo = -Infinity;
   #candidateWithdrawnAt = -Infinity;
 
-  constructor(private readonly clock: Clock) {
+  constructor(private readonly clock: Runtime['clock']) {
     this.#startedAt = clock.now();
   }
 
