@@ -12,6 +12,8 @@ const uuid = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
 /** Not logged, because monitoring calls them every few seconds. */
 const unloggedPaths: ReadonlySet<string> = new Set(['/health', '/ready', '/metrics']);
+/** Logged only if it fails, because one change is followed by up to 24,000 of these reports. */
+const counterReportPath = '/v1/watch/counters';
 
 /**
  * Logs one line per request, when it completes. Runs right after the context middleware, so requests rejected by later
@@ -91,6 +93,7 @@ function logRequest(
 ): void {
   const { method, originalUrl: url } = request;
   const { statusCode } = response;
+  if (url === counterReportPath && statusCode === 204) return;
   const trace = tracing()?.of(response);
   const line = accessLine({ ...toLoggedRequest(request), trace, method, url, statusCode, startedAt });
   writeAccessLine(logger, { ...line, res: { ...line.res, ...problemFields(response) } }, response);
