@@ -30,7 +30,7 @@ describeUnless(requiredInCi(skipReason && `${skipReason} (apt-get install promet
 
   it("finds the rollout guide's check good before the first error, and bad for one failing pod in 25", () => {
     const [, query = '', max] =
-      /--check 'errors: ([^']*) <= ([\d.]+)'/.exec(readFileSync('docs/guides/rollouts.md', 'utf8')) ?? [];
+      /--check 'errors: ([^']*) <= ([\d.]+)'/.exec(readFileSync('docs/reference/prometheus-checks.md', 'utf8')) ?? [];
     const pods = Array.from({ length: 25 }, (_, position) => `web-${position}`);
     const requests = pods.map((pod) => ({ series: `http_requests_total{pod="${pod}"}`, values: '0+100x8' }));
     const errors = { series: 'http_errors_total{pod="web-7",code="500"}', values: '0+50x8' };

@@ -69,7 +69,7 @@ describeUnless(
       await Promise.all(instances.map((instance) => instance.untilServes(text, slowMs)));
     }
 
-    /** Prints the time that docs/guides/rollouts.md lists. */
+    /** Prints the time that docs/reference/halting-rule.md lists. */
     async function rollOut({ name, projectId }: Fleet, change: object, stages: readonly object[]): Promise<RolloutDto> {
       // The test outlasts an access token.
       await admin.logIn();

@@ -15,7 +15,7 @@ export interface Part {
   readonly items: readonly ChangesetItem[];
 }
 
-/** The server's limits for one changeset (docs/guides/changesets.md). */
+/** The server's limits for one changeset (docs/reference/limits.md). */
 const limits = { items: 200, bytes: 4_500_000 };
 
 /** The server's upper bound on the size of an item without its content. */
