@@ -12,6 +12,7 @@ from http.client import HTTPConnection, HTTPException, HTTPResponse, HTTPSConnec
 from urllib.parse import unquote
 
 from ._clock import Clock
+from ._errors import log
 from ._proxies import port_of
 from ._settings import Node, Settings
 from ._wire import PARSE_ERRORS
@@ -53,6 +54,7 @@ class Response:
     def __init__(self, sock: socket.socket, clock: Clock, timeout: float) -> None:
         self.raw = HTTPResponse(sock)
         self.has_timed_out = False
+        self._is_applying = False
         self._socket = sock
         self._clock = clock
         self._cancel_timer = clock.after(timeout, self._time_out)
@@ -64,7 +66,9 @@ class Response:
         self._restart_timer()
         while chunk := self.raw.read1(CHUNK_BYTES):
             self._restart_timer()
+            self._is_applying = True
             yield chunk
+            self._is_applying = False
         if self.has_timed_out:
             raise TimeoutError
 
@@ -80,6 +84,8 @@ class Response:
     def _time_out(self) -> None:
         self.has_timed_out = True
         _interrupt(self._socket)
+        if self._is_applying:
+            log.error("A parser or listener has run for %d s. No config is updated until it returns.", IDLE_TIMEOUT)
 
 
 class Transport:

@@ -63,8 +63,9 @@ def _count_call(lifecycle: Lifecycle) -> Iterator[_Call]:
         yield call
     except BaseException as error:
         has_timed_out = signals.clock.now() - started_at >= MIN_TIMEOUT or "Timeout" in type(error).__name__
-        # A response hook may call `raise_for_status`.
-        if status := getattr(getattr(error, "response", None), "status_code", None):
+        # A response hook may call `raise_for_status`. The error for a redirect loop has a response too.
+        status = getattr(getattr(error, "response", None), "status_code", None)
+        if status and status >= 400:
             call.note_status(status)
         elif isinstance(error, Exception) or has_timed_out:
             call.has_failed = True

@@ -22,8 +22,9 @@ Source = Literal["live", "cache", "defaults"]
 Listener = Callable[[Any, Any], object]
 
 MAX_MISSING_KEYS = 1000
-# A `sys.exit` in a parser or listener would otherwise end the SDK's thread, and freeze the values.
-SERVICE_ERRORS = (Exception, SystemExit)
+# `sys.exit`, asyncio's cancellations and gevent's timeouts are not an `Exception`. In a parser or listener, they would
+# end the SDK's thread, and freeze the values.
+SERVICE_ERRORS = BaseException
 
 
 @dataclass(frozen=True)
@@ -221,6 +222,7 @@ class Store:
     def _parse(self, slot: Slot, text: str | None) -> Parsed | None:
         if text is None:
             log.warning("%s was deleted, so its binding keeps the last good value.", slot.key)
+            self.failures[slot.key] = "parse"
             return None
         try:
             return slot.parse(text)

@@ -171,7 +171,7 @@ class FrozenValuesTest(ProcessTest):
         self.config = connect(app="shop", urls=self.node.url, api_key="cfg_test", _clock=self.clock)
         self.addCleanup(self.config.close)
 
-    def test_a_hung_listener_costs_the_stream_but_blocks_no_reader(self) -> None:
+    def test_a_hung_listener_is_logged_and_costs_the_stream_but_blocks_no_reader(self) -> None:
         entered, released = threading.Event(), threading.Event()
         self.addCleanup(released.set)
 
@@ -183,7 +183,8 @@ class FrozenValuesTest(ProcessTest):
         self.node.publish("second")
         until(entered.is_set)
         self.assertEqual(self.config.bind("banner", str).get(), "second")
-        self.clock.advance(15)
+        with self.assertLogs("config_guardian", "ERROR"):
+            self.clock.advance(15)
         until(lambda: not self.node.open_streams)
 
     def test_a_process_that_outlives_its_lifespan_connects_again(self) -> None:

@@ -8,6 +8,7 @@ from unittest.mock import AsyncMock, Mock
 from wsgiref.util import FileWrapper
 
 import httpx
+import requests
 
 from config_guardian import from_values
 from config_guardian._integrations import CeleryTasks
@@ -166,6 +167,23 @@ class CallsTest(SignalsTest):
             client.get("http://localhost")
         self.assertRaises(httpx.ReadTimeout, client.get, "http://localhost")
         self.assertEqual(self.count("calls"), {"all": 5, "bad": 3})
+
+    def test_requests_counts_a_redirected_call_once_and_a_redirect_loop_as_a_failure(self) -> None:
+        def send(request: requests.PreparedRequest, **_: object) -> requests.Response:
+            response = requests.Response()
+            response.request = request
+            response.raw = io.BytesIO()
+            response.status_code = next(statuses, 302)
+            response.url = response.headers["Location"] = "http://localhost/"
+            return response
+
+        statuses = iter([302, 200, 302, 503])
+        session = self.config.track(requests.Session())
+        session.mount("http://", Mock(send=send))
+        for status in (200, 503):
+            self.assertEqual(session.get("http://localhost").status_code, status)
+        self.assertRaises(requests.TooManyRedirects, session.get, "http://localhost")
+        self.assertEqual(self.count("calls"), {"all": 3, "bad": 2})
 
     def test_a_canceled_call_fails_only_if_it_has_waited_for_a_second(self) -> None:
         async def cancel_after(seconds: float) -> None:

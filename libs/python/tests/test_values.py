@@ -1,3 +1,4 @@
+import asyncio
 import pickle
 import sys
 import traceback
@@ -51,6 +52,24 @@ class ValuesTest(unittest.TestCase):
         remove()
         with self.assertNoLogs("config_guardian"):
             config.set("limit", 3)
+
+    def test_a_cancellation_in_a_parser_or_listener_is_a_failure_like_any_other(self) -> None:
+        config = from_values({"limit": 1})
+        limit = config.bind("limit", Mock(side_effect=[1, asyncio.CancelledError, 3]))
+        limit.on_change(Mock(side_effect=asyncio.CancelledError))
+        with self.assertLogs("config_guardian") as logs:
+            config.set("limit", 2)
+            config.set("limit", 3)
+        self.assertEqual([limit.get(), len(logs.output)], [3, 2])
+
+    def test_a_deleted_config_keeps_its_bound_value_and_is_a_failure_until_it_returns(self) -> None:
+        config = from_values({"limit": 1})
+        limit = config.bind("limit", int)
+        with self.assertLogs("config_guardian"):
+            config._store.apply(2, {"limit": None})
+        self.assertEqual([limit.get(), config._store.failures], [1, {"limit": "parse"}])
+        config.set("limit", 1)
+        self.assertEqual(config._store.failures, {})
 
     def test_an_async_listener_is_refused_because_it_would_never_run(self) -> None:
         async def listener(old: int, new: int) -> None:
