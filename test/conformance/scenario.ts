@@ -51,6 +51,11 @@ async function startDriver(): Promise<void> {
   await advance(0);
 }
 
+export async function restartDriver(): Promise<void> {
+  await driver.stop();
+  await startDriver();
+}
+
 export async function startNode(configs?: Options['defaults'], tls?: ServerOptions): Promise<ScriptedNode> {
   const node = await ScriptedNode.start(configs, tls);
   node.rollouts = '[]';

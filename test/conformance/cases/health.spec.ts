@@ -249,6 +249,14 @@ describe('a failure of a published value', () => {
     expect(await reported(node, 'applied', { index: node.index })).not.toHaveProperty('failures');
   });
 
+  it('is reported if the value is already invalid when it is bound', async () => {
+    node.change({ a: 'invalid' });
+    await sdk.connect();
+    // Only an SDK with bindings returns an error.
+    await sdk.bind('a').catch(() => undefined);
+    await reported(node, 'applied', { failures: [{ key: 'a', kind: 'parse' }] });
+  });
+
   it('is cleared by a candidate, which is healthy, and returns if its rollout halts', async () => {
     await failListener();
     await reported(node, 'applied', { failures });

@@ -2,7 +2,7 @@ import type { ScriptedNode } from '../../../libs/client/test/scripted-node';
 import { ScriptedProxy } from '../../../libs/client/test/scripted-proxy';
 import { aCertificateAuthority } from '../../../libs/raft-node/test/test-certificates';
 import type { Variables } from '../protocol';
-import { advanceUntil, reportsTo, sdk, startNode, until, writeFile } from '../scenario';
+import { advanceUntil, reportsTo, restartDriver, sdk, startNode, until, writeFile } from '../scenario';
 
 const serverCa = aCertificateAuthority('servers');
 const clientCa = aCertificateAuthority('services');
@@ -88,6 +88,16 @@ describe('a forward proxy', () => {
       `POST ${node.url}/v1/watch/applied`,
     ]);
     expect([...proxy.credentials]).toEqual([credentials]);
+  });
+
+  it('comes from HTTP_PROXY, for a host that is not in NO_PROXY', async () => {
+    // Go reads these variables once per process.
+    await restartDriver();
+    const node = await startNode({ app: 1 });
+    // Only the proxy resolves this name.
+    const urls = [`http://node.test:${node.port}`];
+    await sdk.connect({ urls }, { HTTP_PROXY: `http://${proxy.host}`, NO_PROXY: 'other.test' });
+    await expectChangeAndGoodbye(node);
   });
 
   it('tunnels HTTPS, and its credentials do not reach the node', async () => {
