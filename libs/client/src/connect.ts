@@ -258,8 +258,8 @@ class Session implements ConfigSession {
     if (!source) return;
     const history = new SignalHistory(source, this.runtime.clock);
     this.#shutdown.signal.addEventListener('abort', () => history.stop());
-    this.#health.countSignals(history);
-    this.windows.countSignals(history);
+    this.#health.setSignalHistory(history);
+    this.windows.setSignalHistory(history);
   }
 
   #measureProcess(): SignalSource | undefined {

@@ -131,9 +131,9 @@ class Agent {
     return withSignalHandler(
       (received) => this.#handleSignal(received),
       async () => {
-        const { port: portSettings, consul, service, commands } = this.settings;
+        const { port: portSettings, consul, service, reloadCommands } = this.settings;
         const warning = initWarning();
-        if (warning !== undefined && (service || commands.length > 0)) this.#log.warn(warning);
+        if (warning !== undefined && (service || reloadCommands.length > 0)) this.#log.warn(warning);
         const procWarning = describeMissingProc();
         if (procWarning !== undefined && this.settings.signals.length > 0) this.#log.warn(procWarning);
         // Open the port first, so that health probes get a response before the configs are loaded.
@@ -305,9 +305,9 @@ class Agent {
    * does not imply that: programs rely on being reloaded only when a file changes.
    */
   get #reloadsAfterEveryChange(): boolean {
-    const { files, folder, signals, commands, consul } = this.settings;
+    const { files, folder, signals, reloadCommands, consul } = this.settings;
     const readsFromPort = (files.length === 0 && folder === undefined) || consul !== undefined || this.#hasSpringClient;
-    return readsFromPort && signals.length + commands.length > 0;
+    return readsFromPort && signals.length + reloadCommands.length > 0;
   }
 
   /** Whether the service has finished starting. Until then, a failed `--reload` says nothing about the candidates. */
@@ -372,11 +372,11 @@ class Agent {
   }
 
   #createActions(): readonly ReloadAction[] {
-    const { signals, commands, reloadTimeoutMs, restart } = this.settings;
+    const { signals, reloadCommands, reloadTimeoutMs, restart } = this.settings;
     const service = this.#service;
     const isNeeded = (changedAt: number): boolean => !service?.hasStartedSince(changedAt);
     const restarts = [
-      ...commands.map((command) => new CommandAction(command, reloadTimeoutMs, { isNeeded })),
+      ...reloadCommands.map((command) => new CommandAction(command, reloadTimeoutMs, { isNeeded })),
       ...(restart && service ? [service] : []),
     ];
     const actions: readonly ReloadAction[] = [

@@ -38,7 +38,7 @@ describe.each(['files', 'a directory', 'a directory with listed files'])('writin
     const outputs =
       kind === 'files' ? { files, folder: undefined } : { files: [], folder: { path: root, files: listed } };
     return new FileSync(
-      { ...outputs, app: 'shop', mode: 0o600 },
+      { ...outputs, app: 'shop', fileMode: 0o600 },
       needsReload,
       new AgentLog('text', (line) => void (logged += line)),
     );

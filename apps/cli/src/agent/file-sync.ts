@@ -44,15 +44,15 @@ export class FileSync {
   readonly #published = new Map<string, AgentConfig>();
 
   constructor(
-    settings: Pick<AgentSettings, 'files' | 'folder' | 'app' | 'mode'>,
+    settings: Pick<AgentSettings, 'files' | 'folder' | 'app' | 'fileMode'>,
     private readonly needsReload: boolean,
     private readonly log: AgentLog,
   ) {
-    const { files, folder, app, mode } = settings;
+    const { files, folder, app, fileMode } = settings;
     this.#edits = new EditCheck(log);
     this.#outputs = [
-      ...files.map((file) => new WrittenFile(file, mode, needsReload, log)),
-      ...(folder ? [new WrittenFolder(folder, app, mode, needsReload, log)] : []),
+      ...files.map((file) => new WrittenFile(file, fileMode, needsReload, log)),
+      ...(folder ? [new WrittenFolder(folder, app, fileMode, needsReload, log)] : []),
     ];
     for (const output of this.#outputs)
       try {

@@ -13,7 +13,7 @@ import type { AgentSettings } from './settings/agent-settings';
 export async function writeOnce(settings: AgentSettings): Promise<number> {
   const log = new AgentLog(settings.log);
   const projects = new WatchedProjects(settings, log, () => undefined);
-  const needsReload = settings.signals.length + settings.commands.length > 0;
+  const needsReload = settings.signals.length + settings.reloadCommands.length > 0;
   const files = new FileSync(settings, needsReload, log);
   if (!(await projects.connect(AbortSignal.timeout(settings.waitMs)))) {
     const timeoutMessage = `No node returned the configs within ${formatSeconds(settings.waitMs)}`;
@@ -60,13 +60,13 @@ export async function writeOnce(settings: AgentSettings): Promise<number> {
 
 /** Runs each action once. A signal whose process is not running stays `pending`: the service may not have started yet. */
 async function reload(
-  { signals, commands, reloadTimeoutMs }: AgentSettings,
+  { signals, reloadCommands, reloadTimeoutMs }: AgentSettings,
   log: AgentLog,
 ): Promise<'done' | 'pending' | 'failed'> {
   const changedAt = performance.now();
   const actions = [
     ...signals.map((signal) => new SignalAction(signal)),
-    ...commands.map((command) => new CommandAction(command, reloadTimeoutMs, { shutdownGraceMs: 0 })),
+    ...reloadCommands.map((command) => new CommandAction(command, reloadTimeoutMs, { shutdownGraceMs: 0 })),
   ];
   const errors: unknown[] = [];
   const shutdown = new AbortController();

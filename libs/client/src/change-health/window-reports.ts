@@ -17,7 +17,7 @@ const maxAgeMs = 60_000;
 export class WindowReports {
   readonly #startedAt: number;
   #history: SignalHistory | undefined;
-  /** It outlives the offer, so that the counts continue if the same window is offered again. */
+  /** Kept when a node stops asking for reports, so that the counts continue if it offers the same window again. */
   #state: WindowState | undefined;
   #isOffered = false;
   #confirmedAt = -Infinity;
@@ -35,14 +35,14 @@ export class WindowReports {
 
   /** The changed configs of the open window that the service uses. */
   get usedKeys(): readonly string[] {
-    return this.#open?.offered.keys.filter(this.isUsed) ?? [];
+    return this.#activeState?.offered.keys.filter(this.isUsed) ?? [];
   }
 
-  countSignals(history: SignalHistory): void {
+  setSignalHistory(history: SignalHistory): void {
     this.#history = history;
   }
 
-  /** Replaces the window. */
+  /** Takes the window that a node asks this instance to report on, or undefined if it asks for none. */
   offer(offered: HealthWindow | undefined): void {
     this.#isOffered = offered !== undefined;
     if (!offered) return;
@@ -64,14 +64,14 @@ export class WindowReports {
     if (!this.#cancelTimer) this.#tick();
   }
 
-  get #open(): WindowState | undefined {
+  get #activeState(): WindowState | undefined {
     const isConfirmed = this.clock.now() - this.#confirmedAt < maxAgeMs;
     return this.#isOffered && isConfirmed ? this.#state : undefined;
   }
 
   #tick(): void {
     this.#cancelTimer = undefined;
-    const state = this.#open;
+    const state = this.#activeState;
     if (!state) return;
     this.#cancelTimer = this.clock.after(state.offered.reportMs, () => this.#tick());
     if (!state.isSending) void this.#send(state);

@@ -52,7 +52,7 @@ export class HealthReports {
     this.#startedAt = deps.clock.now();
   }
 
-  countSignals(history: SignalHistory): void {
+  setSignalHistory(history: SignalHistory): void {
     this.#history = history;
   }
 

@@ -20,8 +20,12 @@ const droppedFromRequests = new Set([...hopHeaders, 'host', 'expect']);
 const droppedFromListings = new Set([...droppedFromRequests, 'accept-encoding', 'content-length', 'transfer-encoding']);
 const droppedFromResponses = new Set([...hopHeaders, 'transfer-encoding']);
 
-const withoutHeaders = (raw: readonly string[], names: ReadonlySet<string>): string[] =>
-  raw.filter((_, at) => !names.has(raw[at - (at % 2)]?.toLowerCase() ?? ''));
+/** In `rawHeaders`, names and values alternate. */
+const withoutHeaders = (rawHeaders: readonly string[], names: ReadonlySet<string>): string[] =>
+  rawHeaders.filter((item, index) => {
+    const name = index % 2 === 0 ? item : (rawHeaders[index - 1] ?? '');
+    return !names.has(name.toLowerCase());
+  });
 
 /** The real Consul of `--consul-upstream`. Requests have no time limit, and end when their client disconnects. */
 export class Upstream {
@@ -45,7 +49,11 @@ export class Upstream {
     const headers = withoutHeaders(request.rawHeaders, droppedFromRequests);
     const outgoing = this.#open(request.method, request.url, headers, signal);
     if (body) outgoing.end(body);
-    else request.pipe(outgoing.on('close', () => request.unpipe().resume()));
+    else {
+      const discardRestOfBody = () => request.unpipe().resume();
+      outgoing.on('close', discardRestOfBody);
+      request.pipe(outgoing);
+    }
     const incoming = await this.#responseTo(outgoing);
     response.writeHead(incoming.statusCode ?? 502, withoutHeaders(incoming.rawHeaders, droppedFromResponses));
     // A stream such as /v1/agent/monitor may send nothing for a long time.
@@ -65,6 +73,7 @@ export class Upstream {
     minIndex = 0,
   ): Promise<UpstreamListing> {
     const parameters = new URLSearchParams(clientParameters);
+    // Consul also accepts the misspelling.
     for (const name of ['separator', 'seperator', 'pretty']) parameters.delete(name);
     parameters.set('index', String(minIndex));
     parameters.set('wait', `${maxConsulWaitMs}ms`);
@@ -86,7 +95,7 @@ export class Upstream {
 
   #open(method = 'GET', path = '/', headers: readonly string[], signal: AbortSignal): http.ClientRequest {
     const options = { method, path, signal, agent: this.#agent, headers: ['Host', this.#url.host, ...headers] };
-    // After the head of the response, its body reports the errors.
+    // An unhandled error would end the process. Callers get errors from `#responseTo` or from the response body.
     return this.#transport.request(this.#url, options).on('error', () => undefined);
   }
 
@@ -106,10 +115,11 @@ function parseEntries(body: string): readonly UpstreamEntry[] | undefined {
   try {
     const pairs = parseStored(body);
     if (!isJsonArray(pairs)) return undefined;
-    const entries = pairs.map((pair) => ({ key: isJsonObject(pair) ? pair['Key'] : pair, pair }));
-    return entries.every((entry): entry is typeof entry & { key: string } => typeof entry.key === 'string')
-      ? entries
-      : undefined;
+    const entries = pairs.map((pair) => {
+      const key = isJsonObject(pair) ? pair['Key'] : pair;
+      return typeof key === 'string' ? { key, pair } : undefined;
+    });
+    return entries.every((entry) => entry !== undefined) ? entries : undefined;
   } catch {
     return undefined;
   }

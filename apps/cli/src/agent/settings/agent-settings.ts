@@ -20,7 +20,7 @@ export interface FileSettings {
   readonly format: OutputFormat;
   /** Set for a .env file that omits unsafe variables. */
   readonly safeEnv?: true;
-  /** Set for KEY.json in a directory that holds all configs. */
+  /** Set if the user did not list this file: it is a KEY.json in a directory that holds all configs. */
   readonly isUnlisted?: true;
 }
 
@@ -29,7 +29,7 @@ export interface FolderSettings {
   readonly path: string;
   /** If undefined, every config is written as KEY.json. */
   readonly files: readonly FileSettings[] | undefined;
-  /** The `--keys` of all projects. */
+  /** The configs that must exist if `files` is undefined: the `--keys` of all projects. */
   readonly keys?: readonly string[];
 }
 
@@ -48,7 +48,7 @@ export interface HealthSettings {
 
 export interface MetricsSettings {
   readonly url: string;
-  /** Further counters to report. Each selector matches the bad series. */
+  /** Further counters to report. Each selector matches the series that count failures. */
   readonly outcomes: readonly Selector[];
 }
 
@@ -63,9 +63,9 @@ export interface AgentSettings {
   readonly tls: { readonly ca?: PemFile; readonly cert?: PemFile; readonly key?: PemFile };
   readonly files: readonly FileSettings[];
   readonly folder: FolderSettings | undefined;
-  readonly mode: number;
+  readonly fileMode: number;
   readonly signals: readonly SignalSettings[];
-  readonly commands: readonly string[];
+  readonly reloadCommands: readonly string[];
   /** Commands that check the files after a change, before any reload. */
   readonly validateCommands: readonly string[];
   readonly health: HealthSettings | undefined;

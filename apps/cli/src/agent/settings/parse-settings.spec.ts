@@ -34,9 +34,9 @@ describe('parseSettings', () => {
       projects: [{ urls: ['http://127.0.0.1:8080'], apiKeyFile: '/run/key', keys: ['app', 'mail'] }],
       files: [{ key: 'app', path: '/etc/shop/app.json', format: 'json' }],
       signals: [{ signal: 'SIGHUP', process: 'nginx' }],
-      commands: ['a, b'],
+      reloadCommands: ['a, b'],
       spreadMs: 2_000,
-      mode: 0o640,
+      fileMode: 0o640,
       reloadTimeoutMs: 60_000,
       log: 'text',
     });
@@ -67,7 +67,7 @@ mode: "0640"
     expect(parseFile(text, { spread: '1s' }, { CG_AGENT_SPREAD: '3s', CG_AGENT_MODE: '0600' })).toEqual({
       ...fromFlags,
       spreadMs: 1_000,
-      mode: 0o600,
+      fileMode: 0o600,
     });
   });
 

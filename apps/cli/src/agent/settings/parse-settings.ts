@@ -55,9 +55,9 @@ export function parseSettings(
       folder === undefined
         ? undefined
         : { path: resolve(folder), files: folderFiles.length > 0 ? folderFiles : undefined, keys },
-    mode: parseMode(input.mode) ?? 0o600,
+    fileMode: parseMode(input.mode) ?? 0o600,
     signals: parseList(input.signal).map((text) => parseSignal(text, input.signal)),
-    commands: input.reload ? parseStrings(input.reload, 'a command or a list of commands') : [],
+    reloadCommands: input.reload ? parseStrings(input.reload, 'a command or a list of commands') : [],
     validateCommands: input.validate ? parseStrings(input.validate, 'a command or a list of commands') : [],
     health: parseHealth(input),
     metrics: parseMetrics(input),
@@ -80,7 +80,7 @@ export function parseSettings(
 
 /** Rejects combinations of options that are each valid on their own. */
 function validateCombination(settings: AgentSettings): void {
-  const { projects, files, folder, signals, commands, port, consul, once, service, restart } = settings;
+  const { projects, files, folder, signals, reloadCommands, port, consul, once, service, restart } = settings;
   const writesFiles = files.length > 0 || folder !== undefined;
   if (once && service)
     abortCommand('failed', '--once exits after writing the files, so it cannot be used with COMMAND.');
@@ -94,7 +94,7 @@ function validateCombination(settings: AgentSettings): void {
     );
   // Allow --restart with --once, so that one config file can serve both an init run and the main run.
   if (restart && !service && !once) abortCommand('failed', '--restart requires a command after --.');
-  if (signals.length + commands.length > 0 && !writesFiles && !port && !consul)
+  if (signals.length + reloadCommands.length > 0 && !writesFiles && !port && !consul)
     abortCommand('failed', '--signal and --reload require --write KEY=PATH, --listen ADDRESS or --consul ADDRESS.');
   if (settings.validateCommands.length > 0 && !writesFiles)
     abortCommand('failed', '--validate checks the files after a change, so it requires --write KEY=PATH.');

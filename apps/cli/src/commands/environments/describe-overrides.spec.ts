@@ -1,4 +1,4 @@
-import { describeKeptOverride, describeLeftBehind, describeRemovedOverride } from './describe-overrides';
+import { describeKeptOverride, formatOverrideListItem, describeRemovedOverride } from './describe-overrides';
 
 it.each([
   [
@@ -43,7 +43,7 @@ it('shows an overridden template as a diff by lines', () => {
     'production keeps its override of app.conf, which differs from the base:',
     ...diff,
   ]);
-  expect(describeLeftBehind(override)).toEqual(['app.conf', ...diff]);
+  expect(formatOverrideListItem(override)).toEqual(['app.conf', ...diff]);
 });
 
 it('lists only the differing fields of a config that both projects created', () => {

@@ -23,12 +23,14 @@ const describeCount = (count: number): string =>
 const maxDiffLines = 40;
 
 /** Returns the diff from the base project's multiline text to the override. Undefined for any other value. */
-function describeTextOverride({ pointer, value, parentValue }: OverrideValues) {
-  const texts = [parentValue, value].map(textOf);
-  if (texts.includes(undefined) || !texts.some((text) => text?.includes('\n'))) return undefined;
+function diffMultilineText({ pointer, value, parentValue }: OverrideValues) {
+  const [baseText, text] = [parentValue, value].map(textOf);
+  if (baseText === undefined || text === undefined) return undefined;
+  if (!baseText.includes('\n') && !text.includes('\n')) return undefined;
   const lines = describeChanges([{ pointer: '', kind: 'changed', before: parentValue, after: value }]);
   const shown = lines.length > maxDiffLines ? [...lines.slice(0, maxDiffLines), '… (diff shortened)'] : lines;
-  return { pointer: pointer.replace(/\/\$template$/, ''), diff: shown.map((line) => `  ${line}`) };
+  const fieldPointer = pointer.replace(/\/\$template$/, '');
+  return { pointer: fieldPointer, lines: shown.map((line) => `  ${line}`) };
 }
 
 /** Describes an override that survives a promotion. */
@@ -37,9 +39,9 @@ export function describeKeptOverride(
   override: Omit<Override, 'value' | 'parentValue'> & OverrideValues,
 ): Lines {
   const { key, pointer, value, parentValue, combines, isCut } = override;
-  const text = describeTextOverride(override);
-  if (text)
-    return [`${environment} keeps its override of ${key}${text.pointer}, which differs from the base:`, ...text.diff];
+  const diff = diffMultilineText(override);
+  if (diff)
+    return [`${environment} keeps its override of ${key}${diff.pointer}, which differs from the base:`, ...diff.lines];
   if (combines !== undefined) return `${environment} keeps its overrides in ${key}: ${describeCount(combines)}.`;
   // If both projects created the config, the server reports it as a whole, but only the differing fields are overrides.
   const fields = pointer === '' ? overridesIn(parentValue, value) : [];
@@ -55,14 +57,15 @@ export function describeKeptOverride(
 /** Describes an override that a promotion removes because the base project now has the same value. */
 export function describeRemovedOverride({ key, pointer, value, combines, isCut }: Override): string {
   if (combines !== undefined) return `Overrides in ${key} now match the base project: ${describeCount(combines)}.`;
-  return `This promotion removes the override of ${key}${pointer}: the base project now has the same value${isCut ? '' : `, ${formatShortValue(value)}`}.`;
+  const valueSuffix = isCut ? '' : `, ${formatShortValue(value)}`;
+  return `This promotion removes the override of ${key}${pointer}: the base project now has the same value${valueSuffix}.`;
 }
 
-/** Describes an override that a promotion leaves where it is. `other` names the project that has `parentValue`. */
-export function describeLeftBehind(override: Override, other = 'the base project'): Lines {
+/** Formats an override as its path and its values. `other` names the project that has `parentValue`. */
+export function formatOverrideListItem(override: Override, other = 'the base project'): Lines {
   const { key, pointer, value, parentValue, combines, isCut } = override;
-  const text = describeTextOverride(override);
-  if (text) return [text.pointer === '' ? key : `${key}#${text.pointer}`, ...text.diff];
+  const diff = diffMultilineText(override);
+  if (diff) return [diff.pointer === '' ? key : `${key}#${diff.pointer}`, ...diff.lines];
   if (combines !== undefined) return `${key}: ${describeCount(combines)}`;
   const path = pointer === '' ? key : `${key}#${pointer}`;
   if (isCut) return `${path} (values omitted)`;

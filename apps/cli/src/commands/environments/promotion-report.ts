@@ -7,7 +7,7 @@ import type { Lines } from '../../terminal/terminal-text';
 import { formatTime } from '../../terminal/time-arguments';
 import { localZone } from '../../terminal/time-zones/local-zone';
 import type { Context } from '../shared/command';
-import { describeKeptOverride, describeLeftBehind, describeRemovedOverride } from './describe-overrides';
+import { describeKeptOverride, formatOverrideListItem, describeRemovedOverride } from './describe-overrides';
 import type { Override } from './describe-overrides';
 import { compareFields } from './promoted-fields';
 import type { Sides } from './promoted-fields';
@@ -37,7 +37,7 @@ const unmergedHints = {
 
 function listOverrides(heading: string, overrides: readonly Override[], other?: string): Lines {
   if (overrides.length === 0) return [];
-  const lines = overrides.slice(0, maxListedOverrides).flatMap((override) => describeLeftBehind(override, other));
+  const lines = overrides.slice(0, maxListedOverrides).flatMap((override) => formatOverrideListItem(override, other));
   const more = overrides.length - maxListedOverrides;
   return hangingIndent([heading, ...lines, ...(more > 0 ? [`and ${more} more`] : [])], 4);
 }

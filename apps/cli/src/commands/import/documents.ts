@@ -80,7 +80,7 @@ const rejectFormChange = (source: string, form: ValueForm, reason: string): neve
 
 /** Returns the document with fields, or the reason why it must stay text, or undefined if it has no fields. */
 function convert(form: ValueForm, text: string, isNamed: boolean): ImportedDocument | string | undefined {
-  const content = attempt(() => readValues(form, text));
+  const content = ignoreSyntaxErrors(() => readValues(form, text));
   if (!isJsonObject(content) && !isJsonArray(content)) return undefined;
   if (hasReservedField(content)) return 'it has a field named $secret or $template';
   const rendered = tryRenderDocument(form, jsonText(content));
@@ -114,7 +114,7 @@ function locateSyntaxError(form: ValueForm, text: string): number | undefined {
 
 /** Returns the text that the agent delivers, or undefined if the form cannot represent the config. */
 export function tryRenderDocument(form: DocumentForm, json: string): string | undefined {
-  return form === 'text' && !json.startsWith('"') ? undefined : attempt(() => renderDocument(form, json));
+  return form === 'text' && !json.startsWith('"') ? undefined : ignoreSyntaxErrors(() => renderDocument(form, json));
 }
 
 export const asText = (text: string, reason: string): ImportedDocument => ({
@@ -148,7 +148,7 @@ const hasReservedField = (content: JsonValue): boolean =>
 export function isSameDocument(form: DocumentForm, left: string, right: string): boolean {
   if (left === right) return true;
   const readsTheSame = (read: (text: string) => unknown): boolean => isDeepStrictEqual(read(left), read(right));
-  const isSame = attempt(() => {
+  const isSame = ignoreSyntaxErrors(() => {
     if (form === 'text' || !isSameJsonValue(readValues(form, left), readValues(form, right))) return false;
     if (form === 'yaml') return (['1.1', '1.2'] as const).every((version) => readsTheSame(yamlReader(version)));
     // Parsers disagree about the encoding of properties, and Spring Boot starts another document at `#---`.
@@ -174,7 +174,7 @@ function toEntries(value: unknown): unknown {
 
 const syntaxErrors = [FormatError, FileFormatError, YamlSyntaxError, MalformedJson, UnrepresentableJson];
 
-function attempt<Result>(work: () => Result): Result | undefined {
+export function ignoreSyntaxErrors<Result>(work: () => Result): Result | undefined {
   try {
     return work();
   } catch (error) {

@@ -101,28 +101,37 @@ function hasProposedSchema({ path, name, key }: LocalConfig): boolean {
 }
 
 function describeErrors(errors: readonly InputError[], steps: readonly Step[], targetFlags: string): readonly string[] {
-  const typeHints = new Set<string>();
-  const lines = errors.map((error) => {
-    const pointer = error.pointer ?? '';
-    const message = errorMessage(error);
-    // The pointer refers to the request body, as in /items/3/content/port.
-    const [, index = '', field, ...tokens] = tokensOf(pointer) ?? [];
-    const step = steps[Number(index)];
-    if (step === undefined) return `${pointer} ${message}`;
-    if (step.kind === 'delete') return `${step.remote.key} ${message}`;
-    const { path, format, bytes, value } = step.local;
-    if (field !== 'content') return `${path}: ${message}`;
-    // In a project without secrets, the server leaves {"$secret": ...} unresolved, which shows up as a type error.
-    const secret = isTypeError(error) ? referencedSecretName(valueAt(value, tokens)) : undefined;
-    const hint =
-      secret === undefined ? '' : `, because its secret is missing. ${missingSecretHint(secret, targetFlags)}`;
-    if (secret === undefined && isTypeError(error) && hasProposedSchema(step.local))
-      typeHints.add(inferredTypeHint('PROJECT.KEY'));
-    // A text file is validated as one string, so its errors have no line.
-    if (format === 'text') return `${path}: The text ${message}`;
-    const location = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;
-    const line = fileFormats[format].lineOf(decodeConfigFile(format, bytes).text, tokens);
-    return `${path}:${line}: ${location} ${message}${hint}`;
-  });
-  return [...lines, ...typeHints, ...missingSecretHints(errors, targetFlags), nothingChanged];
+  const descriptions = errors.map((error) => describeError(error, steps, targetFlags));
+  const lines = descriptions.map(({ text }) => text);
+  if (descriptions.some(({ isSchemaSuspect }) => isSchemaSuspect)) lines.push(inferredTypeHint('PROJECT.KEY'));
+  return [...lines, ...missingSecretHints(errors, targetFlags), nothingChanged];
+}
+
+function describeError(
+  error: InputError,
+  steps: readonly Step[],
+  targetFlags: string,
+): { readonly text: string; readonly isSchemaSuspect?: boolean } {
+  const pointer = error.pointer ?? '';
+  const message = errorMessage(error);
+  // The pointer refers to the request body, as in /items/3/content/port.
+  const [, itemIndex = '', itemField, ...tokens] = tokensOf(pointer) ?? [];
+  const step = steps[Number(itemIndex)];
+  if (step === undefined) return { text: `${pointer} ${message}` };
+  if (step.kind === 'delete') return { text: `${step.remote.key} ${message}` };
+  if (itemField !== 'content') return { text: `${step.local.path}: ${message}` };
+  const text = `${describeLocation(step.local, tokens)} ${message}`;
+  if (!isTypeError(error)) return { text };
+  // In a project without secrets, the server leaves {"$secret": ...} unresolved, which shows up as a type error.
+  const secret = referencedSecretName(valueAt(step.local.value, tokens));
+  if (secret === undefined) return { text, isSchemaSuspect: hasProposedSchema(step.local) };
+  return { text: `${text}, because its secret is missing. ${missingSecretHint(secret, targetFlags)}` };
+}
+
+function describeLocation({ path, format, bytes }: LocalConfig, tokens: readonly string[]): string {
+  // A text file is validated as one string, so its errors have no line.
+  if (format === 'text') return `${path}: The text`;
+  const subject = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;
+  const line = fileFormats[format].lineOf(decodeConfigFile(format, bytes).text, tokens);
+  return `${path}:${line}: ${subject}`;
 }

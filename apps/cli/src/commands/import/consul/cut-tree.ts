@@ -33,6 +33,21 @@ export interface CutTree {
 
 type Folder = Map<string, Folder | string>;
 
+/** A key that becomes a config by itself. */
+interface SingleKey extends Omit<ConsulMapping, 'config'> {
+  readonly file: Omit<ImportedConfig, 'key'>;
+}
+
+interface GroupedKeys {
+  readonly folders: ReadonlyMap<string, Folder>;
+  readonly singleKeys: readonly SingleKey[];
+  /** Keys that end with a slash and have no value. */
+  readonly folderKeys: readonly string[];
+  readonly entryForms: EntryForms;
+}
+
+type AddNote = (kind: ImportNote['kind'], subject: string, message: string) => void;
+
 /** Deeper folders stay in the field name. A schema needs two levels for each, and the server allows 100 by default. */
 const maxNesting = 40;
 /** The default of `MAX_CONTENT_BYTES`. */
@@ -44,16 +59,33 @@ export function cutTree(
   earlierKeys?: EarlierKeys,
   earlierForms?: EntryForms,
 ): CutTree {
-  const { depth, keepText } = options;
   const notes: ImportNote[] = [];
-  const note = (kind: ImportNote['kind'], subject: string, message: string): void =>
-    void notes.push({ kind, subject, message });
-  const values = selectValues(pairs, options, notes);
+  const note: AddNote = (kind, subject, message) => notes.push({ kind, subject, message });
+  const values = selectValues(pairs, options, note);
+  const grouped = groupKeys(values, options, earlierForms, note);
+  const { configs, map } = toConfigs(grouped, new ConfigKeys(notes, earlierKeys), note);
+  for (const { key } of pairs.filter((pair) => !values.has(pair.key))) {
+    const owner = map.find((mapping) => ownsKey(mapping, key));
+    if (owner) note('warning', key, describeHiddenKey(owner));
+  }
+  return { configs, notes, map, entryForms: grouped.entryForms };
+}
+
+const describeHiddenKey = (owner: ConsulMapping): string =>
+  `Is not imported, but belongs to the folder of ${owner.config}, where the agent hides Consul's keys and rejects ` +
+  'writes. Move the key, or import with a greater --depth.';
+
+function groupKeys(
+  values: ReadonlyMap<string, string>,
+  { depth, keepText }: CutOptions,
+  earlierForms: EntryForms | undefined,
+  note: AddNote,
+): GroupedKeys {
   const parents = new Set([...values.keys()].flatMap(parentsOf));
   const folders = new Map<string, Folder>();
   const entryForms = new Map<string, EntryForm>();
   const folderKeys: string[] = [];
-  const singleKeys: (Omit<ConsulMapping, 'config'> & { readonly file: Omit<ImportedConfig, 'key'> })[] = [];
+  const singleKeys: SingleKey[] = [];
   for (const [key, text] of values) {
     if (key.endsWith('/') && text === '') {
       folderKeys.push(key);
@@ -63,36 +95,43 @@ export function cutTree(
     if (parents.has(key)) note('warning', key, 'Is both a value and a folder. Both are imported and served.');
     if (key.endsWith('/')) note('warning', key, 'Is a folder key with a value. It is imported and served.');
     // As a document, the value of a folder key would have the same source as the folder's config.
-    const form = key.endsWith('/') && parts.length > depth ? 'value' : earlierForms?.get(key);
+    const requiredForm = key.endsWith('/') && parts.length > depth ? 'value' : earlierForms?.get(key);
     const document = parts.some((part) => part === '$secret' || part === '$template')
       ? asText(text, 'a field with this name would be a reference to a secret')
-      : recognizeDocument(key, text, keepText === true, form);
+      : recognizeDocument(key, text, keepText === true, requiredForm);
     entryForms.set(key, document?.form ?? 'value');
     if (document) {
       note('decision', key, document.decision);
       singleKeys.push({ path: key, form: document.form, file: { ...document.file, source: key } });
     } else if (parts.length > depth) {
-      const path = parts
-        .slice(0, depth)
-        .map((part) => `${part}/`)
-        .join('');
-      folders.set(path, insert(folders.get(path) ?? new Map<string, Folder | string>(), parts.slice(depth), text));
+      const folderPath = [...parts.slice(0, depth), ''].join('/');
+      const folder: Folder = folders.get(folderPath) ?? new Map();
+      folders.set(folderPath, insert(folder, parts.slice(depth), text));
     } else {
       note('decision', key, `Is not inside a folder at depth ${depth}, so it is a config with a single value.`);
+      const type = requiredForm ?? typeof guessType(text);
       // Only `leaves` serves a number or a boolean, but it also claims the folder of the same name.
-      const isString = parents.has(key) || (form ? form === 'string' : typeof guessType(text) === 'string');
+      const isString = type === 'string' || parents.has(key);
       if (isString) entryForms.set(key, 'string');
-      const content = isString ? text : guessType(text);
-      const mapping = isString
-        ? ({ path: key, form: 'text' } as const)
-        : ({ path: `${key}/`, form: 'leaves' } as const);
-      const schema = isString ? { type: 'string' } : untypedSchema(content);
-      singleKeys.push({ ...mapping, file: { content, schema, format: 'yaml', source: key } });
+      singleKeys.push(isString ? stringKey(key, text) : typedKey(key, guessType(text)));
     }
   }
+  return { folders, singleKeys, folderKeys, entryForms };
+}
 
-  const keys = new ConfigKeys(notes, earlierKeys);
-  const [configs, map]: [ImportedConfig[], ConsulMapping[]] = [[], []];
+function stringKey(source: string, content: string): SingleKey {
+  return { path: source, form: 'text', file: { content, schema: { type: 'string' }, format: 'yaml', source } };
+}
+
+function typedKey(source: string, content: JsonValue): SingleKey {
+  const schema = untypedSchema(content);
+  return { path: `${source}/`, form: 'leaves', file: { content, schema, format: 'yaml', source } };
+}
+
+function toConfigs(grouped: GroupedKeys, keys: ConfigKeys, note: AddNote): Pick<CutTree, 'configs' | 'map'> {
+  const { folders, singleKeys, folderKeys } = grouped;
+  const configs: ImportedConfig[] = [];
+  const map: ConsulMapping[] = [];
   for (const [path, folder] of folders) {
     const config = keys.claim(path || 'consul', path || '/');
     const content = toContent(folder);
@@ -115,38 +154,21 @@ export function cutTree(
       map.push({ path, config, form: 'text' });
     }
   }
-  for (const { key } of pairs) {
-    const owner = values.has(key) ? undefined : map.find((mapping) => ownsKey(mapping, key));
-    if (owner)
-      note(
-        'warning',
-        key,
-        `Is not imported, but belongs to the folder of ${owner.config}, where the agent hides Consul's keys and rejects ` +
-          'writes. Move the key, or import with a greater --depth.',
-      );
-  }
-  return { configs, notes, map, entryForms };
+  return { configs, map };
 }
 
 /** Returns the values that a config can hold, in Consul's order, and reports the others. */
-function selectValues(
-  pairs: readonly ConsulPair[],
-  options: CutOptions,
-  notes: ImportNote[],
-): ReadonlyMap<string, string> {
+function selectValues(pairs: readonly ConsulPair[], options: CutOptions, note: AddNote): ReadonlyMap<string, string> {
   const values = new Map<string, string>();
   for (const { key, value, flags, isLock } of pairs.toSorted((a, b) => compareConsulKeys(a.key, b.key))) {
-    const skip = (message: string): void => void notes.push({ kind: 'skipped', subject: key, message });
     const text = toText(value);
-    if (!isSelected(key, options))
-      notes.push({ kind: 'decision', subject: key, message: 'Left out by --prefix or --exclude.' });
-    else if (isLock) skip('It is a lock or a semaphore. Keep it in Consul.');
-    else if (text === undefined) skip('Its value is binary. Keep it in Consul, or store it as Base64.');
-    else if (key.startsWith('/')) skip('The agent cannot serve a key that starts with a slash.');
+    if (!isSelected(key, options)) note('decision', key, 'Left out by --prefix or --exclude.');
+    else if (isLock) note('skipped', key, 'It is a lock or a semaphore. Keep it in Consul.');
+    else if (text === undefined) note('skipped', key, 'Its value is binary. Keep it in Consul, or store it as Base64.');
+    else if (key.startsWith('/')) note('skipped', key, 'The agent cannot serve a key that starts with a slash.');
     else {
       values.set(key, text);
-      if (flags !== '0')
-        notes.push({ kind: 'warning', subject: key, message: `Has the flags ${flags}, but is served with 0.` });
+      if (flags !== '0') note('warning', key, `Has the flags ${flags}, but is served with 0.`);
     }
   }
   return values;

@@ -7,11 +7,13 @@ import { sendRequest } from '../../../api/send-request';
 import { abortCommand } from '../../../terminal/command-error';
 
 const timeoutMs = 60_000;
+/** Allows no @ in the path, which would mean that an unencoded slash cut the password short. */
+const baseUrlPattern = /^https?:\/\/[^/?#]+(?:\/[^@?#]*)?$/i;
 
 /** The old Spring Cloud Config Server. Its responses hold decrypted values, so no error may quote them. */
 export class ConfigServer {
-  /** A verification needs the response for `default` with every list of profiles. */
-  readonly #environments = new Map<string, ApiResponse>();
+  /** A cache, because a verification asks for the `default` profile again with every list of profiles. */
+  readonly #responsesByPath = new Map<string, ApiResponse>();
 
   private constructor(
     private readonly server: Server,
@@ -21,13 +23,13 @@ export class ConfigServer {
 
   /** Takes credentials from the URL or else from the variables that Spring's own clients read. */
   static ofOption(option: string, input: string, env: NodeJS.ProcessEnv): ConfigServer {
-    // The input is not echoed, because it may contain a password. A stray @ means that the password was cut short.
-    const url = /^https?:\/\/[^/?#]+(?:\/[^@?#]*)?$/i.test(input) && URL.canParse(input) ? new URL(input) : undefined;
-    if (!url)
+    // The input is not echoed, because it may contain a password.
+    if (!baseUrlPattern.test(input) || !URL.canParse(input))
       return abortCommand(
         'failed',
         `${option} needs the URL of the config server, such as http://localhost:8888. Percent-encode a password in it.`,
       );
+    const url = new URL(input);
     const { SPRING_CLOUD_CONFIG_USERNAME: user, SPRING_CLOUD_CONFIG_PASSWORD: password, CG_CA: ca } = env;
     const fromVariables = password ? `${user || 'user'}:${password}` : undefined;
     return new ConfigServer(
@@ -46,8 +48,8 @@ export class ConfigServer {
     profiles: readonly string[],
   ): Promise<readonly SpringPropertySource[] | number> {
     const path = pathOf(application, profiles);
-    const response = this.#environments.get(path) ?? (await this.#get(path, 'application/json'));
-    this.#environments.set(path, response);
+    const response = this.#responsesByPath.get(path) ?? (await this.#get(path, 'application/json'));
+    this.#responsesByPath.set(path, response);
     if (response.status !== 200) return response.status;
     return (
       parseSources(response.text) ??
@@ -60,10 +62,10 @@ export class ConfigServer {
     const encodedPath = path.split('/').map(encodeURIComponent).join('/');
     // Even with useDefaultLabel, the server takes the first folder of a path for a label.
     const targets = path.includes('/')
-      ? [`main/${encodedPath}?`, `master/${encodedPath}?`]
-      : [`${encodedPath}?useDefaultLabel=true&`];
+      ? ['main', 'master'].map((label) => `${label}/${encodedPath}?resolvePlaceholders=false`)
+      : [`${encodedPath}?useDefaultLabel=true&resolvePlaceholders=false`];
     for (const target of targets) {
-      const { status, text } = await this.#get(`/application/default/${target}resolvePlaceholders=false`, 'text/plain');
+      const { status, text } = await this.#get(`/application/default/${target}`, 'text/plain');
       if (status !== 404) return status === 200 ? text : status;
     }
     return 404;

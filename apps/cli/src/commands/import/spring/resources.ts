@@ -1,6 +1,6 @@
-import { FileFormatError } from '@config-guardian/values';
 import { decodeText } from '@config-guardian/values/formats';
 import { resourceKey } from '@config-guardian/protocols';
+import { ignoreSyntaxErrors } from '../documents';
 import type { ImportedConfig, ImportNote } from '../import-result';
 import type { Repository } from './repository';
 import { isPropertyFile } from './repository';
@@ -19,7 +19,7 @@ export function readResources({ otherFiles, locations }: Repository, notes: Impo
   return files.flatMap(({ path: source, bytes }) => {
     const note = (kind: ImportNote['kind'], message: string): void =>
       void notes.push({ kind, subject: source, message });
-    const content = decodeOrUndefined(bytes);
+    const content = ignoreSyntaxErrors(() => decodeText(bytes));
     if (content === undefined) {
       note('skipped', 'It is not UTF-8 text. Convert it, or deliver it in another way.');
       return [];
@@ -44,13 +44,4 @@ export function readResources({ otherFiles, locations }: Repository, notes: Impo
     if (content.includes('{cipher}')) note('warning', 'The {cipher} values of a text file are not decrypted.');
     return [{ key: resourceKey(path), content, format: 'text' as const, source, path }];
   });
-}
-
-function decodeOrUndefined(bytes: Buffer): string | undefined {
-  try {
-    return decodeText(bytes);
-  } catch (error) {
-    if (error instanceof FileFormatError) return undefined;
-    throw error;
-  }
 }
