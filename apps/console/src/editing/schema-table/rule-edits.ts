@@ -2,7 +2,7 @@ import { pointerOf } from '@config-guardian/values';
 import type { TextEdit } from '../../json/json-edits';
 import { combineEdits, insertItem, removeValue, renameField, setValue, swapItems } from '../../json/json-edits';
 import type { Path, JsonNode } from '../../json/json-tree';
-import { itemsOf, kindOf, fieldOf, fieldsOf, findNearest, parseJson } from '../../json/json-tree';
+import { itemsOf, kindOf, fieldOf, fieldsOf, findNearest, parseJson, valueOf } from '../../json/json-tree';
 import type { Rule, RuleKind } from './rule';
 import { validationKeywords, requiredFieldNames, editableKeywords } from './rule';
 
@@ -14,6 +14,11 @@ const nodeAt = (text: string, path: Path): JsonNode | undefined => {
   const nearest = root && findNearest(root, pointerOf(path));
   return nearest?.path.length === path.length ? nearest.json : undefined;
 };
+
+function requiredNamesAt(text: string, objectPath: Path): readonly string[] {
+  const constraints = nodeAt(text, objectPath);
+  return constraints ? requiredFieldNames(constraints) : [];
+}
 
 const sequence =
   (...steps: readonly SchemaChange[]): SchemaChange =>
@@ -38,11 +43,10 @@ export const setKeyword = (path: Path, keyword: string, value: string | undefine
 export const setRequired =
   (objectPath: Path, name: string, isRequired: boolean): SchemaChange =>
   (text) => {
-    const constraints = nodeAt(text, objectPath);
-    const names = constraints ? requiredFieldNames(constraints) : [];
+    const names = requiredNamesAt(text, objectPath);
     const index = names.indexOf(name);
     const requiredPath = [...objectPath, 'required'];
-    if (isRequired === index >= 0) return [];
+    if (isRequired === names.includes(name)) return [];
     if (!isRequired) return removeValue(text, names.length > 1 ? [...requiredPath, index] : requiredPath);
     // Draft-04 forbids an empty `required` list, so it may not exist yet.
     if (names.length > 0) return insertItem(text, [...requiredPath, names.length], JSON.stringify(name));
@@ -53,8 +57,7 @@ export const renameRule = (objectPath: Path, name: string, newName: string): Sch
   sequence(
     (text) => renameField(text, [...objectPath, 'properties', name], newName),
     (text) => {
-      const constraints = nodeAt(text, objectPath);
-      const index = constraints ? requiredFieldNames(constraints).indexOf(name) : -1;
+      const index = requiredNamesAt(text, objectPath).indexOf(name);
       return index < 0 ? [] : setValue(text, [...objectPath, 'required', index], JSON.stringify(newName));
     },
   );
@@ -107,20 +110,15 @@ export const changeKind = (
   reference?: string,
 ): SchemaChange => {
   const isNumber = (each: RuleKind | undefined): boolean => each === 'whole' || each === 'number';
-  const shouldRemove = (name: string): boolean =>
-    (validationKeywords.has(name) || name === 'default' || name === 'examples') &&
-    !(isNumber(kind) && isNumber(previousKind) && editableKeywords[kind].includes(name));
+  const keptKeywords = isNumber(kind) && isNumber(previousKind) ? editableKeywords[kind] : [];
+  const dependsOnType = (name: string): boolean =>
+    validationKeywords.has(name) || name === 'default' || name === 'examples';
   const clearKeywords: SchemaChange = (text) => {
     const constraints = nodeAt(text, constraintsPath);
-    const obsolete = constraints ? fieldsOf(constraints).filter(({ name }) => shouldRemove(name)) : [];
-    return combineEdits(
-      text,
-      obsolete.map(
-        ({ name }) =>
-          (current) =>
-            removeValue(current, [...constraintsPath, name]),
-      ),
-    );
+    const names = constraints ? fieldsOf(constraints).map(({ name }) => name) : [];
+    const obsolete = names.filter((name) => dependsOnType(name) && !keptKeywords.includes(name));
+    const removals = obsolete.map((name) => setKeyword(constraintsPath, name, undefined));
+    return combineEdits(text, removals);
   };
   const keywords = reference === undefined ? initialKeywords[kind] : ([['$ref', JSON.stringify(reference)]] as const);
   const hasType = keywords.some(([keyword]) => keyword === 'type');
@@ -128,33 +126,32 @@ export const changeKind = (
     ensureObject(constraintsPath),
     clearKeywords,
     (text) => (hasType ? [] : removeValue(text, [...constraintsPath, 'type'])),
-    ...keywords.map(
-      ([keyword, value]): SchemaChange =>
-        (text) =>
-          setValue(text, [...constraintsPath, keyword], value),
-    ),
+    ...keywords.map(([keyword, value]) => setKeyword(constraintsPath, keyword, value)),
   );
 };
 
+function commonPrefixLength(left: readonly string[], right: readonly string[]): number {
+  const firstDifference = left.findIndex((item, index) => item !== right[index]);
+  return firstDifference === -1 ? left.length : firstDifference;
+}
+
 /** Sets the allowed values, leaving the text of unchanged ones as it is. */
 export const setChoices =
-  (corePath: Path, next: readonly string[]): SchemaChange =>
+  (constraintsPath: Path, next: readonly string[]): SchemaChange =>
   (text) => {
-    const enumPath = [...corePath, 'enum'];
+    const enumPath = [...constraintsPath, 'enum'];
     const json = nodeAt(text, enumPath);
     const names = json ? itemsOf(json).map(({ node }) => String(node.value)) : [];
-    const maxCommon = Math.min(names.length, next.length);
-    let prefix = 0;
-    while (prefix < maxCommon && names[prefix] === next[prefix]) prefix++;
-    let suffix = 0;
-    while (suffix < maxCommon - prefix && names.at(-1 - suffix) === next.at(-1 - suffix)) suffix++;
+    const start = commonPrefixLength(names, next);
+    const suffixLength = commonPrefixLength(names.slice(start).toReversed(), next.slice(start).toReversed());
+    const oldEnd = names.length - suffixLength;
+    const newEnd = next.length - suffixLength;
     const steps: SchemaChange[] = [];
-    for (let index = names.length - suffix - 1; index >= next.length - suffix; index--)
+    for (let index = oldEnd - 1; index >= newEnd; index--)
       steps.push((current) => removeValue(current, [...enumPath, index]));
-    for (let index = prefix; index < next.length - suffix; index++) {
-      const value = JSON.stringify(next[index]);
-      const exists = index < names.length - suffix;
-      steps.push((current) => (exists ? setValue : insertItem)(current, [...enumPath, index], value));
+    for (let index = start; index < newEnd; index++) {
+      const write = index < oldEnd ? setValue : insertItem;
+      steps.push((current) => write(current, [...enumPath, index], JSON.stringify(next[index])));
     }
     return combineEdits(text, steps);
   };
@@ -164,11 +161,7 @@ export const setNullable =
   ({ constraintsPath, constraints }: Rule, isAllowed: boolean): SchemaChange =>
   (text) => {
     const type = fieldOf(constraints, 'type');
-    const names = type
-      ? kindOf(type) === 'array'
-        ? itemsOf(type).map(({ node }) => node.value)
-        : [type.node.value]
-      : [];
+    const names = type ? [valueOf(type)].flat() : [];
     const others = names.filter((name) => name !== 'null');
     return setValue(text, [...constraintsPath, 'type'], JSON.stringify(isAllowed ? [...others, 'null'] : others[0]));
   };

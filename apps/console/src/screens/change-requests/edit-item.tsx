@@ -3,9 +3,8 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { configQuery, queryClient, revisionQuery } from '../../api/queries';
-import type { ChangeRequestDetail } from '../../api/change-requests';
 import { useSubject } from '../../api/subject';
-import type { EditSession, PublishedVersion } from '../../editing/document/edit-session';
+import type { EditSession } from '../../editing/document/edit-session';
 import { JsonEditor } from '../../editing/document/json-editor';
 import { schemaBundleQuery } from '../../editing/schema/schema-bundle';
 import { useEditSession } from '../../editing/document/use-edit-session';
@@ -17,9 +16,8 @@ import { SecretsProvider } from '../../editing/secret-inputs/secrets-provider';
 import { Person } from '../../ui/people';
 import { ErrorAlert } from '../../ui/error-alert';
 import { NewerVersion } from '../config/newer-version';
-import { useDraftState } from '../config/use-draft-state';
-
-type Item = ChangeRequestDetail['items'][number];
+import { type DraftState, useDraftState } from '../config/use-draft-state';
+import type { RequestedItem } from './change-groups';
 
 export interface EditedItem {
   readonly editSession: EditSession;
@@ -28,10 +26,10 @@ export interface EditedItem {
   readonly isValidated: boolean;
 }
 
-interface EditItemProps {
+export interface EditItemProps {
   readonly requestId: string;
-  readonly item: Item;
-  readonly onEdited: (item: Item, edited: EditedItem) => void;
+  readonly item: RequestedItem;
+  readonly onEdited: (item: RequestedItem, edited: EditedItem) => void;
 }
 
 /** Edits the content that a change request proposes for one config, using the regular config editor. */
@@ -41,7 +39,10 @@ export function EditItem({ requestId, item, onEdited }: EditItemProps) {
   const fetchVersion = (version: number) => queryClient.fetchQuery(revisionQuery(projectId, key, version));
   const baseQuery = useQuery({ ...revisionQuery(projectId, key, expectedVersion), enabled: !isNew });
   const currentQuery = useQuery({ ...configQuery(projectId, key), enabled: !isNew });
-  const baseVersion: PublishedVersion | undefined = isNew ? { version: expectedVersion, content } : baseQuery.data;
+  const newConfig = { projectId, key, version: expectedVersion, content };
+  const baseVersion = isNew ? newConfig : baseQuery.data;
+  const current = isNew ? newConfig : currentQuery.data;
+  // The placeholder project ID keeps this draft out of the project's list of drafts.
   const draftKey = { projectId: `request ${requestId}`, key: `${projectId} ${key}` };
   const writtenPaths = item.patch?.filter(({ op }) => op !== 'test').map(({ path }) => path) ?? [];
   const { editSession, error } = useEditSession(draftKey, baseVersion, fetchVersion, {
@@ -49,7 +50,6 @@ export function EditItem({ requestId, item, onEdited }: EditItemProps) {
     writtenPaths,
   });
   const loadError = baseQuery.error ?? currentQuery.error ?? error;
-  const current = isNew ? { projectId, key, version: expectedVersion, content } : currentQuery.data;
   if (loadError && (!editSession || !current)) return <ErrorAlert error={loadError} />;
   if (!editSession || !current) return <Skeleton h={160} />;
   return (
@@ -71,13 +71,8 @@ function Editor({ item, current, editSession, onEdited }: EditorProps) {
   const state = useDraftState(current, editSession, schema?.id ?? undefined);
   const hasIncompleteInput = useSubject(editSession.document.incompleteFields).size > 0;
   const { isOutdated, isValidated, errors } = state;
-  const disabledReason = hasIncompleteInput
-    ? 'Some fields have incomplete input'
-    : isOutdated
-      ? 'Merge the newer version first'
-      : errors.length > 0
-        ? 'Fix the errors first'
-        : undefined;
+  const disabledReason = disabledReasonOf(state, hasIncompleteInput);
+  const isSchemaLoading = schema !== null && isPending;
   useEffect(
     () => onEdited(item, { editSession, disabledReason, isValidated }),
     // oxlint-disable-next-line react/exhaustive-deps -- Report only when the editing state changes.
@@ -96,20 +91,19 @@ function Editor({ item, current, editSession, onEdited }: EditorProps) {
           <Tabs.Tab value="json">JSON</Tabs.Tab>
         </Tabs.List>
         <Tabs.Panel value="form">
-          {!state.root
-            ? `Invalid JSON: ${errors[0]?.message}.`
-            : (schema === null || !isPending) && (
-                <SecretsProvider projectId={item.projectId}>
-                  <ConfigForm
-                    configKey={key}
-                    document={editSession.document}
-                    root={state.root}
-                    schema={bundle}
-                    errors={state.fieldErrors}
-                    isReadOnly={false}
-                  />
-                </SecretsProvider>
-              )}
+          {!state.root && `Invalid JSON: ${errors[0]?.message}.`}
+          {state.root && !isSchemaLoading && (
+            <SecretsProvider projectId={item.projectId}>
+              <ConfigForm
+                configKey={key}
+                document={editSession.document}
+                root={state.root}
+                schema={bundle}
+                errors={state.fieldErrors}
+                isReadOnly={false}
+              />
+            </SecretsProvider>
+          )}
         </Tabs.Panel>
         <Tabs.Panel value="json">
           <JsonEditor document={editSession.document} label={`${key} as JSON`} diagnostics={errors} schema={bundle} />
@@ -117,4 +111,10 @@ function Editor({ item, current, editSession, onEdited }: EditorProps) {
       </Tabs>
     </>
   );
+}
+
+function disabledReasonOf(state: DraftState, hasIncompleteInput: boolean): string | undefined {
+  if (hasIncompleteInput) return 'Some fields have incomplete input';
+  if (state.isOutdated) return 'Merge the newer version first';
+  return state.errors.length > 0 ? 'Fix the errors first' : undefined;
 }

@@ -17,7 +17,7 @@ import {
 import { useProtection } from '../../editing/publishing/use-protection';
 import { IgnoreFields } from '../../editing/publishing/stages/ignored-signals';
 import { CheckFields, StageFields } from '../../editing/publishing/stages/plan-fields';
-import { fromPlan, toPlan, validatePlan } from '../../editing/publishing/stages/rollout-plan';
+import { type RolloutPlan, fromPlan, toPlan, validatePlan } from '../../editing/publishing/stages/rollout-plan';
 import {
   isExplained,
   SafeguardNotices,
@@ -32,44 +32,42 @@ import { ErrorAlert } from '../../ui/error-alert';
 import { useDeferredAction } from '../../ui/use-deferred-action';
 import { UserText } from '../../ui/user-text';
 import { canRollOut } from '../promotion/config-preview';
-import type { EditedItem } from './edit-item';
+import type { RequestedItem } from './change-groups';
+import type { EditedItem, EditItemProps } from './edit-item';
 import { EditItem } from './edit-item';
 import { RequestProject } from '../../editing/publishing/request-project';
-import type { RolloutPlan } from '../../editing/publishing/stages/rollout-plan';
 
-type Item = ChangeRequestDetail['items'][number];
-const idOf = ({ projectId, key }: Pick<Item, 'projectId' | 'key'>): string => `${projectId} ${key}`;
+const idOf = ({ projectId, key }: Pick<RequestedItem, 'projectId' | 'key'>): string => `${projectId} ${key}`;
 
 /** With more configs than this, each editor opens on demand. */
 const maxOpenEditors = 3;
 
-const isEdited = ({ content, expectedVersion }: Item, edited: EditedItem | undefined): boolean =>
+const isEdited = ({ content, expectedVersion }: RequestedItem, edited: EditedItem | undefined): boolean =>
   edited !== undefined &&
   (edited.editSession.base.get().version !== expectedVersion ||
     patchBetween(content.text, edited.editSession.document.text).length > 0);
 
 /** A patch stays a patch. Other items stay whole documents, because they may be promotions or undos. */
-function patchOf(item: Item, edited: EditedItem | undefined): Pick<ChangeItem, 'patch'> {
+function patchOf(item: RequestedItem, edited: EditedItem | undefined): Pick<ChangeItem, 'patch'> {
   if (!item.patch || !edited || !isEdited(item, edited)) return { patch: item.patch };
   const { base, document } = edited.editSession;
   return { patch: [...editPatch(item.patch, base.get().text, document.text)] };
 }
 
 /** The change request's item for one config, including the author's edits. */
-function toChangeItem(item: Item, edited: EditedItem | undefined): ChangeItem {
+function toChangeItem(item: RequestedItem, edited: EditedItem | undefined): ChangeItem {
   const { projectId, key, operation, currentVersion, schema, previousSchema } = item;
   const target = { projectId, key };
   if (operation === 'delete') return { ...target, operation, expectedVersion: currentVersion };
   const content = edited ? new JsonText(edited.editSession.document.text) : item.content;
-  const version = edited?.editSession.base.get().version ?? item.expectedVersion;
-  const expectedVersion = version > 0 ? { expectedVersion: version } : {};
-  const schemaId = schema?.id && schema.id !== previousSchema?.id ? { schemaId: schema.id } : {};
+  const expectedVersion = edited?.editSession.base.get().version ?? item.expectedVersion;
+  const newSchemaId = schema?.id === previousSchema?.id ? undefined : schema?.id;
   return {
     ...target,
     operation: operation === 'create' ? 'create' : 'update',
     content,
-    ...expectedVersion,
-    ...schemaId,
+    ...(expectedVersion > 0 && { expectedVersion }),
+    ...(newSchemaId && { schemaId: newSchemaId }),
     ...patchOf(item, edited),
   };
 }
@@ -95,12 +93,13 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
       const { changeItems, hasEdits } = buildItems();
       // With other content it is no longer the server's undo plan, but an ordinary change.
       const reverts = hasEdits ? null : request.reverts;
+      const isStillConfirmed = request.confirm && !hasEdits;
       const options = {
         ...toScheduleFields(times, request),
         ...(waitsOnlyForApproval && publishOnApproval && { publishOnApproval }),
         ...(reverts && { reverts }),
         ...(plan && fromPlan(plan)),
-        ...((isConfirmed || (request.confirm && !hasEdits)) && { confirm: true }),
+        ...((isConfirmed || isStillConfirmed) && { confirm: true }),
       };
       return editRequest(id, { title, note: note || null, items: changeItems, ...options }, header);
     },
@@ -117,15 +116,14 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
   );
   const safeguardErrors = useSafeguardErrors(save.error);
   const itemError = edits.find(({ disabledReason }) => disabledReason !== undefined)?.disabledReason;
+  const titleError = title.trim() === '' ? 'Enter a title' : undefined;
+  const planError = plan && validatePlan(plan);
   const disabledReason =
-    title.trim() === ''
-      ? 'Enter a title'
-      : (validateTimes(times, request) ?? (plan && validatePlan(plan)) ?? itemError ?? safeguardErrors.disabledReason);
+    titleError ?? validateTimes(times, request) ?? planError ?? itemError ?? safeguardErrors.disabledReason;
   const isValidated = edits.every((edit) => edit.isValidated);
-  const { trigger, isWaiting } = useDeferredAction(
-    isValidated,
-    () => void (disabledReason === undefined && save.mutate(safeguardErrors.isConfirmed)),
-  );
+  const { trigger, isWaiting } = useDeferredAction(isValidated, () => {
+    if (disabledReason === undefined) save.mutate(safeguardErrors.isConfirmed);
+  });
   return (
     <Screen title={`Edit ${request.title}`} isUserText>
       <TextInput label="Title" maxLength={200} value={title} onChange={setTitle} />
@@ -171,10 +169,10 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
   );
 }
 
-function useEditedItems(items: readonly Item[]) {
+function useEditedItems(items: readonly RequestedItem[]) {
   const [editedItems, setEditedItems] = useState<ReadonlyMap<string, EditedItem>>(new Map());
   const onEdited = useCallback(
-    (item: Item, next: EditedItem) => setEditedItems((previous) => new Map(previous).set(idOf(item), next)),
+    (item: RequestedItem, next: EditedItem) => setEditedItems((previous) => new Map(previous).set(idOf(item), next)),
     [],
   );
   const buildItems = () => ({
@@ -184,15 +182,14 @@ function useEditedItems(items: readonly Item[]) {
   return { edits: [...editedItems.values()], onEdited, buildItems };
 }
 
-interface ItemCardProps {
+interface ItemCardProps extends Pick<EditItemProps, 'item' | 'onEdited'> {
   readonly request: ChangeRequestDetail;
-  readonly item: Item;
-  readonly onEdited: (item: Item, edited: EditedItem) => void;
 }
 
 function ItemCard({ request: { id, items }, item, onEdited }: ItemCardProps) {
   const [wasOpened, setWasOpened] = useState(false);
-  const isOpen = items.length <= maxOpenEditors || item.expectedVersion !== item.currentVersion || wasOpened;
+  const needsMerge = item.expectedVersion !== item.currentVersion;
+  const isOpen = items.length <= maxOpenEditors || needsMerge || wasOpened;
   return (
     <Paper withBorder p="md">
       <Stack>

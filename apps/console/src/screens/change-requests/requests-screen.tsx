@@ -79,42 +79,30 @@ function RequestSections({ family, state }: RequestSectionsProps) {
   // Loaded separately, because these may be older than many pages of closed change requests.
   const waiting = useQuery(waitingChangeRequestsQuery());
   const active = useQuery(activeChangeRequestsQuery(projectId, undefined, { withEnvironments: true }));
-  const actionable =
-    waiting.data?.filter(({ projectIds }) => projectIds.some((id) => familyIds?.includes(id) ?? true)) ?? [];
-  const rest = active.data?.filter(({ id }) => !actionable.some((other) => other.id === id)) ?? [];
-  const sections = [
-    { title: 'Needs your attention', requests: actionable },
-    { title: 'Running temporary changes', requests: rest.filter(({ isLive }) => isLive) },
-    {
-      title: 'In progress',
-      requests: rest.filter((request) => request.state === 'open' || request.state === 'approved'),
-    },
-  ].filter(({ requests }) => state === undefined && requests.length > 0);
+  const isInScope = (id: string): boolean => familyIds === undefined || familyIds.includes(id);
+  const actionable = waiting.data?.filter(({ projectIds }) => projectIds.some(isInScope)) ?? [];
+  const sections = state === undefined ? toSections(actionable, active.data ?? []) : [];
   const listedIds = new Set(sections.flatMap(({ requests }) => requests.map(({ id }) => id)));
-  const failed = list.error ? undefined : [waiting, active].find(({ error }) => error);
+  const failedQuery = [waiting, active].find(({ error }) => error);
   // Rows must not move to another section while the user aims at them.
   if (waiting.isPending || active.isPending) return <Skeleton h={240} role="status" aria-label="Loading" />;
   return (
     <>
-      {failed && (
-        <ErrorAlert title="This list is not up to date" error={failed.error} onRetry={() => void failed.refetch()} />
+      {failedQuery && !list.error && (
+        <ErrorAlert
+          title="This list is not up to date"
+          error={failedQuery.error}
+          onRetry={() => void failedQuery.refetch()}
+        />
       )}
       {sections.map(({ title, requests }) => (
-        <section key={title} className="request-section">
-          <Title order={2}>{title}</Title>
-          <RequestRows familyIds={familyIds} requests={requests} />
-        </section>
+        <RequestSection key={title} title={title} familyIds={familyIds} requests={requests} />
       ))}
       <QueryView query={list} height={240}>
         {(items) => {
           const others = items.filter(({ id }) => !listedIds.has(id));
-          if (others.length > 0)
-            return (
-              <section className="request-section">
-                {sections.length > 0 && <Title order={2}>Other change requests</Title>}
-                <RequestRows familyIds={familyIds} requests={others} />
-              </section>
-            );
+          const title = sections.length > 0 ? 'Other change requests' : undefined;
+          if (others.length > 0) return <RequestSection title={title} familyIds={familyIds} requests={others} />;
           return (
             sections.length === 0 && (
               <Empty icon="requests" title={state ? 'No matching change requests' : 'No change requests yet'}>
@@ -129,33 +117,39 @@ function RequestSections({ family, state }: RequestSectionsProps) {
   );
 }
 
-interface RequestRowsProps {
+const isInProgress = ({ state }: ChangeRequest): boolean => state === 'open' || state === 'approved';
+
+function toSections(actionable: readonly ChangeRequest[], active: readonly ChangeRequest[]) {
+  const otherActive = active.filter(({ id }) => !actionable.some((request) => request.id === id));
+  return [
+    { title: 'Needs your attention', requests: actionable },
+    { title: 'Running temporary changes', requests: otherActive.filter(({ isLive }) => isLive) },
+    { title: 'In progress', requests: otherActive.filter(isInProgress) },
+  ].filter(({ requests }) => requests.length > 0);
+}
+
+interface RequestSectionProps {
+  readonly title: string | undefined;
   /** The listed project and its environments. Undefined in the list for all projects. */
   readonly familyIds: readonly string[] | undefined;
   readonly requests: readonly ChangeRequest[];
 }
 
-const RequestRows = ({ familyIds, requests }: RequestRowsProps) => (
-  <ul className="request-list">
-    {requests.map((request) => (
-      <Row key={request.id} request={request} projectId={request.projectIds.find((id) => familyIds?.includes(id))} />
-    ))}
-  </ul>
+const RequestSection = ({ title, familyIds, requests }: RequestSectionProps) => (
+  <section className="request-section">
+    {title && <Title order={2}>{title}</Title>}
+    <ul className="request-list">
+      {requests.map((request) => (
+        <Row key={request.id} request={request} projectId={request.projectIds.find((id) => familyIds?.includes(id))} />
+      ))}
+    </ul>
+  </section>
 );
 
 function Row({ request, projectId }: { readonly request: ChangeRequest; readonly projectId: string | undefined }) {
-  const {
-    id: requestId,
-    title,
-    state,
-    emergency,
-    rollout,
-    projectIds,
-    approvals,
-    approvalsNeeded,
-    commentCount,
-  } = request;
-  const reason = emergency ?? (isOnlyWaiting(request) ? null : blockingReasonOf(request)) ?? rollout?.reason;
+  const { id: requestId, title, state, projectIds, approvals, approvalsNeeded, commentCount } = request;
+  const blockingReason = isOnlyWaiting(request) ? null : blockingReasonOf(request);
+  const reason = request.emergency ?? blockingReason ?? request.rollout?.reason;
   return (
     <li>
       <RequestStatus request={request} />
@@ -205,7 +199,7 @@ function NextStep({ request }: { readonly request: ChangeRequest }) {
         · expires at <ScheduledTime time={until} timeZone={null} />
       </>
     );
-  if ((state === 'open' || state === 'approved') && publishAt !== null)
+  if (isInProgress(request) && publishAt !== null)
     return (
       <>
         {' '}

@@ -16,6 +16,7 @@ import { NoteInput } from '../../ui/note-input';
 import { notifySuccess, notifyWarning } from '../../ui/notices';
 import { QueryView } from '../../ui/query-view';
 import { UserText } from '../../ui/user-text';
+import type { RequestedItem } from './change-groups';
 import { PatchList } from './patch-list';
 import { TextList } from '../../ui/text-list';
 
@@ -60,14 +61,18 @@ const queryKeysOf = ({ projectIds }: ChangeRequestDetail) => [
   ['activity'],
 ];
 
-type RequestItem = ChangeRequestDetail['items'][number];
-
 /** Bypasses the cache, which returns the old state if the page stops showing the change request during the fetch. */
 const fetchRequest = (requestId: string) =>
   dataOf(api.GET('/v1/requests/{requestId}', { params: { path: { requestId } } }));
 
 /** The item that sets the temporary values of one config again, or nothing if a patch can take none of them over. */
-async function buildTakeover({ projectId, key, operation, currentVersion, owned }: RequestItem): Promise<ChangeItem[]> {
+async function buildTakeover({
+  projectId,
+  key,
+  operation,
+  currentVersion,
+  owned,
+}: RequestedItem): Promise<ChangeItem[]> {
   if (!owned?.paths?.length || operation === 'delete') return [];
   const { content } = await queryClient.fetchQuery({ ...configQuery(projectId, key), staleTime: 0 });
   const patch = [...repeatPatch(owned.paths, content.text)];
@@ -75,7 +80,7 @@ async function buildTakeover({ projectId, key, operation, currentVersion, owned 
 }
 
 /** Names what a patch cannot take over in one config. */
-function describeRest({ key, operation, owned, content }: RequestItem): readonly string[] {
+function describeRest({ key, operation, owned, content }: RequestedItem): readonly string[] {
   if (!owned) return [];
   if (operation === 'delete') return [`The deletion of ${key}`];
   const values = parseTextValue(content.text)

@@ -40,10 +40,9 @@ export function ConfigFilter({ projectId, ...props }: FilterInputProps & { reado
  * URL.
  */
 export function useSyncedText(value: string) {
-  const textState = useState(value);
-  const [, setText] = textState;
-  useEffect(() => setText(value), [value, setText]);
-  return textState;
+  const [text, setText] = useState(value);
+  useEffect(() => setText(value), [value]);
+  return [text, setText] as const;
 }
 
 interface SuggestInputProps extends FilterInputProps {
@@ -59,9 +58,13 @@ interface SuggestInputProps extends FilterInputProps {
 export function SuggestInput({ label, text, setText, suggestions, value, onChange, ...props }: SuggestInputProps) {
   const id = useId();
   const isComplete = text === '' || suggestions.includes(text);
-  const applyFilter = (): void => void (text !== value && onChange(text));
-  // oxlint-disable-next-line react/exhaustive-deps -- A new `value` from the URL must not reapply the old text.
-  useEffect(() => void (isComplete && applyFilter()), [text, isComplete]);
+  const applyFilter = (): void => {
+    if (text !== value) onChange(text);
+  };
+  useEffect(() => {
+    if (isComplete) applyFilter();
+    // oxlint-disable-next-line react/exhaustive-deps -- A new `value` from the URL must not reapply the old text.
+  }, [text, isComplete]);
   return (
     <TextInput
       {...props}
@@ -95,8 +98,10 @@ interface ProjectFilterProps {
 export function ProjectFilter({ value, onChange }: ProjectFilterProps) {
   const [text, setText] = useState('');
   const { data: selectedProject } = useQuery({ ...projectQuery(value ?? ''), enabled: value !== null });
-  const { data: matchingProjects = [] } = useInfiniteQuery(projectsQuery(text === selectedProject?.name ? '' : text));
+  const showsSelection = text === selectedProject?.name;
+  const { data: matchingProjects = [] } = useInfiniteQuery(projectsQuery(showsSelection ? '' : text));
   const others = matchingProjects.filter(({ id }) => id !== selectedProject?.id);
+  const projects = selectedProject ? [selectedProject, ...others] : others;
   return (
     <Select
       aria-label="Project"
@@ -105,10 +110,7 @@ export function ProjectFilter({ value, onChange }: ProjectFilterProps) {
       clearable
       clearButtonProps={{ 'aria-label': 'Show all projects' }}
       nothingFoundMessage="No matching projects"
-      data={[...(selectedProject ? [selectedProject] : []), ...others].map(({ id, name }) => ({
-        value: id,
-        label: name,
-      }))}
+      data={projects.map(({ id, name }) => ({ value: id, label: name }))}
       searchValue={text}
       onSearchChange={setText}
       value={value}

@@ -11,7 +11,7 @@ import { titleOf } from './field-frame';
 import { FieldGroup } from './field-group';
 import type { TypedFieldProps } from './field-props';
 import type { Subschema } from '../../schema/subschema';
-import { childSubschema, declaredKinds, keywordsOf, subschemaForValue } from '../../schema/subschema';
+import { childSubschema, keywordsOf } from '../../schema/subschema';
 import { initialValue } from '../../schema/initial-value';
 import { useErrorAt, useForm } from '../form-context';
 import { ItemFields } from './item-fields';
@@ -25,11 +25,12 @@ const pageSize = 200;
 
 /** The possible initial values of a new item. */
 export function newItemKinds(subschema: Subschema, items: readonly JsonNode[]): readonly ValueKind[] {
-  const itemSchema = childSubschema(subschema, items.length, [null]);
+  const placeholderList = [null];
+  const itemSchema = childSubschema(subschema, items.length, placeholderList);
   const last = items.at(-1);
   // Without a schema, assume that the new item resembles the last item.
-  const isUnconstrained = declaredKinds(subschemaForValue(itemSchema, undefined)).length === 0 && !itemSchema?.schema;
-  return isUnconstrained && last ? [{ label: '', initial: emptyLike(last) }] : kindsToChoose(itemSchema);
+  if (last && !itemSchema?.schema) return [{ label: '', initial: emptyLike(last) }];
+  return kindsToChoose(itemSchema);
 }
 
 /** A value with the same fields, all empty. */
@@ -50,12 +51,13 @@ export function ListFields({ path, label, json, subschema, isRemovable, kinds }:
   const error = useErrorAt(path);
   const items = itemsOf(json);
   const name = titleOf(subschema) ?? label;
+  const titleHidesFieldName = name !== label && typeof path.at(-1) === 'string';
   const { description } = keywordsOf(subschema);
   const add = (initial: string, isTypeChosen: boolean): void => {
     const itemPath = [...path, items.length];
+    const isTypeKnown = isTypeChosen || items.some((item) => kindOf(item) === 'string');
     justAdded.pointer = pointerOf(itemPath);
-    justAdded.untypedPointer =
-      isTypeChosen || items.some((item) => kindOf(item) === 'string') ? undefined : justAdded.pointer;
+    justAdded.untypedPointer = isTypeKnown ? undefined : justAdded.pointer;
     setVisibleCount(Math.max(visibleCount, items.length + 1));
     edit((text) => insertItem(text, itemPath, initial));
   };
@@ -67,7 +69,7 @@ export function ListFields({ path, label, json, subschema, isRemovable, kinds }:
       legend={
         <>
           <UserText isCode={!titleOf(subschema)}>{name}</UserText>
-          {name !== label && typeof path.at(-1) === 'string' && <UserText isCode>{label}</UserText>}
+          {titleHidesFieldName && <UserText isCode>{label}</UserText>}
           <span className="count">{items.length}</span>
         </>
       }
