@@ -7,7 +7,7 @@ import { describeUnless, withoutTools } from '../support/runner/skip-reasons';
 
 const root = join(__dirname, '..', '..');
 
-describeUnless(withoutTools('bash', 'curl', 'git', 'npm'), 'the package, installed from a git URL', () => {
+describeUnless(withoutTools('bash', 'curl', 'git', 'jq', 'npm'), 'the package, installed from a git URL', () => {
   const installed = new InstalledPackage();
   afterAll(async () => {
     await installed.stop();

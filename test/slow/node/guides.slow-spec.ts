@@ -13,7 +13,7 @@ const clientStories = join(root, 'test/interop/generated/stories');
 const quickstart = 'docs/quickstart.md';
 const httpTutorial = 'docs/clients/http-tutorial.md';
 const cliLogin = parseSessionSteps(readGuide(quickstart)).slice(0, 1);
-/** Defines `api` and `json`, then logs in. */
+/** Defines `api`, then logs in. */
 const httpLogin = parseSessionSteps(readGuide(httpTutorial)).slice(0, 2);
 
 const guides = [
@@ -42,7 +42,7 @@ const guides = [
   ].map((path) => ({ path, before: cliLogin })),
 ];
 
-describeUnless(withoutTools('bash', 'curl', 'npm'), 'the manual, followed page by page on one node', () => {
+describeUnless(withoutTools('bash', 'curl', 'jq', 'npm'), 'the manual, followed page by page on one node', () => {
   const directory = mkdtempSync(join(tmpdir(), 'config-guardian-session-'));
   let node: NodeProcess;
   let reader: GuideReader;
@@ -108,10 +108,10 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the manual, followed page b
   });
 
   it('reports a failed login in the HTTP tutorial, and leaves the token empty', async () => {
-    const login = `api /v1/auth/login -d '{"email": "admin@example.com", "password": "wrong"}'`;
-    const step = shellStep(`TOKEN=$(${login} | json accessToken)\necho "token: $TOKEN"\n`);
-    const [, output] = await reader.run([...httpLogin.slice(0, 1), step]);
-    expect(output).toMatch(/^No accessToken: \w.+\ntoken: \n$/);
+    const steps = httpLogin.map(({ commands }) => shellStep(commands.replace('$(cat data/admin-password)', 'wrong')));
+    const [, error, token] = await reader.run([...steps, shellStep('echo "token: $TOKEN"\n')]);
+    expect(error).toMatch(/^jq: error .*password/);
+    expect(token).toBe('token: \n');
   });
 
   it('prints the startup banner that the quickstart shows', () => {

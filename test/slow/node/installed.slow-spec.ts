@@ -26,7 +26,7 @@ interface Packed {
   readonly files: readonly { readonly path: string }[];
 }
 
-describeUnless(withoutTools('bash', 'curl', 'npm'), 'the package', () => {
+describeUnless(withoutTools('bash', 'curl', 'jq', 'npm'), 'the package', () => {
   const installed = new InstalledPackage();
   let packed: Packed;
 
@@ -82,6 +82,11 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the package', () => {
       const steps = parseSessionSteps(readFileSync(join(root, 'docs', 'clients', 'http-tutorial.md'), 'utf8'));
       const outputs = await runSession(steps, { cwd: installed.folder, url: installed.url });
       expect(normalizeOutputs(outputs)).toEqual(normalizeOutputs(steps.map(({ output }) => output)));
+    });
+
+    it('exports the SDK as config-guardian/client', async () => {
+      const program = "import { connect } from 'config-guardian/client'; console.log(typeof connect);";
+      expect(await installed.run(`node --input-type=module -e "${program}"`)).toBe('function\n');
     });
 
     it('serves the web console', async () => {
