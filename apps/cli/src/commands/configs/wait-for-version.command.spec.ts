@@ -1,5 +1,5 @@
 import type { Rollout } from '../change-requests/stages/rollout';
-import { describeArrival, listBlockers } from './wait-for-version.command';
+import { describeArrival, describeFailures, listBlockers } from './wait-for-version.command';
 import type { Instances } from './wait-for-version.command';
 
 const createInstance = (instance: string, overrides: object = {}): Instances['items'][number] => ({
@@ -44,6 +44,15 @@ describe('listBlockers', () => {
     ]);
     expect(blockers([createInstance('a')], { startingNodes: ['node-2'] })).toEqual([
       'node-2 has just started, and instances may still reconnect to it',
+    ]);
+  });
+});
+
+describe('describeFailures', () => {
+  it('warns once for all workers of an instance that cannot parse the value', () => {
+    const worker = createInstance('a', { failures: [{ key: 'menu', kind: 'parse' }] });
+    expect(describeFailures({ items: [worker, worker] }, 'menu')).toEqual([
+      'Warning: shop a failed on menu (parse), and may still use an older value. See its log.',
     ]);
   });
 });

@@ -102,12 +102,18 @@ async function waitForDelivery(context: Context, target: AwaitedVersion, { timeo
   }
 }
 
-const describeFailures = ({ items }: Instances, key: string): readonly string[] =>
-  items.flatMap(({ app, instance, failures = [] }) =>
+export function describeFailures({ items }: Pick<Instances, 'items'>, key: string): readonly string[] {
+  const warnings = items.flatMap(({ app, instance, failures = [] }) =>
     failures
       .filter((failure) => failure.key === key)
-      .map(({ kind }) => `Warning: ${app} ${instance} failed on ${key} (${kind}). See its log.`),
+      .map(({ kind }) => {
+        const consequence = kind === 'parse' ? ', and may still use an older value' : '';
+        return `Warning: ${app} ${instance} failed on ${key} (${kind})${consequence}. See its log.`;
+      }),
   );
+  // The workers of an instance share its name.
+  return [...new Set(warnings)];
+}
 
 /** A missing instance does not fail the command, because one with another name may have replaced it. */
 export function describeArrival(
