@@ -34,6 +34,7 @@ func Connect(ctx context.Context, options Options) (*Client, error) {
 	waitCtx, cancel := clock.WithTimeout(ctx, c.clock, wait)
 	defer cancel()
 
+	c.checkDefaultsAreListed()
 	c.loadCache()
 	first := firstRead{Client: c, deadline: c.startedAt + wait, errors: map[string]error{}}
 	first.run(waitCtx)
@@ -188,6 +189,14 @@ func (c *Client) checkOverrides() error {
 		c.warn("Using local overrides", "file", file, "paths", strings.Join(paths, ", "))
 	}
 	return nil
+}
+
+// checkDefaultsAreListed warns about defaults for configs that Options.Keys excludes.
+func (c *Client) checkDefaultsAreListed() {
+	isListed := func(key string) bool { return c.options.Keys == nil || slices.Contains(c.options.Keys, key) }
+	if unlisted := slices.DeleteFunc(slices.Sorted(maps.Keys(c.defaults)), isListed); len(unlisted) > 0 {
+		c.warn("These configs will keep their defaults, because they are not in Keys", "configs", unlisted)
+	}
 }
 
 // checkDefaults warns about defaults for configs that the API key does not permit. A read of the whole project omits

@@ -4,11 +4,11 @@ import inspect
 import json
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from pathlib import Path
 from typing import Any, Generic, TypeVar
 
 from . import _settings as options
 from ._clock import Clock
+from ._errors import log
 from ._integrations import CeleryTasks, track_calls
 from ._lifecycle import Lifecycle
 from ._middleware import AsgiApp, AsgiMiddleware, WsgiApp, wrap_wsgi
@@ -44,6 +44,10 @@ class Binding(Generic[T]):
         self._slot = slot
         self._store = store
         self._lifecycle = lifecycle
+
+    def __bool__(self) -> bool:
+        """Without this, `if flag:` would be true for a flag that is off."""
+        raise TypeError(f"The binding of {self._slot.key} has no truth value. Call its get(), or compare it with None.")
 
     def get(self) -> T:
         """Returns the last value that could be parsed. All callers share it, so do not change it."""
@@ -204,6 +208,8 @@ def connect(
     """
     if not isinstance(wait, int | float) or not 0 < wait <= MAX_WAIT:
         raise invalid_option("wait", f"more than 0 and at most {MAX_WAIT} seconds, got {wait!r}")
+    if not isinstance(rollouts, bool):
+        raise invalid_option("rollouts", f"True or False, got {rollouts!r}")
     overrides_file = options.resolve_path(overrides, "CG_OVERRIDES")
     patches = Overrides(overrides_file) if overrides_file else None
     settings = options.Settings(
@@ -213,13 +219,15 @@ def connect(
         instance=options.parse_name("instance", instance, options.default_instance()),
         group=options.parse_name("group", group) if group is not None or options.variable("CG_GROUP") else None,
         keys=None if keys is None else options.parse_keys(keys),
-        cache_file=Path(cache_file).absolute() if cache_file else None,
+        cache_file=options.absolute_path(cache_file) if cache_file else None,
         ca=options.resolve_path(ca, "CG_CA"),
         cert=options.resolve_path(cert, "CG_CERT"),
         cert_key=options.resolve_path(cert_key, "CG_CERT_KEY"),
         rollouts=rollouts and patches is None,
     )
     store = Store(options.serialize_values("defaults", defaults or {}))
+    if settings.keys and (unlisted := [key for key in store.defaults if key not in settings.keys]):
+        log.warning("These configs will keep their defaults, because they are not in keys: %s", ", ".join(unlisted))
     clock = _clock or Clock()
     deadline = clock.now() + wait
     session = Session(settings, store, clock, find_pool(clock))

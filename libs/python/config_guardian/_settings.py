@@ -102,9 +102,13 @@ class Settings:
 
 
 def resolve_path(path: FilePath | None, variable_name: str) -> Path | None:
-    """The result is absolute, because a daemon may change its working directory later."""
     path = variable(variable_name) if path is None else path
-    return Path(path).absolute() if path else None
+    return absolute_path(path) if path else None
+
+
+def absolute_path(path: FilePath) -> Path:
+    """Paths are resolved at startup, because a daemon may change its working directory later."""
+    return Path(os.path.expanduser(path)).absolute()
 
 
 def split_url(text: str) -> SplitResult | None:

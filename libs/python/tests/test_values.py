@@ -10,6 +10,7 @@ from pydantic import BaseModel
 
 from config_guardian import ConfigError, connect, from_values
 from config_guardian._proxies import find_proxy
+from config_guardian._settings import absolute_path
 
 from .scripted_node import ScriptedNode, until
 from .simulated_clock import SimulatedClock
@@ -78,9 +79,24 @@ class ValuesTest(unittest.TestCase):
         with self.assertRaises(ConfigError):
             from_values({"limit": 1}).bind("limit", int).on_change(listener)
 
+    def test_a_forgotten_get_does_not_turn_a_flag_on(self) -> None:
+        flag = from_values({"flag": False}).bind("flag", bool)
+        with self.assertRaisesRegex(TypeError, "Call its get"):
+            bool(flag)
+
     def test_an_error_can_be_sent_to_another_process(self) -> None:
         error = pickle.loads(pickle.dumps(ConfigError("no-config", "Missing.")))
         self.assertEqual([error.code, str(error)], ["no-config", "Missing."])
+
+
+class OptionsTest(unittest.TestCase):
+    def test_the_string_false_does_not_turn_rollouts_on(self) -> None:
+        with self.assertRaisesRegex(ConfigError, "rollouts: expected True or False"):
+            connect(rollouts="false")  # type: ignore[arg-type]
+
+    def test_a_tilde_is_the_home_directory(self) -> None:
+        with patch.dict("os.environ", HOME="/home/shop"):
+            self.assertEqual(str(absolute_path("~/cache.json")), "/home/shop/cache.json")
 
 
 class PydanticTest(unittest.TestCase):

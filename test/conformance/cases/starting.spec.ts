@@ -102,6 +102,12 @@ describe('defaults', () => {
     await expect(connectDuringOutage(node, options)).rejects.toMatchObject({ code: 'no-values' });
   });
 
+  it('cause a warning if keys omits their config', async () => {
+    await startNode({ app: 1, stopped: true });
+    await sdk.connect({ keys: ['app'], defaults: { app: 0, stopped: false } });
+    expect(await sdk.warnings()).toEqual([expect.stringContaining('will keep their defaults')]);
+  });
+
   it('cause a warning if the API key does not permit their config', async () => {
     const node = await startNode({ app: 1 });
     node.forbidden.add('stopped');

@@ -148,6 +148,11 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
   if (typeof signals !== 'boolean') rejectOption('signals', signals, 'true or false');
   if (typeof warn !== 'function') rejectOption('warn', warn, 'a function that takes a string');
   const urls = parseUrls(urlTexts);
+  const keys = options.keys === undefined ? null : parseKeys(options.keys);
+  const defaultValues = parseDefaults(defaults ?? {});
+  const unlisted = [...defaultValues.keys()].filter((key) => keys !== null && !keys.includes(key));
+  if (unlisted.length > 0)
+    warn(`These configs will keep their defaults, because they are not in keys: ${unlisted.join(', ')}`);
   return {
     urls,
     proxies: resolveProxies(urls, proxy, warn),
@@ -155,11 +160,11 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
     app: parseName('app', app),
     instance: parseName('instance', instance),
     group: options.group === undefined ? null : parseName('group', options.group),
-    keys: options.keys === undefined ? null : parseKeys(options.keys),
+    keys,
     cacheFile,
     waitMs,
     tls: typeof tls === 'function' ? tls : () => tls,
-    defaults: parseDefaults(defaults ?? {}),
+    defaults: defaultValues,
     overrides: overrides === null ? undefined : new Overrides(overrides, warn),
     reportsApplied,
     rollouts: rollouts && overrides === null,
