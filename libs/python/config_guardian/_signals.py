@@ -1,6 +1,7 @@
 """Counts the work of this process, and keeps a history of the totals to compare periods."""
 
 import math
+import re
 import threading
 from collections import deque
 from contextlib import suppress
@@ -79,8 +80,9 @@ class Signals:
         self._cancel_tick()
 
     def begin_request(self, path: str, is_probe: bool, blocks_thread: bool) -> Work:
-        """A path that has succeeded after a long wait is a long poll, so waiting on it is no stall."""
-        work = Work(path, self.clock.now(), blocks_thread and path not in self._long_polls, is_probe)
+        """A route that has succeeded after a long wait is a long poll, so waiting on it is no stall."""
+        is_long_poll = self._long_polls and _route_of(path) in self._long_polls
+        work = Work(path, self.clock.now(), blocks_thread and not is_long_poll, is_probe)
         self._open.add(work)
         return work
 
@@ -90,7 +92,7 @@ class Signals:
         self._open.discard(work)
         self._count_response(work, duration)
         if duration >= STALL_TIME and (work.status or UNANSWERED) < 500 and len(self._long_polls) < MAX_LONG_POLLS:
-            self._long_polls.add(work.name)
+            self._long_polls.add(_route_of(work.name))
 
     def begin_task(self, name: str, can_stall: bool) -> Work:
         work = Work(name, self.clock.now(), can_stall, needs_count=False)
@@ -231,6 +233,11 @@ def count_between(first: Sample, last: Sample) -> Counters:
     if last.outcomes:
         counters["outcomes"] = _subtract(last.outcomes, first.outcomes)
     return counters
+
+
+def _route_of(path: str) -> str:
+    """Treats each segment that has a digit as an ID."""
+    return re.sub(r"/[^/\d]*\d[^/]*", "/*", path)
 
 
 def _utf16_length(text: str) -> int:

@@ -96,8 +96,8 @@ class WsgiTest(SignalsTest):
             start_response("200 OK", [])
             return []
 
-        self.call(poll, PATH_INFO="/poll")
-        self.respond(after=25, PATH_INFO="/poll")
+        self.call(poll, PATH_INFO="/rooms/17/poll")
+        self.respond(after=25, PATH_INFO="/rooms/a3f/poll")
         self.assertEqual(self.count("stalls"), {"all": 50, "bad": 0})
 
     def test_an_open_stream_is_neither_a_stall_nor_a_failure(self) -> None:
