@@ -8798,7 +8798,7 @@ paths:
         - name: key
           required: false
           in: query
-          description: Only return changes to configs with this key.
+          description: Only return changes to configs with this key. With `index`, `health` also covers only that config.
           schema:
             example: checkout
             type: string

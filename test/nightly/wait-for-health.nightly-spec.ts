@@ -44,6 +44,33 @@ describe('cg wait --healthy-for', () => {
     expect(await wait('--version', '2')).toMatchObject(failure(/has recovered.*\n.*has been undone/));
   });
 
+  it('does not credit a recovery to a version that failed until it was replaced', async () => {
+    await suite.publish('bad');
+    await suite.run(30, 'bad');
+    await suite.publish('still bad');
+    await suite.run(60, 'bad');
+    await suite.publish('good');
+    await reportApplied();
+    await suite.run(120, 'good');
+    expect(await wait('--version', '3')).toMatchObject(failure(/Version 4 replaced it/));
+  });
+
+  it('does not count the work with another config in the same changeset', async () => {
+    const { world, fixture } = suite;
+    await fixture.create('unread');
+    const update = { projectId: fixture.project.id, operation: 'update', expectedVersion: 1, content: 2 };
+    const items = ['menu', 'unread'].map((key) => ({ ...update, key }));
+    await world.asAdmin('post', '/v1/changesets').send({ title: 'Both', items }).expect(201);
+    await eventually(() => web.window?.keys.includes('menu') === true);
+    web.usedKeys = ['menu'];
+    await suite.run(630, 'good', 10);
+    await reportApplied();
+    expect(await wait()).toMatchObject({ code: 0 });
+    expect(await shell.cg('wait', 'unread', '--healthy-for', '30s')).toMatchObject(
+      failure(/No app in .* has reported/),
+    );
+  });
+
   it('watches a deletion, which plain cg wait rejects', async () => {
     await suite.fixture.remove('menu');
     await eventually(() => web.window !== null);

@@ -9,6 +9,8 @@ export interface ReporterOptions {
 
 /** An instance that reports its health after changes without the client library, so that a test controls its time. */
 export class HealthReporter {
+  /** Defaults to all configs of the window. */
+  usedKeys: readonly string[] | undefined;
   readonly #since = { seconds: 0, all: 0, bad: 0 };
 
   private constructor(
@@ -52,7 +54,7 @@ export class HealthReporter {
     return this.post('counters', {
       window: this.window?.id,
       change: this.window?.change.index,
-      used: this.window?.keys,
+      used: this.usedKeys ?? this.window?.keys,
       uptimeMs: 3_600_000,
       counters: {
         before: { seconds: 600, outcomes: { invoices: { all: 6_000, bad: 0 } } },

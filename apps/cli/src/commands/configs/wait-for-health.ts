@@ -6,6 +6,7 @@ import type { Project } from '../../api/find-project';
 import { abortCommand } from '../../terminal/command-error';
 import { escapeControls, hangingIndent } from '../../terminal/terminal-text';
 import { ignoreUnsupported } from '../change-requests/failed-checks';
+import { retryDuringOutage } from '../change-requests/stages/follow-rollout';
 import { type Context, parseDurationMs } from '../shared/command';
 import { listRevisions, type Revision } from '../shared/revisions';
 
@@ -38,18 +39,17 @@ export async function waitForHealth(
   { durationMs, lastBlockedAt }: Readonly<Record<'durationMs' | 'lastBlockedAt', number>>,
 ): Promise<void> {
   for (;;) {
-    const { health, at } = await requireNotWorse(context, target);
+    const { health } = await retryDuringOutage(context, () => requireNotWorse(context, target));
     if (!health)
       cannotTell(target, [
         'The change was not watched. That needs a connected SDK or agent of 0.7.0 or later with rollouts enabled,',
         'a fully upgraded cluster, and CHANGE_HEALTH not set to false.',
       ]);
-    // A changeset can span environments, and work in another one says nothing about this one.
-    const apps = health.apps.filter(({ projectId }) => projectId === target.project.id);
+    const apps = await retryDuringOutage(context, () => fetchReaders(context, target));
     const messages = apps.map(({ message }) => message);
     const isMeasured = health.healthyMs >= durationMs && apps.some(({ healthyMs }) => healthyMs >= durationMs);
     if (isMeasured && Date.now() >= lastBlockedAt + durationMs) {
-      await requireCurrentUntil(context, target, Math.max(Date.parse(at), lastBlockedAt) + durationMs);
+      await requireCurrentUntil(context, target, Math.max(Date.parse(health.until), lastBlockedAt + durationMs));
       const summary = `No harm seen for ${durationMs / 1_000} s after ${target.label}.`;
       return context.out.message(hangingIndent([summary, ...messages.map(escapeControls)]));
     }
@@ -60,6 +60,16 @@ export async function waitForHealth(
     if (!isMeasured && !canImprove(health)) cannotTell(target, [...new Set(reasons)]);
     await context.progress.during(`Watching: ${reasons[0]}`, () => wait(pollIntervalMs));
   }
+}
+
+/** A changeset can span configs and environments, and work with the others says nothing about this one. */
+async function fetchReaders(
+  { api }: Context,
+  { project, key, modIndex }: AwaitedVersion,
+): Promise<readonly ApiSchemas['AppHealthDto'][]> {
+  const query = { projectId: project.id, index: modIndex, key };
+  const { items } = await api.get<ApiSchemas['PageOfActivityDto']>('/v1/activity', query);
+  return items[0]?.health?.apps.filter(({ projectId }) => projectId === project.id) ?? [];
 }
 
 /** A fix stays `failing-before`, but its measured time grows once the app has recovered. */

@@ -64,7 +64,10 @@ export class ActivityQuery extends PageQuery {
   @IsFlag()
   readonly production?: boolean;
 
-  @ApiPropertyOptional({ example: 'checkout', description: 'Only return changes to configs with this key.' })
+  @ApiPropertyOptional({
+    example: 'checkout',
+    description: 'Only return changes to configs with this key. With `index`, `health` also covers only that config.',
+  })
   @IsOptional()
   @Matches(keyPattern, { message: 'must be a valid config key' })
   readonly key?: string;

@@ -102,7 +102,8 @@ export class ActivityService {
       count: changes.length,
       deadline: context.deadline,
     };
-    const page = await toTimedPage(this.#toDtos(changes, context), limits, ({ index }) => [index]);
+    const healthKey = query.index === undefined ? undefined : key;
+    const page = await toTimedPage(this.#toDtos(changes, healthKey, context), limits, ({ index }) => [index]);
     if (!query.rollouts) return page;
     return this.rollouts.addTo(page, { projectIds, range, limit, cursor, actorId, key }, context);
   }
@@ -122,8 +123,12 @@ export class ActivityService {
     return [projectId, ...environments.filter((id) => visibleProjects?.has(id) ?? true)];
   }
 
-  async *#toDtos(changes: readonly VisibleChange[], context: RequestContext): AsyncGenerator<ActivityDto> {
-    const healthByIndex = await this.health.read(changes, context.deadline);
+  async *#toDtos(
+    changes: readonly VisibleChange[],
+    healthKey: string | undefined,
+    context: RequestContext,
+  ): AsyncGenerator<ActivityDto> {
+    const healthByIndex = await this.health.read(changes, context.deadline, healthKey);
     for (const batch of inBatches(changes, batchLimits, ({ previewItems }) => previewItems.length)) {
       const versions = await this.versions.readIncludingRemoved(
         batch.flatMap(({ previewItems }) =>

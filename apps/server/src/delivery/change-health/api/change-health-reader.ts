@@ -63,9 +63,13 @@ export class ChangeHealthReader implements OnModuleInit {
     return projectIds.flatMap((projectId) => this.windows.openIn(projectId) ?? []).flatMap(openSuspectsOf);
   }
 
-  /** Returns the health by log index, for the changes that were watched. */
-  async read(changes: readonly PublishedChange[], deadline: Deadline): Promise<ReadonlyMap<number, ChangeHealthDto>> {
-    const scopes = changes.flatMap(toScopes);
+  /** Returns the health by log index, for the changes that were watched. `key` limits it to that config. */
+  async read(
+    changes: readonly PublishedChange[],
+    deadline: Deadline,
+    key?: string,
+  ): Promise<ReadonlyMap<number, ChangeHealthDto>> {
+    const scopes = changes.flatMap((change) => toScopes(change, key));
     const projectIds = [...new Set(scopes.map(({ projectId }) => projectId))];
     const [logged, live, followed] = await Promise.all([
       this.#loadWindows(scopes, deadline),
@@ -117,9 +121,12 @@ export class ChangeHealthReader implements OnModuleInit {
   }
 }
 
-const toScopes = ({ index, createdAt, visibleItems }: PublishedChange): readonly ChangeScope[] =>
+const toScopes = ({ index, createdAt, visibleItems }: PublishedChange, onlyKey?: string): readonly ChangeScope[] =>
   Array.from(
-    groupBy(visibleItems, ({ projectId }) => projectId),
+    groupBy(
+      visibleItems.filter(({ key }) => onlyKey === undefined || key === onlyKey),
+      ({ projectId }) => projectId,
+    ),
     ([projectId, items]) => ({
       projectId,
       index,
