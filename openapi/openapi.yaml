@@ -18575,6 +18575,10 @@ components:
           type: string
           example: responses
           description: The signal that got worse.
+        failedAt:
+          type: string
+          format: date-time
+          description: The latest time at which the failure can have begun.
         before:
           description: For `latency`, `bad` is the total time in milliseconds.
           allOf:

@@ -64,6 +64,23 @@ it('blames no published change while the instances hold a candidate, but the rol
   expect(await suite.healthOf(finished)).toMatchObject({ state: 'worse' });
 });
 
+it('sees a recovery behind a restarted agent only once it has applied its values', async () => {
+  const first = await suite.connect({ instance: 'a' });
+  const index = await suite.publish(2);
+  await first.post('applied', { index: 0, failures: [{ key: 'menu', kind: 'reload' }] });
+  await suite.run(10, 'good');
+  await first.post('applied', { index: 0, leaving: true });
+  await suite.crash([first]);
+  const second = await suite.connect({ instance: 'a' });
+  await second.post('applied', { index: 0, problem: '--health fails with HTTP 500' });
+  await suite.run(40, 'good');
+  expect(await suite.healthOf(index)).toMatchObject({ state: 'worse', apps: [{ failedAt: expect.any(String) }] });
+
+  await second.post('applied', { index });
+  await suite.run(10, 'good');
+  expect(await suite.healthOf(index)).toMatchObject({ state: 'recovered' });
+});
+
 it('rolls a window over under constant changes, with few log entries, and drops it with its project', async () => {
   const { world, fixture } = suite;
   const reporter = await suite.connect({ instance: 'a' });

@@ -64,6 +64,18 @@ it('keeps a dismissed banner hidden after a reload, but shows the next incident'
   await waitFor(() => expect(shownChanges()).toEqual(['Change 2']));
 });
 
+it('shows a dismissed banner again if the same app fails again', async () => {
+  const failingAt = (failedAt: string) => {
+    const change = suspect(1, 'production');
+    return { ...change, health: { ...change.health, apps: [{ ...change.health.apps[0], failedAt }] } };
+  };
+  const { user, unmount } = show([failingAt('2027-01-01T10:00:00Z')]);
+  await user.click(await screen.findByRole('button', { name: 'Dismiss' }));
+  unmount();
+  show([failingAt('2027-01-01T10:05:00Z')]);
+  await waitFor(() => expect(shownChanges()).toEqual(['Change 1']));
+});
+
 it('undoes a rotation in two clicks', async () => {
   const undoableSecret = { projectId: 'production', name: 'db', version: 2 };
   const { user } = show([suspect(1, 'production', { undo: null, undoableSecret })]);

@@ -2,7 +2,7 @@ import type { Activity } from '../../api/activity';
 import { raisesAlarms } from '../../api/change-health';
 import type { ApiSchemas } from '../../api/client';
 
-export interface WorseApp extends Pick<ApiSchemas['AppHealthDto'], 'app' | 'message'> {
+export interface WorseApp extends Pick<ApiSchemas['AppHealthDto'], 'app' | 'message' | 'failedAt'> {
   /** Identifies the app within all projects. */
   readonly id: string;
   readonly place: Activity['places'][number];
@@ -10,7 +10,7 @@ export interface WorseApp extends Pick<ApiSchemas['AppHealthDto'], 'app' | 'mess
 
 /** A change, and the worse apps for which it is the most likely suspect. */
 export interface Incident {
-  /** Changes when another app gets worse, so that a dismissed banner returns. */
+  /** Changes when another app gets worse or one fails again, so that a dismissed banner returns. */
   readonly id: string;
   readonly change: Activity;
   readonly apps: readonly WorseApp[];
@@ -23,7 +23,7 @@ const worseAppsOf = ({ health, places }: Activity): readonly WorseApp[] =>
     .flatMap((place) =>
       (health?.apps ?? [])
         .filter(({ state, projectId }) => state === 'worse' && projectId === place.projectId)
-        .map(({ app, message }) => ({ id: `${place.projectId}/${app}`, app, message, place })),
+        .map(({ app, message, failedAt }) => ({ id: `${place.projectId}/${app}`, app, message, failedAt, place })),
     );
 
 /** The server lists the most likely suspects first, and omits the least likely. */
@@ -40,6 +40,7 @@ export function toIncidents(suspects: readonly Activity[]): readonly Incident[] 
     const apps = worseApps.filter((app) => suspectsOf(app)[0] === change);
     if (apps.length === 0) return [];
     const otherSuspects = [...new Set(apps.flatMap(suspectsOf))].filter((other) => other !== change);
-    return { id: [change.index, ...apps.map(({ id }) => id).sort()].join(' '), change, apps, otherSuspects };
+    const failureIds = apps.map(({ id, failedAt }) => `${id}@${failedAt}`).sort();
+    return { id: [change.index, ...failureIds].join(' '), change, apps, otherSuspects };
   });
 }

@@ -16,6 +16,9 @@ export class AppHealthDto {
   @ApiPropertyOptional({ example: 'responses', description: 'The signal that got worse.' })
   readonly signal?: string;
 
+  @ApiPropertyOptional({ format: 'date-time', description: 'The latest time at which the failure can have begun.' })
+  readonly failedAt?: string;
+
   @ApiPropertyOptional({ type: CountDto, description: 'For `latency`, `bad` is the total time in milliseconds.' })
   readonly before?: CountDto;
 

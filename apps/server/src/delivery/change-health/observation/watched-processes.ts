@@ -9,6 +9,7 @@ import { Watchers } from '../../read/watch/watchers';
 import { follows } from '../../rollouts/conductor/process-records';
 import type { Follower } from '../../rollouts/conductor/process-records';
 import { processKeyOf } from '../../rollouts/rule/evidence.rules';
+import { followedUntil } from '../rule/evidence.rules';
 import type { ReportedFailure, WindowReport } from '../rule/evidence.rules';
 import { watchMs } from '../rule/window.rules';
 import type { ProcessView } from './process-views.rules';
@@ -29,6 +30,7 @@ interface ProcessRecord {
   startedAt: number;
   lastSeenAt: number;
   hasLeft: boolean;
+  hasProblem?: boolean;
   report: WindowReport | null;
   failures: readonly ReportedFailure[];
 }
@@ -96,7 +98,9 @@ export class WatchedProcesses implements OnModuleInit, OnModuleDestroy {
     const isFollower = ({ stream }: ProcessRecord): boolean => stream !== undefined && follows(stream.follower, keys);
     return (
       [...connected.values()].some(isFollower) ||
-      [...absent.values()].some((record) => record.lastSeenAt >= since && isFollower(record))
+      [...absent.values()]
+        .filter(isFollower)
+        .some(({ stream, lastSeenAt }) => followedUntil({ pool: stream?.follower.pool, lastSeenAt }) >= since)
     );
   }
 
@@ -117,6 +121,7 @@ export class WatchedProcesses implements OnModuleInit, OnModuleDestroy {
     const record = this.#find(report.projectId, report);
     if (!record || record.hasLeft) return;
     record.hasLeft = report.isLeaving;
+    record.hasProblem = report.problem !== undefined;
     record.failures = (report.failures ?? []).map(
       ({ key, kind }) =>
         record.failures.find((known) => known.key === key && known.kind === kind) ?? {
@@ -189,7 +194,7 @@ const isExpired = ({ stream, hasLeft, lastSeenAt }: ProcessRecord, now: number):
   now - lastSeenAt > (hasLeft && stream?.follower.pool ? recycledWorkerMemoryMs : watchMs);
 
 function toView(
-  { identity, stream, startedAt, hasLeft, report, failures }: ProcessRecord,
+  { identity, stream, startedAt, hasLeft, hasProblem, report, failures }: ProcessRecord,
   changedKeys: readonly string[],
   { isConnected, lastSeenAt }: Pick<ProcessView, 'isConnected' | 'lastSeenAt'>,
 ): ProcessView {
@@ -204,6 +209,7 @@ function toView(
     lastSeenAt,
     isConnected,
     hasLeft,
+    hasProblem,
     report,
     failures,
     keys: keys === null ? null : changedKeys.filter((key) => keys?.has(key)),

@@ -6,7 +6,7 @@ import { summarizePast } from '../../rollouts/rule/cuts.rules';
 import { splitByEnd } from '../../rollouts/rule/pools.rules';
 import { isFailureSignal } from '../../rollouts/rule/signals.rules';
 import { signalsIn, sumWork } from '../../rollouts/rule/work.rules';
-import { clockToleranceMs } from './evidence.rules';
+import { clockToleranceMs, followedUntil } from './evidence.rules';
 import type { WatchedProcess } from './evidence.rules';
 import { hasLeftCleanly, isInRollout } from './stage.rules';
 import type { AppContext } from './stage.rules';
@@ -32,7 +32,8 @@ export function openApp(app: string, processes: readonly WatchedProcess[], { sta
   const { running, ended } = splitByEnd(earlier.filter(isUsual).map((process) => rewindTo(startedAt, process)));
   const endedYoung = ended.filter((process) => process.lastSeenAt - process.startedAt < youthMs);
   const { earlierLossRate, isShortLived } = summarizePast(endedYoung, running, startedAt);
-  return { app, earlierLossRate, isShortLived, work: [], failures: [] };
+  const isBetweenWorkers = running.length === 0 && earlier.some((process) => followedUntil(process) >= startedAt);
+  return { app, earlierLossRate, isShortLived: isShortLived && !isBetweenWorkers, work: [], failures: [] };
 }
 
 /** A failure is announced in one window only. */

@@ -1,6 +1,6 @@
 // Describes the nodes' observations of the processes in a project. Times are on the same clock as those of changes.
 import type { Counters } from '../../rollouts/rule/counters.rules';
-import { mergeProcess } from '../../rollouts/rule/evidence.rules';
+import { mergeProcess, silentAfterMs } from '../../rollouts/rule/evidence.rules';
 import type { Process } from '../../rollouts/rule/evidence.rules';
 
 export interface WindowReport {
@@ -29,6 +29,8 @@ export interface WatchedProcess extends Process {
   /** Its newest report, which is for the previous window right after a roll-over. */
   readonly report: WindowReport | null;
   readonly failures: readonly ReportedFailure[];
+  /** Whether it reports that it has not applied its values, as an agent does until its service is healthy. */
+  readonly hasProblem?: boolean | undefined;
   /** The last time at which it held a rollout's candidate, or null if it never has. */
   readonly heldCandidateAt: number | null;
 }
@@ -43,6 +45,10 @@ export interface WindowEvidence {
 
 /** A process can fail within milliseconds of a change, and different nodes may have timed the two. */
 export const clockToleranceMs = 500;
+
+/** All workers of a pool may be restarting at once, so the pool follows its configs for a while after the last one. */
+export const followedUntil = ({ pool, lastSeenAt }: Pick<Process, 'pool' | 'lastSeenAt'>): number =>
+  lastSeenAt + (pool ? silentAfterMs : 0);
 
 export const followsAny = (process: WatchedProcess, keys: readonly string[]): boolean =>
   keys.some((key) => process.keys?.includes(key) ?? true);

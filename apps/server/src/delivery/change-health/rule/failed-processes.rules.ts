@@ -9,12 +9,21 @@ import { clockToleranceMs, followsAny } from './evidence.rules';
 import { workedUntil } from './stage.rules';
 import type { AppContext, Symptom } from './stage.rules';
 import { reportMs } from './window.rules';
-import type { NotedChange } from './window.rules';
+import type { Failure, NotedChange } from './window.rules';
 
 /** A process sends its first report while it connects, before it has read anything. */
 const minReadingMs = reportMs - 1_000;
 /** A running agent reports `crash` for a service that turns unhealthy, which one instance of many may do at any time. */
 const minUnhealthyShare = 0.2;
+
+/** An agent knows that its service fails, but not on which config, so it names all that have changed recently. */
+export const isServiceFailure = ({ signal }: Symptom['failure']): boolean => signal === 'reload' || signal === 'crash';
+
+export const isServiceOutage = (failure: Failure): boolean =>
+  isServiceFailure(failure) && failure.after.bad >= minUnhealthyShare * failure.after.all;
+
+/** Other failures say nothing about the changes of other configs. */
+export const affectsWholeApp = (failure: Failure): boolean => failure.key === undefined || isServiceOutage(failure);
 
 export const holdersOf = ({ processes }: AppView): readonly ObservedProcess[] =>
   processes.filter(({ role }) => role === 'holder');

@@ -4,8 +4,9 @@ import { listNames } from '../../../common/problems/list-names';
 import { minSampleSize } from '../../rollouts/rule/baseline.rules';
 import type { Count } from '../../rollouts/rule/counters.rules';
 import { groupBy } from '../../rollouts/rule/evidence.rules';
+import { affectsWholeApp } from './failed-processes.rules';
 import { describeFailure, describePriorFailure } from './messages.rules';
-import { maxOfferedKeyBytes, maxOfferedKeys } from './noted-changes';
+import { exceedsOffer } from './noted-changes';
 import { isOngoing, maxApps, maxOvertimeMs, maxSuspects, reportMs, wasFailingAt, watchMs } from './window.rules';
 import type { Failure, HealthWindow, NotedChange, Period, WatchedApp, WorkPeriod } from './window.rules';
 
@@ -30,6 +31,7 @@ export interface AppHealth {
   readonly projectId: string;
   readonly state: HealthState;
   readonly signal?: string | undefined;
+  readonly failedAt?: string | undefined;
   readonly before?: Count | undefined;
   readonly after?: Count | undefined;
   readonly healthyMs: number;
@@ -108,8 +110,13 @@ function describeUnmeasured(all: readonly Assessment[]): string {
 
 function toAppHealth({ source, state, healthyMs, message, failure }: Assessment): readonly AppHealth[] {
   if (!source) return [];
-  const counts = failure && { signal: failure.signal, before: failure.before, after: failure.after };
-  return [{ ...source, state, ...counts, healthyMs, message }];
+  const details = failure && {
+    signal: failure.signal,
+    failedAt: new Date(failure.onsetAt).toISOString(),
+    before: failure.before,
+    after: failure.after,
+  };
+  return [{ ...source, state, ...details, healthyMs, message }];
 }
 
 const cannotTell = (isRunning: boolean, message: string): Assessment => ({
@@ -164,8 +171,7 @@ function assessScope(change: NotedChange, scope: HealthScope, now: number): read
 function findBlindSpot(watch: Watch): string | undefined {
   const { windows, keys, isStale } = watch;
   if (isStale) return 'Reports may be missing, because a node is unavailable or the leader is new.';
-  if (keys.length > maxOfferedKeys || keys.join('').length > maxOfferedKeyBytes)
-    return 'This change has too many configs to watch them all. Publish fewer at a time.';
+  if (exceedsOffer(keys)) return 'This change has too many configs to watch them all. Publish fewer at a time.';
   const hasEndedEarly = !watch.isRunning && windows.every(({ observedUntil }) => observedUntil < watch.until);
   const hasGap = windows.some(({ gaps }) => gaps.some((gap) => overlapOf(gap, watch) > 0));
   if (hasEndedEarly || hasGap) return 'The cluster could not watch all ten minutes after this change.';
@@ -192,7 +198,9 @@ function historiesOf({ index, keys, windows }: Watch): ReadonlyMap<string, reado
 function assessApp(history: readonly [WatchedApp, ...WatchedApp[]], watch: Watch): Assessment {
   const { index, at, keys, until } = watch;
   const [{ app }] = history;
-  const failures = history.flatMap((it) => it.failures).filter(({ key }) => key === undefined || keys.includes(key));
+  const failures = history
+    .flatMap((it) => it.failures)
+    .filter((known) => affectsWholeApp(known) || keys.some((key) => key === known.key));
   const blamed = failures.filter(({ suspects }) => suspects.includes(index));
   const failure = blamed.find(isOngoing) ?? blamed.at(-1);
   if (failure) {

@@ -9,12 +9,17 @@ export const maxOfferedKeys = 200;
 /** A report repeats the keys, and must fit into the 16 KiB that a public route accepts. */
 export const maxOfferedKeyBytes = 8 * 1024;
 
+/** Returns whether clients are asked about only some of a change's keys. */
+export const exceedsOffer = (keys: readonly string[]): boolean =>
+  keys.length > maxOfferedKeys || keys.reduce((bytes, key) => bytes + key.length, 0) > maxOfferedKeyBytes;
+
 export class NotedChanges {
   #changes: NotedChange[] = [];
 
   /** Changes must arrive in the order of the log, one for each index. */
   note({ index, at, keys }: NotedChange): void {
-    this.#changes.push({ index, at, keys: keys.slice(0, maxOfferedKeys) });
+    // One more key than an offer holds shows that the change exceeds it.
+    this.#changes.push({ index, at, keys: keys.slice(0, maxOfferedKeys + 1) });
     if (this.#changes.length > maxNotedChanges) this.#changes = thinOut(this.#changes);
   }
 

@@ -8,7 +8,7 @@ import type { AppView } from '../../rollouts/rule/losses.rules';
 import { isFailureSignal } from '../../rollouts/rule/signals.rules';
 import { noWork, sumWork } from '../../rollouts/rule/work.rules';
 import { lowerBaseline } from './baseline.rules';
-import { findMissing, holdersOf, latestLostOf } from './failed-processes.rules';
+import { findMissing, holdersOf, isServiceFailure, latestLostOf } from './failed-processes.rules';
 import { priorFailureShare } from './failed-work.rules';
 import { samplesIn } from './samples.rules';
 import type { StepWork } from './samples.rules';
@@ -79,15 +79,17 @@ function findStableSince({ readChanges, now }: AppContext, view: AppView): numbe
   return isStable ? now - reportMs : undefined;
 }
 
-function isApplied(key: string, { processes, now }: AppContext): boolean {
+function isApplied(failure: Failure, { processes, now }: AppContext): boolean {
   const running = processes.filter(({ hasLeft, lastSeenAt }) => !hasLeft && now - lastSeenAt < silentAfterMs);
   // A process that has only just started may not have tried the value yet.
-  const hasEstablished = running.some(({ isConnected, startedAt }) => isConnected && now - startedAt >= reportMs);
-  return hasEstablished && !running.some(({ failures }) => failures.some((failure) => failure.key === key));
+  const established = running.filter(({ isConnected, startedAt }) => isConnected && now - startedAt >= reportMs);
+  // A restarted agent names no config until its health check times out.
+  const working = isServiceFailure(failure) ? established.filter(({ hasProblem }) => !hasProblem) : established;
+  return working.length > 0 && !running.some(({ failures }) => failures.some(({ key }) => key === failure.key));
 }
 
 function findRecoveryTime(failure: Failure, context: AppContext, view: AppView, streaks: Streaks): number | undefined {
-  if (failure.key !== undefined) return isApplied(failure.key, context) ? context.now : undefined;
+  if (failure.key !== undefined) return isApplied(failure, context) ? context.now : undefined;
   if (hasEndedProcesses(failure)) return findStableSince(context, view);
   const streak = streaks.get(failure.signal);
   return streak?.isProven ? streak.since : undefined;

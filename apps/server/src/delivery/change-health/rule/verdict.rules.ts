@@ -3,7 +3,13 @@
 import { isSuspicious } from '../../rollouts/rule/failures.rules';
 import { findOutlier } from '../../rollouts/rule/outlier.rules';
 import { withBaseline } from './baseline.rules';
-import { findEndedProcesses, findReportedFailures } from './failed-processes.rules';
+import {
+  affectsWholeApp,
+  findEndedProcesses,
+  findReportedFailures,
+  isServiceFailure,
+  isServiceOutage,
+} from './failed-processes.rules';
 import {
   findFailedWork,
   findPriorFailures,
@@ -65,7 +71,7 @@ export function judgeApp(input: AppContext, previous: AppLedger): { app: Watched
   ];
   const app = symptoms.filter(({ isConclusive }) => isConclusive).reduce(addFailure, context.app);
   const suspicions = symptoms.filter((symptom) => !isExplained(symptom, app));
-  const isFailing = app.failures.some((failure) => isOngoing(failure) && failure.key === undefined);
+  const isFailing = app.failures.filter(isOngoing).some(affectsWholeApp);
   const worksWell = !isFailing && !tracks.some(isDeteriorating);
   const suspicious = tracks.map(({ scorecard }) => scorecard).filter((it) => isSuspicious(it, view.rollout));
   return {
@@ -95,9 +101,11 @@ const isSameKind = (known: Failure, { failure }: Symptom): boolean =>
   known.key === failure.key && (known.key !== undefined || known.signal === failure.signal);
 
 /** An outage shows in many signals, whereas one failing job must not hide a change that breaks every response. */
-const covers = (known: Failure, symptom: Symptom): boolean =>
-  symptom.failure.key === undefined &&
-  (isSameKind(known, symptom) || known.signal === 'responses' || hasEndedProcesses(known));
+function covers(known: Failure, symptom: Symptom): boolean {
+  const isOutage = known.signal === 'responses' || hasEndedProcesses(known);
+  if (isServiceFailure(symptom.failure)) return isOutage || isServiceOutage(known);
+  return symptom.failure.key === undefined && (isOutage || isSameKind(known, symptom));
+}
 
 /** Returns the changes in the ten minutes before the onset, the last one first. */
 function findSuspects(symptom: Symptom, { failures }: WatchedApp): readonly number[] {

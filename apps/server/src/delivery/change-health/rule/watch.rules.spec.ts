@@ -231,6 +231,30 @@ describe('reported failures', () => {
     expect(states).toEqual(['watching', 'worse']);
   });
 
+  it('sees no recovery, and blames no attempted fix, if an agent restarts while its service is unhealthy', () => {
+    const bad = project.publish();
+    for (const process of project.processes) process.failures = [{ key: 'checkout', kind: 'reload', at: project.now }];
+    project.run(20);
+    const fix = project.publish('limits');
+    project.endAll({ hasLeft: true });
+    const agent = project.start('a', { hasProblem: true });
+    project.run(60);
+    expect(statesOf(bad)).toEqual(['worse']);
+    agent.failures = ['checkout', 'limits'].map((key) => ({ key, kind: 'reload', at: project.now }));
+    project.run(10);
+    expect(statesOf(bad, fix)).toEqual(['worse', 'failing-before']);
+    Object.assign(agent, { failures: [], hasProblem: false });
+    project.run(10);
+    expect(project.transitions).toMatchObject([{ kind: 'worsened' }, { kind: 'recovered' }]);
+  });
+
+  it('calls no change harmless while the service is unhealthy after a change of another config', () => {
+    project.publish('limits');
+    for (const process of project.processes) process.failures = [{ key: 'limits', kind: 'crash', at: project.now }];
+    project.run(20);
+    expect(project.healthOf(publishWithErrors(0, 610))).toMatchObject({ state: 'failing-before', healthyMs: 0 });
+  });
+
   it('does not let one hide an outage after another change', () => {
     const first = project.publish('limits');
     project.processes[0]!.failures = [{ key: 'limits', kind: 'parse', at: project.now }];
@@ -298,6 +322,32 @@ describe('the watch', () => {
     const index = project.publish('checkout', ...Array.from({ length: 200 }, (_, n) => `key-${n}`));
     project.run(610);
     expect(project.healthOf(index)).toMatchObject({ state: 'unknown', healthyMs: 0 });
+  });
+
+  it.each([
+    ['the whole project', 'worse', null],
+    ['only other configs', 'watching', ['key-0']],
+  ])('calls such a change, if a failing app follows %s, %s', (_, state, keys) => {
+    for (const process of project.processes) process.keys = keys;
+    const index = project.publish(...Array.from({ length: 250 }, (_key, n) => `key-${n}`), 'checkout');
+    project.errorShare = 1;
+    project.run(30);
+    expect(statesOf(index)).toEqual([state]);
+  });
+
+  it.each([
+    ['failing workers follow', 'worse', 1],
+    ['the pool has shut down', 'unknown', 0],
+  ])('watches a change while a pool has no worker, and if %s, calls it %s', (_, state, successorCount) => {
+    project.endAll({ hasLeft: true });
+    project.start('a', { pool: 'p' });
+    project.run(10);
+    project.endAll({ hasLeft: true });
+    project.run(3);
+    const index = publishWithErrors(0.4, 3);
+    if (successorCount > 0) project.start('a', { pool: 'p' });
+    project.run(610);
+    expect(statesOf(index)).toEqual([state]);
   });
 
   it('opens no window for configs that no instance follows', () => {

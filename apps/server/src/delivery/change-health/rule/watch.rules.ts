@@ -3,9 +3,9 @@
 import { groupBy } from '../../rollouts/rule/evidence.rules';
 import { newLeaderWatchMs } from '../../rollouts/rule/failures.rules';
 import { carryOver, openApp } from './baseline.rules';
-import { clockToleranceMs, followsAny } from './evidence.rules';
+import { clockToleranceMs, followedUntil, followsAny } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';
-import { changesOf, offeredKeysOf } from './noted-changes';
+import { changesOf, exceedsOffer, offeredKeysOf } from './noted-changes';
 import { judgeApp, newAppLedger } from './verdict.rules';
 import type { AppLedger } from './verdict.rules';
 import { closeWindow, maxApps, maxOvertimeMs, reportMs, transitionsOf, watchMs, worseAppsOf } from './window.rules';
@@ -83,7 +83,7 @@ const openLedger = (window: HealthWindow): WindowLedger => ({
 /** The process may have ended since, because the change can crash every instance before the window opens. */
 const hasReceived = (process: WatchedProcess, { at, keys }: NotedChange): boolean =>
   process.startedAt <= at + clockToleranceMs &&
-  at <= process.lastSeenAt + clockToleranceMs &&
+  at <= followedUntil(process) + clockToleranceMs &&
   followsAny(process, keys);
 
 function openIfFollowed(
@@ -161,8 +161,12 @@ function stepLedger(ledger: WindowLedger, noted: readonly NotedChange[], evidenc
   const processesByApp = groupBy(evidence.processes, ({ app }) => app);
   const judged = window.apps.map((app, position) => {
     const used = new Set(window.keys.flatMap(({ key, readers }) => (readers.includes(position) ? key : [])));
-    const readChanges = changes.filter(({ keys }) => keys.some((key) => used.has(key)));
     const processes = processesByApp.get(app.app) ?? [];
+    // An app that loads the whole project may use the configs that it was not asked about.
+    const followsAll = processes.some(({ keys }) => keys === null);
+    const readChanges = changes.filter(
+      ({ keys }) => keys.some((key) => used.has(key)) || (followsAll && exceedsOffer(keys)),
+    );
     const context = { window, app, processes, changes, readChanges, watchedSince, now };
     return judgeApp(context, ledger.apps.get(app.app) ?? newAppLedger);
   });
