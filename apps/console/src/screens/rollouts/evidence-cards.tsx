@@ -1,15 +1,12 @@
 import { formatCount, formatLevel, formatSample, levelOf } from '@config-guardian/values';
 import type { MeasuredCounts } from '@config-guardian/values';
-import { useQuery } from '@tanstack/react-query';
-import { healthPollIntervalMs } from '../../api/change-health';
-import { connectionsQuery } from '../../api/overview';
-import { projectQuery } from '../../api/queries';
 import type { Assessment, EvidenceRow, Rollout } from '../../api/rollouts';
 import { JsonText } from '../../json/json-text';
 import { StatusBadge } from '../../ui/status-badge';
 import type { Tone } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
 import { EvidencePlot } from './evidence-plot';
+import { useFailingApps } from './use-failing-apps';
 import './evidence.css';
 
 /**
@@ -154,13 +151,7 @@ function AppCard({ rollout, assessment, isFailingNow }: AppCardProps) {
 export function EvidenceCards({ rollout }: { readonly rollout: Rollout }) {
   // Nodes before 0.6.0 send no evidence.
   const { assessments = [] } = rollout;
-  const { data: project } = useQuery(projectQuery(rollout.projectId));
-  const { data: connections } = useQuery({
-    ...connectionsQuery(rollout.projectId, project?.parentId),
-    enabled: project !== undefined,
-    refetchInterval: healthPollIntervalMs,
-  });
-  const failingApps = connections?.failingApps ?? [];
+  const failingApps = useFailingApps(rollout);
   if (assessments.length === 0) return null;
   return (
     <div className="evidence">

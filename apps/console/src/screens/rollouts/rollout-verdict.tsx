@@ -3,6 +3,7 @@ import { formatCount } from '@config-guardian/values';
 import type { Assessment, Rollout } from '../../api/rollouts';
 import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';
+import { useFailingApps } from './use-failing-apps';
 
 interface VerdictProps {
   readonly rollout: Rollout;
@@ -132,11 +133,23 @@ function StagesOutcome({ rollout: { unstaged, reason } }: VerdictProps) {
 
 function Finished({ rollout }: VerdictProps) {
   const { untried = [] } = rollout;
+  const failingApps = useFailingApps(rollout);
+  const isFailing = failingApps.length > 0;
   // A published change is green only if its evidence was good.
-  const { color } = headlineOf(rollout);
+  const color = isFailing ? 'orange' : headlineOf(rollout).color;
   return (
-    <Alert color={color} icon={<Icon name="check" />} role="status" title="The change is published">
+    <Alert
+      color={color}
+      icon={<Icon name={isFailing ? 'alert' : 'check'} />}
+      role="status"
+      title="The change is published"
+    >
       <StagesOutcome rollout={rollout} />
+      {isFailing && (
+        <div>
+          <b>Failing now:</b> <UserText>{failingApps.join(', ')}</UserText>
+        </div>
+      )}
       {untried.length > 0 && (
         <ul aria-label="Not tried">
           {untried.map(({ code, message }) => (

@@ -1,0 +1,16 @@
+import { useQuery } from '@tanstack/react-query';
+import { healthPollIntervalMs } from '../../api/change-health';
+import { connectionsQuery } from '../../api/overview';
+import { projectQuery } from '../../api/queries';
+import type { Rollout } from '../../api/rollouts';
+
+/** Returns the project's apps that are failing now, which the rollout's evidence may be too old to show. */
+export function useFailingApps({ projectId }: Rollout): readonly string[] {
+  const { data: project } = useQuery(projectQuery(projectId));
+  const { data: connections } = useQuery({
+    ...connectionsQuery(projectId, project?.parentId),
+    enabled: project !== undefined,
+    refetchInterval: healthPollIntervalMs,
+  });
+  return connections?.failingApps ?? [];
+}
