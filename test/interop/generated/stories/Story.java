@@ -127,7 +127,8 @@ class Story {
 
   private void undoLatest(String projectId) throws ApiException {
     var activity = changesets.listActivity(
-        null, null, null, null, null, projectId, null, null, null, null, null, null, null, null, null);
+        null, null, null, null, null, projectId,
+        null, null, null, null, null, null, null, null, null);
     var latest = activity.getItems().get(0);
     System.out.println("latest activity " + latest.getTitle());
     var proposal =
