@@ -17,7 +17,8 @@ const minReadingMs = reportMs - 1_000;
 const minUnhealthyShare = 0.2;
 
 /** An agent knows that its service fails, but not on which config, so it names all that have changed recently. */
-export const isServiceFailure = ({ signal }: Symptom['failure']): boolean => signal === 'reload' || signal === 'crash';
+export const isServiceFailure = ({ signal }: Pick<Failure, 'signal'>): boolean =>
+  signal === 'reload' || signal === 'crash';
 
 export const isServiceOutage = (failure: Failure): boolean =>
   isServiceFailure(failure) && failure.after.bad >= minUnhealthyShare * failure.after.all;
@@ -118,20 +119,38 @@ export function findEndedProcesses(context: AppContext, view: AppView): readonly
   }));
 }
 
-/** One report is normally conclusive, as a rejection is in a rollout. It names the config, so it has one suspect. */
+/** Returns the last change of each config, oldest first. */
+function lastChangesOf(keys: ReadonlySet<string>, changes: readonly NotedChange[]): readonly NotedChange[] {
+  const lastByKey = new Map<string, NotedChange>();
+  for (const change of changes) for (const key of change.keys) if (keys.has(key)) lastByKey.set(key, change);
+  return [...new Set(lastByKey.values())].sort((a, b) => a.index - b.index);
+}
+
+/** One report is normally conclusive, as a rejection is in a rollout. It names the config, whose last change is the suspect. */
 export function findReportedFailures({ window, processes, changes, now }: AppContext): readonly Symptom[] {
   const running = processes.filter(({ hasLeft, lastSeenAt }) => !hasLeft && now - lastSeenAt < silentAfterMs);
   const reported = running
     .flatMap(({ instance, failures }) => failures.map((failure) => ({ ...failure, instance })))
-    .filter(({ key }) => window.keys.some((watched) => watched.key === key))
     .sort((a, b) => a.at - b.at);
-  return [...groupBy(reported, ({ key }) => key)].map(([key, reports]) => {
-    const onsetAt = reports[0].at + clockToleranceMs;
+  const reportsByKey = groupBy(reported, ({ key }) => key);
+  // The newest change comes first, so a failure that several configs share is named after its first suspect.
+  return window.keys.flatMap(({ key }) => {
+    const reports = reportsByKey.get(key);
+    if (!reports) return [];
+    const { kind: signal, at: reportedAt } = reports[0];
+    const onsetAt = reportedAt + clockToleranceMs;
+    const namedTogether = reported.filter(
+      ({ kind, at }) => kind === signal && Math.abs(at - reportedAt) <= clockToleranceMs,
+    );
+    const named = isServiceFailure({ signal }) ? namedTogether.map((report) => report.key) : [key];
     const after = { all: instancesOf(running).length, bad: instancesOf(reports).length };
     return {
-      failure: { signal: reports[0].kind, key, onsetAt, after },
+      failure: { signal, key, onsetAt, after },
       isConclusive: reports.some(({ kind }) => kind !== 'crash') || after.bad >= minUnhealthyShare * after.all,
-      changes: changes.filter(({ at, keys }) => at <= onsetAt && keys.includes(key)).slice(-1),
+      changes: lastChangesOf(
+        new Set(named),
+        changes.filter(({ at }) => at <= onsetAt),
+      ),
     };
   });
 }

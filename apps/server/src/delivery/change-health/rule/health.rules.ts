@@ -200,7 +200,9 @@ function assessApp(history: readonly [WatchedApp, ...WatchedApp[]], watch: Watch
   const [{ app }] = history;
   const failures = history
     .flatMap((it) => it.failures)
-    .filter((known) => affectsWholeApp(known) || keys.some((key) => key === known.key));
+    .filter(
+      (known) => affectsWholeApp(known) || known.suspects.includes(index) || keys.some((key) => key === known.key),
+    );
   const blamed = failures.filter(({ suspects }) => suspects.includes(index));
   const failure = blamed.find(isOngoing) ?? blamed.at(-1);
   if (failure) {
@@ -211,6 +213,9 @@ function assessApp(history: readonly [WatchedApp, ...WatchedApp[]], watch: Watch
   const measured = assessWork(history, watch);
   const isSuspected = (history.at(-1)?.suspectedSince ?? Infinity) <= until;
   const hasFailedLater = failures.some(({ onsetAt }) => at <= onsetAt && onsetAt <= until);
+  const wasInterrupted = history
+    .flatMap(({ interruptions = [] }) => interruptions)
+    .some(({ from, to }) => at < to && from <= until);
   const prior = failures.findLast((known) => wasFailingAt(known, at));
   if (prior) {
     const healthyMs = isOngoing(prior) || isSuspected || hasFailedLater ? 0 : measured.healthyMs;
@@ -220,6 +225,7 @@ function assessApp(history: readonly [WatchedApp, ...WatchedApp[]], watch: Watch
   if (hasFailedLater)
     return cannotTell(watch.isRunning, `${app} began to fail later, but this change is not a suspect.`);
   if (isSuspected) return cannotTell(watch.isOpen, `${app} shows signs of a failure, but too few for a verdict.`);
+  if (wasInterrupted) return cannotTell(false, `${app} showed signs of a failure until a later change.`);
   return measured;
 }
 

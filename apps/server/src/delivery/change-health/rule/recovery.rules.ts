@@ -85,7 +85,10 @@ function isApplied(failure: Failure, { processes, now }: AppContext): boolean {
   const established = running.filter(({ isConnected, startedAt }) => isConnected && now - startedAt >= reportMs);
   // A restarted agent names no config until its health check times out.
   const working = isServiceFailure(failure) ? established.filter(({ hasProblem }) => !hasProblem) : established;
-  return working.length > 0 && !running.some(({ failures }) => failures.some(({ key }) => key === failure.key));
+  const isStillReported = running
+    .flatMap(({ failures }) => failures)
+    .some(({ key, kind }) => key === failure.key || (isServiceFailure(failure) && kind === failure.signal));
+  return working.length > 0 && !isStillReported;
 }
 
 function findRecoveryTime(failure: Failure, context: AppContext, view: AppView, streaks: Streaks): number | undefined {

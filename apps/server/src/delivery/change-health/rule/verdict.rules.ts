@@ -24,7 +24,7 @@ import { recordWork, takeSamples } from './samples.rules';
 import type { LastReports } from './samples.rules';
 import { toAppView, updatePoolStarts } from './stage.rules';
 import type { AppContext, PoolStarts, Symptom } from './stage.rules';
-import { isBlamed, isOngoing, maxSuspects, wasFailingAt, watchMs } from './window.rules';
+import { addPeriod, isBlamed, isOngoing, maxSuspects, wasFailingAt, watchMs } from './window.rules';
 import type { Failure, WatchedApp } from './window.rules';
 
 export interface AppLedger {
@@ -78,6 +78,7 @@ export function judgeApp(input: AppContext, previous: AppLedger): { app: Watched
     app: {
       ...app,
       ...summarizeSuspicions(suspicions, context),
+      interruptions: suspicions.reduce(addInterruption, app.interruptions),
       outlier: findOutlier(view, suspicious),
       work: worksWell ? recordWork({ ...context, app }, step) : app.work,
     },
@@ -95,6 +96,14 @@ function summarizeSuspicions(
     suspectedSince: Math.min(...suspicions.map(({ failure }) => failure.onsetAt)),
     unreported: ofLosses && findSuspects(ofLosses, context.app),
   };
+}
+
+function addInterruption(
+  known: WatchedApp['interruptions'],
+  { failure, changes }: Symptom,
+): WatchedApp['interruptions'] {
+  const changedAt = changes.at(-1)?.at ?? -Infinity;
+  return changedAt > failure.onsetAt ? addPeriod(known ?? [], { from: failure.onsetAt, to: changedAt }) : known;
 }
 
 const isSameKind = (known: Failure, { failure }: Symptom): boolean =>

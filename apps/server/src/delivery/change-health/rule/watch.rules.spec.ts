@@ -52,6 +52,16 @@ describe('lost processes', () => {
     expect(statesOf(first, undo, second)).toEqual(['recovered', 'failing-before', 'worse']);
   });
 
+  it('does not call a change harmless whose crashes an undo ends before the verdict', () => {
+    const bad = project.publish();
+    project.end(project.processes[0]!, { hasLeft: false });
+    project.run(12);
+    const undo = publishWithErrors(0, 2);
+    project.start('a');
+    project.run(620);
+    expect(statesOf(bad, undo)).toEqual(['unknown', 'no-harm-seen']);
+  });
+
   it('does not blame a change that the app had reported as unused', () => {
     const unread = project.publish('banner');
     project.run(20);
@@ -117,6 +127,17 @@ describe('failed work', () => {
       { kind: 'recovered' },
       { kind: 'worsened', failure: { suspects: [second] } },
     ]);
+  });
+
+  it.each([
+    [1, 12],
+    [0.4, 45],
+  ])('does not call a change harmless that had an error share of %d until its undo after %d s', (share, seconds) => {
+    const bad = publishWithErrors(share, seconds);
+    const undo = publishWithErrors(0, 30);
+    project.ledger = undefined;
+    project.run(590);
+    expect(statesOf(bad, undo)).toEqual(['unknown', 'no-harm-seen']);
   });
 
   it('lists ten suspects, the last one before the onset first', () => {
@@ -229,6 +250,16 @@ describe('reported failures', () => {
       return statesOf(change);
     });
     expect(states).toEqual(['watching', 'worse']);
+  });
+
+  it('announces one failure, with the newest suspect first, if an agent names several configs', () => {
+    const earlier = publishWithErrors(0, 10);
+    const later = project.publish('limits');
+    project.processes[0]!.failures = ['checkout', 'limits'].map((key) => ({ key, kind: 'reload', at: project.now }));
+    project.run(20);
+    project.processes[0]!.failures = project.processes[0]!.failures.filter(({ key }) => key !== 'limits');
+    project.run(20);
+    expect(project.transitions).toMatchObject([{ failure: { key: 'limits', suspects: [later, earlier] } }]);
   });
 
   it('sees no recovery, and blames no attempted fix, if an agent restarts while its service is unhealthy', () => {

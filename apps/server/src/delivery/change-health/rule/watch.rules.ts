@@ -8,8 +8,17 @@ import type { WatchedProcess, WindowEvidence } from './evidence.rules';
 import { changesOf, exceedsOffer, offeredKeysOf } from './noted-changes';
 import { judgeApp, newAppLedger } from './verdict.rules';
 import type { AppLedger } from './verdict.rules';
-import { closeWindow, maxApps, maxOvertimeMs, reportMs, transitionsOf, watchMs, worseAppsOf } from './window.rules';
-import type { HealthWindow, NotedChange, Period, Transition, WatchedKey } from './window.rules';
+import {
+  addPeriod,
+  closeWindow,
+  maxApps,
+  maxOvertimeMs,
+  reportMs,
+  transitionsOf,
+  watchMs,
+  worseAppsOf,
+} from './window.rules';
+import type { HealthWindow, NotedChange, Transition, WatchedKey } from './window.rules';
 
 export interface WindowLedger {
   /** The current state, which is newer than the logged one. */
@@ -42,7 +51,6 @@ const maxOpenMs = 86_400_000;
 const checkpointMs = 120_000;
 /** A new leader knows only the last checkpoint, so a shorter interruption cannot be told from none. */
 const minGapMs = checkpointMs + maxOpeningDelayMs;
-const maxGaps = 10;
 const maxKeys = 500;
 
 export const isStepDue = ({ window }: WindowLedger, now: number): boolean => now - window.observedUntil >= reportMs;
@@ -72,7 +80,12 @@ export function stepWatch({ window: logged, ledger: known, changes, evidence }: 
 }
 
 const verdictsOf = ({ apps }: HealthWindow): string =>
-  apps.flatMap(({ failures }) => failures.flatMap(({ onsetAt, recoveredAt }) => [onsetAt, recoveredAt])).join();
+  apps
+    .flatMap(({ failures, interruptions = [] }) => [
+      ...failures.flatMap(({ onsetAt, recoveredAt }) => [onsetAt, recoveredAt]),
+      ...interruptions.map(({ from }) => from),
+    ])
+    .join();
 
 const openLedger = (window: HealthWindow): WindowLedger => ({
   window,
@@ -179,13 +192,7 @@ function stepLedger(ledger: WindowLedger, noted: readonly NotedChange[], evidenc
 
 function observeUntil(window: HealthWindow, now: number): HealthWindow {
   const { observedUntil: from, gaps } = window;
-  return { ...window, observedUntil: now, gaps: now - from < minGapMs ? gaps : addGap(gaps, { from, to: now }) };
-}
-
-/** A full list extends its last gap, so that none is forgotten. */
-function addGap(gaps: readonly Period[], gap: Period): readonly Period[] {
-  const last = gaps[maxGaps - 1];
-  return last ? gaps.with(-1, { from: last.from, to: gap.to }) : [...gaps, gap];
+  return { ...window, observedUntil: now, gaps: now - from < minGapMs ? gaps : addPeriod(gaps, { from, to: now }) };
 }
 
 function decideEnd({ window, watchedSince }: WindowLedger): 'continue' | 'roll-over' | 'close' {
