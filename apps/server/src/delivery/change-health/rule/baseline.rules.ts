@@ -47,7 +47,7 @@ export function carryOver(previous: HealthWindow, startedAt: number): readonly W
     const suspectedSince = isRollOver ? app.suspectedSince : undefined;
     const hasJustRecovered = startedAt - (app.clearedAt ?? -Infinity) < counterPeriods.beforeMs;
     const isAffected = hasJustRecovered || failures.length > 0 || suspectedSince !== undefined;
-    return isAffected ? { ...app, work: [], interruptions: undefined, failures, suspectedSince } : [];
+    return isAffected ? { ...app, work: [], failures, suspectedSince } : [];
   });
 }
 

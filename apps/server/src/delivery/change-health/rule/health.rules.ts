@@ -175,9 +175,16 @@ function findBlindSpot(watch: Watch): string | undefined {
   const hasEndedEarly = !watch.isRunning && windows.every(({ observedUntil }) => observedUntil < watch.until);
   const hasGap = windows.some(({ gaps }) => gaps.some((gap) => overlapOf(gap, watch) > 0));
   if (hasEndedEarly || hasGap) return 'The cluster could not watch all ten minutes after this change.';
+  if (wasReplacedDuringSigns(watch)) return 'A later change replaced this one while an app showed signs of a failure.';
   const isFull = windows.some(({ apps }) => apps.length >= maxApps);
   return isFull ? `Only the first ${maxApps} apps of a project are watched.` : undefined;
 }
+
+/** A quick undo ends a failure before its verdict, and the good work that follows says nothing about this change. */
+const wasReplacedDuringSigns = ({ windows, keys, at, until }: Watch): boolean =>
+  windows
+    .flatMap((window) => window.keys.filter(({ key }) => keys.includes(key)))
+    .some(({ replacedDuringSigns: times }) => times !== undefined && at < times.to && times.from <= until);
 
 /** Returns the states in successive windows of each app that uses the change, or may have crashed on it. */
 function historiesOf({ index, keys, windows }: Watch): ReadonlyMap<string, readonly [WatchedApp, ...WatchedApp[]]> {
@@ -213,9 +220,6 @@ function assessApp(history: readonly [WatchedApp, ...WatchedApp[]], watch: Watch
   const measured = assessWork(history, watch);
   const isSuspected = (history.at(-1)?.suspectedSince ?? Infinity) <= until;
   const hasFailedLater = failures.some(({ onsetAt }) => at <= onsetAt && onsetAt <= until);
-  const wasInterrupted = history
-    .flatMap(({ interruptions = [] }) => interruptions)
-    .some(({ from, to }) => at < to && from <= until);
   const prior = failures.findLast((known) => wasFailingAt(known, at));
   if (prior) {
     const healthyMs = isOngoing(prior) || isSuspected || hasFailedLater ? 0 : measured.healthyMs;
@@ -225,7 +229,6 @@ function assessApp(history: readonly [WatchedApp, ...WatchedApp[]], watch: Watch
   if (hasFailedLater)
     return cannotTell(watch.isRunning, `${app} began to fail later, but this change is not a suspect.`);
   if (isSuspected) return cannotTell(watch.isOpen, `${app} shows signs of a failure, but too few for a verdict.`);
-  if (wasInterrupted) return cannotTell(false, `${app} showed signs of a failure until a later change.`);
   return measured;
 }
 

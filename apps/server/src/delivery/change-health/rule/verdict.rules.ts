@@ -24,7 +24,7 @@ import { recordWork, takeSamples } from './samples.rules';
 import type { LastReports } from './samples.rules';
 import { toAppView, updatePoolStarts } from './stage.rules';
 import type { AppContext, PoolStarts, Symptom } from './stage.rules';
-import { addPeriod, isBlamed, isOngoing, maxSuspects, wasFailingAt, watchMs } from './window.rules';
+import { isBlamed, isOngoing, maxSuspects, wasFailingAt, watchMs } from './window.rules';
 import type { Failure, WatchedApp } from './window.rules';
 
 export interface AppLedger {
@@ -78,13 +78,16 @@ export function judgeApp(input: AppContext, previous: AppLedger): { app: Watched
     app: {
       ...app,
       ...summarizeSuspicions(suspicions, context),
-      interruptions: suspicions.reduce(addInterruption, app.interruptions),
       outlier: findOutlier(view, suspicious),
       work: worksWell ? recordWork({ ...context, app }, step) : app.work,
     },
     ledger,
   };
 }
+
+/** Returns when the app began to show signs of a failure, however slight, or Infinity if it shows none. */
+export const signsSinceOf = ({ suspectedSince = Infinity }: WatchedApp, { tracks }: AppLedger): number =>
+  Math.min(suspectedSince, ...tracks.map(({ onset }) => onset?.at ?? Infinity));
 
 function summarizeSuspicions(
   suspicions: readonly Symptom[],
@@ -96,14 +99,6 @@ function summarizeSuspicions(
     suspectedSince: Math.min(...suspicions.map(({ failure }) => failure.onsetAt)),
     unreported: ofLosses && findSuspects(ofLosses, context.app),
   };
-}
-
-function addInterruption(
-  known: WatchedApp['interruptions'],
-  { failure, changes }: Symptom,
-): WatchedApp['interruptions'] {
-  const changedAt = changes.at(-1)?.at ?? -Infinity;
-  return changedAt > failure.onsetAt ? addPeriod(known ?? [], { from: failure.onsetAt, to: changedAt }) : known;
 }
 
 const isSameKind = (known: Failure, { failure }: Symptom): boolean =>

@@ -86,6 +86,16 @@ describe('lost processes', () => {
     expect(statesOf(good)).toEqual(['no-harm-seen']);
   });
 
+  it.each(['limits', 'banner'])('keeps a change harmless if an instance is replaced just before one of %s', (key) => {
+    const good = publishWithErrors(0, 90);
+    project.end(project.processes[0]!, { hasLeft: false });
+    project.start('c');
+    project.run(10);
+    project.publish(key);
+    project.run(620);
+    expect(statesOf(good)).toEqual(['no-harm-seen']);
+  });
+
   it('does not blame frequent changes during a redeployment without goodbyes', () => {
     for (const name of 'cdef') project.start(name);
     project.run(700);
@@ -130,7 +140,9 @@ describe('failed work', () => {
   });
 
   it.each([
+    [1, 3],
     [1, 12],
+    [0.2, 30],
     [0.4, 45],
   ])('does not call a change harmless that had an error share of %d until its undo after %d s', (share, seconds) => {
     const bad = publishWithErrors(share, seconds);
@@ -250,6 +262,16 @@ describe('reported failures', () => {
       return statesOf(change);
     });
     expect(states).toEqual(['watching', 'worse']);
+  });
+
+  it('does not call a change harmless whose undo cures one unhealthy service of ten', () => {
+    for (let n = 0; n < 8; n++) project.start(`extra-${n}`);
+    const bad = publishWithErrors(0, 10);
+    project.processes[0]!.failures = [{ key: 'checkout', kind: 'crash', at: project.now }];
+    project.run(60);
+    project.processes[0]!.failures = [];
+    const undo = publishWithErrors(0, 620);
+    expect(statesOf(bad, undo)).toEqual(['unknown', 'no-harm-seen']);
   });
 
   it('announces one failure, with the newest suspect first, if an agent names several configs', () => {
@@ -396,6 +418,16 @@ describe('the watch', () => {
     expect(statesOf(index)).toEqual(['unknown']);
   });
 
+  it('stops waiting for a recovery after a day', () => {
+    const bad = project.publish();
+    project.endAll({ hasLeft: false });
+    project.run(86_000);
+    expect(openSuspectsOf(project.window)).toEqual([bad]);
+    project.run(500);
+    expect(openSuspectsOf(project.window)).toEqual([]);
+    expect(statesOf(bad)).toEqual(['worse']);
+  });
+
   it('resumes under new leaders, which announce nothing twice', () => {
     const good = publishWithErrors(0, 200);
     project.ledger = undefined;
@@ -438,6 +470,12 @@ describe('the watch', () => {
     expect(project.ledger?.apps.get('web')?.lastReports.size).toBe(2);
     // The ten minutes of these changes span the roll-over.
     expect(statesOf(changes[1_600]!, changes[1_601]!)).toEqual(['no-harm-seen', 'unknown']);
+  });
+
+  it('keeps the log bounded if such changes meet a short failure every minute', () => {
+    for (let second = 0; second < 3_600; second++) publishWithErrors(second % 60 < 2 ? 1 : 0, 1);
+    expect(project.window.keys[0]?.replacedDuringSigns).toBeDefined();
+    expect(project.writeCount).toBeLessThan(40);
   });
 
   it('remembers the last change of a config through a burst of other changes', () => {

@@ -6,19 +6,10 @@ import { carryOver, openApp } from './baseline.rules';
 import { clockToleranceMs, followedUntil, followsAny } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';
 import { changesOf, exceedsOffer, offeredKeysOf } from './noted-changes';
-import { judgeApp, newAppLedger } from './verdict.rules';
+import { judgeApp, newAppLedger, signsSinceOf } from './verdict.rules';
 import type { AppLedger } from './verdict.rules';
-import {
-  addPeriod,
-  closeWindow,
-  maxApps,
-  maxOvertimeMs,
-  reportMs,
-  transitionsOf,
-  watchMs,
-  worseAppsOf,
-} from './window.rules';
-import type { HealthWindow, NotedChange, Transition, WatchedKey } from './window.rules';
+import { closeWindow, maxApps, maxOvertimeMs, reportMs, transitionsOf, watchMs, worseAppsOf } from './window.rules';
+import type { HealthWindow, NotedChange, Period, Transition, WatchedKey } from './window.rules';
 
 export interface WindowLedger {
   /** The current state, which is newer than the logged one. */
@@ -51,6 +42,7 @@ const maxOpenMs = 86_400_000;
 const checkpointMs = 120_000;
 /** A new leader knows only the last checkpoint, so a shorter interruption cannot be told from none. */
 const minGapMs = checkpointMs + maxOpeningDelayMs;
+const maxGaps = 10;
 const maxKeys = 500;
 
 export const isStepDue = ({ window }: WindowLedger, now: number): boolean => now - window.observedUntil >= reportMs;
@@ -79,13 +71,11 @@ export function stepWatch({ window: logged, ledger: known, changes, evidence }: 
   }
 }
 
-const verdictsOf = ({ apps }: HealthWindow): string =>
-  apps
-    .flatMap(({ failures, interruptions = [] }) => [
-      ...failures.flatMap(({ onsetAt, recoveredAt }) => [onsetAt, recoveredAt]),
-      ...interruptions.map(({ from }) => from),
-    ])
-    .join();
+function verdictsOf({ apps, keys }: HealthWindow): string {
+  const failureTimes = apps.flatMap(({ failures }) => failures.flatMap((it) => [it.onsetAt, it.recoveredAt]));
+  const replacedKeys = keys.flatMap(({ key, replacedDuringSigns }) => (replacedDuringSigns ? key : []));
+  return [...failureTimes, ...replacedKeys.sort()].join();
+}
 
 const openLedger = (window: HealthWindow): WindowLedger => ({
   window,
@@ -148,13 +138,14 @@ function withFollowers(
   const apps = [...window.apps, ...added].slice(0, maxApps);
 
   const usedByApp = apps.map(({ app }) => new Set(processesByApp.get(app)?.flatMap(usedKeysOf)));
-  const knownReaders = new Map(window.keys.map(({ key, readers }) => [key, readers]));
+  const knownKeys = new Map(window.keys.map((watched) => [watched.key, watched]));
   const followed = new Set(
-    offered.filter((key) => knownReaders.has(key) || processes.some((it) => followsAny(it, [key]))),
+    offered.filter((key) => knownKeys.has(key) || processes.some((it) => followsAny(it, [key]))),
   );
   const current = [...followed].map((key): WatchedKey => {
     const readers = usedByApp.flatMap((used, position) => (used.has(key) ? position : []));
-    return { key, readers: [...new Set([...(knownReaders.get(key) ?? []), ...readers])] };
+    const known = knownKeys.get(key);
+    return { ...known, key, readers: [...new Set([...(known?.readers ?? []), ...readers])] };
   });
   const keys = [...current, ...window.keys.filter(({ key }) => !followed.has(key))].slice(0, maxKeys);
   const lastChange = changes.findLast((change) => change.keys.some((key) => followed.has(key))) ?? window.lastChange;
@@ -181,18 +172,40 @@ function stepLedger(ledger: WindowLedger, noted: readonly NotedChange[], evidenc
       ({ keys }) => keys.some((key) => used.has(key)) || (followsAll && exceedsOffer(keys)),
     );
     const context = { window, app, processes, changes, readChanges, watchedSince, now };
-    return judgeApp(context, ledger.apps.get(app.app) ?? newAppLedger);
+    const result = judgeApp(context, ledger.apps.get(app.app) ?? newAppLedger);
+    // An undo can end a suspicion between two steps.
+    const signsSince = Math.min(app.suspectedSince ?? Infinity, signsSinceOf(result.app, result.ledger));
+    return { ...result, signsSince };
+  });
+  const keys = window.keys.map((watched) => {
+    const signsSince = Math.min(...watched.readers.map((position) => judged[position]?.signsSince ?? Infinity));
+    return noteReplacement(watched, changes, signsSince);
   });
   return {
-    window: { ...observeUntil(window, now), apps: judged.map(({ app }) => app) },
+    window: { ...observeUntil(window, now), keys, apps: judged.map(({ app }) => app) },
     watchedSince,
     apps: new Map(judged.map((result) => [result.app.app, result.ledger])),
   };
 }
 
+/** The signs can have begun up to one report before `signsSince`. */
+function noteReplacement(watched: WatchedKey, changes: readonly NotedChange[], signsSince: number): WatchedKey {
+  if (signsSince === Infinity) return watched;
+  const replacements = changes.filter(({ keys }) => keys.includes(watched.key)).slice(1);
+  const replacedAt = replacements.at(-1)?.at ?? -Infinity;
+  if (replacedAt <= signsSince - reportMs) return watched;
+  return { ...watched, replacedDuringSigns: { from: watched.replacedDuringSigns?.from ?? replacedAt, to: replacedAt } };
+}
+
 function observeUntil(window: HealthWindow, now: number): HealthWindow {
   const { observedUntil: from, gaps } = window;
-  return { ...window, observedUntil: now, gaps: now - from < minGapMs ? gaps : addPeriod(gaps, { from, to: now }) };
+  return { ...window, observedUntil: now, gaps: now - from < minGapMs ? gaps : addGap(gaps, { from, to: now }) };
+}
+
+/** A full list extends its last gap, so that none is forgotten. */
+function addGap(gaps: readonly Period[], gap: Period): readonly Period[] {
+  const last = gaps[maxGaps - 1];
+  return last ? gaps.with(-1, { from: last.from, to: gap.to }) : [...gaps, gap];
 }
 
 function decideEnd({ window, watchedSince }: WindowLedger): 'continue' | 'roll-over' | 'close' {

@@ -13,7 +13,6 @@ export const reportMs = reportIntervalOf({ stageMs: watchMs });
 export const counterPeriods = { ...counterPeriodsOf({ stageMs: watchMs }), recentMs: 20_000 } as const;
 export const maxApps = 100;
 export const maxSuspects = 10;
-const maxPeriods = 10;
 
 export interface NotedChange {
   readonly index: number;
@@ -58,8 +57,6 @@ export interface WatchedApp extends Past {
   readonly failures: readonly Failure[];
   /** The beginning of evidence that is not yet enough for a verdict. */
   readonly suspectedSince?: number | undefined;
-  /** Suspicions during which another change arrived, from their onset to that change. It may have been a quick undo. */
-  readonly interruptions?: readonly Period[] | undefined;
   /** The indexes of changes that the app may have read, because it lost processes before they could report. */
   readonly unreported?: readonly number[] | undefined;
   /** When its last recovery was proven. Earlier failed work belongs to that failure. */
@@ -72,6 +69,8 @@ export interface WatchedKey {
   readonly key: string;
   /** The positions in `apps` of the apps that use the config. */
   readonly readers: readonly number[];
+  /** The first and the last time that its value was replaced while a reader showed signs of a failure. */
+  readonly replacedDuringSigns?: Period | undefined;
 }
 
 export interface HealthWindow {
@@ -99,13 +98,6 @@ export interface Transition {
   readonly kind: 'worsened' | 'recovered';
   readonly app: string;
   readonly failure: Failure;
-}
-
-/** Extends the last period if it reaches the new one or the list is full, so that none is forgotten. */
-export function addPeriod(periods: readonly Period[], added: Period): readonly Period[] {
-  const last = periods.at(-1);
-  if (!last || (last.to < added.from && periods.length < maxPeriods)) return [...periods, added];
-  return periods.with(-1, { from: Math.min(last.from, added.from), to: Math.max(last.to, added.to) });
 }
 
 export const isOngoing = ({ recoveredAt }: Failure): boolean => recoveredAt === undefined;
