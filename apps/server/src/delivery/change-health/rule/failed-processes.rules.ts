@@ -6,10 +6,13 @@ import { judgeExits } from '../../rollouts/rule/exits.rules';
 import { earlyMs, findLosses, judgeLosses, replacementMs } from '../../rollouts/rule/losses.rules';
 import type { AppView, Loss } from '../../rollouts/rule/losses.rules';
 import { clockToleranceMs, followsAny } from './evidence.rules';
+import type { ReportedFailure, WatchedProcess } from './evidence.rules';
 import { workedUntil } from './stage.rules';
 import type { AppContext, Symptom } from './stage.rules';
 import { reportMs } from './window.rules';
 import type { Failure, NotedChange } from './window.rules';
+
+type FailureReport = ReportedFailure & Pick<WatchedProcess, 'instance'>;
 
 /** A process sends its first report while it connects, before it has read anything. */
 const minReadingMs = reportMs - 1_000;
@@ -126,12 +129,22 @@ function lastChangesOf(keys: ReadonlySet<string>, changes: readonly NotedChange[
   return [...new Set(lastByKey.values())].sort((a, b) => a.index - b.index);
 }
 
-/** One report is normally conclusive, as a rejection is in a rollout. It names the config, whose last change is the suspect. */
-export function findReportedFailures({ window, processes, changes, now }: AppContext): readonly Symptom[] {
-  const running = processes.filter(({ hasLeft, lastSeenAt }) => !hasLeft && now - lastSeenAt < silentAfterMs);
-  const reported = running
-    .flatMap(({ instance, failures }) => failures.map((failure) => ({ ...failure, instance })))
-    .sort((a, b) => a.at - b.at);
+export const runningOf = ({ processes, now }: AppContext): readonly WatchedProcess[] =>
+  processes.filter(({ hasLeft, lastSeenAt }) => !hasLeft && now - lastSeenAt < silentAfterMs);
+
+export const failureReportsOf = (running: readonly WatchedProcess[]): readonly FailureReport[] =>
+  running.flatMap(({ instance, failures }) => failures.map((failure) => ({ ...failure, instance })));
+
+/** One report normally proves a failure, as a rejection does in a rollout. */
+export const provesFailure = (reports: readonly FailureReport[], running: readonly WatchedProcess[]): boolean =>
+  reports.some(({ kind }) => kind !== 'crash') ||
+  instancesOf(reports).length >= minUnhealthyShare * instancesOf(running).length;
+
+/** A report names the config, whose last change is the suspect. */
+export function findReportedFailures(context: AppContext): readonly Symptom[] {
+  const { window, changes } = context;
+  const running = runningOf(context);
+  const reported = failureReportsOf(running).toSorted((a, b) => a.at - b.at);
   const reportsByKey = groupBy(reported, ({ key }) => key);
   // The newest change comes first, so a failure that several configs share is named after its first suspect.
   return window.keys.flatMap(({ key }) => {
@@ -146,7 +159,7 @@ export function findReportedFailures({ window, processes, changes, now }: AppCon
     const after = { all: instancesOf(running).length, bad: instancesOf(reports).length };
     return {
       failure: { signal, key, onsetAt, after },
-      isConclusive: reports.some(({ kind }) => kind !== 'crash') || after.bad >= minUnhealthyShare * after.all,
+      isConclusive: provesFailure(reports, running),
       changes: lastChangesOf(
         new Set(named),
         changes.filter(({ at }) => at <= onsetAt),

@@ -8,7 +8,15 @@ import type { AppView } from '../../rollouts/rule/losses.rules';
 import { isFailureSignal } from '../../rollouts/rule/signals.rules';
 import { noWork, sumWork } from '../../rollouts/rule/work.rules';
 import { lowerBaseline } from './baseline.rules';
-import { findMissing, holdersOf, isServiceFailure, latestLostOf } from './failed-processes.rules';
+import {
+  failureReportsOf,
+  findMissing,
+  holdersOf,
+  isServiceFailure,
+  latestLostOf,
+  provesFailure,
+  runningOf,
+} from './failed-processes.rules';
 import { priorFailureShare } from './failed-work.rules';
 import { samplesIn } from './samples.rules';
 import type { StepWork } from './samples.rules';
@@ -79,16 +87,17 @@ function findStableSince({ readChanges, now }: AppContext, view: AppView): numbe
   return isStable ? now - reportMs : undefined;
 }
 
-function isApplied(failure: Failure, { processes, now }: AppContext): boolean {
-  const running = processes.filter(({ hasLeft, lastSeenAt }) => !hasLeft && now - lastSeenAt < silentAfterMs);
+function isApplied(failure: Failure, context: AppContext): boolean {
+  const { now } = context;
+  const running = runningOf(context);
   // A process that has only just started may not have tried the value yet.
   const established = running.filter(({ isConnected, startedAt }) => isConnected && now - startedAt >= reportMs);
   // A restarted agent names no config until its health check times out.
   const working = isServiceFailure(failure) ? established.filter(({ hasProblem }) => !hasProblem) : established;
-  const isStillReported = running
-    .flatMap(({ failures }) => failures)
-    .some(({ key, kind }) => key === failure.key || (isServiceFailure(failure) && kind === failure.signal));
-  return working.length > 0 && !isStillReported;
+  const remaining = failureReportsOf(running).filter(
+    ({ key, kind }) => key === failure.key || (isServiceFailure(failure) && kind === failure.signal),
+  );
+  return working.length > 0 && !provesFailure(remaining, running);
 }
 
 function findRecoveryTime(failure: Failure, context: AppContext, view: AppView, streaks: Streaks): number | undefined {

@@ -274,6 +274,19 @@ describe('reported failures', () => {
     expect(statesOf(bad, undo)).toEqual(['unknown', 'no-harm-seen']);
   });
 
+  it('sees the recovery although one service of ten stays unhealthy', () => {
+    for (let n = 0; n < 8; n++) project.start(`extra-${n}`);
+    const [broken, ...others] = project.processes;
+    broken!.failures = [{ key: 'limits', kind: 'crash', at: project.now }];
+    const bad = publishWithErrors(0, 20);
+    for (const process of others) process.failures = [{ key: 'checkout', kind: 'crash', at: project.now }];
+    project.run(30);
+    for (const process of others) process.failures = [];
+    publishWithErrors(0, 60);
+    expect(statesOf(bad)).toEqual(['recovered']);
+    expect(project.transitions).toHaveLength(2);
+  });
+
   it('announces one failure, with the newest suspect first, if an agent names several configs', () => {
     const earlier = publishWithErrors(0, 10);
     const later = project.publish('limits');
