@@ -160,6 +160,35 @@ it('sends one webhook for each app and transition, without the names of outcomes
   }
 });
 
+it('blames the version that a service never started with, and not a fix from before the report', async () => {
+  const agent = await suite.connect({ instance: 'a' });
+  const bad = await suite.publish('bad');
+  const unhealthy = { index: bad - 1, problem: '--health fails with ECONNREFUSED' };
+  await agent.post('applied', unhealthy);
+  await suite.run(10, 'good');
+  const fix = await suite.publish('still bad');
+  await suite.run(10, 'good');
+  await agent.post('applied', { ...unhealthy, failures: [{ key: 'menu', kind: 'reload' }] });
+  await suite.run(10, 'good');
+  expect(await suite.healthOf(bad)).toMatchObject({ state: 'worse', suspects: [bad] });
+  expect(await suite.healthOf(fix)).toMatchObject({ state: 'failing-before' });
+});
+
+it('keeps the verdict on a deletion when older versions are pruned', async () => {
+  const { world, fixture } = suite;
+  await fixture.update('menu', 2);
+  await suite.run(5, 'good');
+  const reporter = await suite.connect({ instance: 'a' });
+  await world.asAdmin('delete', fixture.path('configs/menu')).set('If-Match', '*').expect(204);
+  const deletion = await eventually(() => reporter.window?.change.index);
+  await suite.run(610, 'good', 10);
+  await eventually(() => reporter.window === null);
+  await world.asAdmin('put', fixture.path('retention')).send({ versions: 1, days: 0 }).expect(200);
+  await world.app.get(HistoryPruner).prune();
+  await world.asAdmin('get', fixture.path('configs/menu/revisions/1')).expect(410);
+  expect(await suite.healthOf(deletion)).toMatchObject({ state: 'no-harm-seen' });
+});
+
 it('keeps verdicts in a backup, but not after pruning, and does not resume a window after a restore', async () => {
   const { world, fixture } = suite;
   const reporter = await suite.connect({ instance: 'a' });

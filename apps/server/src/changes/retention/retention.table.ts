@@ -55,7 +55,7 @@ const redactionSql = `WITH revisions AS (
       FROM config_revisions WHERE project_id = $1 AND key = $2 AND version BETWEEN $3 AND $4
     )) AND (
       SELECT true FROM config_revisions
-      WHERE project_id = $1 AND mod_index BETWEEN window_id AND index AND content IS NOT NULL
+      WHERE project_id = $1 AND mod_index BETWEEN window_id AND index AND content_removed IS NULL
         AND NOT (key = $2 AND version BETWEEN $3 AND $4) LIMIT 1
     ) IS NULL
   )

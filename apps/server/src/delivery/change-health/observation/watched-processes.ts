@@ -30,7 +30,8 @@ interface ProcessRecord {
   startedAt: number;
   lastSeenAt: number;
   hasLeft: boolean;
-  hasProblem?: boolean;
+  /** Since when it has been reporting that it has not applied its values. */
+  problemSince?: number | undefined;
   report: WindowReport | null;
   failures: readonly ReportedFailure[];
 }
@@ -121,15 +122,13 @@ export class WatchedProcesses implements OnModuleInit, OnModuleDestroy {
     const record = this.#find(report.projectId, report);
     if (!record || record.hasLeft) return;
     record.hasLeft = report.isLeaving;
-    record.hasProblem = report.problem !== undefined;
-    record.failures = (report.failures ?? []).map(
-      ({ key, kind }) =>
-        record.failures.find((known) => known.key === key && known.kind === kind) ?? {
-          key,
-          kind,
-          at: this.consensus.now,
-        },
-    );
+    const { now } = this.consensus;
+    record.problemSince = report.problem === undefined ? undefined : (record.problemSince ?? now);
+    record.failures = (report.failures ?? []).map(({ key, kind }) => {
+      // An agent names the config only when its health check times out, which can be after an attempted fix.
+      const at = kind === 'reload' ? (record.problemSince ?? now) : now;
+      return record.failures.find((known) => known.key === key && known.kind === kind) ?? { key, kind, at };
+    });
     if (report.isLeaving) this.#touch(record);
   }
 
@@ -194,7 +193,7 @@ const isExpired = ({ stream, hasLeft, lastSeenAt }: ProcessRecord, now: number):
   now - lastSeenAt > (hasLeft && stream?.follower.pool ? recycledWorkerMemoryMs : watchMs);
 
 function toView(
-  { identity, stream, startedAt, hasLeft, hasProblem, report, failures }: ProcessRecord,
+  { identity, stream, startedAt, hasLeft, problemSince, report, failures }: ProcessRecord,
   changedKeys: readonly string[],
   { isConnected, lastSeenAt }: Pick<ProcessView, 'isConnected' | 'lastSeenAt'>,
 ): ProcessView {
@@ -209,7 +208,7 @@ function toView(
     lastSeenAt,
     isConnected,
     hasLeft,
-    hasProblem,
+    hasProblem: problemSince !== undefined,
     report,
     failures,
     keys: keys === null ? null : changedKeys.filter((key) => keys?.has(key)),

@@ -17,7 +17,7 @@ export interface WindowReport {
 export interface ReportedFailure {
   readonly key: string;
   readonly kind: 'listener' | 'parse' | 'reload' | 'crash';
-  /** When the process first reported it. */
+  /** When the process first reported it, or the problem that led to it. */
   readonly at: number;
 }
 
