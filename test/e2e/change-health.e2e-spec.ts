@@ -44,9 +44,12 @@ it('keeps a limited API key from learning of other configs, and from blaming the
   expect(limited.window).toBeNull();
   await fixture.create('orders');
   expect((await eventually(() => limited.window ?? undefined)).keys).toEqual(['orders']);
+  const offered = limited.window;
 
   expect(await limited.post('applied', { index, failures: [{ key: 'menu', kind: 'parse' }] })).toBe(204);
+  await suite.publish(3);
   expect(await limited.work(5, 'bad', { used: ['menu'] })).toBe(204);
+  expect(limited.window).toEqual(offered);
   await suite.crash([limited]);
   await suite.run(40, 'good');
   expect(await suite.healthOf(index)).toMatchObject({ state: 'watching', apps: [{ app: 'web' }] });

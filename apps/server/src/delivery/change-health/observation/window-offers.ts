@@ -10,7 +10,7 @@ import { HolderTracker } from '../../rollouts/conductor/holder-tracker';
 import type { FollowerStream } from '../../rollouts/conductor/holder-tracker';
 import { follows } from '../../rollouts/conductor/process-records';
 import { appsOf } from '../../rollouts/rule/progress.rules';
-import { changesOf, maxOfferedKeyBytes, maxOfferedKeys } from '../rule/noted-changes';
+import { changesOf, maxOfferedKeyBytes, maxOfferedKeys, offeredKeysOf } from '../rule/noted-changes';
 import { counterPeriods, reportMs } from '../rule/window.rules';
 import type { NotedChange } from '../rule/window.rules';
 import { windowRecorded } from '../log/health.events';
@@ -25,6 +25,8 @@ interface Offer {
   readonly startedAt: number;
   readonly change: NotedChange;
   readonly keys: readonly string[];
+  /** The keys that have changed since the project's previous offer. */
+  readonly newKeys: readonly string[];
 }
 
 interface Audience {
@@ -43,7 +45,7 @@ const reportersPerHolder = 1.5;
 @Injectable()
 export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   readonly #audiences = new Map<string, Audience>();
-  /** The offer that each reporter has received. */
+  /** The latest offer that each reporter has received, or does not need. */
   readonly #reporters = new Map<HealthStream, Offer>();
   /** The streams that opened before the cluster supported the event. */
   readonly #unannounced = new Set<HealthStream>();
@@ -119,7 +121,9 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     const placed = new Set(interleave(selections).slice(0, this.#limits.total));
     for (const stream of new Set([...placed, ...this.#reporters.keys(), ...this.#unannounced])) {
       const offer = placed.has(stream) ? this.#audiences.get(stream.grant.projectId)?.offer : undefined;
-      if (this.#unannounced.delete(stream) || offer !== this.#reporters.get(stream)) this.#send(stream, offer);
+      if (this.#unannounced.delete(stream) || isNews(offer, this.#reporters.get(stream), stream))
+        this.#send(stream, offer);
+      else if (offer) this.#reporters.set(stream, offer);
     }
   }
 
@@ -135,7 +139,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   /** Updates the project's offer, and returns the streams that should get it. */
   #select(projectId: string, audience: Audience): readonly HealthStream[] {
     const previous = audience.offer;
-    const offer = this.#offerIn(projectId);
+    const offer = this.#offerIn(projectId, previous);
     if (offer?.id !== previous?.id || offer?.change.index !== previous?.change.index) audience.offer = offer;
     if (!offer) return [];
     const previousKeys = new Set(previous?.keys);
@@ -146,11 +150,17 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     return audience.selected;
   }
 
-  #offerIn(projectId: string): Offer | undefined {
+  #offerIn(projectId: string, previous?: Offer): Offer | undefined {
     const window = this.windows.openIn(projectId);
     if (!window) return undefined;
-    const change = changesOf(window, this.changes.of(projectId)).at(-1) ?? window.lastChange;
-    return { id: window.id, startedAt: window.startedAt, change, keys: this.changes.keysOf(projectId) };
+    const changes = changesOf(window, this.changes.of(projectId));
+    return {
+      id: window.id,
+      startedAt: window.startedAt,
+      change: changes.at(-1) ?? window.lastChange,
+      keys: this.changes.keysOf(projectId),
+      newKeys: offeredKeysOf(changes.filter(({ index }) => index > (previous?.change.index ?? -Infinity))),
+    };
   }
 
   #send(stream: HealthStream, offer: Offer | undefined): void {
@@ -175,6 +185,12 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
       },
     };
   }
+}
+
+/** A reporter needs no event for the changes of configs that it does not follow. */
+function isNews(offer: Offer | undefined, known: Offer | undefined, { follower }: HealthStream): boolean {
+  if (offer === known) return false;
+  return !offer || offer.id !== known?.id || follows(follower, offer.newKeys);
 }
 
 function fitIntoReport(keys: readonly string[]): readonly string[] {

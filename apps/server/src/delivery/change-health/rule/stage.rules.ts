@@ -120,13 +120,21 @@ function withPoolAges(processes: readonly ObservedProcess[], starts: PoolStarts)
   });
 }
 
+/** Spares each process the search through a busy project's other changes. */
+function followedChangesOf({ changes, processes }: AppContext): readonly NotedChange[] {
+  if (processes.some(({ keys }) => keys === null)) return changes;
+  const followed = new Set(processes.flatMap(({ keys }) => keys ?? []));
+  return changes.filter(({ keys }) => keys.some((key) => followed.has(key)));
+}
+
 /** The stage begins again after a recovery from losses, so that they do not count towards the next failure. */
 export function toAppView(context: AppContext, poolStarts: PoolStarts): AppView {
   const { window, now } = context;
   const startedAt = Math.max(window.startedAt, context.app.lossesClearedAt ?? -Infinity);
   const app = { ...newApp(context.app.app), ...context.app };
+  const followed = { ...context, changes: followedChangesOf(context) };
   const processes = context.processes
     .filter((process) => workedUntil(process, window) >= startedAt)
-    .map((process) => toObserved(process, context));
+    .map((process) => toObserved(process, followed));
   return { rollout: toStage(startedAt, [app]), app, processes: withPoolAges(joinWorkers(processes), poolStarts), now };
 }
