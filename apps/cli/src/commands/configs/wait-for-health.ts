@@ -44,6 +44,7 @@ export async function waitForHealth(
       cannotTell(target, [
         'The change was not watched. That needs a connected SDK or agent of 0.7.0 or later with rollouts enabled,',
         'a fully upgraded cluster, and CHANGE_HEALTH not set to false.',
+        'An agent also needs --health, --metrics or a command after --.',
       ]);
     const apps = await retryDuringOutage(context, () => fetchReaders(context, target));
     const messages = apps.map(({ message }) => message);
