@@ -6,6 +6,7 @@ import { codesPrintedIn, MistakeScene, mistakes } from '../support/changes/mista
 import { CommandLine } from '../support/cli/command-line';
 import type { CommandOutput } from '../support/cli/command-line';
 import { secretsKeys } from '../support/content/secret-services';
+import { WebhookReceiver } from '../support/delivery/webhook-receiver';
 import { NodeProcess } from '../support/node/node-process';
 import { adminEmail, adminPassword, logIn, RemoteWorld } from '../support/node/remote-world';
 import { describeUnless } from '../support/runner/skip-reasons';
@@ -19,10 +20,16 @@ describeUnless(withoutRelease(release), `cg and a node of which one is ${release
   const nodes: NodeProcess[] = [];
   const shell = new CommandLine();
   let folder: string;
+  let receiver: WebhookReceiver;
   let worlds: Readonly<Record<Build, RemoteWorld>>;
 
   async function startNode(name: string, script?: string): Promise<RemoteWorld> {
-    const variables = { ADMIN_PASSWORD: adminPassword, SECRETS_KEYS: secretsKeys, ACCESS_TOKEN_TTL: '1h' };
+    const variables = {
+      ADMIN_PASSWORD: adminPassword,
+      SECRETS_KEYS: secretsKeys,
+      ACCESS_TOKEN_TTL: '1h',
+      WEBHOOK_ALLOWED_HOSTS: '127.0.0.1',
+    };
     const node = await NodeProcess.on(join(folder, name), variables, script);
     nodes.push(node);
     await node.start();
@@ -39,12 +46,24 @@ describeUnless(withoutRelease(release), `cg and a node of which one is ${release
     folder = mkdtempSync(join(tmpdir(), 'warnings-'));
     // Under root, the embedded PostgreSQL runs as another user.
     chmodSync(folder, 0o755);
+    receiver = await WebhookReceiver.start();
     worlds = { released: await startNode('old', buildRelease(release, folder)), current: await startNode('new') };
   });
   afterAll(async () => {
     await Promise.all(nodes.map((node) => node.stop()));
+    await receiver.stop();
     shell.remove();
     rmSync(folder, { recursive: true, force: true });
+  });
+
+  it.each<[Build, boolean]>([
+    ['released', false],
+    ['current', true],
+  ])('creates a chat webhook on the %s node, with health events: %s', async (server, hasHealthEvents) => {
+    const scene = await MistakeScene.create(worlds[server], await worlds[server].aSchema({}));
+    const { code, out } = await cg('current', scene, `webhook create ${receiver.url} --chat -o json`);
+    expect(code).toBe(0);
+    expect(out.includes('health.worsened')).toBe(hasHealthEvents);
   });
 
   describe.each<[Build, Build]>([
