@@ -8,11 +8,11 @@ import { key, startService, stopWithProject, withStagedProject } from './rollout
 import type { StagedProject } from './rollouts/staged-project';
 import { hangTimeoutMs } from './timeout';
 
-/** Starts services whose jobs fail unless they have the initial value, and waits until they have a baseline. */
+/** Starts services whose jobs fail with the emergency value, and waits until they have a baseline. */
 async function startWorkers(staged: StagedProject): Promise<void> {
   for (const instance of ['a', 'b', 'c', 'd']) {
     const { config } = await startService(connect, staged, 'billing', instance);
-    const timer = setInterval(() => config.record('invoices', config.get(key).origin === 'initial'), 100);
+    const timer = setInterval(() => config.record('invoices', config.get(key).origin !== 'emergency'), 100);
     stopWithProject(async () => clearInterval(timer));
   }
   await wait(counterPeriods.warmUpMs + 5_000);
@@ -48,10 +48,31 @@ async function watchAcrossLeaders(staged: StagedProject): Promise<void> {
   await receiver.waitFor('the recovery', ({ event }) => event.type === 'health.recovered');
   // A new leader may repeat a delivery, with the same ID.
   const distinct = new Map(receiver.received.map(({ id, event }) => [id, event]));
-  const health = { app: 'billing', signal: 'outcomes', suspects: [bad] };
+  // The config's creation is a second suspect if the first service connected within the clock tolerance.
+  const health = { app: 'billing', signal: 'outcomes', suspects: expect.arrayContaining([bad]) };
   expect([...distinct.values()]).toMatchObject(events.map((type) => ({ type, data: { health } })));
   await cluster.waitForConvergence();
 }
+
+async function restartAfterBadChange(staged: StagedProject): Promise<void> {
+  const { cluster } = staged;
+  await startWorkers(staged);
+  const good = await staged.publish(key, { origin: 'candidate' }, 1);
+  await eventually('the instances have reported', async () => (await staged.healthOf(good))?.apps.length === 1);
+
+  const bad = await staged.publish(key, { origin: 'emergency' }, 2);
+  // A killed node would replay the change from its log, and so note it again.
+  await Promise.all(cluster.nodes.map((node) => node.stop()));
+  await cluster.heal();
+  await staged.waitForHealth(bad, 'worse');
+  expect((await staged.healthOf(bad))?.suspects[0]).toBe(bad);
+}
+
+it.each(Object.entries(engines))(
+  'with %s, a change that joined a window is the first suspect, although every node restarts right after it',
+  (_engine, withEngine) => withEngine((cluster) => withStagedProject(cluster, restartAfterBadChange), {}),
+  2 * hangTimeoutMs,
+);
 
 it.each(Object.entries(engines))(
   'with %s, a failure and its recovery are announced once, although the leader is killed before each',

@@ -1,33 +1,56 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit, OnModuleDestroy } from '@nestjs/common';
 import { LRUCache } from 'lru-cache';
+import { PinoLogger } from 'nestjs-pino';
+import { Deadline } from '../../../common/deadline';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
+import { History } from '../../../storage/consensus/history';
 import { onConfigChanges } from '../../../content/configs/config.events';
-import { changesOf, NotedChanges, offeredKeysOf } from '../rule/noted-changes';
+import { changesOf, maxNotedChanges, maxOfferedKeys, NotedChanges, offeredKeysOf } from '../rule/noted-changes';
 import { maxOpeningDelayMs } from '../rule/watch.rules';
 import type { NotedChange } from '../rule/window.rules';
 import { LoggedWindows } from '../log/logged-windows';
+import { openRowsOf } from '../log/stored-window.rules';
 
 const maxProjects = 2_000;
 const sweepIntervalMs = 30_000;
+const loadTimeoutMs = 10_000;
+
+interface StoredChange {
+  readonly index: string;
+  readonly createdAt: Date;
+  readonly keys: readonly string[];
+}
+
+const storedChangesSql = `SELECT mod_index AS index, min(created_at) AS "createdAt", (array_agg(key))[:${maxOfferedKeys + 1}] AS keys
+  FROM config_revisions WHERE project_id = $1 AND mod_index BETWEEN $2 AND $3
+  GROUP BY mod_index ORDER BY mod_index DESC LIMIT ${maxNotedChanges}`;
 
 /** Notes published changes in memory, on every node. This is all that the feature adds to a write. */
 @Injectable()
 export class RecentChanges implements OnModuleInit, OnModuleDestroy {
   readonly #byProject = new LRUCache<string, NotedChanges>({ max: maxProjects });
+  /** Set while the changes up to this index are missing, because they came with a loaded state and emitted no events. */
+  #missedIndex: number | undefined;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(
     private readonly consensus: ConsensusService,
     private readonly events: DomainEvents,
+    private readonly history: History,
     private readonly windows: LoggedWindows,
+    private readonly logger: PinoLogger,
   ) {}
 
   onModuleInit(): void {
     onConfigChanges(this.events, (projectId, { index, changes }, at) => {
       if (this.windows.isEnabled)
         this.#note(projectId, { index, at: Date.parse(at), keys: changes.map(({ key }) => key) });
+    });
+    this.events.onReplaced((appliedIndex) => {
+      this.#missedIndex = appliedIndex;
+      this.#loadInBackground();
     });
     this.#timer = setInterval(() => this.#sweep(), sweepIntervalMs).unref();
   }
@@ -55,9 +78,37 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
 
   /** Forgets the changes that need no window. */
   forget(projectId: string, isObsolete: (change: NotedChange) => boolean): void {
-    const changes = this.of(projectId);
+    const remaining = this.of(projectId).filter((change) => !isObsolete(change));
+    this.#replace(projectId, remaining);
+  }
+
+  /** A window logs its last change only at checkpoints, so after a restart an earlier one would get the blame. */
+  async loadMissed(): Promise<void> {
+    const missedIndex = this.#missedIndex;
+    if (missedIndex === undefined) return;
+    for (const { projectId } of openRowsOf(this.consensus.state)) {
+      const window = this.windows.openIn(projectId);
+      if (!window) continue;
+      const stored = await this.history.at(missedIndex, Deadline.after(loadTimeoutMs), (transaction) =>
+        transaction.query<StoredChange[]>(storedChangesSql, [projectId, window.watchesFrom, missedIndex]),
+      );
+      if (this.#missedIndex !== missedIndex) return;
+      const missed = stored.toReversed().map(toNotedChange);
+      const later = this.of(projectId).filter(({ index }) => index > missedIndex);
+      this.#replace(projectId, [...missed, ...later]);
+    }
+    this.#missedIndex = undefined;
+  }
+
+  #loadInBackground(): void {
+    this.loadMissed().catch((error: unknown) =>
+      this.logger.warn({ err: error }, 'failed to load the recent changes; will retry'),
+    );
+  }
+
+  #replace(projectId: string, changes: readonly NotedChange[]): void {
     this.#byProject.delete(projectId);
-    for (const change of changes) if (!isObsolete(change)) this.#note(projectId, change);
+    for (const change of changes) this.#note(projectId, change);
   }
 
   #note(projectId: string, change: NotedChange): void {
@@ -68,9 +119,16 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
   }
 
   #sweep(): void {
+    this.#loadInBackground();
     for (const projectId of this.projectIds) {
       const { now } = this.consensus;
       if (!this.windows.openIn(projectId)) this.forget(projectId, ({ at }) => now - at > maxOpeningDelayMs);
     }
   }
 }
+
+const toNotedChange = ({ index, createdAt, keys }: StoredChange): NotedChange => ({
+  index: Number(index),
+  at: createdAt.getTime(),
+  keys,
+});

@@ -87,6 +87,7 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
   }
 
   async #stepAll(): Promise<void> {
+    await this.changes.loadMissed();
     this.#dropStaleWatches();
     const open = new Set(openRowsOf(this.consensus.state).map(({ projectId }) => projectId));
     const opening = await this.#findFollowed(this.changes.projectIds.filter((projectId) => !open.has(projectId)));

@@ -39,7 +39,7 @@ function thinOut(changes: readonly NotedChange[]): NotedChange[] {
   return [...retained, ...changes.slice(older.length)];
 }
 
-/** Returns the changes of a window, oldest first. A node that has restarted knows only the logged one. */
+/** Returns the changes of a window, oldest first. The logged one is included even if this node has forgotten it. */
 export function changesOf(window: HealthWindow, noted: readonly NotedChange[]): readonly NotedChange[] {
   const { lastChange, watchesFrom } = window;
   const earlier = noted.filter(({ index }) => index >= watchesFrom && index < lastChange.index);
