@@ -44,15 +44,19 @@ describe('cg wait --healthy-for', () => {
     expect(await wait('--version', '2')).toMatchObject(failure(/has recovered.*\n.*has been undone/));
   });
 
-  it('does not credit a recovery to a version that failed until it was replaced', async () => {
+  it('says that it waits for a recovery, and fails once the version is replaced', async () => {
     await suite.publish('bad');
     await suite.run(30, 'bad');
     await suite.publish('still bad');
-    await suite.run(60, 'bad');
-    await suite.publish('good');
     await reportApplied();
-    await suite.run(120, 'good');
-    expect(await wait('--version', '3')).toMatchObject(failure(/Version 4 replaced it/));
+    await suite.run(10, 'bad');
+    const child = shell.start(['wait', 'menu', '--healthy-for', '30s']);
+    const result = waitForExit(child);
+    let output = '';
+    child.stderr?.on('data', (text: string) => (output += text));
+    await eventually(() => output.includes('for normal work: web was already failing'));
+    await suite.publish('good');
+    expect(await result).toMatchObject(failure(/Version 4 replaced it/));
   });
 
   it('does not count the work with another config in the same changeset', async () => {

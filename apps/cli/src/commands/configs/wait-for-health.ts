@@ -38,6 +38,8 @@ export async function waitForHealth(
   target: AwaitedVersion,
   { durationMs, lastBlockedAt }: Readonly<Record<'durationMs' | 'lastBlockedAt', number>>,
 ): Promise<void> {
+  // A terminal shows the reason in its progress line.
+  let isFailureShown = process.stderr.isTTY;
   for (;;) {
     const { health } = await retryDuringOutage(context, () => requireNotWorse(context, target));
     if (!health)
@@ -47,10 +49,11 @@ export async function waitForHealth(
         'An agent also needs --health, --metrics or a command after --.',
       ]);
     const apps = await retryDuringOutage(context, () => fetchReaders(context, target));
+    const until = Math.max(Date.parse(health.until), lastBlockedAt + durationMs);
+    await retryDuringOutage(context, () => requireCurrentUntil(context, target, until));
     const messages = apps.map(({ message }) => message);
     const isMeasured = health.healthyMs >= durationMs && apps.some(({ healthyMs }) => healthyMs >= durationMs);
     if (isMeasured && Date.now() >= lastBlockedAt + durationMs) {
-      await requireCurrentUntil(context, target, Math.max(Date.parse(health.until), lastBlockedAt + durationMs));
       const summary = `No harm seen for ${durationMs / 1_000} s after ${target.label}.`;
       return context.out.message(hangingIndent([summary, ...messages.map(escapeControls)]));
     }
@@ -59,6 +62,10 @@ export async function waitForHealth(
         ? [health.message, ...messages]
         : [`No app in ${target.project.name} has reported that it uses it.`];
     if (!isMeasured && !canImprove(health)) cannotTell(target, [...new Set(reasons)]);
+    if (!isFailureShown && health.state === 'failing-before' && health.healthyMs === 0) {
+      context.out.message(`Waiting up to ten minutes for normal work: ${escapeControls(health.message)}`);
+      isFailureShown = true;
+    }
     await context.progress.during(`Watching: ${reasons[0]}`, () => wait(pollIntervalMs));
   }
 }
@@ -108,7 +115,7 @@ function describeUndo({ index, isUndone, rotation, undoableSecret }: Change, tar
 /** The server keeps measuring after a later version, which may have fixed this one. */
 async function requireCurrentUntil({ api }: Context, target: AwaitedVersion, until: number): Promise<void> {
   let successor: Revision | undefined;
-  for await (const revision of listRevisions(api, target.project, target.key, { content: false })) {
+  for await (const revision of listRevisions(api, target.project, target.key, { pageSize: 10, content: false })) {
     if (revision.modIndex <= target.modIndex) break;
     successor = revision;
   }
