@@ -11,24 +11,28 @@ import { BenchCluster } from './bench-cluster';
 import { createBenchDirectory } from './bench-directory';
 import { prepareTarget, sampleConfig } from './http-target';
 import type { Target } from './http-target';
-import { printTable, quantilesOf } from './load-run';
+import { median, printTable, quantilesOf } from './load-run';
 import { call, coresDuring, goodWork, totalOf } from './report-load';
 
 /**
- * Compares three nodes that have an open window with three that run with CHANGE_HEALTH=false. Each side runs twice,
- * in an order that cancels a drift of the machine. `npm run bench -- change-health [streams seconds]`
+ * Compares three nodes that have an open window with three that run with CHANGE_HEALTH=false. The two clusters take
+ * turns, which cancels a drift of the machine. `npm run bench -- change-health [streams rounds]`
  */
-const [streamCount = 4_000, seconds = 10] = process.argv.slice(2).map(Number);
+const [streamCount = 4_000, rounds = 20] = process.argv.slice(2).map(Number);
+const warmUpRounds = 3;
+/** A turn includes one report of each reporter, and one step of the leader. */
+const turnMs = reportMs;
 const appCount = 20;
 const writerCount = 16;
 const watchedKey = 'config-0';
 
-interface Result {
-  readonly reporters: number;
-  readonly writesPerSecond: number;
-  readonly deliveryMs: number;
-  readonly cores: number;
+interface Side {
+  readonly cluster: BenchCluster;
+  readonly target: Target;
+  readonly instances: readonly Instance[];
 }
+
+type Pair<Value> = Readonly<Record<'off' | 'on', Value>>;
 
 /** A bare socket that watches one config, and reports as the library does. */
 class Instance {
@@ -36,6 +40,7 @@ class Instance {
   window: HealthEventDto['window'] = null;
   changedAt = 0;
   readonly #identity: Readonly<Record<'app' | 'instance' | 'client', string>>;
+  #offeredAt = 0;
   #rest = '';
 
   constructor(
@@ -53,16 +58,16 @@ class Instance {
     );
   }
 
-  async reportUntilClosed(): Promise<void> {
-    const startedAt = performance.now();
-    await wait(Math.random() * reportMs);
-    while (this.window && !this.socket.destroyed) {
-      const { id: window, change, keys: used } = this.window;
-      const since = goodWork(Math.floor((performance.now() - startedAt) / 1_000));
-      const counters = { before: goodWork(600), recent: goodWork(20), since };
-      const report = { ...this.#identity, window, change: change.index, used, uptimeMs: 3_600_000, counters };
-      await Promise.all([call(this.url, { 'x-api-key': this.apiKey }, '/v1/watch/counters', report), wait(reportMs)]);
-    }
+  /** Sends one report at a random time in the turn, if the instance has a place. */
+  async report(): Promise<void> {
+    if (!this.window) return;
+    const { id: window, change, keys: used, ageMs } = this.window;
+    const openedAt = this.#offeredAt - ageMs;
+    await wait(Math.random() * turnMs);
+    const since = goodWork(Math.floor((performance.now() - openedAt) / 1_000));
+    const counters = { before: goodWork(600), recent: goodWork(20), since };
+    const report = { ...this.#identity, window, change: change.index, used, uptimeMs: 3_600_000, counters };
+    await call(this.url, { 'x-api-key': this.apiKey }, '/v1/watch/counters', report);
   }
 
   #read(text: string): void {
@@ -71,8 +76,10 @@ class Instance {
     for (const event of events) {
       if (event.includes('event: change\n')) this.changedAt = performance.now();
       else if (event.includes('event: candidates\n')) this.onOpened(this);
-      else if (event.includes('event: health\n'))
+      else if (event.includes('event: health\n')) {
         this.window = (JSON.parse(event.slice(event.indexOf('{'))) as HealthEventDto).window;
+        this.#offeredAt = performance.now();
+      }
     }
   }
 }
@@ -94,40 +101,68 @@ async function write({ url, configs, authorization }: Target, key: string): Prom
 }
 
 /** Writes to other configs of the watched project. */
-async function measureWrites(target: Target): Promise<number> {
+async function measureWrites({ target }: Side): Promise<number> {
   const firstCount = writeCount;
   const startedAt = performance.now();
   const writers = Array.from({ length: writerCount }, async (_, n) => {
-    while (performance.now() - startedAt < seconds * 1_000) await write(target, `config-${n + 1}`);
+    while (performance.now() - startedAt < turnMs) await write(target, `config-${n + 1}`);
   });
   await Promise.all(writers);
   return ((writeCount - firstCount) * 1_000) / (performance.now() - startedAt);
 }
 
 /** Returns the median time from sending a change until the last instance has it. */
-async function measureDelivery(target: Target, instances: readonly Instance[]): Promise<number> {
+async function measureDelivery({ target, instances }: Side): Promise<number> {
   const times: number[] = [];
-  const endsAt = performance.now() + seconds * 1_000;
+  const endsAt = performance.now() + turnMs;
   while (performance.now() < endsAt) {
     const sentAt = performance.now();
     await write(target, watchedKey);
     await eventually('all instances have the change', () => instances.every(({ changedAt }) => changedAt > sentAt));
     times.push(Math.max(...instances.map(({ changedAt }) => changedAt)) - sentAt);
   }
-  return quantilesOf(times)(0.5);
+  return median(times);
 }
 
-async function requireMeasuredWork({ url, authorization }: Target, index: number): Promise<void> {
-  await eventually('the leader has counted the reports', async (seen) => {
+const measureCores = async ({ cluster }: Side): Promise<number> =>
+  totalOf(await coresDuring(cluster.nodes, () => wait(turnMs)));
+
+/** Instances report only in their own cluster's turn, because that would slow the other one down too. */
+async function takeTurn(side: Side, measure: (side: Side) => Promise<number>): Promise<number> {
+  const reports = Promise.all(side.instances.map((instance) => instance.report()));
+  const [result] = await Promise.all([measure(side), reports]);
+  return result;
+}
+
+async function alternate(
+  sides: Pair<Side>,
+  measure: (side: Side) => Promise<number>,
+): Promise<readonly Pair<number>[]> {
+  const results: Pair<number>[] = [];
+  for (let round = 0; round < warmUpRounds + rounds; round++) {
+    const result = { off: 0, on: 0 };
+    const order = round % 2 === 0 ? (['off', 'on'] as const) : (['on', 'off'] as const);
+    for (const name of order) result[name] = await takeTurn(sides[name], measure);
+    results.push(result);
+  }
+  return results.slice(warmUpRounds);
+}
+
+/** Fails unless a window is open, and the leader counts its reports. */
+async function requireWindow(side: Side): Promise<void> {
+  const { url, authorization } = side.target;
+  const index = await write(side.target, watchedKey);
+  for (let turn = 0; turn < 10; turn++) {
+    await takeTurn(side, measureCores);
     const { items } = await call(url, { authorization }, `/v1/activity?index=${index}`);
-    return (seen((items as ActivityDto[])[0]?.health)?.healthyMs ?? 0) > 0;
-  });
+    if (((items as ActivityDto[])[0]?.health?.healthyMs ?? 0) > 0) return;
+  }
+  throw new Error('The leader has not counted the reports.');
 }
 
-async function measure(isEnabled: boolean): Promise<Result> {
+async function withSide(isEnabled: boolean, run: (side: Side) => Promise<void>): Promise<void> {
   const cluster = await BenchCluster.start(createBenchDirectory(), { CHANGE_HEALTH: String(isEnabled) });
   let instances: readonly Instance[] = [];
-  let reports: Promise<unknown> | undefined;
   try {
     const prepared = await prepareTarget(cluster.nodes[0]!, writerCount + 1);
     const target = { ...prepared, url: (await cluster.leader(prepared.authorization)).url };
@@ -138,45 +173,37 @@ async function measure(isEnabled: boolean): Promise<Result> {
           (resolve) => new Instance(cluster.urls[n % cluster.urls.length]!, target.apiKey, n, resolve),
         ),
     );
-    const index = await write(target, watchedKey);
-    if (isEnabled) await eventually('a window is open', () => instances.some(({ window }) => window));
-    await wait(1_500);
-    const reporters = instances.filter(({ window }) => window);
-    reports = Promise.all(reporters.map((reporter) => reporter.reportUntilClosed()));
-
-    const deliveryMs = await measureDelivery(target, instances);
-    const writesPerSecond = await measureWrites(target);
-    // Lets the databases catch up.
-    await wait(2_000);
-    const cores = totalOf(await coresDuring(cluster.nodes, () => wait(seconds * 1_000)));
-    if (isEnabled) await requireMeasuredWork(target, index);
-    return { reporters: reporters.length, writesPerSecond, deliveryMs, cores };
+    await run({ cluster, target, instances });
   } finally {
     for (const { socket } of instances) socket.destroy();
-    await reports;
     await cluster.stop();
   }
 }
 
-async function main(): Promise<void> {
-  const off: Result[] = [];
-  const on: Result[] = [];
-  for (const side of [off, on, on, off]) side.push(await measure(side === on));
-  const mean = (results: readonly Result[], field: keyof Result): number =>
-    totalOf(results.map((result) => result[field])) / results.length;
-  const cells = (field: keyof Result, digits: number): readonly string[] =>
-    [off, on].map((results) => results.map((result) => result[field].toFixed(digits)).join(', '));
-  const writeSpeed = mean(on, 'writesPerSecond') / mean(off, 'writesPerSecond');
-  const deliverySpeed = mean(off, 'deliveryMs') / mean(on, 'deliveryMs');
+function toCells(results: readonly Pair<number>[], compare: (result: Pair<number>) => number): readonly string[] {
+  const quantile = quantilesOf(results.map(compare));
+  const medians = [median(results.map(({ off }) => off)), median(results.map(({ on }) => on))];
+  return [...medians, quantile(0.5), quantile(0.25), quantile(0.75)].map((value) => value.toFixed(3));
+}
+
+async function compareSides(sides: Pair<Side>): Promise<void> {
+  await requireWindow(sides.on);
+  // This comes first, because the cleanup after writes takes more CPU time than the reports.
+  const cores = await alternate(sides, measureCores);
+  const reporterCount = sides.on.instances.filter(({ window }) => window).length;
+  if (reporterCount === 0) throw new Error('The window has closed. Use fewer rounds.');
+  const delivery = await alternate(sides, measureDelivery);
+  const writes = await alternate(sides, measureWrites);
+  await requireWindow(sides.on);
   printTable(
-    [`${streamCount} streams, ${mean(on, 'reporters')} report`, 'turned off', 'with a window', 'result'],
+    [`${streamCount} streams, ${reporterCount} report`, 'turned off', 'with a window', 'compared', 'p25', 'p75'],
     [
-      ['writes a second', ...cells('writesPerSecond', 0), `${writeSpeed.toFixed(2)} of the speed`],
-      ['ms until all have a change', ...cells('deliveryMs', 1), `${deliverySpeed.toFixed(2)} of the speed`],
-      ['cores without writes', ...cells('cores', 3), `${(mean(on, 'cores') - mean(off, 'cores')).toFixed(3)} added`],
+      ['cores without writes; added cores', ...toCells(cores, ({ off, on }) => on - off)],
+      ['ms until all have a change; relative speed', ...toCells(delivery, ({ off, on }) => off / on)],
+      ['writes a second; relative speed', ...toCells(writes, ({ off, on }) => on / off)],
     ],
   );
   process.stdout.write(`Load average ${loadavg()[0]?.toFixed(1)}.\n`);
 }
 
-void main();
+void withSide(false, (off) => withSide(true, (on) => compareSides({ off, on })));
