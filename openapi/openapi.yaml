@@ -10139,6 +10139,9 @@ components:
           description: Null if there is nothing to report.
           allOf:
             - $ref: "#/components/schemas/OfferedWindowDto"
+        acceptsUnreadKeys:
+          type: boolean
+          description: True if reports may have `unreadKeys`, `startupKeys` and `baseline`.
       required:
         - window
     ConfigItemDto:
@@ -12745,6 +12748,20 @@ components:
           type: array
           items:
             type: string
+        unreadKeys:
+          maxItems: 200
+          description: The offered `keys` that the process read only at startup, and whose value has changed since. Send this only if the latest `health` event had `acceptsUnreadKeys`.
+          type: array
+          items:
+            type: string
+          x-nullable: true
+        startupKeys:
+          maxItems: 200
+          description: The offered `keys` that the process read only in its first minute, once that is over. Send this only if the latest `health` event had `acceptsUnreadKeys`.
+          type: array
+          items:
+            type: string
+          x-nullable: true
         counters:
           description: Omit this if the client measures nothing.
           allOf:
@@ -12862,6 +12879,13 @@ components:
         used:
           type: boolean
           description: Whether the program has read a candidate, or listens to its config. Defaults to `false`.
+        unreadKeys:
+          maxItems: 200
+          description: "The configs that the process read only at startup, and with another value: those of the candidates, or any after a halt. Send this only if the latest `health` event had `acceptsUnreadKeys`."
+          type: array
+          items:
+            type: string
+          x-nullable: true
         uptimeMs:
           type: integer
           minimum: 0
@@ -18571,6 +18595,13 @@ components:
             - unknown
             - no-harm-seen
           example: worse
+        reason:
+          type: string
+          example: not-read
+          description: "Why the state is `unknown`, or why no work counts yet: `not-read` (the value waits for a restart), `too-little-work`, `gap` (reports are missing), `replaced` or `inconclusive` (a failure that is not blamed on this change). Later releases may add reasons."
+        endedFailure:
+          type: boolean
+          description: True if the state is `failing-before`, and the failure ended after this change.
         signal:
           type: string
           example: responses
@@ -18579,6 +18610,10 @@ components:
           type: string
           format: date-time
           description: The latest time at which the failure can have begun.
+        restartedAt:
+          type: string
+          format: date-time
+          description: The restart that first used the change, if the app reads its configs only at startup.
         before:
           description: For `latency`, `bad` is the total time in milliseconds.
           allOf:
@@ -18614,6 +18649,13 @@ components:
             - no-harm-seen
           example: worse
           description: "`unknown` does not mean healthy."
+        reason:
+          type: string
+          example: not-read
+          description: "Why the state is `unknown`, or why no work counts yet: `not-read` (the value waits for a restart), `too-little-work`, `gap` (reports are missing), `replaced` or `inconclusive` (a failure that is not blamed on this change). Later releases may add reasons."
+        endedFailure:
+          type: boolean
+          description: True if the state is `failing-before`, and the failure ended after this change.
         until:
           type: string
           format: date-time
@@ -18624,6 +18666,12 @@ components:
             type: integer
             format: int64
           description: The indexes of the changes that preceded the failure, the most likely one first.
+        lessLikely:
+          type: array
+          items:
+            type: integer
+            format: int64
+          description: The indexes of older changes that a minute of good work followed. Their own state is `unknown`.
         apps:
           type: array
           items:
@@ -18892,6 +18940,11 @@ components:
             type: string
         failingApps:
           description: The apps that are failing now. Known only while a recent change is watched. Untrusted text.
+          type: array
+          items:
+            type: string
+        workingApps:
+          description: The apps whose work is measured now, and goes well. Known only while a recent change is watched. Untrusted text.
           type: array
           items:
             type: string
@@ -19228,6 +19281,17 @@ components:
           items:
             $ref: "#/components/schemas/ValueFailureDto"
           x-nullable: true
+        unreadKeys:
+          maxItems: 200
+          description: The configs that the process read only at startup, and whose value has changed since. Send this only if the latest `health` event had `acceptsUnreadKeys`.
+          type: array
+          items:
+            type: string
+          x-nullable: true
+        baseline:
+          description: The work of the last ten minutes. Send it with `unreadKeys`.
+          allOf:
+            - $ref: "#/components/schemas/CountersDto"
       required:
         - app
         - instance
@@ -19274,6 +19338,11 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ValueFailureDto"
+        unreadKeys:
+          description: The configs whose current value the instance uses only after a restart.
+          type: array
+          items:
+            type: string
       required:
         - app
         - instance
@@ -19282,6 +19351,37 @@ components:
         - connectedSince
         - appliedIndex
         - lost
+    PendingRestartDto:
+      type: object
+      properties:
+        key:
+          type: string
+          example: database
+        app:
+          type: string
+          example: checkout
+          description: Untrusted text.
+        pendingCount:
+          type: integer
+          example: 2
+          description: The instances that wait for a restart.
+          format: int64
+        instanceCount:
+          type: integer
+          example: 3
+          description: The instances of the app that follow the config.
+          format: int64
+        instances:
+          description: The first ten that wait for a restart, by name. Untrusted text.
+          type: array
+          items:
+            type: string
+      required:
+        - key
+        - app
+        - pendingCount
+        - instanceCount
+        - instances
     InstancesDto:
       type: object
       properties:
@@ -19308,6 +19408,16 @@ components:
           type: array
           items:
             type: string
+        workingApps:
+          description: The apps whose work is measured now, and goes well. Known only while a recent change is watched. Untrusted text.
+          type: array
+          items:
+            type: string
+        pendingRestarts:
+          description: The configs that an app read only at startup, and whose value has changed since.
+          type: array
+          items:
+            $ref: "#/components/schemas/PendingRestartDto"
       required:
         - items
         - index

@@ -3,7 +3,7 @@ import type {
   Counters,
   Measurements,
   SignalCounts,
-} from '../../../apps/server/src/delivery/rollouts/rule/counters.rules';
+} from '../../../apps/server/src/delivery/instances/counters.rules';
 import {
   counterPeriodsOf,
   legacyWindowsOf,

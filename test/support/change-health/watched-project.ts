@@ -10,7 +10,7 @@ import type {
   NotedChange,
   Transition,
 } from '../../../apps/server/src/delivery/change-health/rule/window.rules';
-import type { Count, Counters } from '../../../apps/server/src/delivery/rollouts/rule/counters.rules';
+import type { Count, Counters } from '../../../apps/server/src/delivery/instances/counters.rules';
 
 type ScriptedProcess = { -readonly [Field in keyof WatchedProcess]: WatchedProcess[Field] } & {
   isIdle: boolean;

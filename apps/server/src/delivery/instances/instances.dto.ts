@@ -1,11 +1,25 @@
+import { applyDecorators } from '@nestjs/common';
 import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
-import { IsBoolean, IsInt, IsOptional, IsString, Length, Max, Min, ValidateBy } from 'class-validator';
+import {
+  ArrayMaxSize,
+  IsArray,
+  IsBoolean,
+  IsInt,
+  IsOptional,
+  IsString,
+  Length,
+  Max,
+  Min,
+  ValidateBy,
+} from 'class-validator';
 import { ApiKeyDto } from '../../access/projects/projects.dto';
+import { CountersDto, findPeriodProblem } from './counters.dto';
 import { failureKinds, maxNameBytes } from './instance';
 import type { ValueFailure } from './instance';
 
 const maxProblemLength = 200;
 const maxFailures = 20;
+const maxReportedKeys = 200;
 const nameLength = { minLength: 1, maxLength: maxNameBytes };
 
 const FailingAppsProperty = (): PropertyDecorator =>
@@ -13,6 +27,29 @@ const FailingAppsProperty = (): PropertyDecorator =>
     type: [String],
     description: 'The apps that are failing now. Known only while a recent change is watched. Untrusted text.',
   });
+
+const WorkingAppsProperty = (): PropertyDecorator =>
+  ApiPropertyOptional({
+    type: [String],
+    description:
+      'The apps whose work is measured now, and goes well. Known only while a recent change is watched. Untrusted text.',
+  });
+
+/** An optional list of configs in a report. */
+export const ReportedKeysProperty = (description: string): PropertyDecorator =>
+  applyDecorators(
+    ApiPropertyOptional({
+      type: [String],
+      maxItems: maxReportedKeys,
+      description: `${description} Send this only if the latest \`health\` event had \`acceptsUnreadKeys\`.`,
+    }),
+    IsOptional(),
+    IsArray(),
+    ArrayMaxSize(maxReportedKeys),
+    IsString({ each: true }),
+  );
+
+const findBaselineProblem = (value: unknown): string | undefined => findPeriodProblem('baseline', value);
 
 class ValueFailureDto implements ValueFailure {
   @ApiProperty({ example: 'checkout' })
@@ -93,6 +130,20 @@ export class AppliedDto {
     { message: `must have at most ${maxFailures} items, each with a key and a kind (${failureKinds.join(', ')})` },
   )
   readonly failures?: readonly ValueFailureDto[];
+
+  @ReportedKeysProperty('The configs that the process read only at startup, and whose value has changed since.')
+  readonly unreadKeys?: readonly string[];
+
+  @ApiPropertyOptional({
+    type: CountersDto,
+    description: 'The work of the last ten minutes. Send it with `unreadKeys`.',
+  })
+  @IsOptional()
+  @ValidateBy(
+    { name: 'isCounters', validator: { validate: (value: unknown) => findBaselineProblem(value) === undefined } },
+    { message: ({ value }) => findBaselineProblem(value) ?? '' },
+  )
+  readonly baseline?: CountersDto;
 }
 
 export class InstancesQuery {
@@ -147,6 +198,29 @@ export class InstanceDto {
 
   @ApiPropertyOptional({ type: [ValueFailureDto], description: 'The published values that it failed to apply.' })
   readonly failures?: readonly ValueFailureDto[];
+
+  @ApiPropertyOptional({
+    type: [String],
+    description: 'The configs whose current value the instance uses only after a restart.',
+  })
+  readonly unreadKeys?: readonly string[];
+}
+
+export class PendingRestartDto {
+  @ApiProperty({ example: 'database' })
+  readonly key: string;
+
+  @ApiProperty({ example: 'checkout', description: 'Untrusted text.' })
+  readonly app: string;
+
+  @ApiProperty({ type: 'integer', example: 2, description: 'The instances that wait for a restart.' })
+  readonly pendingCount: number;
+
+  @ApiProperty({ type: 'integer', example: 3, description: 'The instances of the app that follow the config.' })
+  readonly instanceCount: number;
+
+  @ApiProperty({ type: [String], description: 'The first ten that wait for a restart, by name. Untrusted text.' })
+  readonly instances: readonly string[];
 }
 
 export class InstancesDto {
@@ -170,6 +244,15 @@ export class InstancesDto {
 
   @FailingAppsProperty()
   readonly failingApps: readonly string[];
+
+  @WorkingAppsProperty()
+  readonly workingApps?: readonly string[];
+
+  @ApiPropertyOptional({
+    type: [PendingRestartDto],
+    description: 'The configs that an app read only at startup, and whose value has changed since.',
+  })
+  readonly pendingRestarts?: readonly PendingRestartDto[];
 }
 
 class ListedApiKeyDto extends ApiKeyDto {
@@ -219,6 +302,9 @@ export class ConnectionsDto {
 
   @FailingAppsProperty()
   readonly failingApps: readonly string[];
+
+  @WorkingAppsProperty()
+  readonly workingApps?: readonly string[];
 
   @ApiProperty({
     type: String,

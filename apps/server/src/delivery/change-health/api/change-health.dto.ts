@@ -1,7 +1,21 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { CountDto } from '../../rollouts/api/counters.dto';
+import { CountDto } from '../../instances/counters.dto';
 import { healthStates } from '../rule/health.rules';
 import type { HealthState } from '../rule/health.rules';
+
+const ReasonProperty = (): PropertyDecorator =>
+  ApiPropertyOptional({
+    example: 'not-read',
+    description:
+      'Why the state is `unknown`, or why no work counts yet: `not-read` (the value waits for a restart), ' +
+      '`too-little-work`, `gap` (reports are missing), `replaced` or `inconclusive` (a failure that is not blamed on ' +
+      'this change). Later releases may add reasons.',
+  });
+
+const EndedFailureProperty = (): PropertyDecorator =>
+  ApiPropertyOptional({
+    description: 'True if the state is `failing-before`, and the failure ended after this change.',
+  });
 
 export class AppHealthDto {
   @ApiProperty({ example: 'web', description: 'Untrusted text.' })
@@ -13,11 +27,23 @@ export class AppHealthDto {
   @ApiProperty({ enum: healthStates, example: 'worse' })
   readonly state: HealthState;
 
+  @ReasonProperty()
+  readonly reason?: string;
+
+  @EndedFailureProperty()
+  readonly endedFailure?: boolean;
+
   @ApiPropertyOptional({ example: 'responses', description: 'The signal that got worse.' })
   readonly signal?: string;
 
   @ApiPropertyOptional({ format: 'date-time', description: 'The latest time at which the failure can have begun.' })
   readonly failedAt?: string;
+
+  @ApiPropertyOptional({
+    format: 'date-time',
+    description: 'The restart that first used the change, if the app reads its configs only at startup.',
+  })
+  readonly restartedAt?: string;
 
   @ApiPropertyOptional({ type: CountDto, description: 'For `latency`, `bad` is the total time in milliseconds.' })
   readonly before?: CountDto;
@@ -36,6 +62,12 @@ export class ChangeHealthDto {
   @ApiProperty({ enum: healthStates, example: 'worse', description: '`unknown` does not mean healthy.' })
   readonly state: HealthState;
 
+  @ReasonProperty()
+  readonly reason?: string;
+
+  @EndedFailureProperty()
+  readonly endedFailure?: boolean;
+
   @ApiProperty({ format: 'date-time', description: 'When the watch of this change ends or ended.' })
   readonly until: string;
 
@@ -45,6 +77,13 @@ export class ChangeHealthDto {
     description: 'The indexes of the changes that preceded the failure, the most likely one first.',
   })
   readonly suspects: readonly number[];
+
+  @ApiPropertyOptional({
+    type: 'array',
+    items: { type: 'integer', format: 'int64' },
+    description: 'The indexes of older changes that a minute of good work followed. Their own state is `unknown`.',
+  })
+  readonly lessLikely?: readonly number[];
 
   @ApiProperty({ type: [AppHealthDto] })
   readonly apps: readonly AppHealthDto[];

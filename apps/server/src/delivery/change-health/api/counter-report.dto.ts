@@ -1,7 +1,8 @@
 import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
 import { ArrayMaxSize, IsArray, IsOptional, IsString, ValidateBy } from 'class-validator';
 import { IsIntBetween } from '../../../common/http/validation/bounds';
-import { CountersDto, findCountersProblem } from '../../rollouts/api/counters.dto';
+import { CountersDto, findCountersProblem } from '../../instances/counters.dto';
+import { ReportedKeysProperty } from '../../instances/instances.dto';
 import { HealthReportDto } from '../../rollouts/api/health-report.dto';
 import { maxOfferedKeys } from '../rule/noted-changes';
 
@@ -38,6 +39,12 @@ export class CounterReportDto extends PickType(HealthReportDto, ['app', 'instanc
   @ArrayMaxSize(maxOfferedKeys)
   @IsArray()
   readonly used: readonly string[];
+
+  @ReportedKeysProperty('The offered `keys` that the process read only at startup, and whose value has changed since.')
+  readonly unreadKeys?: readonly string[];
+
+  @ReportedKeysProperty('The offered `keys` that the process read only in its first minute, once that is over.')
+  readonly startupKeys?: readonly string[];
 
   @ApiPropertyOptional({ type: WindowCountersDto, description: 'Omit this if the client measures nothing.' })
   @IsOptional()

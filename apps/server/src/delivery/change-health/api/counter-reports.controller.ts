@@ -7,7 +7,7 @@ import { Public } from '../../../storage/consensus/access.decorators';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { ApiKeys } from '../../../access/projects/api-keys';
 import { ReportTexts } from '../../instances/report-texts';
-import { toCounters } from '../../rollouts/api/counters.dto';
+import { toCounters } from '../../instances/counters.dto';
 import { maxNodeAgeMs } from '../../rollouts/conductor/rollout-survey';
 import type { WindowReport } from '../rule/evidence.rules';
 import { LoggedWindows } from '../log/logged-windows';
@@ -69,8 +69,15 @@ export class CounterReportsController {
     if (!window.keys.some(({ key }) => isPermitted(key)) && !this.changes.keysOf(projectId).some(isPermitted)) return;
 
     const at = this.consensus.now;
-    const used = dto.used.filter(isPermitted);
-    const report = { at, window: dto.window, change: dto.change, used, counters: this.#maskCounters(dto, projectId) };
+    const report = {
+      at,
+      window: dto.window,
+      change: dto.change,
+      used: dto.used.filter(isPermitted),
+      unreadKeys: dto.unreadKeys?.filter(isPermitted),
+      startupKeys: dto.startupKeys?.filter(isPermitted),
+      counters: this.#maskCounters(dto, projectId),
+    };
     this.processes.recordCounters(projectId, dto, report, at - (dto.uptimeMs ?? 0));
   }
 

@@ -1,8 +1,8 @@
 // Converts between the rule's windows and their rows. A service may name an outcome after a config value, so those
 // names are stored only while a window is open.
 import type { StateView } from '../../../storage/consensus/state/state';
-import type { Count } from '../../rollouts/rule/counters.rules';
-import { outcomePrefix } from '../../rollouts/rule/signals.rules';
+import type { Count } from '../../instances/counters.rules';
+import { outcomePrefix } from '../../instances/counters.rules';
 import { carryOver } from '../rule/baseline.rules';
 import { describeFailure, withoutOutcomeName } from '../rule/messages.rules';
 import type { HealthWindow, Transition } from '../rule/window.rules';

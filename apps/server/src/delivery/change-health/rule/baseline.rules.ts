@@ -1,7 +1,7 @@
 // Describes how an app behaved before a window. An outage in that time must not become its normal level.
 import { baselineOf, minSampleSize } from '../../rollouts/rule/baseline.rules';
 import { youthMs } from '../../rollouts/rule/comparison.rules';
-import type { Counters } from '../../rollouts/rule/counters.rules';
+import type { Counters } from '../../instances/counters.rules';
 import { summarizePast } from '../../rollouts/rule/cuts.rules';
 import { splitByEnd } from '../../rollouts/rule/pools.rules';
 import { isFailureSignal } from '../../rollouts/rule/signals.rules';

@@ -1,5 +1,5 @@
 // Describes the nodes' observations of the processes in a project. Times are on the same clock as those of changes.
-import type { Counters } from '../../rollouts/rule/counters.rules';
+import type { Counters } from '../../instances/counters.rules';
 import { mergeProcess, silentAfterMs } from '../../rollouts/rule/evidence.rules';
 import type { Process } from '../../rollouts/rule/evidence.rules';
 
@@ -10,6 +10,10 @@ export interface WindowReport {
   /** The index of the change that `recent` precedes. */
   readonly change: number;
   readonly used: readonly string[];
+  /** The offered configs that are pending. The work in this report does not count for their changes. */
+  readonly unreadKeys?: readonly string[] | undefined;
+  /** The offered configs that it read only at startup, pending or not. */
+  readonly startupKeys?: readonly string[] | undefined;
   readonly counters?: Readonly<Record<'before' | 'recent' | 'since', Counters>> | undefined;
 }
 
@@ -31,6 +35,10 @@ export interface WatchedProcess extends Process {
   readonly failures: readonly ReportedFailure[];
   /** Whether it reports that it has not applied its values, as an agent does until its service is healthy. */
   readonly hasProblem?: boolean | undefined;
+  /** All configs that are pending, as of its last applied report: it read them only at startup, with another value. */
+  readonly unreadKeys?: readonly string[] | undefined;
+  /** Its work in the ten minutes before that report. Only a process with `unreadKeys` sends this. */
+  readonly baseline?: Counters | undefined;
   /** The last time at which it held a rollout's candidate, or null if it never has. */
   readonly heldCandidateAt: number | null;
 }

@@ -3,7 +3,7 @@
 // because a debt takes minutes to repay.
 import { minSampleSize } from '../../rollouts/rule/baseline.rules';
 import { wholeApp } from '../../rollouts/rule/comparison.rules';
-import type { Count } from '../../rollouts/rule/counters.rules';
+import type { Count } from '../../instances/counters.rules';
 import { scoreSamples } from '../../rollouts/rule/debt.rules';
 import { isSuspicious, judgeFailedWork, newLeaderWatchMs } from '../../rollouts/rule/failures.rules';
 import { stepApp } from '../../rollouts/rule/ledger.rules';

@@ -2,7 +2,7 @@
 // evidence: an app that uses it has worked well, and nothing is missing or suspicious.
 import { listNames } from '../../../common/problems/list-names';
 import { minSampleSize } from '../../rollouts/rule/baseline.rules';
-import type { Count } from '../../rollouts/rule/counters.rules';
+import type { Count } from '../../instances/counters.rules';
 import { groupBy } from '../../rollouts/rule/evidence.rules';
 import { affectsWholeApp } from './failed-processes.rules';
 import { describeFailure, describePriorFailure } from './messages.rules';

@@ -1,6 +1,6 @@
 // The log has only codes and numbers. These sentences say "after", because timing does not prove a cause.
 import { describeScope, wholeApp } from '../../rollouts/rule/comparison.rules';
-import { noCount } from '../../rollouts/rule/counters.rules';
+import { noCount } from '../../instances/counters.rules';
 import { describeCounts, kindOf } from '../../rollouts/rule/signals.rules';
 import type { Failure } from './window.rules';
 

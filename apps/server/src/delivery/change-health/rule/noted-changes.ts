@@ -6,7 +6,7 @@ import type { HealthWindow, NotedChange } from './window.rules';
 export const changeMemoryMs = watchMs + maxOvertimeMs;
 export const maxNotedChanges = 2_000;
 export const maxOfferedKeys = 200;
-/** A report repeats the keys, and must fit into the 16 KiB that a public route accepts. */
+/** A report repeats the keys up to three times, and must fit into the 32 KiB that its route accepts. */
 export const maxOfferedKeyBytes = 8 * 1024;
 
 /** Returns whether clients are asked about only some of a change's keys. */

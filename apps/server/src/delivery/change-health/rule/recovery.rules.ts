@@ -1,7 +1,7 @@
 // Decides whether a failing app works again. Any of its instances can show that, since the failed ones may be replaced.
 import { extendStreak, newStreak } from '../../rollouts/evidence/streak.rules';
-import { noCounters } from '../../rollouts/rule/counters.rules';
-import type { Counters } from '../../rollouts/rule/counters.rules';
+import { noCounters } from '../../instances/counters.rules';
+import type { Counters } from '../../instances/counters.rules';
 import { heardAtOf, isLive, silentAfterMs } from '../../rollouts/rule/evidence.rules';
 import { findLosses } from '../../rollouts/rule/losses.rules';
 import type { AppView } from '../../rollouts/rule/losses.rules';

@@ -1,6 +1,6 @@
 // Turns an app's cumulative reports into the work of one step, and records when the app has worked.
-import { noCounters, subtract } from '../../rollouts/rule/counters.rules';
-import type { Counters } from '../../rollouts/rule/counters.rules';
+import { noCounters, subtract } from '../../instances/counters.rules';
+import type { Counters } from '../../instances/counters.rules';
 import type { Sample } from '../../rollouts/rule/debt.rules';
 import { isResponsesOrOutcomes } from '../../rollouts/rule/signals.rules';
 import type { WindowReport } from './evidence.rules';

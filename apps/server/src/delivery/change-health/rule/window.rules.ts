@@ -1,7 +1,7 @@
 // The state of a window in the log. A window watches the apps of one project or environment after its changes.
 // It describes the apps over time instead of each change, so its size does not depend on the number of changes.
 // Times are in milliseconds since the epoch.
-import type { Count } from '../../rollouts/rule/counters.rules';
+import type { Count } from '../../instances/counters.rules';
 import type { AppProgress } from '../../rollouts/rule/progress.rules';
 import { counterPeriodsOf, reportIntervalOf } from '../../rollouts/rule/report-periods.rules';
 

@@ -117,4 +117,7 @@ class OfferedWindowDto {
 export class HealthEventDto {
   @ApiProperty({ type: OfferedWindowDto, nullable: true, description: 'Null if there is nothing to report.' })
   readonly window: OfferedWindowDto | null;
+
+  @ApiPropertyOptional({ description: 'True if reports may have `unreadKeys`, `startupKeys` and `baseline`.' })
+  readonly acceptsUnreadKeys?: boolean;
 }

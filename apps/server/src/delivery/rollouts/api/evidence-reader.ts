@@ -13,7 +13,7 @@ import { isInRecoveryWindow } from '../evidence/recovery-window.rules';
 import { describeRecovery, hasRejectedOrCrashed, newWatch } from '../evidence/recovery.rules';
 import { noEvidence } from '../evidence/summary.rules';
 import type { EvidenceSummary, SummaryRow } from '../evidence/summary.rules';
-import type { Count } from '../rule/counters.rules';
+import type { Count } from '../../instances/counters.rules';
 import { progressOf } from '../rule/progress.rules';
 import type { AppProgress } from '../rule/progress.rules';
 import type { EvidenceCountsDto, EvidenceDto } from './evidence.dto';

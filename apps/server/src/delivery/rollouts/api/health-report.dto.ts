@@ -1,10 +1,10 @@
 import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
 import { IsBoolean, IsIn, IsInt, IsOptional, IsString, Length, Max, MaxLength, Min, ValidateBy } from 'class-validator';
 import { maxNameBytes } from '../../instances/instance';
-import { AppliedDto } from '../../instances/instances.dto';
+import { AppliedDto, ReportedKeysProperty } from '../../instances/instances.dto';
 import { healthStatuses } from '../rule/evidence.rules';
 import type { HealthStatus } from '../rule/evidence.rules';
-import { CountProperty, findCountersProblem, ReportedCountersDto } from './counters.dto';
+import { CountProperty, findCountersProblem, ReportedCountersDto } from '../../instances/counters.dto';
 
 const maxReasonLength = 2_000;
 const milliseconds = { type: 'integer', minimum: 0, default: 0 } as const;
@@ -88,6 +88,11 @@ export class HealthReportDto extends PickType(AppliedDto, ['app', 'instance']) {
   @IsOptional()
   @IsBoolean()
   readonly used?: boolean;
+
+  @ReportedKeysProperty(
+    'The configs that the process read only at startup, and with another value: those of the candidates, or any after a halt.',
+  )
+  readonly unreadKeys?: readonly string[];
 
   @ApiPropertyOptional({ ...milliseconds, description: 'The time since the client was created.' })
   @IsOptional()

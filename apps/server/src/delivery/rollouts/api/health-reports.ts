@@ -9,7 +9,7 @@ import { haltOnEvidence } from '../commands/conduct-rollout.command';
 import { isActive, keysOf } from '../../../content/write-gate/rollout.rules';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
-import { toReportedCounters } from './counters.dto';
+import { toReportedCounters } from '../../instances/counters.dto';
 import type { HealthReportDto } from './health-report.dto';
 import { HolderTracker } from '../conductor/holder-tracker';
 import { toPlainText } from '../../instances/reason.rules';

@@ -7,7 +7,7 @@ import { keysOf } from '../../../content/write-gate/rollout.rules';
 import { candidates } from '../../../content/write-gate/tables/rollouts.table';
 import { recoveryRolesOf, reportedRolloutsIn } from '../evidence/recovery-window.rules';
 import { comparingRollouts } from '../rule/comparison.rules';
-import { rolloutCountersFeature } from '../rule/counters.rules';
+import { rolloutCountersFeature } from '../../instances/counters.rules';
 import { maxRank, rolesOf, selectionOf } from '../rule/cuts.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
 import type { InstanceName, Role } from '../rule/evidence.rules';

@@ -22,7 +22,7 @@ import { isInRecoveryWindow, expectsReports, recoveryMs } from '../evidence/reco
 import { finalize, noEvidence, serializeSummary, summarize } from '../evidence/summary.rules';
 import type { EvidenceSummary } from '../evidence/summary.rules';
 import type { Scorecard } from '../rule/scorecard.rules';
-import { rolloutCountersFeature } from '../rule/counters.rules';
+import { rolloutCountersFeature } from '../../instances/counters.rules';
 import type { Evidence } from '../rule/evidence.rules';
 import { progressOf } from '../rule/progress.rules';
 import { RolloutSurvey } from './rollout-survey';

@@ -4,7 +4,7 @@
 import type { Scorecard } from '../rule/scorecard.rules';
 import { baselineOf, hasBaseline, minSampleSize } from '../rule/baseline.rules';
 import { signalsIn, sumWork } from '../rule/work.rules';
-import type { Count } from '../rule/counters.rules';
+import type { Count } from '../../instances/counters.rules';
 import { findBlindSpots } from '../rule/coverage.rules';
 import { groupBy } from '../rule/evidence.rules';
 import { isSuspicious } from '../rule/failures.rules';

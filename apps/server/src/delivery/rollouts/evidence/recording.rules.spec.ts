@@ -1,4 +1,4 @@
-import type { Counters } from '../rule/counters.rules';
+import type { Counters } from '../../instances/counters.rules';
 import type { ObservedProcess, Role } from '../rule/evidence.rules';
 import { openLedger, stepLedger } from '../rule/ledger.rules';
 import type { AppProgress, Progress } from '../rule/progress.rules';

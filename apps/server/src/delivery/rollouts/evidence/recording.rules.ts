@@ -1,7 +1,7 @@
 // Records the evidence that users see for one attempt of a rollout. The leader calls `recordStep` while the rollout is
 // active. After a halt, it calls `recordRecovery` instead, to show whether the former holders work well again.
 import type { Scorecard } from '../rule/scorecard.rules';
-import { addCounts, noCount } from '../rule/counters.rules';
+import { addCounts, noCount } from '../../instances/counters.rules';
 import type { Evidence } from '../rule/evidence.rules';
 import type { Progress } from '../rule/progress.rules';
 import { reportIntervalOf } from '../rule/report-periods.rules';

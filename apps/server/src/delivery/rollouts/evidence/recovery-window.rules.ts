@@ -4,7 +4,7 @@ import { isActive } from '../../../content/write-gate/rollout.rules';
 import type { Rollout, RolloutEntity } from '../../../content/write-gate/tables/rollout.entity';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import type { StateView } from '../../../storage/consensus/state/state';
-import { rolloutCountersFeature } from '../rule/counters.rules';
+import { rolloutCountersFeature } from '../../instances/counters.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
 import type { InstanceName } from '../rule/evidence.rules';
 import type { Progress } from '../rule/progress.rules';

@@ -1,7 +1,7 @@
 // Decides whether the former holders work again after a halt. Only good work counts, such as successful responses or
 // jobs. An instance that is merely connected, or gets no traffic, has not shown anything.
 import { listNames } from '../../../common/problems/list-names';
-import { noCounters } from '../rule/counters.rules';
+import { noCounters } from '../../instances/counters.rules';
 import { groupBy, isSilent, keyOf, nameOf, processKeyOf } from '../rule/evidence.rules';
 import type { Evidence, ObservedProcess } from '../rule/evidence.rules';
 import type { AppProgress, PickedInstance, Progress } from '../rule/progress.rules';

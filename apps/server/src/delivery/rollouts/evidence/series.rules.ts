@@ -1,6 +1,6 @@
 // Records the time series of one app and signal. A sample holds running totals, and a point describes the period between
 // two samples. Dropping a sample therefore merges two periods, which loses detail but no failure.
-import type { Count } from '../rule/counters.rules';
+import type { Count } from '../../instances/counters.rules';
 
 export interface Sample {
   /** The time since the start of the rollout. */

@@ -5,8 +5,8 @@
 // For responses, the requirement is about 95% successes, so a single failure need not end a streak.
 // A signal is "harmed" if its counts stood out as bad at the halt.
 import { baselineOf } from '../rule/baseline.rules';
-import { noCounters, subtract } from '../rule/counters.rules';
-import type { Counters } from '../rule/counters.rules';
+import { noCounters, subtract } from '../../instances/counters.rules';
+import type { Counters } from '../../instances/counters.rules';
 import type { AppProgress } from '../rule/progress.rules';
 import { kindOf, signalRules } from '../rule/signals.rules';
 import type { Work } from '../rule/signals.rules';

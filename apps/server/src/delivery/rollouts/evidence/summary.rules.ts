@@ -1,6 +1,6 @@
 // Reduces the evidence that the leader records during a rollout to a summary, which the API returns and the history
 // stores. The stored format must stay backward compatible.
-import type { Count } from '../rule/counters.rules';
+import type { Count } from '../../instances/counters.rules';
 import type { Row } from './findings.rules';
 import type { Recording } from './recording.rules';
 import { endRecovery } from './recovery.rules';

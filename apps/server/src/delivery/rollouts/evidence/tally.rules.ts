@@ -2,8 +2,8 @@
 // plain JSON, so that a leader can hand it over. The halting rule keeps its own counts, in ledger.rules.ts.
 import { wasPresentAtStart } from '../rule/baseline.rules';
 import { signalsIn, sumWork } from '../rule/work.rules';
-import { countersOf, isLegacyReport, noCounters, workInStep } from '../rule/counters.rules';
-import type { Counters } from '../rule/counters.rules';
+import { countersOf, isLegacyReport, noCounters, workInStep } from '../../instances/counters.rules';
+import type { Counters } from '../../instances/counters.rules';
 import { hasDropped, isLive, processKeyOf, reportOf } from '../rule/evidence.rules';
 import type { Evidence, ObservedProcess } from '../rule/evidence.rules';
 import type { Progress } from '../rule/progress.rules';

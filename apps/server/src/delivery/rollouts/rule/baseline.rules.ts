@@ -1,8 +1,8 @@
 // Computes baselines: the failure share and the throughput of each signal before the change. There are two sources.
 // The app's baseline is taken once, at the start of the rollout. Each process also reports its own counts from the ten
 // minutes before it became a holder or control, which may be in a later stage.
-import { countersOf } from './counters.rules';
-import type { Count } from './counters.rules';
+import { countersOf } from '../../instances/counters.rules';
+import type { Count } from '../../instances/counters.rules';
 import { reportOf, silentAfterMs } from './evidence.rules';
 import type { ObservedProcess } from './evidence.rules';
 import type { AppView } from './losses.rules';

@@ -4,7 +4,7 @@ import type { Scorecard } from './scorecard.rules';
 import { baselineOf, hasBaseline, minSampleSize } from './baseline.rules';
 import type { AppBaseline } from './baseline.rules';
 import { wholeApp } from './comparison.rules';
-import { countersOf } from './counters.rules';
+import { countersOf } from '../../instances/counters.rules';
 import { reportOf } from './evidence.rules';
 import type { AppView } from './losses.rules';
 import type { AppProgress, Progress, ExpectedSignal } from './progress.rules';

@@ -5,8 +5,8 @@
 import { baselineOf } from './baseline.rules';
 import { sumWork } from './work.rules';
 import type { AppBaseline } from './baseline.rules';
-import { addCounts, noCount } from './counters.rules';
-import type { Count, Counters } from './counters.rules';
+import { addCounts, noCount } from '../../instances/counters.rules';
+import type { Count, Counters } from '../../instances/counters.rules';
 import { kindOf, signalRules } from './signals.rules';
 import type { Score } from './signals.rules';
 

@@ -1,6 +1,6 @@
 // Describes the nodes' observations of the processes in a rollout. Times are in milliseconds.
 import type { CheckResult } from './check-results.rules';
-import type { Measurements } from './counters.rules';
+import type { Measurements } from '../../instances/counters.rules';
 
 export interface InstanceName {
   readonly app: string;

@@ -1,5 +1,5 @@
 // Plays steady traffic through the ledger and the verdict. The fleet simulator tests the same rule under noise.
-import type { Count, Counters } from './counters.rules';
+import type { Count, Counters } from '../../instances/counters.rules';
 import type { ObservedProcess } from './evidence.rules';
 import { openLedger, stepLedger } from './ledger.rules';
 import type { Progress } from './progress.rules';

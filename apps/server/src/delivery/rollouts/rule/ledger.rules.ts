@@ -11,8 +11,8 @@ import { inheritScorecard, openScorecard, stepScorecard } from './scorecard.rule
 import type { Scorecard, ScorecardStep } from './scorecard.rules';
 import { signalsIn } from './work.rules';
 import { groupsOf, wholeApp } from './comparison.rules';
-import { countersOf, isLegacyReport, noCounters, subtract, workInStep } from './counters.rules';
-import type { Counters } from './counters.rules';
+import { countersOf, isLegacyReport, noCounters, subtract, workInStep } from '../../instances/counters.rules';
+import type { Counters } from '../../instances/counters.rules';
 import type { Sample } from './debt.rules';
 import { groupBy, hasDropped, hasReadChange, isLive, processKeyOf, reportOf } from './evidence.rules';
 import type { Evidence, HealthReport, ObservedProcess } from './evidence.rules';

@@ -9,7 +9,7 @@ import type { Scorecard } from './scorecard.rules';
 import { requiredResults } from './check-results.rules';
 import { scaleToStage } from './comparison.rules';
 import type { Finding } from './comparison.rules';
-import { countersOf } from './counters.rules';
+import { countersOf } from '../../instances/counters.rules';
 import { waitsForLastStage } from './cuts.rules';
 import { hasReadChange, heardAtOf, instancesOf, isLive, isSilent, reportOf } from './evidence.rules';
 import type { Evidence, ObservedProcess } from './evidence.rules';

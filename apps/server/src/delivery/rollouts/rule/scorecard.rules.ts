@@ -6,8 +6,8 @@
 // - after one step, the debt is 5 (`suspiciousDebt`), and the stage cannot pass;
 // - after four, it is 20 (`failingDebt`), and failures.rules.ts starts the wait that ends in a halt.
 import type { AppBaseline } from './baseline.rules';
-import { addCounts, noCount } from './counters.rules';
-import type { Count } from './counters.rules';
+import { addCounts, noCount } from '../../instances/counters.rules';
+import type { Count } from '../../instances/counters.rules';
 import { emptyBalance, failingDebt, maxDebt, scoreSamples, stepBalance, suspiciousDebt } from './debt.rules';
 import type { Balance, Rating, Sample } from './debt.rules';
 import { nothingRequired } from './signals.rules';

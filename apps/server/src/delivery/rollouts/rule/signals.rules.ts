@@ -1,14 +1,10 @@
 // Defines the signals, and how much good work each of them requires. A signal scores the work of the holders, or of the
 // controls, against their behavior before the change (the baseline). debt.rules.ts adds up the shortfalls over time.
 // DESIGN.md has the reason for every constant.
-import type { Count } from './counters.rules';
+import { outcomePrefix } from '../../instances/counters.rules';
+import type { builtInSignals, Count } from '../../instances/counters.rules';
 
-export const builtInSignals = ['responses', 'stalls', 'calls', 'probes', 'refusals', 'latency'] as const;
 export type SignalKind = (typeof builtInSignals)[number] | 'outcomes';
-
-/** A signal is named by its kind, except that each name given to `config.record` is a signal with this prefix. */
-export const outcomePrefix = 'outcomes:';
-export const maxOutcomes = 10;
 
 export const kindOf = (signal: string): SignalKind =>
   signal.startsWith(outcomePrefix) ? 'outcomes' : (signal as SignalKind);

@@ -1,7 +1,7 @@
-// The `counters` field of a health report: its API schema, its validation, and its conversion for the rules.
+// The counters in the reports of instances: their API schema, their validation, and their conversion for the rules.
 import { ApiProperty, ApiPropertyOptional, getSchemaPath } from '@nestjs/swagger';
-import type { Count, Counters, ReportedCounters } from '../rule/counters.rules';
-import { builtInSignals, maxOutcomes, outcomePrefix } from '../rule/signals.rules';
+import type { Count, Counters, ReportedCounters } from './counters.rules';
+import { builtInSignals, maxOutcomes, outcomePrefix } from './counters.rules';
 
 const maxOutcomeNameLength = 64;
 
@@ -84,7 +84,7 @@ export function findCountersProblem(
   return periods.map((period) => findPeriodProblem(period, value[period])).find((problem) => problem !== undefined);
 }
 
-function findPeriodProblem(path: string, period: unknown): string | undefined {
+export function findPeriodProblem(path: string, period: unknown): string | undefined {
   if (!isObject(period)) return `must have an object at ${path}`;
   const { outcomes = {} } = period;
   if (!isObject(outcomes) || Object.keys(outcomes).length > maxOutcomes)

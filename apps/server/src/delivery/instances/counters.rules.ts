@@ -1,10 +1,16 @@
 // The counts that processes report, in one form for every signal and every release of the clients.
 // Current clients send cumulative counters (`ReportedCounters`). Clients of 0.5.0 send sliding windows (`Signals`),
 // which this file converts.
-import type { VersionChain } from '../../../storage/consensus/command';
+import type { VersionChain } from '../../storage/consensus/command';
 
 /** The cluster version from which clients are asked for counters. Older nodes reject a report that has them. */
 export const rolloutCountersFeature = { since: 6 } as const satisfies VersionChain;
+
+export const builtInSignals = ['responses', 'stalls', 'calls', 'probes', 'refusals', 'latency'] as const;
+
+/** A signal is named by its kind, except that each name given to `config.record` is a signal with this prefix. */
+export const outcomePrefix = 'outcomes:';
+export const maxOutcomes = 10;
 
 export interface Count {
   readonly all: number;
