@@ -17,7 +17,7 @@ from ._proxies import port_of
 from ._settings import Node, Settings
 from ._wire import PARSE_ERRORS
 
-VERSION = "0.7.0"  # x-release-please-version
+VERSION = "0.8.0"  # x-release-please-version
 USER_AGENT = f"config-guardian-client/{VERSION} python/{platform.python_version()}"
 CONNECT_TIMEOUT = 3.0
 # Nodes send a heartbeat every ten seconds.
