@@ -29,6 +29,8 @@ export interface Pod {
   readonly workload: Workload;
   isRunning: boolean;
   tookAt: number;
+  /** Whether it has received the change, but runs with the value that it read at startup. */
+  isPending: boolean;
 }
 
 const beginning = -900_000;
@@ -54,6 +56,7 @@ export class Fleet {
     for (const plan of scenario.apps) {
       const slots = Array.from({ length: plan.size }, (_, number): Slot => ({ plan, number }));
       for (const slot of slots) this.#start(slot);
+      for (const slot of slots) this.#scheduleCronJob(slot);
       for (const event of plan.events) this.#after(event.at - beginning, () => this.#play(event, plan, slots));
     }
     // One of three nodes is gone with its records. Running processes move to the others.
@@ -81,6 +84,11 @@ export class Fleet {
   assign(roleOf: RoleLookup): void {
     this.#roleOf = roleOf;
     for (const pod of this.#pods) if (pod.seen.isConnected) this.#offer(pod);
+  }
+
+  /** Restarts a process as an operator would. */
+  restart(pod: Pod): void {
+    this.#restart(pod, pod.slot.plan.saysGoodbye);
   }
 
   get pods(): readonly Pod[] {
@@ -115,14 +123,14 @@ export class Fleet {
     this.#after(delayMs, () => void (pod.isRunning && run()));
   }
 
-  #start(slot: Slot): void {
+  #start(slot: Slot, instance?: string): void {
     if (slot.isRemoved) return;
     const { now, random } = this;
     const { plan, number } = slot;
     const client = String(this.#startCount++);
     const seen: Pod['seen'] = {
       app: plan.name,
-      instance: `pod-${plan.keepsNames ? number : client}`,
+      instance: instance ?? `pod-${plan.keepsNames ? number : client}`,
       client,
       group: plan.groups === 0 ? '' : `zone-${number % plan.groups}`,
       pool: plan.workerLifeMs === undefined ? undefined : `supervisor-${client}`,
@@ -144,6 +152,7 @@ export class Fleet {
       workload: new Workload(slot, seen.startedAt, this.scenario.noiseFactor, random),
       isRunning: true,
       tookAt: Infinity,
+      isPending: false,
     };
     slot.pod = pod;
     this.#pods.push(pod);
@@ -156,6 +165,26 @@ export class Fleet {
     if (plan.workerLifeMs) this.#recycleWorker(pod, plan.workerLifeMs);
   }
 
+  #scheduleCronJob(host: Slot): void {
+    const { cronJob, work } = host.plan;
+    if (!cronJob) return;
+    const plan: AppPlan = {
+      ...host.plan,
+      responsesPerSecond: 0,
+      work: { ...work, jobsPerSecond: 0, disturbances: [] },
+      spotLifeMs: undefined,
+      workerLifeMs: undefined,
+    };
+    const run = (): void => {
+      this.#after(cronJob.periodMs, run);
+      if (!host.pod?.isRunning) return;
+      const slot: Slot = { plan, number: host.number };
+      this.#start(slot, host.pod.seen.instance);
+      this.#after(cronJob.lifeMs, () => slot.pod && this.#end(slot.pod, true));
+    };
+    this.#after(this.random.below(cronJob.periodMs), run);
+  }
+
   /** A worker sends its last counts and a goodbye. Its successor has no history, and no warm-up of its own. */
   #recycleWorker(pod: Pod, lifeMs: number): void {
     this.#whileRunning(pod, lifeMs * (0.5 + this.random.next()), () => {
@@ -166,6 +195,7 @@ export class Fleet {
       this.#pods.push({ ...pod, seen: departed, isRunning: false });
       pod.seen = { ...pod.seen, client: String(this.#startCount++), startedAt: now, roleSince: now, report: null };
       pod.traffic = pod.traffic.forkAt(now);
+      if (pod.isPending) this.#take(pod);
       this.#recycleWorker(pod, lifeMs);
     });
   }
@@ -221,6 +251,9 @@ export class Fleet {
         for (const slot of slots)
           this.#after(random.below(event.durationMs), () => this.#redeploy(slot, event.startsFirst));
         return;
+      case 'restart':
+        for (const slot of slots.slice(0, event.count)) this.#redeploy(slot, false);
+        return;
       case 'scale-out':
         for (let n = 0; n < event.count; n++) {
           const slot = { plan, number: slots.length };
@@ -260,6 +293,12 @@ export class Fleet {
     pod.seen.role = role;
     pod.seen.roleSince = this.now;
     if (!holds(role) || pod.tookAt <= this.now) return;
+    if (pod.slot.plan.readsAtStartup && pod.seen.startedAt < this.now) pod.isPending = true;
+    else this.#take(pod);
+  }
+
+  #take(pod: Pod): void {
+    pod.isPending = false;
     pod.tookAt = this.now;
     const damage = this.#damageOf(pod);
     if (damage) this.#inflict(pod, damage);
@@ -294,14 +333,14 @@ export class Fleet {
     traffic.countUntil(this.now, workload.ratesIn({ from, to: this.now, tookAt, damage }));
   }
 
-  #report({ seen, slot: { plan }, traffic }: Pod, at: number): void {
+  #report({ seen, slot: { plan }, traffic, isPending }: Pod, at: number): void {
     const { role, roleSince } = seen;
     if (!reports(role)) return;
     const { counters, signals } = traffic.report(roleSince, plan);
     seen.report = {
       role,
       status: role === 'holder' ? 'healthy' : 'starting',
-      isUsed: role === 'holder' && plan.reads,
+      isUsed: role === 'holder' && plan.reads && !isPending,
       reason: null,
       at,
       healthySince: roleSince,

@@ -35,6 +35,7 @@ export type Change = (typeof changes | typeof poolChanges)[number];
 
 export type AppEvent = { readonly at: number } & (
   | { readonly kind: 'redeploy'; readonly durationMs: number; readonly startsFirst: boolean }
+  | { readonly kind: 'restart'; readonly count: number }
   | { readonly kind: 'scale-out'; readonly count: number }
   | { readonly kind: 'scale-in'; readonly fraction: number; readonly saysGoodbye: boolean }
   | { readonly kind: 'incident'; readonly durationMs: number; readonly errorShare: number }
@@ -64,7 +65,11 @@ export interface AppPlan {
   /** The first `count` instances keep ending by themselves: a cron job or a crash loop. */
   readonly cycle: { readonly count: number; readonly lifeMs: number; readonly saysGoodbye: boolean } | undefined;
   /** Set if each instance is a supervisor that replaces its worker after about this time. */
-  readonly workerLifeMs?: number;
+  readonly workerLifeMs?: number | undefined;
+  /** Set if a process reads the config only when it starts, and so keeps that value. */
+  readonly readsAtStartup?: true;
+  /** A job that runs beside each instance, under its name. It reads the config, and the change does not harm it. */
+  readonly cronJob?: { readonly periodMs: number; readonly lifeMs: number } | undefined;
   readonly events: AppEvent[];
 }
 
@@ -143,6 +148,18 @@ export function drawPool(seed: number, change: Change): Scenario {
     hasAmbiguousEvent: false,
     leaderChangeAt: random.happens(0.2) ? random.below(rolloutMs) : Infinity,
     nodeDownAt: Infinity,
+  };
+}
+
+/** Makes an app read the config only at startup. Half of such apps have cron jobs, as `manage.py` commands are. */
+export function toStartupReader(app: AppPlan, random: Random): AppPlan {
+  const cronJob = { periodMs: logUniform(random, minute, 15 * minute), lifeMs: logUniform(random, 1_000, 45_000) };
+  return {
+    ...app,
+    client: 'sdk',
+    reads: true,
+    readsAtStartup: true,
+    cronJob: random.happens(0.5) ? cronJob : undefined,
   };
 }
 
