@@ -27,7 +27,17 @@ const orderedFolders = {
   'apps/server/src/delivery/change-health': ['rule', 'log', 'observation', 'api'],
   'apps/console/src': ['json', 'api', 'ui', 'editing', 'shell', 'screens'],
   'apps/console/src/editing': ['schema', 'document', 'publishing', 'secret-inputs', 'form', 'schema-table'],
-  'libs/client/src': ['common', 'options', 'values', 'http', 'signals', 'rollouts', 'change-health', 'connection'],
+  'libs/client/src': [
+    'common',
+    'options',
+    'values',
+    'http',
+    'signals',
+    'restarts',
+    'rollouts',
+    'change-health',
+    'connection',
+  ],
   'apps/cli/src/commands/gitops': ['directory', 'git', 'plan', 'merge-base', 'comparison', 'checks', 'pull', 'apply'],
 };
 

@@ -34,8 +34,7 @@ export function setUpSdk(): void {
       await advanceUntilSettled(driver.send({ command: 'close' }));
     } catch (error) {
       // A driver that has crashed or hangs must not fail the remaining tests.
-      driver.kill();
-      await startDriver();
+      await crashDriver();
       throw error;
     } finally {
       await Promise.all(nodes.map((node) => node.close()));
@@ -53,6 +52,12 @@ async function startDriver(): Promise<void> {
 
 export async function restartDriver(): Promise<void> {
   await driver.stop();
+  await startDriver();
+}
+
+/** Ends the driver without any chance to clean up, and starts another one. */
+export async function crashDriver(): Promise<void> {
+  driver.kill();
   await startDriver();
 }
 
@@ -158,6 +163,21 @@ export async function caughtUp(node: ScriptedNode): Promise<void> {
   node.index += 1;
   node.sendHeartbeat();
   await until(async (seen) => seen(await sdk.status()).index === node.index);
+}
+
+/** Advances the clock by whole seconds while the stream stays open. */
+export async function passSeconds(node: ScriptedNode, seconds: number): Promise<void> {
+  for (let remaining = seconds; remaining > 0; remaining -= 5) {
+    await advance(1_000 * Math.min(remaining, 5));
+    await caughtUp(node);
+  }
+}
+
+/** Ends the stream, and resolves once the client has handled the start of the next one. */
+export async function reconnect(node: ScriptedNode): Promise<void> {
+  node.endStreams();
+  await advanceUntil(() => node.streams.size > 0);
+  await caughtUp(node);
 }
 
 /** Returns the bodies that a node has received at `/v1/watch/ROUTE`. */

@@ -22,12 +22,14 @@ import { Nodes } from './http/nodes';
 import { onNormalExit } from './connection/normal-exit';
 import type { AnyConfigs, ConnectOptions, Settings } from './options/options';
 import { parseOptions } from './options/options';
+import { PendingRestarts } from './restarts/pending-restarts';
 import { ProcessSignals } from './signals/process-signals';
 import { ProjectReads } from './connection/project-reads';
 import { Outcomes } from './signals/outcomes';
 import { ReportSender } from './http/report-sender';
 import { SignalHistory } from './signals/signal-history';
 import type { SignalSource } from './signals/signal-source';
+import type { StoredChanges } from './values/config-store';
 import { Trials } from './rollouts/trials';
 import { WindowReports } from './change-health/window-reports';
 
@@ -90,6 +92,7 @@ class Session implements ConfigSession {
   readonly windows: WindowReports;
   readonly #candidates: CandidateFeed | undefined;
   readonly #health: HealthReports;
+  readonly #restarts: PendingRestarts;
   readonly #initialRead: InitialRead;
   readonly #defaultsCheck: DefaultsCheck;
   readonly #connection: Connection;
@@ -115,18 +118,19 @@ class Session implements ConfigSession {
     this.#defaultsCheck = new DefaultsCheck({ settings, values, requests, nodes, apiKey, clock });
     const backoff = new Backoff(random);
     const applied = (this.#applied = new AppliedIndex(values, settings.reportsApplied));
-    const reports = new AppliedReports(settings, requests, nodes, apiKey, runtime, applied, values.failures);
+    const restarts = (this.#restarts = new PendingRestarts(values.startupReads, clock));
+    const reports = new AppliedReports(settings, requests, nodes, apiKey, runtime, applied, values.failures, restarts);
     const trials = (this.trials = new Trials(values, warn));
     this.outcomes = new Outcomes(warn);
     const identity = { app: settings.app, instance: settings.instance, client: reports.clientId };
     const { listeners } = values;
     const sender = new ReportSender(identity, requests, nodes, apiKey);
-    this.#health = new HealthReports({ trials, listeners, applied, sender, clock });
+    this.#health = new HealthReports({ trials, listeners, applied, restarts, sender, clock });
     const isUsed = (key: string): boolean => values.isUsed(key) && (runtime.service?.hasReceived(key) ?? true);
-    this.windows = new WindowReports(isUsed, sender, clock, this.#shutdown.signal);
+    this.windows = new WindowReports(isUsed, restarts, sender, clock, this.#shutdown.signal);
     trials.onChange(() => this.#health.update());
     this.#candidates = settings.rollouts ? new CandidateFeed(trials, settings, clock) : undefined;
-    const healthFeed = settings.rollouts ? new HealthFeed(this.windows, reports) : undefined;
+    const healthFeed = settings.rollouts ? new HealthFeed(this.windows, reports, restarts) : undefined;
     const stream = new ChangeStream(requests, apiKey, values, clock, keys, reports, this.#candidates, healthFeed);
     const onPoll = (): void => reports.scheduleReport();
     // The cache file records the API key that it was written with. Rewrite it now, in case the process is killed before
@@ -171,15 +175,20 @@ class Session implements ConfigSession {
     const initialValues = await Promise.race([this.#initialRead.run(waitMs, waitController.signal), timedOut]);
     cancel();
     waitController.abort();
+    let missedChanges: StoredChanges | undefined;
     if (initialValues && (initialValues.isConfirmed || initialValues.index >= this.values.index))
-      this.values.initialize(initialValues);
+      missedChanges = this.values.initialize(initialValues);
     else this.#fallBack();
     this.settings.overrides?.check((key) => this.values.find(key)?.text);
     this.#startWatching();
-    if (!initialValues?.isConfirmed) return;
-    // A service that reads its configs only at startup must get the candidates and the warnings too.
-    const steps = Promise.all([this.#candidates?.firstStatement, this.#defaultsCheck.run(this.#shutdown.signal)]);
-    await this.#waitBriefly(steps, deadline - clock.now());
+    const steps: Promise<void>[] = [];
+    if (missedChanges) steps.push(this.#replayOnce(missedChanges));
+    if (initialValues?.isConfirmed) {
+      // A service that reads its configs only at startup must get the candidates and the warnings too.
+      if (this.#candidates) steps.push(this.#candidates.firstStatement);
+      steps.push(this.#defaultsCheck.run(this.#shutdown.signal));
+    }
+    if (steps.length > 0) await this.#waitBriefly(Promise.all(steps), deadline - clock.now());
   }
 
   confirm(key: string): Promise<void> {
@@ -231,6 +240,11 @@ class Session implements ConfigSession {
     });
   }
 
+  /** A listener may end the process. If the cache file still had the old values, every start would then end. */
+  async #replayOnce(missedChanges: StoredChanges): Promise<void> {
+    if (await this.#cache?.flush(this.values)) this.values.replay(missedChanges);
+  }
+
   #startWatching(): void {
     const { values } = this;
     if (values.source === 'live') this.#cache?.save(values);
@@ -241,6 +255,9 @@ class Session implements ConfigSession {
     });
     void this.#connection.run(this.#shutdown.signal);
     if (this.settings.rollouts) this.#countSignals();
+    // The agent's reads do not show when its service reads.
+    if (this.settings.rollouts && !this.runtime.service)
+      this.#restarts.start(() => this.#reports.scheduleReport(), this.#shutdown.signal);
     this.#removeExitHandlers = onNormalExit({
       onIdle: () => this.#cache?.flushIfScheduled(values),
       prepareGoodbye: () => (this.#needsGoodbyeAtExit() ? this.#reports.prepareLeaving() : []),
@@ -260,6 +277,7 @@ class Session implements ConfigSession {
     this.#shutdown.signal.addEventListener('abort', () => history.stop());
     this.#health.setSignalHistory(history);
     this.windows.setSignalHistory(history);
+    this.#restarts.setSignalHistory(history);
   }
 
   #measureProcess(): SignalSource | undefined {

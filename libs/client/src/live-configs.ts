@@ -87,7 +87,7 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
 
   /** Whether `get` has a value for the key. */
   has(key: Key<Configs>): boolean {
-    return this.#values.readPublished(key) !== undefined;
+    return this.#values.has(key);
   }
 
   /** The keys of all configs and defaults. */
@@ -100,9 +100,9 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
     return (this.#values.read(key) ?? this.#throwMissing(key)).text;
   }
 
-  /** Like `text`, but ignores candidates and local overrides. */
+  /** Like `text`, but ignores candidates and local overrides. It neither causes nor ends a pending restart. */
   publishedText(key: Key<Configs>): string {
-    return (this.#values.readPublished(key) ?? this.#throwMissing(key)).text;
+    return (this.#values.inspectPublished(key) ?? this.#throwMissing(key)).text;
   }
 
   /**

@@ -29,8 +29,8 @@ const rollout = (contents: object, fields: object = {}) => ({
 });
 const bodies = (path: string, from = node) =>
   from.requestsTo(`/v1/watch/${path}`).map(({ body }) => JSON.parse(body) as Record<string, unknown>);
-/** While the client measures its process every 200 ms, it also has a timer of one second for its samples. */
-const isWaitingToRetry = (): boolean => fixture.clock.countTimers(1_000) > fixture.clock.countTimers(200);
+/** A timer of one second checks for pending restarts. Another takes samples while the process is measured every 200 ms. */
+const isWaitingToRetry = (): boolean => fixture.clock.countTimers(1_000) > 1 + fixture.clock.countTimers(200);
 const reported = (fields: Record<string, unknown>, path = 'health', from = node) =>
   eventually(
     `a report with ${JSON.stringify(fields)}`,

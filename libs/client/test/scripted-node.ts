@@ -55,6 +55,8 @@ export class ScriptedNode {
   rollouts: string | null = null;
   /** The data of the `health` event, or null to act as a node that does not watch changes. */
   health: { readonly window: object | null } | null = null;
+  /** Whether the `health` event is that of cluster version 8. */
+  acceptsUnreadKeys = false;
   /** Returns the status code for a report. */
   reportStatus: (body: string) => number = () => 204;
   readonly requests: RecordedRequest[] = [];
@@ -229,7 +231,8 @@ export class ScriptedNode {
   }
 
   #health(): string {
-    return `event: health\ndata: ${JSON.stringify(this.health)}\n\n`;
+    const event = { ...this.health, ...(this.acceptsUnreadKeys && { acceptsUnreadKeys: true }) };
+    return `event: health\ndata: ${JSON.stringify(event)}\n\n`;
   }
 
   #candidates(): string {

@@ -7,6 +7,7 @@ import { SimulatedClock } from './simulated-clock';
 const offer: RolloutOffer = {
   id: 'r',
   attempt: 1,
+  isHalted: false,
   reportMs: 5_000,
   texts: new Map(),
   counters: { warmUpMs: 30_000, beforeMs: 600_000 },

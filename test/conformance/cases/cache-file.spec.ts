@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, linkSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import type { Options } from '../protocol';
-import { advanceUntil, connectDuringOutage, now, pathOf, sdk, startNode, writeFile } from '../scenario';
+import { advanceUntil, connectDuringOutage, crashDriver, now, pathOf, sdk, startNode, writeFile } from '../scenario';
 
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex');
 const contains = (file: string, text: string): boolean => existsSync(file) && readFileSync(file, 'utf8').includes(text);
@@ -114,6 +114,21 @@ it('is replaced atomically after a change', async () => {
   node.change({ app: 'second' });
   await advanceUntil(() => contains(cacheFile, 'second'));
   expect(contains(pathOf('open-in-a-reader'), 'first')).toBe(true);
+});
+
+// An SDK need not replay the changes that were made while the service was down.
+it('causes a replay at most once, even if the listener ends the process', async () => {
+  const node = await startNode({ app: 'served' });
+  const cacheFile = writeFile('cache', cacheText());
+  await sdk.connect({ cacheFile });
+  await sdk.listen('app');
+  await sdk.calls(0);
+  await crashDriver();
+
+  await sdk.connect({ cacheFile });
+  await sdk.listen('app');
+  node.change({ app: 'last' });
+  expect(await sdk.calls(1)).toEqual([{ key: 'app', before: 'served', after: 'last' }]);
 });
 
 it('is written once a disk fault ends, even if no config changes', async () => {

@@ -1,9 +1,10 @@
 import type { ScriptedNode } from '../../../libs/client/test/scripted-node';
 import {
-  advance,
   advanceUntil,
   caughtUp,
   now,
+  passSeconds,
+  reconnect,
   reported,
   reportsTo,
   sdk,
@@ -46,20 +47,6 @@ async function offerCandidate(key: string, content: unknown): Promise<void> {
   await caughtUp(node);
 }
 
-/** Advances the clock by whole seconds while the stream stays open. */
-async function pass(seconds: number): Promise<void> {
-  for (let remaining = seconds; remaining > 0; remaining -= 5) {
-    await advance(1_000 * Math.min(remaining, 5));
-    await caughtUp(node);
-  }
-}
-
-async function reconnect(): Promise<void> {
-  node.endStreams();
-  await advanceUntil(() => node.streams.size > 0);
-  await caughtUp(node);
-}
-
 it.each([
   ['by default', () => ({}), '1'],
   ['unless rollouts are off', () => ({ rollouts: false }), undefined],
@@ -73,7 +60,7 @@ it.each([
 describe('a window report', () => {
   it('is sent immediately for a new window, then at the interval, however often the window changes', async () => {
     await sdk.connect();
-    await pass(3);
+    await passSeconds(node, 3);
     expect(windowReports()).toEqual([]);
     await offerWindow(aWindow({ reportMs: 20_000 }));
     const first = await reported(node, 'counters', { window: windowId, change: changeIndex }, 0);
@@ -127,7 +114,7 @@ describe('a window report', () => {
       'a new stream states no window',
       () => {
         node.health = null;
-        return reconnect();
+        return reconnect(node);
       },
     ],
   ])('is no longer sent once %s', async (_, end) => {
@@ -137,7 +124,7 @@ describe('a window report', () => {
     await reported(node, 'counters', {});
     await end();
     const endedAfterMs = now() - startedAt;
-    await pass(30);
+    await passSeconds(node, 30);
     await sdk.close();
     // A report that was already due may be built after the clock's next step.
     expect(windowReports().filter(({ uptimeMs }) => Number(uptimeMs) > endedAfterMs).length).toBeLessThan(2);
@@ -167,7 +154,7 @@ describe('the counters of a window', () => {
   async function work(seconds: number): Promise<void> {
     for (let second = 0; second < seconds; second++) {
       await sdk.record('jobs', true, 2 ** second);
-      await pass(1);
+      await passSeconds(node, 1);
     }
   }
 
@@ -182,13 +169,13 @@ describe('the counters of a window', () => {
     expect(first.counters).toMatchObject({ before, recent, since: { seconds: 3, ...jobs(32 + 64 + 128) } });
 
     await sdk.record('jobs', false, 5);
-    await pass(1);
+    await passSeconds(node, 1);
     await offerWindow(null);
     await offerWindow(aWindow({ counters, change: { index: 2, ageMs: 0 } }));
     const expected = { before, recent: jobs(128 + 5, 5), since: jobs(32 + 64 + 128 + 5, 5) };
     expect((await reported(node, 'counters', { change: 2 }, 1_000)).counters).toMatchObject(expected);
 
-    await reconnect();
+    await reconnect(node);
     const count = windowReports().length;
     expect((await advanceUntil(() => windowReports()[count], 1_000)).counters).toMatchObject(expected);
   });
@@ -211,7 +198,7 @@ describe('the counters of a window', () => {
     await offerWindow(aWindow({ ageMs: 60_000, change: { index: 1, ageMs: 60_000 }, reportMs: 620_000 }));
     const expected = { before: { seconds: 0 }, recent: { seconds: 0 }, since: jobs(1 + 2) };
     expect((await reported(node, 'counters', {}, 0)).counters).toMatchObject(expected);
-    await pass(620);
+    await passSeconds(node, 620);
     expect((await advanceUntil(() => windowReports()[1], 5_000)).counters).toMatchObject(expected);
   });
 });
@@ -281,10 +268,10 @@ describe('a failure of a published value', () => {
     await failListener();
     expect(await reported(node, 'applied', { index: node.index })).not.toHaveProperty('failures');
     node.health = { window: null };
-    await reconnect();
+    await reconnect(node);
     await reported(node, 'applied', { failures });
     node.health = null;
-    await reconnect();
+    await reconnect(node);
     expect(await goodbye()).not.toHaveProperty('failures');
   });
 

@@ -39,7 +39,7 @@ async function connect(options: Options, env: Variables): Promise<void> {
 function bind(key: string): void {
   const configs = requireClient();
   const parsePublished = (): void => {
-    if (configs.has(key) && configs.publishedText(key) === '"invalid"') configs.reportInvalid(key);
+    if (configs.keys().includes(key) && configs.publishedText(key) === '"invalid"') configs.reportInvalid(key);
   };
   configs.validate(key, (value) => value !== 'invalid');
   configs.on(parsePublished, { passive: true });

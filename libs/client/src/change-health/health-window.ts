@@ -10,13 +10,19 @@ export interface HealthWindow {
   readonly counters: { readonly warmUpMs: number; readonly beforeMs: number; readonly recentMs: number };
 }
 
-/** Parses the data of a `health` event. Returns undefined if there is nothing to report, and throws if it is invalid. */
-export function parseWindow(text: string): HealthWindow | undefined {
-  const { window: offered } = JSON.parse(text) as { readonly window: HealthWindow | null };
-  if (offered === null) return undefined;
-  const { id, ageMs, change, keys, reportMs, counters } = offered;
+export interface HealthEvent {
+  /** Null if there is nothing to report. */
+  readonly window: HealthWindow | null;
+  readonly acceptsUnreadKeys?: boolean;
+}
+
+/** Parses the data of a `health` event, and throws if it is invalid. */
+export function parseHealthEvent(text: string): HealthEvent {
+  const event = JSON.parse(text) as HealthEvent;
+  if (event.window === null) return event;
+  const { id, ageMs, change, keys, reportMs, counters } = event.window;
   const numbers = [id, ageMs, change.index, change.ageMs, counters.warmUpMs, counters.beforeMs, counters.recentMs];
   const isValid = numbers.every(Number.isFinite) && reportMs > 0 && Array.isArray(keys);
   if (!isValid) throw new SyntaxError('not a health window');
-  return offered;
+  return event;
 }

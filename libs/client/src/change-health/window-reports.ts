@@ -1,5 +1,6 @@
 import type { Clock } from '../common/clock';
 import type { HealthWindow } from './health-window';
+import type { PendingRestarts } from '../restarts/pending-restarts';
 import type { ReportSender } from '../http/report-sender';
 import type { SignalHistory } from '../signals/signal-history';
 import { WindowCounters } from './window-counters';
@@ -25,6 +26,7 @@ export class WindowReports {
 
   constructor(
     private readonly isUsed: (key: string) => boolean,
+    private readonly restarts: PendingRestarts,
     private readonly sender: ReportSender,
     private readonly clock: Clock,
     private readonly signal: AbortSignal,
@@ -95,6 +97,7 @@ export class WindowReports {
       change: offered.change.index,
       uptimeMs: Math.floor(this.clock.now() - this.#startedAt),
       used: offered.keys.filter(this.isUsed),
+      ...this.restarts.forWindowReport(offered.keys),
       counters: counters?.describe(),
     };
   }

@@ -7,7 +7,7 @@ const unparsed = Symbol('unparsed');
 export class ConfigValue {
   #text: string | undefined;
   #value: unknown = unparsed;
-  /** Set once its key is recorded as read, so that further reads cost no extra lookup. */
+  /** Set while another read of this value would record nothing new, so that it costs no extra lookup. */
   wasRead = false;
 
   /** `version` is null for a default. */

@@ -6,6 +6,7 @@ import type { Failures } from '../values/failures';
 import type { NodeRequest, NodeRequests, RequestContent } from '../http/node-requests';
 import { hasNodeStatus, NodeResponseError } from '../http/node-requests';
 import type { Nodes } from '../http/nodes';
+import type { PendingRestarts } from '../restarts/pending-restarts';
 import type { Settings } from '../options/options';
 import type { PlainRequest } from '../http/outgoing-request';
 import { toReportText } from '../common/report-text';
@@ -16,7 +17,7 @@ const requestTimeoutMs = 5_000;
 const [leaveTimeoutMs, maxLeaveAttempts] = [1_500, 3];
 const maxProblemLength = 200;
 
-/** Reports this client's identity, applied index and failures to the cluster. */
+/** Reports this client's identity, applied index, failures and pending restarts to the cluster. */
 export class AppliedReports {
   readonly clientId: string = randomBytes(8).toString('hex');
   readonly #abort = new AbortController();
@@ -33,6 +34,7 @@ export class AppliedReports {
     private readonly runtime: { readonly clock: Clock; readonly random: () => number },
     private readonly applied: AppliedIndex,
     private readonly failures: Failures,
+    private readonly restarts: PendingRestarts,
   ) {
     failures.onChange(() => {
       if (this.#sendsFailures) this.scheduleReport();
@@ -147,6 +149,7 @@ export class AppliedReports {
       client: this.clientId,
       index: this.applied.value,
       ...(failures.length > 0 && { failures }),
+      ...this.restarts.forAppliedReport(),
       ...extraFields,
     };
     return { method: 'POST', path: '/v1/watch/applied', body: JSON.stringify(report) };

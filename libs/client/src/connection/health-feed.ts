@@ -1,5 +1,6 @@
 import type { AppliedReports } from './applied-reports';
-import { parseWindow } from '../change-health/health-window';
+import { parseHealthEvent } from '../change-health/health-window';
+import type { PendingRestarts } from '../restarts/pending-restarts';
 import type { WindowReports } from '../change-health/window-reports';
 
 /** Passes the `health` events of the current stream on to the reports. */
@@ -9,6 +10,7 @@ export class HealthFeed {
   constructor(
     private readonly windows: WindowReports,
     private readonly applied: AppliedReports,
+    private readonly restarts: PendingRestarts,
   ) {}
 
   onStreamOpened(): void {
@@ -17,14 +19,19 @@ export class HealthFeed {
   }
 
   onHealth(data: string): void {
-    this.windows.offer(parseWindow(data));
-    if (!this.#hasStreamStated) this.applied.enableFailures();
+    const event = parseHealthEvent(data);
+    this.restarts.isAccepted = event.acceptsUnreadKeys === true;
+    this.windows.offer(event.window ?? undefined);
+    if (this.#hasStreamStated) return;
     this.#hasStreamStated = true;
+    this.applied.enableFailures();
+    if (this.restarts.hasUnreadKeys) this.applied.scheduleReport();
   }
 
   onHeartbeat(ageMs: number): void {
     // A node that watches changes states the window before its first heartbeat.
-    if (this.#hasStreamStated) this.windows.confirm(ageMs);
-    else this.windows.offer(undefined);
+    if (this.#hasStreamStated) return this.windows.confirm(ageMs);
+    this.restarts.isAccepted = false;
+    this.windows.offer(undefined);
   }
 }

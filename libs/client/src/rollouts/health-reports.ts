@@ -1,6 +1,7 @@
 import type { AppliedIndex } from '../values/applied-index';
 import type { Clock } from '../common/clock';
 import type { Listeners } from '../values/listeners';
+import type { PendingRestarts } from '../restarts/pending-restarts';
 import type { ReportSender } from '../http/report-sender';
 import { toReportText } from '../common/report-text';
 import type { SignalHistory } from '../signals/signal-history';
@@ -12,6 +13,7 @@ export interface HealthReportDependencies {
   readonly trials: Trials;
   readonly listeners: Listeners;
   readonly applied: AppliedIndex;
+  readonly restarts: PendingRestarts;
   readonly sender: ReportSender;
   readonly clock: Clock;
 }
@@ -176,6 +178,8 @@ export class HealthReports {
       healthyMs: end ? 0 : Math.floor(now - (state.healthySince ?? now)),
       ...(end && { reason: toReportText(end.reason, maxReasonLength) }),
       ...state.counters?.describe(offer),
+      // The offer of a halted rollout has no candidates, so it does not say which configs matter.
+      ...this.deps.restarts.forRolloutReport((key) => offer.isHalted || offer.texts.has(key)),
     };
   }
 }

@@ -20,6 +20,8 @@ export interface RolloutOffer {
   readonly id: string;
   /** Differs when a halted rollout is started again. */
   readonly attempt: number;
+  /** After a halt, former holders report whether they recover. */
+  readonly isHalted: boolean;
   /** The interval between health reports, or null if this instance only reports a rejection. */
   readonly reportMs: number | null;
   /** The periods to count, from cluster version 6. */
@@ -42,6 +44,7 @@ interface CandidatesEvent {
     readonly id: string;
     readonly attempt: number;
     readonly everyone: boolean;
+    readonly halted?: boolean;
     readonly cuts: readonly { readonly app: string; readonly cut: number; readonly reportCut: number | null }[];
     readonly reportMs: number;
     readonly counters?: CounterWindows;
@@ -64,13 +67,13 @@ export function parseOffers(text: string, name: InstanceName): RolloutOffers {
   const { index, rollouts } = JSON.parse(text) as CandidatesEvent;
   if (!Number.isSafeInteger(index)) throw new SyntaxError('not a log index');
   const ranges = [...jsonItems(text, findField(text, 0, 'rollouts').start)];
-  const offers = rollouts.flatMap(({ id, attempt, everyone, cuts, reportMs, counters, signals }, n) => {
+  const offers = rollouts.flatMap(({ id, attempt, everyone, halted = false, cuts, reportMs, counters, signals }, n) => {
     const rank = rankOf(id, name);
     const { cut = -1, reportCut = null } = cuts.find(({ app }) => app === name.app) ?? {};
     if (!everyone && rank > cut) return [];
     const texts = parseTexts(text, ranges[n]?.start ?? 0);
     const isReporter = reportCut === null || rank <= reportCut;
-    return { id, attempt, texts, counters, signals, reportMs: isReporter ? reportMs : null };
+    return { id, attempt, isHalted: halted, texts, counters, signals, reportMs: isReporter ? reportMs : null };
   });
   return { index, offers };
 }

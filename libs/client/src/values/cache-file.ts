@@ -35,7 +35,7 @@ export class CacheFile {
   #cancelScheduledWrite: (() => void) | undefined;
   #cancelRetry: (() => void) | undefined;
   #isFailing = false;
-  #writing: Promise<void> = Promise.resolve();
+  #writing: Promise<boolean> = Promise.resolve(false);
   #hasRemovedLeftovers = false;
 
   constructor(
@@ -59,37 +59,40 @@ export class CacheFile {
 
   /** Schedules a write, so that changes in quick succession are written together. */
   save(values: LiveValues): void {
-    this.#cancelScheduledWrite ??= this.clock.after(writeDelayMs, () => void this.#flush(values));
+    this.#cancelScheduledWrite ??= this.clock.after(writeDelayMs, () => void this.flush(values));
   }
 
   /** Starts a scheduled write now, because its timer does not keep the process alive. */
   flushIfScheduled(values: LiveValues): void {
-    if (this.#cancelScheduledWrite) void this.#flush(values);
+    if (this.#cancelScheduledWrite) void this.flush(values);
   }
 
   /** Writes the values one last time. A failure is logged as a warning. */
   async close(values: LiveValues): Promise<void> {
-    await this.#flush(values);
+    await this.flush(values);
     this.#cancelRetry?.();
   }
 
-  #flush(values: LiveValues): Promise<void> {
+  /** Writes the values now, and resolves with whether the file has them. */
+  flush(values: LiveValues): Promise<boolean> {
     this.#cancelScheduledWrite?.();
     this.#cancelScheduledWrite = undefined;
     this.#writing = this.#writing.then(() => this.#writeOrRetryLater(values));
     return this.#writing;
   }
 
-  async #writeOrRetryLater(values: LiveValues): Promise<void> {
+  async #writeOrRetryLater(values: LiveValues): Promise<boolean> {
     this.#cancelRetry?.();
     try {
-      await this.#write(values);
+      const isWritten = await this.#write(values);
       this.#isFailing = false;
+      return isWritten;
     } catch (error) {
       // A retry is not a scheduled write, or `flushIfScheduled` would keep a finished process alive on a full disk.
-      this.#cancelRetry = this.clock.after(retryDelayMs, () => void this.#flush(values));
+      this.#cancelRetry = this.clock.after(retryDelayMs, () => void this.flush(values));
       if (!this.#isFailing) this.warn(`Cannot write the cache file ${this.path}: ${messageOf(error)}`);
       this.#isFailing = true;
+      return false;
     }
   }
 
@@ -114,12 +117,12 @@ export class CacheFile {
     return { index, configs, ageMs, project: await this.apiKey.project() };
   }
 
-  async #write(values: LiveValues): Promise<void> {
+  async #write(values: LiveValues): Promise<boolean> {
     const [apiKey, project] = [await this.apiKey.hash(), await this.apiKey.project()];
     // Do not cache defaults, or values that were read with another project's key.
-    if (values.project !== project) return;
+    if (values.project !== project) return false;
     // The next start would mistake a partial state for a complete one.
-    if (values.unavailable.length > 0) return;
+    if (values.unavailable.length > 0) return false;
     const items = [...values.configs].map(
       ([key, { version, text }]) => `{"key":${JSON.stringify(key)},"version":${version},"content":${text}}`,
     );
@@ -130,6 +133,7 @@ export class CacheFile {
     await replaceFile(this.path, `${JSON.stringify(header)}\n${body}`);
     if (!this.#hasRemovedLeftovers) await removeLeftovers(this.path, this.clock.date() - abandonedAfterMs);
     this.#hasRemovedLeftovers = true;
+    return true;
   }
 }
 

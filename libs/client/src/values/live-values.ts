@@ -7,6 +7,7 @@ import { Listeners } from './listeners';
 import type { Overrides } from '../options/overrides';
 import { ReadKeys } from './read-keys';
 import type { ReceivedConfig } from './received-config';
+import { StartupReads } from './startup-reads';
 
 /** Where the values come from: a node, the cache file, or the defaults. */
 export type Source = 'live' | 'cache' | 'defaults';
@@ -44,6 +45,10 @@ export class LiveValues {
   readonly #store: ConfigStore;
   readonly listeners: Listeners;
   readonly failures: Failures = new Failures();
+  readonly startupReads: StartupReads = new StartupReads({
+    current: (key) => this.#candidates?.get(key)?.value ?? this.#store.get(key),
+    hasListener: (key) => this.listeners.uses(key),
+  });
   readonly #readKeys = new ReadKeys();
   /** The monotonic time at which the values were last known to be current. */
   #currentAt = -Infinity;
@@ -111,11 +116,25 @@ export class LiveValues {
     return this.#store.get(key);
   }
 
-  /** Like `find`, but counts as using the config. */
-  readPublished(key: string): ConfigValue | undefined {
+  /** Like `find`, but counts as using the config. It does not show which text the service runs with. */
+  inspectPublished(key: string): ConfigValue | undefined {
     const value = this.#store.get(key);
-    this.#recordRead(key, value);
+    if (!value?.wasRead) this.#readKeys.add(key, value !== undefined);
     return value;
+  }
+
+  /** Returns the published value for the service to use. While there is a candidate, the service runs with that. */
+  readPublished(key: string): ConfigValue | undefined {
+    const value = this.inspectPublished(key);
+    if (!this.isCandidate(key)) this.#recordRead(key, value);
+    return value;
+  }
+
+  /** Learning that a config is missing, or no longer missing, counts as reading it. */
+  has(key: string): boolean {
+    const value = this.inspectPublished(key);
+    if (value === undefined || this.startupReads.wasMissing(key)) this.#recordRead(key, value);
+    return value !== undefined;
   }
 
   /** Whether the service has ever read this config, or listens to it. */
@@ -133,10 +152,11 @@ export class LiveValues {
 
   #readAndRecord(key: string): ConfigValue | undefined {
     const candidate = this.#candidates?.get(key);
-    if (candidate === undefined) return this.#override(key, this.readPublished(key));
-    this.#recordRead(key, candidate.value);
+    const value = candidate?.value ?? this.#store.get(key);
+    this.#recordRead(key, value);
+    if (candidate === undefined) return this.#override(key, value);
     candidate.onRead();
-    return candidate.value;
+    return value;
   }
 
   /** False once the candidate is published, even if the node has not withdrawn it yet. */
@@ -170,14 +190,15 @@ export class LiveValues {
     this.#currentAt = this.clock.now() - ageMs;
   }
 
-  /**
-   * Applies the first snapshot from a node. Its differences from the cached values are kept and replayed to listeners
-   * that are added later.
-   */
-  initialize(snapshot: ProjectValues): void {
+  /** Applies the first snapshot from a node. Returns its differences from the cached values, if there are any. */
+  initialize(snapshot: ProjectValues): StoredChanges | undefined {
     const wasCached = this.#source === 'cache';
     const changes = this.#replace(snapshot);
-    if (!wasCached || changes.changes.length === 0) return;
+    return wasCached && changes.changes.length > 0 ? changes : undefined;
+  }
+
+  /** Replays the changes that were made while the process was not running to listeners that are added from now on. */
+  replay(changes: StoredChanges): void {
     this.listeners.setMissedChanges(this.#overrideChanges(changes));
     this.clock.after(replayWindowMs, () => this.listeners.setMissedChanges(undefined));
   }
@@ -244,8 +265,9 @@ export class LiveValues {
 
   #recordRead(key: string, value: ConfigValue | undefined): void {
     if (value?.wasRead) return;
-    if (value) value.wasRead = true;
     this.#readKeys.add(key, value !== undefined);
+    // This shares the limit on missing keys.
+    if (this.#readKeys.has(key)) this.startupReads.record(key, value);
   }
 
   #current(key: string): ConfigValue | undefined {

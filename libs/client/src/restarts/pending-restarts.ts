@@ -1,0 +1,123 @@
+import type { Clock } from '../common/clock';
+import { isMeasured } from '../signals/signal-history';
+import type { Counters, SignalHistory } from '../signals/signal-history';
+import type { StartupReads } from '../values/startup-reads';
+
+interface UnreadKeys {
+  readonly unreadKeys?: readonly string[];
+}
+
+const startupMs = 60_000;
+/** A service that has just started and reads on every request gets this long for its next request. */
+const minPendingMs = 3_000;
+const checkIntervalMs = 1_000;
+/** Repeating the report keeps the baseline recent. */
+const repeatIntervalMs = 300_000;
+const [baselineMs, warmUpMs] = [600_000, 30_000];
+const [maxKeys, maxKeyBytes] = [200, 8_192];
+
+/** Provides the fields with which each kind of report names the configs that wait for a restart. */
+export class PendingRestarts {
+  /** Whether the latest `health` event allowed these fields. Older nodes reject them. */
+  isAccepted = false;
+  readonly #startedAt: number;
+  #isStarted = false;
+  #history: SignalHistory | undefined;
+  #pendingSince: ReadonlyMap<string, number> = new Map();
+  /** The list in the latest applied report. */
+  #reported: { readonly keys: readonly string[]; readonly at: number } = { keys: [], at: -Infinity };
+  #cancelCheck: () => void = () => undefined;
+
+  constructor(
+    private readonly reads: StartupReads,
+    private readonly clock: Clock,
+  ) {
+    this.#startedAt = clock.now();
+  }
+
+  /** Calls `requestReport` whenever an applied report is due. Until it is started, all fields are omitted. */
+  start(requestReport: () => void, signal: AbortSignal): void {
+    this.#isStarted = true;
+    const startupEndsInMs = this.#startedAt + startupMs - this.clock.now();
+    // If `connect` took longer than a minute, the service still needs time to read its configs.
+    const cancel = this.clock.after(startupEndsInMs > 0 ? startupEndsInMs : startupMs, () => this.reads.endStartup());
+    this.#check(requestReport);
+    signal.addEventListener('abort', () => {
+      cancel();
+      this.#cancelCheck();
+    });
+  }
+
+  setSignalHistory(history: SignalHistory): void {
+    this.#history = history;
+  }
+
+  /** Whether the node of a new stream needs a report to learn the list. */
+  get hasUnreadKeys(): boolean {
+    return this.#findUnreadKeys().length > 0;
+  }
+
+  /** Call it only for a report that will be sent, because the next one is due when the list differs from this one. */
+  forAppliedReport(): UnreadKeys & { readonly baseline?: Counters | undefined } {
+    const unreadKeys = this.#findUnreadKeys();
+    this.#reported = { keys: unreadKeys, at: this.clock.now() };
+    return unreadKeys.length > 0 ? { unreadKeys, baseline: this.#countBaseline() } : {};
+  }
+
+  forWindowReport(keys: readonly string[]): UnreadKeys & { readonly startupKeys?: readonly string[] } {
+    if (!this.#sendsFields) return {};
+    const startupKeys = keys.filter((key) => this.reads.isStartupConfig(key)).sort();
+    const unreadKeys = startupKeys.filter((key) => this.reads.isPending(key));
+    return {
+      ...(unreadKeys.length > 0 && { unreadKeys }),
+      ...(startupKeys.length > 0 && this.reads.hasStartupEnded && { startupKeys }),
+    };
+  }
+
+  forRolloutReport(isRelevant: (key: string) => boolean): UnreadKeys {
+    if (!this.#sendsFields) return {};
+    const unreadKeys = limitKeys(this.reads.pendingKeys.filter(isRelevant));
+    return unreadKeys.length > 0 ? { unreadKeys } : {};
+  }
+
+  get #sendsFields(): boolean {
+    return this.#isStarted && this.isAccepted;
+  }
+
+  /** Polling keeps this work out of reads, and also notices a listener that was removed. */
+  #check(requestReport: () => void): void {
+    const now = this.clock.now();
+    const previous = this.#pendingSince;
+    this.#pendingSince = new Map(this.reads.pendingKeys.map((key) => [key, previous.get(key) ?? now]));
+    const keys = this.#findUnreadKeys();
+    const hasChanged = keys.join() !== this.#reported.keys.join();
+    const isRepeatDue = keys.length > 0 && now - this.#reported.at >= repeatIntervalMs;
+    if (hasChanged || isRepeatDue) requestReport();
+    this.#cancelCheck = this.clock.after(checkIntervalMs, () => this.#check(requestReport));
+  }
+
+  #findUnreadKeys(): readonly string[] {
+    if (!this.#sendsFields) return [];
+    const pendingBy = this.clock.now() - minPendingMs;
+    const keys = [...this.#pendingSince].filter(([, since]) => since <= pendingBy).map(([key]) => key);
+    return limitKeys(keys.filter((key) => this.reads.isPending(key)));
+  }
+
+  #countBaseline(): Counters | undefined {
+    const now = this.#history?.sampleNow();
+    if (!now || !isMeasured(now)) return undefined;
+    return this.#history?.countSince(Math.max(this.#startedAt + warmUpMs, now.at - baselineMs), now);
+  }
+}
+
+/** Returns the first keys that fit into a report. Keys are ASCII, so their length is their size. */
+function limitKeys(keys: readonly string[]): readonly string[] {
+  const fitting: string[] = [];
+  let bytes = 0;
+  for (const key of keys.slice(0, maxKeys)) {
+    bytes += key.length;
+    if (bytes > maxKeyBytes) break;
+    fitting.push(key);
+  }
+  return fitting;
+}
