@@ -133,13 +133,15 @@ func (c *Client) Status() Status {
 	return status
 }
 
-// Handler counts the responses of next, so that a change that harms them is noticed. Make it the outermost handler.
-// A panic counts as a failure and is passed on. If next is nil, [http.DefaultServeMux] is used.
+// Handler counts the responses of next, so that a change that harms them is noticed. Make it the outermost handler,
+// except for h2c.NewHandler. A panic counts as a failure and is passed on. If next is nil, [http.DefaultServeMux] is used.
 func (c *Client) Handler(next http.Handler) http.Handler {
 	if next == nil {
 		next = http.DefaultServeMux
 	}
-	return c.meter.Handler(next)
+	return c.meter.Handler(next, func() {
+		c.warnOnce("h2c", "Handler cannot count the HTTP/2 requests of an h2c handler inside it. Use h2c.NewHandler(c.Handler(mux), server)")
+	})
 }
 
 // Transport counts the calls sent through base, or through [http.DefaultTransport] if base is nil.
@@ -153,12 +155,15 @@ func (c *Client) Transport(base http.RoundTripper) http.RoundTripper {
 // Record counts work that has no HTTP status, such as a job. Call it for successes too, with a nil error.
 // The error's text is never sent. A client counts at most 10 names, and ignores others with a warning.
 func (c *Client) Record(name string, err error) {
-	problem := c.meter.Record(name, err != nil)
-	if problem == nil {
-		return
+	if problem := c.meter.Record(name, err != nil); problem != nil {
+		c.warnOnce(problem.Error(), "Ignoring a call of Record", "name", name, "error", problem)
 	}
-	if _, wasWarned := c.warned.LoadOrStore(problem.Error(), true); !wasWarned {
-		c.warn("Ignoring a call of Record", "name", name, "error", problem)
+}
+
+// warnOnce logs only the first warning about each subject.
+func (c *Client) warnOnce(subject, message string, attributes ...any) {
+	if _, wasWarned := c.warned.LoadOrStore(subject, true); !wasWarned {
+		c.warn(message, attributes...)
 	}
 }
 

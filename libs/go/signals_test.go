@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -61,6 +62,7 @@ func TestHandlerCountsEachRequestOnce(t *testing.T) {
 		"gRPC error":          {grpc, func(e exchange) { e.Flush(); e.Header().Set("Grpc-Status", "13") }, failed},
 		"gRPC refusal":        {grpc, func(e exchange) { e.Header().Set("Trailer:Grpc-Status", "5") }, refused},
 		"gRPC deadline":       {grpc, func(e exchange) { e.Flush(); e.wait(2 * time.Second); e.leave() }, failed},
+		"ignored upgrade":     {http.Header{"Upgrade": {"h2c"}}, func(e exchange) { e.WriteHeader(500) }, failed},
 		"scrape":              {http.Header{"User-Agent": {"Prometheus/3"}}, func(exchange) {}, ignored},
 	}
 	for name, test := range tests {
@@ -76,6 +78,14 @@ func TestHandlerCountsEachRequestOnce(t *testing.T) {
 			expectEqual(t, summarize(counts()), test.want)
 		})
 	}
+}
+
+func TestHandlerWithoutRequestsReportsNoWork(t *testing.T) {
+	c, clk, counts := measuredClient(t)
+	c.Handler(http.NotFoundHandler())
+	clk.advance(time.Minute)
+	expectEqual(t, summarize(counts()), ignored)
+	expectEqual(t, counts().Probes, nil)
 }
 
 func TestFailedProbeCountsForTenSeconds(t *testing.T) {
@@ -128,6 +138,154 @@ func TestHandlerKeepsOptionalMethodsWorking(t *testing.T) {
 			response.Body.Close()
 			eventually(t, "the request is counted", func() bool { return counts().Responses.All > 0 })
 			expectEqual(t, summarize(counts()), good)
+		})
+	}
+}
+
+// forEachProtocol runs a test with a function that starts a server for HTTP/1.1, and then with one for HTTP/2.
+func forEachProtocol(t *testing.T, test func(t *testing.T, start func(*http.Server) (*http.Client, string))) {
+	for name, isHTTP2 := range map[string]bool{"HTTP1": false, "HTTP2": true} {
+		t.Run(name, func(t *testing.T) {
+			protocols := &http.Protocols{}
+			protocols.SetHTTP1(!isHTTP2)
+			protocols.SetUnencryptedHTTP2(isHTTP2)
+			test(t, func(config *http.Server) (*http.Client, string) {
+				server := httptest.NewUnstartedServer(nil)
+				server.Config, config.Protocols = config, protocols
+				server.Start()
+				t.Cleanup(server.Close)
+				return &http.Client{Transport: &http.Transport{Protocols: protocols}}, server.URL
+			})
+		})
+	}
+}
+
+func fetch(client *http.Client, url string) (string, error) {
+	response, err := client.Get(url)
+	if err != nil {
+		return "", err
+	}
+	defer response.Body.Close()
+	body, err := io.ReadAll(response.Body)
+	return string(body), err
+}
+
+func TestResponseAfterTheWriteTimeoutFails(t *testing.T) {
+	forEachProtocol(t, func(t *testing.T, start func(*http.Server) (*http.Client, string)) {
+		const timeout = 20 * time.Millisecond
+		c, clk, counts := measuredClient(t)
+		client, url := start(&http.Server{
+			WriteTimeout: timeout,
+			Handler: c.Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				if r.ProtoMajor == 2 {
+					<-r.Context().Done()
+				}
+				time.Sleep(timeout)
+				clk.advance(timeout)
+				io.WriteString(w, "late")
+			})),
+		})
+		_, err := fetch(client, url)
+		expectEqual(t, err != nil, true)
+		eventually(t, "the request is counted", func() bool { return counts().Responses.All > 0 })
+		expectEqual(t, summarize(counts()), failed)
+	})
+}
+
+func TestWriteDeadlineFailsOnlyLateWrites(t *testing.T) {
+	extend := func(e exchange, deadline time.Time) {
+		http.NewResponseController(e.ResponseWriter).SetWriteDeadline(deadline)
+	}
+	slow := "1 counted, 0 failed, 0 refused, 6000 ms"
+	tests := map[string]struct {
+		serve func(e exchange, start time.Time)
+		want  string
+	}{
+		"in time":        {func(e exchange, _ time.Time) { e.Write(nil) }, good},
+		"buffered body":  {func(e exchange, _ time.Time) { e.Write(nil); e.wait(6 * time.Second) }, failed},
+		"late rest":      {func(e exchange, _ time.Time) { e.Flush(); e.wait(6 * time.Second); e.Write(nil) }, failed},
+		"sent in time":   {func(e exchange, _ time.Time) { e.Flush(); e.wait(6 * time.Second) }, slow},
+		"no deadline":    {func(e exchange, _ time.Time) { extend(e, time.Time{}); e.wait(6 * time.Second) }, slow},
+		"later deadline": {func(e exchange, start time.Time) { extend(e, start.AddDate(500, 0, 0)); e.wait(6 * time.Second) }, slow},
+		"own deadline":   {func(e exchange, start time.Time) { extend(e, start.Add(time.Second)); e.wait(time.Second) }, failed},
+	}
+	for name, test := range tests {
+		t.Run(name, func(t *testing.T) {
+			c, clk, counts := measuredClient(t)
+			clk.advance(time.Second)
+			ctx := context.WithValue(t.Context(), http.ServerContextKey, &http.Server{WriteTimeout: 5 * time.Second})
+			c.Handler(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+				test.serve(exchange{w, w.(http.Flusher), clk.advance, nil}, clk.Date())
+			})).ServeHTTP(deadlineRecorder{httptest.NewRecorder()}, httptest.NewRequestWithContext(ctx, "GET", "/", nil))
+			expectEqual(t, summarize(counts()), test.want)
+		})
+	}
+}
+
+type deadlineRecorder struct{ *httptest.ResponseRecorder }
+
+func (deadlineRecorder) SetWriteDeadline(time.Time) error { return nil }
+
+func TestCanceledBaseContextIsNotACallerThatLeft(t *testing.T) {
+	forEachProtocol(t, func(t *testing.T, start func(*http.Server) (*http.Client, string)) {
+		c, _, counts := measuredClient(t)
+		base, drain := context.WithCancel(t.Context())
+		call, leave := context.WithCancel(t.Context())
+		client, url := start(&http.Server{
+			BaseContext: func(net.Listener) context.Context { return base },
+			Handler: c.Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				map[string]func(){"/leave": leave, "/drain": drain}[r.URL.Path]()
+				<-r.Context().Done()
+				io.WriteString(w, "done")
+			})),
+		})
+		client.Do(must(http.NewRequestWithContext(call, "GET", url+"/leave", nil)))
+		eventually(t, "the request is counted", func() bool { return counts().Responses.All > 0 })
+		expectEqual(t, summarize(counts()), failed)
+
+		expectEqual(t, must(fetch(client, url+"/drain")), "done")
+		expectEqual(t, summarize(counts()), "2 counted, 1 failed, 0 refused, 0 ms")
+	})
+}
+
+func TestHandlerOffersPushOnlyWhereTheServerDoes(t *testing.T) {
+	forEachProtocol(t, func(t *testing.T, start func(*http.Server) (*http.Client, string)) {
+		c, _, _ := measuredClient(t)
+		push := http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			if pusher, canPush := w.(http.Pusher); canPush {
+				fmt.Fprint(w, pusher.Push("relative", nil))
+			}
+		})
+		expectEqual(t, must(fetch(start(&http.Server{Handler: c.Handler(push)}))), must(fetch(start(&http.Server{Handler: push}))))
+	})
+}
+
+// A nightly test does the same with golang.org/x/net, on which this module must not depend.
+func TestH2CConnectionIsPassedOnUncountedWithOneWarning(t *testing.T) {
+	const upgrade = "GET / HTTP/1.1\r\nHost: shop\r\nConnection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\n\r\n"
+	for name, opening := range map[string]string{"prior knowledge": "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", "upgrade": upgrade} {
+		t.Run(name, func(t *testing.T) {
+			c, _, counts := measuredClient(t)
+			var warnings journal
+			c.options.Logger = warnings.logger()
+			handler := c.Handler(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+				conn, _, _ := w.(http.Hijacker).Hijack()
+				conn.Close()
+			}))
+			hasReturned := make(chan bool, 1)
+			server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				defer func() { hasReturned <- recover() == nil }()
+				handler.ServeHTTP(w, r)
+			}))
+			defer server.Close()
+			for range 2 {
+				conn := must(net.Dial("tcp", server.Listener.Addr().String()))
+				io.WriteString(conn, opening)
+				expectEqual(t, <-hasReturned, true)
+				conn.Close()
+			}
+			expectEqual(t, summarize(counts()), ignored)
+			expectEqual(t, len(warnings.all()), 1)
 		})
 	}
 }

@@ -120,7 +120,7 @@ func (w *watcher) poll(ctx context.Context) (time.Duration, error) {
 	}
 	w.acceptKey(ctx)
 	if w.canPoll {
-		w.warnOnce("Watch streams are not getting through, probably because of a proxy. Polling every ten seconds instead")
+		w.warnOncePerOutage("Watch streams are not getting through, probably because of a proxy. Polling every ten seconds instead")
 	} else {
 		w.nextStreamAt = 0
 	}
@@ -154,7 +154,7 @@ func (w *watcher) handleFailure(ctx context.Context, err error) time.Duration {
 	w.nodes.advance()
 	w.round.failures++
 	if w.isKeyRejected(node, p) {
-		w.warnOnce("The API key was rejected, so the values are no longer updated", "error", err)
+		w.warnOncePerOutage("The API key was rejected, so the values are no longer updated", "error", err)
 		return w.clock.Jitter(30*time.Second, time.Minute)
 	}
 	if p.code == codeSecretsKeyMissing {
@@ -164,7 +164,7 @@ func (w *watcher) handleFailure(ctx context.Context, err error) time.Duration {
 		w.canPoll = false
 	}
 	if w.Status().Age > pollAfter && w.round.keylessNode == "" {
-		w.warnOnce("Cannot watch any node, so the values are becoming stale", "error", err)
+		w.warnOncePerOutage("Cannot watch any node, so the values are becoming stale", "error", err)
 	}
 	if p.status == http.StatusTooManyRequests {
 		return max(p.retryAfter, w.backoff.next())
@@ -195,7 +195,7 @@ func (w *watcher) endRound(ctx context.Context) time.Duration {
 	if s, err := w.nodes.read(ctx, failed.keylessNode, readOptions{isPartial: true, timeout: idleTimeout}); err == nil {
 		w.replacePartially(s, failed.decryptionError)
 	} else if ctx.Err() == nil {
-		w.warnOnce("The nodes cannot serve the configs until SECRETS_KEYS is corrected", "error", err)
+		w.warnOncePerOutage("The nodes cannot serve the configs until SECRETS_KEYS is corrected", "error", err)
 	}
 	return w.clock.Jitter(4*time.Second, 5*time.Second)
 }
@@ -215,8 +215,7 @@ func (c *Client) reloadKey() bool {
 	return hasChanged
 }
 
-// warnOnce warns once for each outage.
-func (w *watcher) warnOnce(message string, attributes ...any) {
+func (w *watcher) warnOncePerOutage(message string, attributes ...any) {
 	if !w.hasWarned {
 		w.warn(message, attributes...)
 	}

@@ -30,11 +30,18 @@ type request struct {
 	grpcTimeout string
 	position    int // The index in Meter.open, or counted.
 	isProbe     bool
+	offersH2C   bool // The caller asks for an upgrade to HTTP/2, which a server may ignore.
 }
 
-// Handler counts the requests that next serves.
-func (m *Meter) Handler(next http.Handler) http.Handler {
+// Handler counts the requests that next serves. It calls onH2C if next takes over a whole HTTP/2 connection, whose
+// requests it cannot see.
+func (m *Meter) Handler(next http.Handler, onH2C func()) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == "PRI" && r.RequestURI == "*" {
+			onH2C()
+			next.ServeHTTP(w, r)
+			return
+		}
 		agent := header(r.Header, "User-Agent")
 		if strings.HasPrefix(agent, "Prometheus") {
 			next.ServeHTTP(w, r)
@@ -44,22 +51,27 @@ func (m *Meter) Handler(next http.Handler) http.Handler {
 		// A panic is not recovered, so that it keeps its stack.
 		hasReturned := false
 		defer func() { m.end(req, r, hasReturned) }()
-		if r.ProtoMajor == 1 {
-			next.ServeHTTP(hijacker{&req.writer}, r)
-		} else {
-			next.ServeHTTP(&req.writer, r)
-		}
+		next.ServeHTTP(req.withOptionalMethods(r), r)
 		hasReturned = true
+		if req.isH2CConnection() {
+			onH2C()
+		}
 	})
 }
 
 func (m *Meter) begin(w http.ResponseWriter, r *http.Request, agent string) *request {
 	isProbe := slices.ContainsFunc(probeAgents, func(prefix string) bool { return strings.HasPrefix(agent, prefix) })
+	server, _ := r.Context().Value(http.ServerContextKey).(*http.Server)
 	req := &request{
-		writer:      writer{ResponseWriter: w, ctx: r.Context()},
+		writer:      writer{ResponseWriter: w, caller: callerOf(r, server), clock: m.clock},
 		startedAt:   m.clock.Now(),
 		grpcTimeout: header(r.Header, "Grpc-Timeout"),
 		isProbe:     isProbe || strings.HasPrefix(r.URL.Path, "/grpc.health.v1.Health/"),
+		offersH2C:   header(r.Header, "Upgrade") == "h2c",
+	}
+	req.deadline.Store(noDeadline)
+	if server != nil && server.WriteTimeout > 0 {
+		req.setTimeout(server.WriteTimeout)
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -71,7 +83,10 @@ func (m *Meter) begin(w http.ResponseWriter, r *http.Request, agent string) *req
 func (m *Meter) end(req *request, r *http.Request, hasReturned bool) {
 	elapsed := m.clock.Now() - req.startedAt
 	status := cmp.Or(req.status, http.StatusOK)
-	isFinished := req.ctx.Err() == nil
+	if req.sentStatus.Load() == 0 {
+		req.checkDeadline() // The response is written only now.
+	}
+	isFinished := !req.caller.hasLeft() && !req.isCutOff.Load()
 	switch {
 	case !isFinished:
 		status = req.unfinishedStatus(elapsed)
@@ -95,7 +110,7 @@ func (m *Meter) end(req *request, r *http.Request, hasReturned bool) {
 // countAbandoned counts requests whose handler may never return. It iterates backward, because count removes them.
 func (m *Meter) countAbandoned() {
 	for _, req := range slices.Backward(m.open) {
-		if elapsed := m.totals.At - req.startedAt; elapsed >= maxOpen || req.ctx.Err() != nil {
+		if elapsed := m.totals.At - req.startedAt; elapsed >= maxOpen || req.caller.hasLeft() {
 			m.count(req, req.unfinishedStatus(elapsed))
 		}
 	}
@@ -109,6 +124,9 @@ func (m *Meter) count(req *request, status int) bool {
 	m.open = slices.Delete(m.open, last, last+1)
 	req.position = counted
 
+	if req.isH2CConnection() {
+		return false
+	}
 	if req.isProbe {
 		m.countTime()
 		m.totals.isProbed = true
@@ -126,9 +144,11 @@ func (m *Meter) count(req *request, status int) bool {
 	return !isRefused
 }
 
+func (req *request) isH2CConnection() bool { return req.offersH2C && req.isHijacked.Load() }
+
 // unfinishedStatus judges a stream by the status that its caller received, and anything else as a timeout.
 func (req *request) unfinishedStatus(elapsed time.Duration) int {
-	if req.ctx.Err() != nil && hasMissedDeadline(req.grpcTimeout, elapsed) {
+	if req.isCutOff.Load() || (req.caller.hasLeft() && hasMissedDeadline(req.grpcTimeout, elapsed)) {
 		return statusUnanswered
 	}
 	return cmp.Or(int(req.sentStatus.Load()), statusUnanswered)

@@ -3,23 +3,33 @@ package signals
 import (
 	"bufio"
 	"cmp"
-	"context"
 	"io"
+	"math"
 	"net"
 	"net/http"
 	"sync/atomic"
+	"time"
+
+	"config-guardian.invalid/guardian/internal/clock"
 )
 
 // bufferSize is how much of a response net/http holds back, along with the headers, unless the handler flushes.
 const bufferSize = 4096
 
+const noDeadline = math.MaxInt64
+
 // writer records the status of a response, and keeps the optional methods of the writer that it wraps.
 type writer struct {
 	http.ResponseWriter
-	ctx        context.Context
+	caller     caller
+	clock      clock.Clock
 	status     int
 	size       int
 	sentStatus atomic.Int32 // Zero until the headers have left the buffer.
+	// deadline is the clock's time from which writes fail. A handler may move it from any goroutine.
+	deadline   atomic.Int64
+	isHijacked atomic.Bool
+	isCutOff   atomic.Bool // The handler has written after the deadline.
 }
 
 func (w *writer) Unwrap() http.ResponseWriter { return w.ResponseWriter }
@@ -54,8 +64,34 @@ func (w *writer) ReadFrom(source io.Reader) (int64, error) {
 func (w *writer) Flush() { _ = w.FlushError() }
 
 func (w *writer) FlushError() error {
+	w.checkDeadline()
 	w.markSent(http.StatusOK)
 	return http.NewResponseController(w.ResponseWriter).Flush()
+}
+
+// SetWriteDeadline replaces the server's WriteTimeout. [http.ResponseController] calls it.
+func (w *writer) SetWriteDeadline(deadline time.Time) error {
+	if err := http.NewResponseController(w.ResponseWriter).SetWriteDeadline(deadline); err != nil {
+		return err
+	}
+	if deadline.IsZero() {
+		w.deadline.Store(noDeadline)
+	} else {
+		w.setTimeout(deadline.Sub(w.clock.Date()))
+	}
+	return nil
+}
+
+func (w *writer) setTimeout(timeout time.Duration) {
+	now := w.clock.Now()
+	w.deadline.Store(int64(now + min(timeout, noDeadline-now)))
+}
+
+// checkDeadline precedes each write. A late write may succeed, because net/http buffers it, but it never arrives.
+func (w *writer) checkDeadline() {
+	if deadline := w.deadline.Load(); deadline != noDeadline && w.clock.Now() >= time.Duration(deadline) {
+		w.isCutOff.Store(true)
+	}
 }
 
 // CloseNotify is deprecated, but Gin's streaming panics without it.
@@ -67,6 +103,7 @@ func (w *writer) CloseNotify() <-chan bool {
 }
 
 func (w *writer) addBody(size int) {
+	w.checkDeadline()
 	w.status = cmp.Or(w.status, http.StatusOK)
 	w.size += size
 	if w.size >= bufferSize {
@@ -77,9 +114,27 @@ func (w *writer) addBody(size int) {
 // markSent ignores a response that comes after the caller has given up.
 func (w *writer) markSent(defaultStatus int) {
 	w.status = cmp.Or(w.status, defaultStatus)
-	if w.ctx.Err() == nil {
+	if !w.caller.hasLeft() {
 		w.sentStatus.Store(int32(w.status))
 	}
+}
+
+// pusher is the writer for HTTP/2, the only version with server push.
+type pusher struct{ *writer }
+
+func (w pusher) Push(target string, options *http.PushOptions) error {
+	return w.ResponseWriter.(http.Pusher).Push(target, options)
+}
+
+// withOptionalMethods adds the methods that handlers take for a sign of the protocol.
+func (w *writer) withOptionalMethods(r *http.Request) http.ResponseWriter {
+	if r.ProtoMajor == 1 {
+		return hijacker{w}
+	}
+	if _, canPush := w.ResponseWriter.(http.Pusher); canPush {
+		return pusher{w}
+	}
+	return w
 }
 
 // hijacker is the writer for HTTP/1, the only version whose connections can be hijacked.
@@ -88,6 +143,7 @@ type hijacker struct{ *writer }
 func (w hijacker) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	conn, buffer, err := http.NewResponseController(w.ResponseWriter).Hijack()
 	if err == nil {
+		w.isHijacked.Store(true)
 		w.markSent(http.StatusSwitchingProtocols)
 	}
 	return conn, buffer, err
