@@ -7,11 +7,15 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"config-guardian.invalid/guardian/internal/signals"
 )
 
 const (
 	appliedPath = "/v1/watch/applied"
 	maxFailures = 20
+	// unreadKeysInterval keeps the baseline current.
+	unreadKeysInterval = 5 * time.Minute
 )
 
 type failureKind string
@@ -29,9 +33,11 @@ type failure struct {
 
 type appliedReport struct {
 	identity
-	Index    int64     `json:"index"`
-	Failures []failure `json:"failures,omitempty"`
-	Leaving  bool      `json:"leaving,omitempty"`
+	Index      int64             `json:"index"`
+	Failures   []failure         `json:"failures,omitempty"`
+	UnreadKeys []string          `json:"unreadKeys,omitempty"`
+	Baseline   *signals.Counters `json:"baseline,omitempty"`
+	Leaving    bool              `json:"leaving,omitempty"`
 }
 
 // appliedReports tracks how far the service has applied the published values, and which of them failed.
@@ -42,6 +48,9 @@ type appliedReports struct {
 	mu              sync.Mutex
 	failures        []failure // Oldest first.
 	acceptsFailures bool      // Older nodes reject the field.
+	// unreadKeys were in the last report, which was made at reportedAt.
+	unreadKeys []string
+	reportedAt time.Duration
 }
 
 func (a *appliedReports) setFailure(key string, kind failureKind) {
@@ -64,22 +73,40 @@ func (a *appliedReports) clearFailures(isApplied func(key string) bool) {
 	}
 }
 
-// onNewStream repeats the failures, because only the node with the stream keeps them.
-func (a *appliedReports) onNewStream(acceptsFailures bool) {
+func (a *appliedReports) checkUnreadKeys(keys []string, now time.Duration) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	a.acceptsFailures = acceptsFailures
-	if acceptsFailures && len(a.failures) > 0 {
+	isDue := len(keys) > 0 && now-a.reportedAt >= unreadKeysInterval
+	if isDue || !slices.Equal(keys, a.unreadKeys) {
 		a.job.request()
 	}
 }
 
-func (a *appliedReports) report(id identity) appliedReport {
+// onNewStream repeats the failures and the unread keys, because only the node with the stream keeps them.
+func (a *appliedReports) onNewStream(acceptsFailures bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	report := appliedReport{identity: id, Index: a.index.Load()}
+	a.acceptsFailures = acceptsFailures
+	if acceptsFailures && (len(a.failures) > 0 || len(a.unreadKeys) > 0) {
+		a.job.request()
+	}
+}
+
+func (a *appliedReports) report(id identity, unreadKeys []string, now time.Duration) appliedReport {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.unreadKeys, a.reportedAt = unreadKeys, now
+	report := appliedReport{identity: id, Index: a.index.Load(), UnreadKeys: unreadKeys}
 	if a.acceptsFailures {
 		report.Failures = slices.Clone(a.failures[max(0, len(a.failures)-maxFailures):])
+	}
+	return report
+}
+
+func (c *Client) describeApplied() appliedReport {
+	report := c.applied.report(c.identity, c.unreadKeys(c.usages.keys(), pendingDelay), c.clock.Now())
+	if len(report.UnreadKeys) > 0 {
+		report.Baseline = c.baseline()
 	}
 	return report
 }
@@ -88,7 +115,7 @@ func (a *appliedReports) report(id identity) appliedReport {
 func (c *Client) reportApplied(ctx context.Context) {
 	delay := func() time.Duration { return c.clock.Jitter(0, time.Second) }
 	c.applied.job.serve(ctx, c.clock, delay, func() error {
-		err := c.nodes.post(ctx, c.nodes.current(), appliedPath, c.applied.report(c.identity), 5*time.Second)
+		err := c.nodes.post(ctx, c.nodes.current(), appliedPath, c.describeApplied(), 5*time.Second)
 		if problemOf(err).hasNodeStatus(http.StatusNotFound) {
 			return nil // Older nodes do not have this route.
 		}

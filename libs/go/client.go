@@ -42,11 +42,12 @@ var (
 // Client holds a project's configs. Create one for each process with [Connect], or with [FromValues] in tests.
 type Client struct {
 	settings
-	clock     clock.Clock
-	startedAt time.Duration
-	identity  identity
-	meter     *signals.Meter
-	nodes     *nodes // Nil for FromValues.
+	clock         clock.Clock
+	startedAt     time.Duration
+	startupEndsAt time.Duration
+	identity      identity
+	meter         *signals.Meter
+	nodes         *nodes // Nil for FromValues.
 
 	// ctx bounds all background work.
 	ctx       context.Context
@@ -57,12 +58,14 @@ type Client struct {
 	state     atomic.Pointer[state]
 	updateMu  sync.Mutex // Serializes updates. Readers never take it.
 	listeners queue
-	usedKeys  keySet
+	usages    usages
 	warned    sync.Map
 
 	applied appliedReports
 	cache   cacheFile
 	window  atomic.Pointer[window]
+	// acceptsUnreadKeys is false for older nodes, which reject the fields about pending restarts.
+	acceptsUnreadKeys atomic.Bool
 }
 
 // identity names this process in reports.
@@ -88,12 +91,11 @@ func newClient(s settings, clk clock.Clock) *Client {
 // A number in an interface value becomes an exact [encoding/json.Number]. For frequent reads, use [Bind].
 func (c *Client) Get(key string, target any) error {
 	s := c.state.Load()
-	text, t := s.lookUp(key)
-	c.usedKeys.add(key, text != "")
+	c.noteRead(s, key)
+	text, _ := s.lookUp(key)
 	if text == "" {
 		return s.missing(key)
 	}
-	t.markUsed()
 	if err := decode(text, target); err != nil {
 		return fmt.Errorf("guardian: cannot decode %s: %w", key, err)
 	}

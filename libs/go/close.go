@@ -31,10 +31,12 @@ func (c *Client) Close() {
 		// The stream is still open, because the nodes count the instance as lost from its end until the goodbye.
 		c.sendLastReports()
 		owesRejection := slices.ContainsFunc(c.state.Load().offers, func(o offer) bool { return o.trial.owesRejection() })
+		// The end of the watcher drops the candidates, which would change the list of pending configs.
+		goodbye := c.describeApplied()
 		c.cancel()
 		// Without a goodbye, the loss of this instance halts the rollout instead.
 		if !isCrash && !owesRejection {
-			if err := c.sayGoodbye(); err != nil {
+			if err := c.sayGoodbye(goodbye); err != nil {
 				c.warn("No node accepted the goodbye, so this instance will be listed as lost", "error", err)
 			}
 		}
@@ -72,10 +74,9 @@ func (c *Client) sendLastReports() {
 	reports.Wait()
 }
 
-func (c *Client) sayGoodbye() (failures error) {
+func (c *Client) sayGoodbye(report appliedReport) (failures error) {
 	ctx, cancel := clock.WithTimeout(context.Background(), c.clock, goodbyeTimeout)
 	defer cancel()
-	report := c.applied.report(c.identity)
 	report.Leaving = true
 	urls := c.nodes.startingAt(c.nodes.current())
 	urls = urls[:min(len(urls), maxGoodbyeNodes)]

@@ -62,6 +62,7 @@ func (c *Client) start(waitCtx context.Context, isConnected bool) {
 	c.ctx, c.cancel = context.WithCancel(context.Background())
 	c.applied.job, c.stopped = newJob(), newJob()
 	c.meter.Start(c.ctx)
+	c.watchPendingRestarts(c.ctx)
 	w := newWatcher(c)
 	var pending []job
 	if isConnected {

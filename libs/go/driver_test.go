@@ -91,6 +91,7 @@ type driver struct {
 	client          atomic.Pointer[Client]
 	env             map[string]string
 	warnings, calls *journal
+	values          map[string]*Value[anyJSON]
 }
 
 func (d *driver) run() {
@@ -146,6 +147,7 @@ func (d *driver) prepare(cmd command) Options {
 		os.Setenv(name, value)
 	}
 	d.env, d.warnings, d.calls = cmd.Env, &journal{}, &journal{}
+	d.values = map[string]*Value[anyJSON]{}
 	o := cmd.Options.Options
 	o.OverridesFile = cmd.Options.Overrides
 	o.Wait = cmd.Options.WaitMs.duration()
@@ -167,7 +169,7 @@ func (d *driver) execute(cmd command) (any, error) {
 	case "status":
 		return describeStatus(c.Status()), nil
 	case "bind", "bound", "listen":
-		value, err := Bind[anyJSON](c, cmd.Key)
+		value, err := d.bindOnce(c, cmd.Key)
 		if err != nil || cmd.Command == "bind" {
 			return nil, err
 		}
@@ -178,7 +180,9 @@ func (d *driver) execute(cmd command) (any, error) {
 	case "calls":
 		// Listeners run in the background, but the suite expects their calls once it has seen the change.
 		done := newJob()
-		c.update(func(*state) { c.listeners.then(done.request) })
+		c.updateMu.Lock()
+		c.listeners.then(done.request)
+		c.updateMu.Unlock()
 		<-done
 		return d.calls.all(), nil
 	case "warnings":
@@ -195,6 +199,14 @@ func (d *driver) execute(cmd command) (any, error) {
 		return nil, fmt.Errorf("unknown command %s", cmd.Command)
 	}
 	return nil, nil
+}
+
+// bindOnce keeps its values as a service does. Binding again would refresh the state on the SDK's behalf.
+func (d *driver) bindOnce(c *Client, key string) (value *Value[anyJSON], err error) {
+	if d.values[key] == nil {
+		d.values[key], err = Bind[anyJSON](c, key)
+	}
+	return d.values[key], err
 }
 
 func readText(c *Client, key string) (string, error) {

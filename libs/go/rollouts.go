@@ -3,6 +3,7 @@ package guardian
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -22,6 +23,7 @@ type rollout struct {
 	ID       string
 	Attempt  int64
 	Everyone bool
+	Halted   bool
 	Cuts     []struct {
 		App       string
 		Cut       int64
@@ -124,6 +126,7 @@ func (r *rollouts) toOffer(entry rollout, interval time.Duration, known []*trial
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.interval = interval
+	t.keys, t.isHalted = slices.Collect(maps.Keys(o.candidates)), entry.Halted
 	if entry.Counters != nil && t.before == nil {
 		r.startCounting(t, *entry.Counters)
 	}

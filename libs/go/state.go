@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"config-guardian.invalid/guardian/internal/overrides"
@@ -31,6 +32,7 @@ type state struct {
 	configs, defaults map[string]config
 	offers            []offer
 	bindings          []binding
+	values            []boundValue // One for each binding.
 
 	index       int64
 	scope       string
@@ -39,6 +41,15 @@ type state struct {
 	unavailable []string
 	// revision counts the updates of configs, which need a report and a write of the cache file.
 	revision int
+	// generation counts all updates.
+	generation int64
+}
+
+// boundValue is all that a read of a bound value touches.
+type boundValue struct {
+	current any
+	// isRead sends only the first read from each state through the slow path. It is the only mutable part of a state.
+	isRead atomic.Bool
 }
 
 func (s *state) config(key string) config {
@@ -56,6 +67,15 @@ func (s *state) lookUp(key string) (string, *trial) {
 		}
 	}
 	return s.config(key).text, nil
+}
+
+func (s *state) hasListener(key string) bool {
+	for i := range s.bindings {
+		if b := &s.bindings[i]; len(b.listeners) > 0 && b.key == key {
+			return true
+		}
+	}
+	return false
 }
 
 func (s *state) missing(key string) error {
@@ -86,6 +106,11 @@ func (c *Client) update(edit func(next *state)) {
 	edit(&next)
 	c.chooseCandidates(&next)
 	changes := c.refreshBindings(old, &next)
+	next.values = make([]boundValue, len(next.bindings))
+	for i := range next.bindings {
+		next.values[i].current = next.bindings[i].current
+	}
+	next.generation++
 	c.state.Store(&next)
 
 	if next.revision != old.revision {

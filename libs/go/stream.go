@@ -180,6 +180,7 @@ func (s *stream) handleHeartbeat(index int64, age time.Duration) error {
 	}
 	if !s.sawHealth {
 		s.leaveWindow()
+		s.acceptsUnreadKeys.Store(false)
 	}
 	s.rollouts.confirm(currentAt)
 	if w := s.window.Load(); w != nil {

@@ -37,6 +37,8 @@ type trial struct {
 	reason    string
 	healthyAt time.Duration
 	interval  time.Duration
+	keys      []string // The keys of the candidates.
+	isHalted  bool     // The instance reports its recovery.
 	before    *signals.Counters
 	since     func() signals.Counters
 	delivered trialReport
@@ -46,14 +48,15 @@ type trial struct {
 
 type trialReport struct {
 	identity
-	Rollout   string            `json:"rollout"`
-	Attempt   int64             `json:"attempt"`
-	Status    trialStatus       `json:"status"`
-	Used      bool              `json:"used"`
-	UptimeMs  int64             `json:"uptimeMs"`
-	HealthyMs int64             `json:"healthyMs"`
-	Reason    string            `json:"reason,omitempty"`
-	Counters  *reportedCounters `json:"counters,omitempty"`
+	Rollout    string            `json:"rollout"`
+	Attempt    int64             `json:"attempt"`
+	Status     trialStatus       `json:"status"`
+	Used       bool              `json:"used"`
+	UptimeMs   int64             `json:"uptimeMs"`
+	HealthyMs  int64             `json:"healthyMs"`
+	Reason     string            `json:"reason,omitempty"`
+	UnreadKeys []string          `json:"unreadKeys,omitempty"`
+	Counters   *reportedCounters `json:"counters,omitempty"`
 }
 
 type reportedCounters struct {
@@ -62,7 +65,7 @@ type reportedCounters struct {
 	Since  signals.Counters `json:"since"`
 }
 
-// markUsed is on the path of every read. A nil trial stands for a published value.
+// markUsed accepts a nil trial, which stands for a published value.
 func (t *trial) markUsed() {
 	if t != nil && !t.isUsed.Load() {
 		t.isUsed.Store(true)
@@ -188,6 +191,11 @@ func (c *Client) describeTrial(t *trial) trialReport {
 	}
 	if t.status == statusHealthy {
 		report.HealthyMs = (c.clock.Now() - t.healthyAt).Milliseconds()
+	}
+	if t.isHalted {
+		report.UnreadKeys = c.unreadKeys(c.usages.keys(), 0)
+	} else {
+		report.UnreadKeys = c.unreadKeys(t.keys, 0)
 	}
 	report.UptimeMs = c.uptimeMs()
 	if t.before != nil {

@@ -12,7 +12,7 @@ import (
 // Value is a config that is decoded into T once for each change.
 type Value[T any] struct {
 	client *Client
-	slot   int // The index in state.bindings.
+	slot   int // The index in state.bindings and state.values.
 }
 
 // Bind decodes a config as [Client.Get] does, and keeps the result up to date. If T or *T has the method
@@ -24,7 +24,7 @@ func Bind[T any](c *Client, key string) (*Value[T], error) {
 	v := &Value[T]{client: c}
 	var err error
 	c.update(func(next *state) {
-		c.usedKeys.add(key, next.config(key).text != "")
+		c.usages.add(key, next.config(key).text != "")
 		v.slot, err = c.bind(next, binding{key: key, valueType: reflect.TypeFor[T](), parse: parse[T]})
 	})
 	if err != nil {
@@ -33,12 +33,20 @@ func Bind[T any](c *Client, key string) (*Value[T], error) {
 	return v, nil
 }
 
-// Get returns a copy of the current value, without locking or allocating. Call it wherever you need the value.
+// Get returns a copy of the current value, without allocating or waiting for an update. Call it on every use.
 // Maps, slices and pointers inside it are shared with other callers, so do not modify what they refer to.
 func (v *Value[T]) Get() T {
-	b := &v.client.state.Load().bindings[v.slot]
-	b.trial.markUsed()
-	return *b.current.(*T)
+	s := v.client.state.Load()
+	value := &s.values[v.slot]
+	if !value.isRead.Load() {
+		v.client.noteBoundRead(s, v.slot)
+	}
+	return *value.current.(*T)
+}
+
+func (c *Client) noteBoundRead(s *state, slot int) {
+	c.noteRead(s, s.bindings[slot].key)
+	s.values[slot].isRead.Store(true)
 }
 
 // OnChange calls listen after each change, and returns a function that removes it. The listeners of a client run one

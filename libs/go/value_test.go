@@ -49,8 +49,21 @@ func withServer(warnings *journal) (*TestClient, *Value[server]) {
 }
 
 func TestBoundReadsDoNotAllocate(t *testing.T) {
-	_, value := withServer(&journal{})
+	c, value := withServer(&journal{})
 	expectEqual(t, testing.AllocsPerRun(100, func() { value.Get() }), 0)
+
+	// The first read of each new value takes another path.
+	var states []*state
+	for port := range 101 {
+		c.Set(map[string]any{"server": server{Port: 1000 + port}})
+		states = append(states, c.state.Load())
+	}
+	readNextState := func() {
+		c.state.Store(states[0])
+		states = states[1:]
+		value.Get()
+	}
+	expectEqual(t, testing.AllocsPerRun(100, readNextState), 0)
 }
 
 func TestValueIsParsedOnceForEachChange(t *testing.T) {

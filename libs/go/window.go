@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"config-guardian.invalid/guardian/internal/signals"
@@ -38,18 +37,24 @@ type window struct {
 
 type windowReport struct {
 	identity
-	Window   int64            `json:"window"`
-	Change   int64            `json:"change"`
-	UptimeMs int64            `json:"uptimeMs"`
-	Used     []string         `json:"used"`
-	Counters reportedCounters `json:"counters"`
+	Window      int64            `json:"window"`
+	Change      int64            `json:"change"`
+	UptimeMs    int64            `json:"uptimeMs"`
+	Used        []string         `json:"used"`
+	UnreadKeys  []string         `json:"unreadKeys,omitempty"`
+	StartupKeys []string         `json:"startupKeys,omitempty"`
+	Counters    reportedCounters `json:"counters"`
 }
 
 func (c *Client) handleHealthEvent(data string) error {
-	var event struct{ Window *windowOffer }
+	var event struct {
+		Window            *windowOffer
+		AcceptsUnreadKeys bool
+	}
 	if json.Unmarshal([]byte(data), &event) != nil || (event.Window != nil && event.Window.ReportMs <= 0) {
 		return errMalformed
 	}
+	c.acceptsUnreadKeys.Store(event.AcceptsUnreadKeys)
 	if event.Window == nil {
 		c.leaveWindow()
 	} else {
@@ -125,40 +130,14 @@ func (c *Client) reportWindow(ctx context.Context, w *window) {
 	}
 	c.nodes.postToAny(ctx, "/v1/watch/counters", func() any {
 		return windowReport{
-			identity: c.identity,
-			Window:   w.id,
-			Change:   o.Change.Index,
-			UptimeMs: c.uptimeMs(),
-			Used:     c.usedKeys.filter(o.Keys),
-			Counters: reportedCounters{Before: w.before, Recent: recent, Since: w.since()},
+			identity:    c.identity,
+			Window:      w.id,
+			Change:      o.Change.Index,
+			UptimeMs:    c.uptimeMs(),
+			Used:        c.usages.filter(o.Keys),
+			UnreadKeys:  c.unreadKeys(o.Keys, 0),
+			StartupKeys: c.startupKeys(o.Keys),
+			Counters:    reportedCounters{Before: w.before, Recent: recent, Since: w.since()},
 		}
 	})
-}
-
-// maxMissingKeys bounds the memory of a service that looks up keys from its input.
-const maxMissingKeys = 1000
-
-// keySet holds the keys that the process has read or bound. Only those can make a change a suspect.
-type keySet struct {
-	keys    sync.Map
-	missing atomic.Int64
-}
-
-func (s *keySet) add(key string, exists bool) {
-	if _, isKnown := s.keys.Load(key); isKnown {
-		return
-	}
-	if exists || (keyPattern.MatchString(key) && s.missing.Add(1) <= maxMissingKeys) {
-		s.keys.Store(key, true)
-	}
-}
-
-func (s *keySet) filter(keys []string) []string {
-	used := []string{}
-	for _, key := range keys {
-		if _, isUsed := s.keys.Load(key); isUsed {
-			used = append(used, key)
-		}
-	}
-	return used
 }
