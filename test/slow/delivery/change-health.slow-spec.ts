@@ -1,5 +1,6 @@
 import { HistoryPruner } from '../../../apps/server/src/changes/retention/history-pruner';
 import { WindowConductor } from '../../../apps/server/src/delivery/change-health/observation/window-conductor';
+import { RolloutConductor } from '../../../apps/server/src/delivery/rollouts/conductor/rollout-conductor';
 import { eventually } from '../../support/common/eventually';
 import { skipSeconds } from '../../support/common/frozen-clock';
 import { HealthReporter } from '../../support/delivery/health-reporter';
@@ -53,12 +54,15 @@ it('blames no published change while the instances hold a candidate, but the rol
   const { id } = (
     await world.asAdmin('post', '/v1/requests').send({ title: 'Try', items, stages: longStages }).expect(201)
   ).body;
+  // The holder sends no health reports, which would halt the rollout.
+  const paused = jest.spyOn(world.app.get(RolloutConductor), 'perform').mockResolvedValue();
   expect(await rollouts.start(id)).toMatchObject({ status: 201 });
   await suite.run(40, 'bad');
   expect(await suite.healthOf(published)).toMatchObject({ state: 'watching' });
 
   await suite.run(30, 'good');
   await rollouts.control(id, 'finish').expect(200);
+  paused.mockRestore();
   const finished = await eventually(() => reporter.window?.change.index !== published && reporter.window?.change.index);
   await suite.run(70, 'bad');
   expect(await suite.healthOf(finished)).toMatchObject({ state: 'worse' });

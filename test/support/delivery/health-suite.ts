@@ -1,7 +1,8 @@
 import type { ChangeHealthDto } from '../../../apps/server/src/delivery/change-health/api/change-health.dto';
 import { WindowConductor } from '../../../apps/server/src/delivery/change-health/observation/window-conductor';
+import { ProcessRegistry } from '../../../apps/server/src/delivery/instances/process-registry';
 import { eventually } from '../common/eventually';
-import { freezeLogClock, skipSeconds } from '../common/frozen-clock';
+import { freezeLogClock, inSeconds, skipSeconds } from '../common/frozen-clock';
 import type { RemoteWorld } from '../node/remote-world';
 import { aWorld } from '../node/world';
 import type { World } from '../node/world';
@@ -9,7 +10,7 @@ import { HealthReporter } from './health-reporter';
 import type { ReporterOptions } from './health-reporter';
 import { WatchFixture } from './watch-fixture';
 
-/** Registers the hooks for a node with a stopped clock, and for a new project with the config `menu` in each test. */
+/** Registers the hooks for a node with stopped clocks, and for a new project with the config `menu` in each test. */
 export class HealthSuite {
   world: World;
   fixture: WatchFixture;
@@ -19,6 +20,9 @@ export class HealthSuite {
     freezeLogClock();
     beforeAll(async () => {
       this.world = await aWorld({ ACCESS_TOKEN_TTL: '24h', WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' });
+      const epoch = Date.now();
+      const registry = this.world.app.get(ProcessRegistry);
+      jest.spyOn(registry, 'now', 'get').mockImplementation(() => Date.parse(inSeconds(0)) - epoch);
     });
     afterAll(() => this.world.close());
     beforeEach(async () => {

@@ -1,5 +1,6 @@
 import type { ApiKeyGrant } from '../../access/projects/api-key-grant';
 import type { WatchedKeys } from '../read/watch/event-frames';
+import { identityKeyOf } from './instance';
 import type { InstanceIdentity, SeenInstance } from './instance';
 
 /** An instance's watch stream. */
@@ -37,8 +38,6 @@ const lostAfterMs = 30_000;
 const lostRetentionMs = 60_000;
 /** Clients reconnect within ten seconds, so the list is complete this long after startup. */
 export const warmUpMs = 15_000;
-
-const keyOf = ({ app, instance, client }: InstanceIdentity): string => JSON.stringify([app, instance, client]);
 
 /**
  * The instances that are connected to this node or have reported to it. Kept only in memory, with a limit per project.
@@ -89,18 +88,18 @@ export class InstanceRegistry {
 
   /** Returns whether the instance is registered with this stream. */
   hasStream(projectId: string, identity: InstanceIdentity, stream: InstanceStream): boolean {
-    return this.#byProject.get(projectId)?.get(keyOf(identity))?.stream === stream;
+    return this.#byProject.get(projectId)?.get(identityKeyOf(identity))?.stream === stream;
   }
 
   /** Returns whether a streaming instance reports a problem, and has not applied any values since it started. */
   hasNeverWorked(projectId: string, identity: InstanceIdentity): boolean {
-    const entry = this.#byProject.get(projectId)?.get(keyOf(identity));
+    const entry = this.#byProject.get(projectId)?.get(identityKeyOf(identity));
     return entry?.faults?.problem !== undefined && entry.stream?.appliedIndex === 0;
   }
 
   /** Records the index that the instance has applied. Returns false if its stream is not on this node. */
   acknowledge(projectId: string, identity: InstanceIdentity, index: number, faults?: Faults): boolean {
-    const entry = this.#byProject.get(projectId)?.get(keyOf(identity));
+    const entry = this.#byProject.get(projectId)?.get(identityKeyOf(identity));
     if (!entry?.stream) return false;
     entry.stream.acknowledge(index);
     entry.faults = faults;
@@ -128,7 +127,7 @@ export class InstanceRegistry {
    * searched. Returns false if the instance is unknown or has a stream.
    */
   recordInvalidKey(identity: InstanceIdentity): boolean {
-    const instanceKey = keyOf(identity);
+    const instanceKey = identityKeyOf(identity);
     for (const entries of this.#byProject.values()) {
       const entry = entries.get(instanceKey);
       if (!entry || entry.stream) continue;
@@ -141,7 +140,7 @@ export class InstanceRegistry {
 
   leave(projectId: string, identity: InstanceIdentity): void {
     const entries = this.#byProject.get(projectId);
-    entries?.delete(keyOf(identity));
+    entries?.delete(identityKeyOf(identity));
     if (entries?.size === 0) this.#byProject.delete(projectId);
   }
 
@@ -179,7 +178,7 @@ export class InstanceRegistry {
     sdk: string,
   ): InstanceEntry | undefined {
     const entries = this.#byProject.get(projectId) ?? new Map<string, InstanceEntry>();
-    const instanceKey = keyOf({ app, instance, client });
+    const instanceKey = identityKeyOf({ app, instance, client });
     const existing = entries.get(instanceKey);
     if (existing) return existing;
     if (entries.size >= maxInstancesPerProject) this.#prune(projectId);

@@ -12,6 +12,9 @@ export interface InstanceIdentity {
   readonly client: string;
 }
 
+export const identityKeyOf = ({ app, instance, client }: InstanceIdentity): string =>
+  JSON.stringify([app, instance, client]);
+
 export const failureKinds = ['listener', 'parse', 'reload', 'crash'] as const;
 
 /** An instance's failure to apply a published value. It has no text, because an error can quote a secret. */

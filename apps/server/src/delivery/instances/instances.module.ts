@@ -6,13 +6,14 @@ import { AppliedReportsService } from './applied-reports';
 import { DepartedReplicas } from './departed-replicas';
 import { InstancesController } from './instances.controller';
 import { InstancesService } from './instances.service';
+import { ProcessRegistry } from './process-registry';
 import { ReportTexts } from './report-texts';
 import { StoppedNodes } from './stopped-nodes';
 
 @Module({
   imports: [ProjectsModule, ReadModule, SecretValuesModule],
   controllers: [InstancesController],
-  providers: [DepartedReplicas, AppliedReportsService, InstancesService, ReportTexts, StoppedNodes],
-  exports: [InstancesService, ReportTexts],
+  providers: [DepartedReplicas, AppliedReportsService, InstancesService, ProcessRegistry, ReportTexts, StoppedNodes],
+  exports: [InstancesService, ProcessRegistry, ReportTexts],
 })
 export class InstancesModule {}

@@ -7,7 +7,7 @@ import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import { ApiKeyAuthentication } from '../../access/projects/api-key-authentication';
 import type { ApiKeyGrant } from '../../access/projects/api-key-grant';
-import { defaultKeyName, PermittedConfigs } from '../../access/projects/api-key-grant';
+import { defaultKeyName } from '../../access/projects/api-key-grant';
 import { ApiKeys } from '../../access/projects/api-keys';
 import { ApiKeyUsage } from '../read/api-key-usage';
 import { WatchStreams } from '../read/watch/watch-streams';
@@ -57,8 +57,6 @@ interface SummaryRequest {
 
 type ConnectionsByProject = Readonly<Record<string, NodeConnections>>;
 
-type LeaveListener = (projectId: string, identity: InstanceIdentity, permitted: PermittedConfigs | null) => void;
-
 // Peer protocol methods. A "refusal" reports that an instance sent an invalid API key.
 const [listMethod, reportMethod, refusalMethod] = ['instances/list', 'instances/report', 'instances/refusal'];
 const summaryMethod = 'instances/summary';
@@ -68,7 +66,6 @@ const peerTimeoutMs = 2_000;
 @Injectable()
 export class InstancesService implements OnModuleInit {
   readonly #registry = new InstanceRegistry();
-  readonly #leaveListeners: LeaveListener[] = [];
   readonly #reportListeners: ((report: AppliedReport) => void)[] = [];
   #failingAppsOf: (projectId: string) => readonly string[] = () => [];
 
@@ -119,12 +116,7 @@ export class InstancesService implements OnModuleInit {
       reject('overloaded', { detail: 'This project has too many instances.', retryAfterSeconds: 10 });
   }
 
-  /** Calls the listener on every node when an instance shuts down cleanly. */
-  onLeave(listener: LeaveListener): void {
-    this.#leaveListeners.push(listener);
-  }
-
-  /** Calls the listener for each report, at least on the node that has the instance's stream. */
+  /** Calls the listener for each report, at least on the node with the stream. A goodbye reaches every node. */
   onReport(listener: (report: AppliedReport) => void): void {
     this.#reportListeners.push(listener);
   }
@@ -211,12 +203,9 @@ export class InstancesService implements OnModuleInit {
   /** Returns true if the instance's stream is on this node. */
   #record(report: AppliedReport): boolean {
     for (const listener of this.#reportListeners) listener(report);
-    const { projectId, index, isLeaving, problem, failures, patterns, ...identity } = report;
-    const isKnown = this.#registry.acknowledge(projectId, identity, index, { problem, failures });
-    if (!isLeaving) return isKnown;
-    this.#registry.leave(projectId, identity);
-    const permitted = patterns ? new PermittedConfigs(patterns) : null;
-    for (const listener of this.#leaveListeners) listener(projectId, identity, permitted);
+    const { projectId, index, isLeaving, problem, failures } = report;
+    const isKnown = this.#registry.acknowledge(projectId, report, index, { problem, failures });
+    if (isLeaving) this.#registry.leave(projectId, report);
     return isKnown;
   }
 

@@ -1,3 +1,4 @@
+import { identityKeyOf } from './instance';
 import type { SeenInstance } from './instance';
 
 export interface InstanceAtNode extends SeenInstance {
@@ -18,7 +19,7 @@ const presenceRanks: Readonly<Record<SeenInstance['presence'], number>> = {
 export function mergeInstances(instances: readonly InstanceAtNode[]): readonly InstanceAtNode[] {
   const newest = new Map<string, InstanceAtNode>();
   for (const candidate of instances) {
-    const instanceKey = JSON.stringify([candidate.app, candidate.instance, candidate.client]);
+    const instanceKey = identityKeyOf(candidate);
     const current = newest.get(instanceKey);
     if (!current || isNewer(candidate, current)) newest.set(instanceKey, candidate);
   }

@@ -68,9 +68,7 @@ export class CounterReportsController {
     const isPermitted = (key: string): boolean => permitted?.has(key) ?? true;
     if (!window.keys.some(({ key }) => isPermitted(key)) && !this.changes.keysOf(projectId).some(isPermitted)) return;
 
-    const at = this.consensus.now;
     const report = {
-      at,
       window: dto.window,
       change: dto.change,
       used: dto.used.filter(isPermitted),
@@ -78,7 +76,7 @@ export class CounterReportsController {
       startupKeys: dto.startupKeys?.filter(isPermitted),
       counters: this.#maskCounters(dto, projectId),
     };
-    this.processes.recordCounters(projectId, dto, report, at - (dto.uptimeMs ?? 0));
+    this.processes.recordCounters(projectId, dto, report, dto.uptimeMs);
   }
 
   #maskCounters({ counters }: CounterReportDto, projectId: string): WindowReport['counters'] {

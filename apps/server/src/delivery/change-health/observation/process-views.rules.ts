@@ -25,14 +25,14 @@ export function sampleProcesses(views: readonly ProcessView[]): readonly Process
 
 /** Converts another node's times to this node's clock. */
 export function shiftView(view: ProcessView, offsetMs: number): ProcessView {
-  const convert = (time: number | null): number | null => (time === null ? null : time + offsetMs);
+  const convert = (time: number | null): number | null => (time === null ? null : Math.round(time + offsetMs));
   return {
     ...shift(view, offsetMs),
     streamedAt: convert(view.streamedAt),
     placedAt: convert(view.placedAt),
     heldCandidateAt: convert(view.heldCandidateAt),
-    report: view.report && { ...view.report, at: view.report.at + offsetMs },
-    failures: view.failures.map((failure) => ({ ...failure, at: failure.at + offsetMs })),
+    report: view.report && { ...view.report, at: Math.round(view.report.at + offsetMs) },
+    failures: view.failures.map((failure) => ({ ...failure, at: Math.round(failure.at + offsetMs) })),
   };
 }
 

@@ -4,11 +4,10 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
 import { isActive } from '../../../content/write-gate/rollout.rules';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
+import { follows, ProcessRegistry } from '../../instances/process-registry';
+import type { Follower } from '../../instances/process-registry';
 import type { WatchStream } from '../../read/watch/watch-stream';
 import type { HealthEventDto } from '../../read/watch/watch-events.dto';
-import { HolderTracker } from '../../rollouts/conductor/holder-tracker';
-import type { FollowerStream } from '../../rollouts/conductor/holder-tracker';
-import { follows } from '../../rollouts/conductor/process-records';
 import { appsOf } from '../../rollouts/rule/progress.rules';
 import { changesOf, maxOfferedKeyBytes, maxOfferedKeys, offeredKeysOf } from '../rule/noted-changes';
 import { counterPeriods, reportMs } from '../rule/window.rules';
@@ -57,16 +56,14 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly events: DomainEvents,
-    private readonly tracker: HolderTracker,
+    private readonly registry: ProcessRegistry,
     private readonly windows: LoggedWindows,
     private readonly changes: RecentChanges,
     private readonly processes: WatchedProcesses,
   ) {}
 
   onModuleInit(): void {
-    this.tracker.onFollower((opened) =>
-      opened.follower.supportsRollouts && opened.headers['x-config-health'] === '1' ? this.#add(opened) : undefined,
-    );
+    this.registry.onStream((follower, stream) => (follower.supportsHealth ? this.#add(follower, stream) : undefined));
     // Streams must not be written to while an entry is being applied.
     this.events.on(windowRecorded, () => {
       this.#earlyRefresh ??= setImmediate(() => this.#refresh());
@@ -84,8 +81,17 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     this.#leaderClockOffsetMs = now - this.consensus.now;
   }
 
-  #add({ follower, grant, stream: connection }: FollowerStream): () => void {
-    const stream: HealthStream = { follower, grant, openedAt: this.consensus.now, placedAt: null };
+  #ageOf(at: number): number {
+    return Math.max(0, Math.round(this.consensus.now + this.#leaderClockOffsetMs - at));
+  }
+
+  #selectReporters(streams: readonly HealthStream[], { startedAt }: Offer): readonly HealthStream[] {
+    return selectReporters(streams, this.registry.now - this.#ageOf(startedAt), this.#limits);
+  }
+
+  #add(follower: Follower, connection: WatchStream): () => void {
+    const { grant, openedAt } = follower;
+    const stream: HealthStream = { follower, grant, openedAt, placedAt: null };
     const audience: Audience = this.#audiences.get(grant.projectId) ?? { streams: new Map() };
     this.#audiences.set(grant.projectId, audience);
     audience.streams.set(stream, connection);
@@ -101,16 +107,15 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
       if (audience.streams.size === 0) this.#audiences.delete(grant.projectId);
       this.#reporters.delete(stream);
       this.#unannounced.delete(stream);
-      this.processes.detach(stream);
     };
   }
 
   /** A process in a crash loop may not live until the next refresh. */
-  #hasRoomFor(stream: HealthStream, { keys, startedAt }: Offer): boolean {
-    if (!follows(stream.follower, keys) || this.#reporters.size >= this.#limits.total) return false;
+  #hasRoomFor(stream: HealthStream, offer: Offer): boolean {
+    if (!follows(stream.follower, offer.keys) || this.#reporters.size >= this.#limits.total) return false;
     const others = [...this.#reporters.keys()].filter(({ grant }) => grant.projectId === stream.grant.projectId);
     if (others.length >= this.#limits.perWindow) return false;
-    return selectReporters([...others, stream], startedAt, this.#limits).length > others.length;
+    return this.#selectReporters([...others, stream], offer).length > others.length;
   }
 
   #refresh(): void {
@@ -145,7 +150,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     const previousKeys = new Set(previous?.keys);
     if (!audience.selected || offer.keys.some((key) => !previousKeys.has(key))) {
       const followers = [...audience.streams.keys()].filter(({ follower }) => follows(follower, offer.keys));
-      audience.selected = selectReporters(followers, offer.startedAt, this.#limits);
+      audience.selected = this.#selectReporters(followers, offer);
     }
     return audience.selected;
   }
@@ -166,19 +171,18 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   #send(stream: HealthStream, offer: Offer | undefined): void {
     if (offer) this.#reporters.set(stream, offer);
     else this.#reporters.delete(stream);
-    stream.placedAt = offer ? (stream.placedAt ?? this.consensus.now) : null;
+    stream.placedAt = offer ? (stream.placedAt ?? this.registry.now) : null;
     const connection = this.#audiences.get(stream.grant.projectId)?.streams.get(stream);
     connection?.sendHealth(() => `event: health\ndata: ${JSON.stringify(this.#toEvent(stream, offer))}\n\n`);
   }
 
   #toEvent({ follower }: HealthStream, offer: Offer | undefined): HealthEventDto {
     if (!offer) return { window: null };
-    const ageOf = (at: number): number => Math.max(0, Math.round(this.consensus.now + this.#leaderClockOffsetMs - at));
     return {
       window: {
         id: offer.id,
-        ageMs: ageOf(offer.startedAt),
-        change: { index: offer.change.index, ageMs: ageOf(offer.change.at) },
+        ageMs: this.#ageOf(offer.startedAt),
+        change: { index: offer.change.index, ageMs: this.#ageOf(offer.change.at) },
         keys: fitIntoReport(offer.keys.filter((key) => follower.keys?.has(key) ?? true)),
         reportMs,
         counters: counterPeriods,

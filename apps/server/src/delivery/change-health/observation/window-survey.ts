@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
+import { ProcessRegistry } from '../../instances/process-registry';
 import { newLeaderMs, RolloutSurvey } from '../../rollouts/conductor/rollout-survey';
 import { processKeyOf } from '../../rollouts/rule/evidence.rules';
 import { clockToleranceMs } from '../rule/evidence.rules';
@@ -44,6 +45,7 @@ export class WindowSurvey implements OnModuleInit {
     private readonly nodes: RolloutSurvey,
     private readonly windows: LoggedWindows,
     private readonly changes: RecentChanges,
+    private readonly registry: ProcessRegistry,
     private readonly processes: WatchedProcesses,
     private readonly offers: WindowOffers,
   ) {}
@@ -103,7 +105,7 @@ export class WindowSurvey implements OnModuleInit {
   }
 
   #localFollowing({ scopes, now }: FollowersQuery): readonly Following[] {
-    const offsetMs = this.consensus.now - now;
+    const offsetMs = this.registry.now - now;
     return scopes.map(({ projectId, keys, at }) => {
       if (this.processes.isFollowed(projectId, keys, at + offsetMs - clockToleranceMs)) return 'followed';
       return this.nodes.statusFor(projectId).isStarting ? 'uncertain' : 'unfollowed';
@@ -111,7 +113,7 @@ export class WindowSurvey implements OnModuleInit {
   }
 
   #localProcesses({ projectId, keys, now, processKeys }: ProcessesQuery) {
-    const clock = this.consensus.now;
+    const clock = this.registry.now;
     this.offers.setLeaderClock(now);
     const all = this.processes.list(projectId, keys);
     const requested = new Set(processKeys);

@@ -75,7 +75,7 @@ export class HealthReports {
   #toReport(dto: HealthReportDto, role: Role, rollout: Rollout): HealthReport {
     const { status, used = false, healthyMs = 0, counters } = dto;
     const maskSecrets = (name: string): string => this.texts.sanitizeOutcomeName(name, rollout.projectId);
-    const at = performance.now();
+    const at = this.tracker.now;
     return {
       role,
       status,

@@ -1,25 +1,23 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
-import type { IncomingHttpHeaders } from 'node:http';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
-import { permitsAny } from '../../../access/projects/api-key-grant';
-import type { ApiKeyGrant } from '../../../access/projects/api-key-grant';
-import { identityOf, parseName } from '../../instances/instance';
 import type { InstanceIdentity } from '../../instances/instance';
 import { InstancesService } from '../../instances/instances.service';
+import type { AppliedReport } from '../../instances/instances.service';
+import { follows, ProcessRegistry } from '../../instances/process-registry';
+import type { Follower, KnownProcess } from '../../instances/process-registry';
 import type { WatchStream } from '../../read/watch/watch-stream';
-import { WatchStreams } from '../../read/watch/watch-streams';
 import { Watchers } from '../../read/watch/watchers';
 import { CandidateFrames } from './candidate-frames';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { rolloutChanged } from '../../../content/write-gate/rollout.events';
 import { keysOf } from '../../../content/write-gate/rollout.rules';
 import { nextRecoveryChangeMs, reportedRolloutsIn } from '../evidence/recovery-window.rules';
-import { holds } from '../rule/evidence.rules';
+import { youthMs } from '../rule/comparison.rules';
+import { holds, reports } from '../rule/evidence.rules';
 import type { HealthReport, InstanceName, ObservedProcess, Process } from '../rule/evidence.rules';
-import { follows, ProcessRecords, RecentEnds, toProcess } from './process-records';
-import type { Follower } from './process-records';
+import { ProcessRecords, toProcess } from './process-records';
 import { progressOf } from '../rule/progress.rules';
 
 /** The streams on one node, by how they relate to some configs. */
@@ -31,11 +29,16 @@ export interface Followers {
   readonly unaffected: readonly InstanceName[];
 }
 
-export interface FollowerStream {
-  readonly follower: Follower;
-  readonly stream: WatchStream;
-  readonly grant: ApiKeyGrant;
-  readonly headers: IncomingHttpHeaders;
+type Holding =
+  | { readonly state: 'never-held' }
+  | { readonly state: 'holding' }
+  | { readonly state: 'released'; readonly at: number };
+
+/** The part that a stream has in rollouts. */
+interface Participation {
+  holding: Holding;
+  /** The attempts that began while its service had never worked. It takes no part in them. */
+  readonly skippedAttempts: number[];
 }
 
 /** Editing or withdrawing a halted rollout ends its recovery, but emits no event. */
@@ -43,57 +46,37 @@ const recoveryCheckMs = 1_000;
 
 type Attempt = Pick<Rollout, 'projectId' | 'attempt'>;
 
-/** Connects the streams on this node to the rollouts of their projects. Times are from `performance.now`. */
+/** Connects the streams on this node to the rollouts of their projects. Times are from `ProcessRegistry.now`. */
 @Injectable()
 export class HolderTracker implements OnModuleInit, OnModuleDestroy {
-  readonly #followers = new Map<string, Set<Follower>>();
   /** The rollouts of each project, newest first. */
   readonly #rollouts = new Map<string, readonly ProcessRecords[]>();
-  readonly #followerOf = new WeakMap<WatchStream, Follower>();
-  readonly #ends = new RecentEnds();
+  /** Has only the streams that support rollouts. */
+  readonly #participations = new WeakMap<Follower, Participation>();
   readonly #recoveryTimers = new Map<string, NodeJS.Timeout>();
 
   constructor(
     private readonly consensus: ConsensusService,
     private readonly events: DomainEvents,
-    private readonly streams: WatchStreams,
+    private readonly registry: ProcessRegistry,
     private readonly watchers: Watchers,
     private readonly instances: InstancesService,
     private readonly frames: CandidateFrames,
   ) {}
 
-  /** Runs after the instance list has subscribed to the streams, because this module imports that one. */
+  get now(): number {
+    return this.registry.now;
+  }
+
   onModuleInit(): void {
-    this.streams.onOpened((stream, { headers }, credential) => {
-      const identity = 'apiKeyHash' in credential && identityOf(headers);
-      if (!identity) return undefined;
-      const [{ projectId }, { keys }] = [credential, stream];
-      const supportsRollouts =
-        headers['x-config-rollouts'] === '1' && this.instances.isRegistered(projectId, identity, stream);
-      const skippedAttempts: number[] = [];
-      if (supportsRollouts) stream.followCandidates(this.frames.follow(projectId, identity, keys, skippedAttempts));
-      const [group, openedAt] = [parseName(headers['x-config-group']) ?? '', performance.now()];
-      const follower: Follower = {
-        ...identity,
-        group,
-        pool: parseName(headers['x-config-pool']),
-        keys,
-        supportsRollouts,
-        openedAt,
-        heldCandidateUntil: undefined,
-        skippedAttempts,
-      };
-      this.#followerOf.set(stream, follower);
-      return this.#add(projectId, follower);
-    });
-    this.instances.onLeave((projectId, identity, permitted) => {
-      this.#ends.note(projectId, identity, { hasLeft: true });
-      for (const records of this.#trackedIn(projectId))
-        if (permitsAny(permitted, records.keys)) records.leave(identity);
+    this.registry.onStream((follower, stream, process) => this.#add(follower, stream, process));
+    this.instances.onReport((report) => {
+      if (report.isLeaving) this.#recordGoodbye(report);
     });
     this.events.on(rolloutChanged, ({ payload }) => this.#refresh(payload.projectId));
     this.events.onReplaced(() => {
-      for (const projectId of new Set([...this.#followers.keys(), ...this.#rollouts.keys()])) this.#refresh(projectId);
+      for (const projectId of new Set([...this.registry.projectIds, ...this.#rollouts.keys()]))
+        this.#refresh(projectId);
     });
   }
 
@@ -101,28 +84,29 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     for (const timer of this.#recoveryTimers.values()) clearTimeout(timer);
   }
 
-  /** Like `WatchStreams.onOpened`, for the streams of instances that identify themselves. */
-  onFollower(listener: (opened: FollowerStream) => (() => void) | undefined): void {
-    this.streams.onOpened((stream, { headers }, grant) => {
-      const follower = this.#followerOf.get(stream);
-      return follower && 'apiKeyHash' in grant ? listener({ follower, stream, grant, headers }) : undefined;
-    });
+  /** Returns the last time at which the stream held a candidate, or null if it never has. */
+  heldCandidateAt(follower: Follower, lastSeenAt: number): number | null {
+    const holding = this.#participations.get(follower)?.holding;
+    if (!holding || holding.state === 'never-held') return null;
+    return holding.state === 'holding' ? lastSeenAt : holding.at;
   }
 
   followersOf(projectId: string, keys: readonly string[]): Followers {
-    const now = performance.now();
-    const processes = [...this.#ends.list(projectId, keys)];
+    const { now } = this;
+    const processes = this.#recentEndsIn(projectId, keys).map((process) => toProcess(process, now));
     const bystanders: InstanceName[] = [];
     const unaffected: InstanceName[] = [];
     const running = this.#trackedIn(projectId).find(
       (records) => !records.isHalted && records.keys.some((key) => keys.includes(key)),
     );
-    const isSkipped = (follower: Follower): boolean =>
-      running ? follower.skippedAttempts.includes(running.attempt) : this.instances.hasNeverWorked(projectId, follower);
-    for (const follower of this.#followers.get(projectId) ?? []) {
-      const { app, instance, supportsRollouts } = follower;
+    const canTakePart = (follower: Follower): boolean =>
+      running
+        ? this.#takesPart(follower, running)
+        : follower.supportsRollouts && !this.instances.hasNeverWorked(projectId, follower);
+    for (const [follower, process] of this.#streamsIn(projectId)) {
+      const { app, instance } = follower;
       if (!follows(follower, keys)) unaffected.push({ app, instance });
-      else if (supportsRollouts && !isSkipped(follower)) processes.push(toProcess(follower, now));
+      else if (canTakePart(follower)) processes.push(toProcess(process, now));
       else bystanders.push({ app, instance });
     }
     return { processes, bystanders, unaffected };
@@ -133,29 +117,69 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
   }
 
   record({ projectId, attempt }: Attempt, identity: InstanceIdentity, report: HealthReport, startedAt: number): void {
+    const process = this.registry.noteContact(projectId, identity, startedAt);
     for (const records of this.#trackedIn(projectId))
-      if (records.attempt === attempt) records.report(identity, report, startedAt);
+      if (records.attempt === attempt) records.report(process, report);
       else if (report.role === 'holder' && report.isUsed) records.noteOtherChange(identity);
+  }
+
+  /** Every node records the goodbye of a reporter, in case the node with its stream fails. */
+  #recordGoodbye(report: AppliedReport): void {
+    for (const records of this.#trackedIn(report.projectId))
+      if (reports(records.roleOf(report))) records.leave(this.registry.noteGoodbye(report));
   }
 
   #trackedIn(projectId: string): readonly ProcessRecords[] {
     return this.#rollouts.get(projectId) ?? this.#track(projectId);
   }
 
-  #add(projectId: string, follower: Follower): () => void {
-    const followers = this.#followers.get(projectId) ?? new Set();
-    this.#followers.set(projectId, followers.add(follower));
-    attach(follower, this.#trackedIn(projectId), this.consensus.now);
-    return () => {
-      for (const records of this.#rollouts.get(projectId) ?? []) records.detach(follower);
+  #streamsIn(projectId: string): readonly (readonly [Follower, KnownProcess])[] {
+    return this.registry
+      .list(projectId)
+      .flatMap((process) =>
+        process.presence === 'streaming' && process.follower ? [[process.follower, process]] : [],
+      );
+  }
+
+  /** Young processes that have ended show how an app fared before a rollout. */
+  #recentEndsIn(projectId: string, keys: readonly string[]): readonly KnownProcess[] {
+    return this.registry.list(projectId).filter(({ presence, follower, startedAt, lastSeenAt }) => {
+      if (presence === 'streaming' || !follower || !follows(follower, keys)) return false;
       // The crashes that halted one rollout must not make crashes look normal in the next.
-      if (follower.supportsRollouts && follower.heldCandidateUntil === undefined)
-        this.#ends.note(projectId, follower, { follower });
-      followers.delete(follower);
-      if (followers.size > 0) return;
-      this.#followers.delete(projectId);
-      this.frames.forget(projectId);
+      if (this.#participations.get(follower)?.holding.state !== 'never-held') return false;
+      return this.now - lastSeenAt < youthMs && lastSeenAt - startedAt < youthMs;
+    });
+  }
+
+  #takesPart(follower: Follower, { attempt }: ProcessRecords): boolean {
+    return this.#participations.get(follower)?.skippedAttempts.includes(attempt) === false;
+  }
+
+  #add(follower: Follower, stream: WatchStream, process: KnownProcess): () => void {
+    const { projectId } = follower.grant;
+    if (follower.supportsRollouts) {
+      const skippedAttempts: number[] = [];
+      this.#participations.set(follower, { holding: { state: 'never-held' }, skippedAttempts });
+      stream.followCandidates(this.frames.follow(projectId, follower, follower.keys, skippedAttempts));
+    }
+    this.#attach(follower, process, this.#trackedIn(projectId));
+    return () => {
+      if (!this.registry.hasStreams(projectId)) this.frames.forget(projectId);
     };
+  }
+
+  #attach(follower: Follower, process: KnownProcess, newestFirst: readonly ProcessRecords[]): void {
+    const participation = this.#participations.get(follower);
+    if (!participation) return;
+    let holdsCandidate = false;
+    for (const records of newestFirst) {
+      const isAffected = follows(follower, records.keys) && this.#takesPart(follower, records);
+      const role = isAffected ? records.attach(follower, process) : 'none';
+      if (holdsCandidate) records.noteOtherChange(follower);
+      holdsCandidate ||= holds(role);
+    }
+    if (holdsCandidate) participation.holding = { state: 'holding' };
+    else if (participation.holding.state === 'holding') participation.holding = { state: 'released', at: this.now };
   }
 
   #refresh(projectId: string): void {
@@ -169,11 +193,12 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
   #skipBrokenServices(rollout: Rollout): void {
     const { projectId, attempt } = rollout;
     const { apps } = progressOf(rollout);
-    for (const follower of this.#followers.get(projectId) ?? []) {
+    for (const [follower] of this.#streamsIn(projectId)) {
       if (!this.instances.hasNeverWorked(projectId, follower)) continue;
       // If the problem was reported after the pick, the rollout expects this holder's reports.
       const picked = apps.find(({ app }) => app === follower.app)?.picked ?? [];
-      if (!picked.some(({ instance }) => instance === follower.instance)) follower.skippedAttempts.push(attempt);
+      if (!picked.some(({ instance }) => instance === follower.instance))
+        this.#participations.get(follower)?.skippedAttempts.push(attempt);
     }
   }
 
@@ -196,26 +221,15 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
       const isHalted = row.state === 'halted';
       const known = previous?.find((records) => records.attempt === row.attempt && records.isHalted === isHalted);
       if (!known && !isHalted) this.#skipBrokenServices(row);
-      const records = known ?? new ProcessRecords(row.attempt, keysOf(row), isHalted);
+      const records = known ?? new ProcessRecords(this.registry, row.attempt, keysOf(row), isHalted);
       if (records.select(progressOf(row))) hasNewRoles = true;
       current.push(records);
     }
     const hasEndedRollout = current.length < (previous?.length ?? 0);
     if (hasNewRoles || hasEndedRollout)
-      for (const follower of this.#followers.get(projectId) ?? []) attach(follower, current, now);
+      for (const [follower, process] of this.#streamsIn(projectId)) this.#attach(follower, process, current);
     if (current.length > 0) this.#rollouts.set(projectId, current);
     else this.#rollouts.delete(projectId);
     return current;
   }
-}
-
-function attach(follower: Follower, newestFirst: readonly ProcessRecords[], now: number): void {
-  let holdsCandidate = false;
-  for (const records of newestFirst) {
-    const role = records.attach(follower);
-    if (holdsCandidate) records.noteOtherChange(follower);
-    holdsCandidate ||= holds(role);
-  }
-  if (holdsCandidate) follower.heldCandidateUntil = Infinity;
-  else if (follower.heldCandidateUntil === Infinity) follower.heldCandidateUntil = now;
 }

@@ -35,7 +35,7 @@ type HoldersQuery = ConfigsQuery & Pick<Rollout, 'requestId' | 'attempt'>;
 interface NodeStatus {
   /** Whether instances of the project may still be reconnecting to this node. */
   readonly isStarting: boolean;
-  /** The node's `performance.now`, to which the times of its processes are relative. */
+  /** The node's `ProcessRegistry.now`, to which the times of its processes are relative. */
   readonly clock: number;
 }
 
@@ -246,8 +246,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const createdAt = Date.parse(this.consensus.state.of(projects).get(projectId)?.createdAt ?? '');
     // A project that is younger than this process has no instances from before its start.
     const isNew = !(createdAt >= this.#readyAt) && this.consensus.now - this.#readyAt < warmUpMs;
-    const clock = performance.now();
-    return { clock, isStarting: isNew || clock - this.#outageAt < warmUpMs };
+    return { clock: this.tracker.now, isStarting: isNew || performance.now() - this.#outageAt < warmUpMs };
   }
 }
 
