@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from ._clock import Clock, Job
+from ._pending_restarts import PendingRestarts
 from ._reports import Reporter
 from ._rollouts import MAX_UNCONFIRMED_TIME
 from ._signals import Comparison, Counters, Signals
@@ -22,9 +23,12 @@ class Window:
 
 
 class ChangeHealth:
-    def __init__(self, store: Store, signals: Signals, reporter: Reporter, clock: Clock) -> None:
+    def __init__(
+        self, store: Store, signals: Signals, restarts: PendingRestarts, reporter: Reporter, clock: Clock
+    ) -> None:
         self._store = store
         self._signals = signals
+        self._restarts = restarts
         self._reporter = reporter
         self._clock = clock
         # A withdrawn window is kept, because its counts must continue if another node offers it again.
@@ -73,6 +77,8 @@ class ChangeHealth:
             "change": window.change_index,
             "uptimeMs": self._reporter.uptime_ms,
             "used": [key for key in window.keys if key in self._store.used_keys],
+            **self._restarts.describe_pending(window.keys),
+            **self._restarts.describe_startup(window.keys),
             **window.comparison.describe(recent=window.recent),
         }
         self._reporter.send("counters", report, deadline)

@@ -53,9 +53,10 @@ class Binding(Generic[T]):
         """Returns the last value that could be parsed. All callers share it, so do not change it."""
         if self._lifecycle.may_need_session:
             self._lifecycle.ensure_running()
-        if self._slot.key in self._store.unread_candidates:
-            self._store.mark_candidate_read(self._slot.key)
-        value: T = self._store.view.bound[self._slot].value
+        view = self._store.view
+        if self._slot.key not in view.noted_keys:
+            self._store.note_read(view, self._slot.key, self._slot)
+        value: T = view.bound[self._slot].value
         return value
 
     def on_change(self, listener: Callable[[T, T], object]) -> Callable[[], None]:
@@ -95,9 +96,10 @@ class Client:
         """Returns a new copy of a config's content or default. Raises a ConfigError if it has neither."""
         if self._lifecycle.may_need_session:
             self._lifecycle.ensure_running()
-        if key in self._store.unread_candidates:
-            self._store.mark_candidate_read(key)
-        return json.loads(self._store.require_text(key))
+        view = self._store.view
+        if key not in view.noted_keys:
+            self._store.note_read(view, key, None)
+        return json.loads(self._store.require_text(view, key))
 
     def bind(self, key: str, parse: Callable[[Any], T]) -> Binding[T]:
         """Parses a config now and after each change. Call it once, at startup: a binding lasts as long as the client.
@@ -116,8 +118,11 @@ class Client:
         return wrap_wsgi(app, self._lifecycle)
 
     def asgi(self, app: AsgiApp) -> AsgiApp:
-        """Wraps an ASGI app, so that its errors, latency and hangs count against a change."""
-        return AsgiMiddleware(app, self._lifecycle)
+        """Wraps an ASGI app, so that its errors, latency and hangs count against a change.
+
+        If it is passed to `add_middleware` of FastAPI or Starlette, it moves in front of all other middleware.
+        """
+        return AsgiMiddleware(app, self._lifecycle, factory=self.asgi)
 
     def track(self, session: T) -> T:
         """Counts the calls of a `requests.Session`, `httpx.Client` or `httpx.AsyncClient`, and returns it."""

@@ -77,6 +77,29 @@ class Clock:
             return None
 
 
+class Ticker:
+    """Repeats an action that does not block."""
+
+    def __init__(self, clock: Clock, interval: float, action: Action) -> None:
+        self._clock = clock
+        self._interval = interval
+        self._action = action
+        self._cancel_timer: Action = lambda: None
+        self._is_stopped = False
+
+    def start(self) -> None:
+        self._cancel_timer = self._clock.after(self._interval, self._tick)
+
+    def stop(self) -> None:
+        self._is_stopped = True
+        self._cancel_timer()
+
+    def _tick(self) -> None:
+        if not self._is_stopped:
+            self.start()
+            self._action()
+
+
 class Job:
     """Work that may block. It never runs twice at a time, and has a thread only while it runs."""
 

@@ -74,8 +74,7 @@ class Lifecycle:
         self.ensure_running()
 
     def close(self) -> None:
-        for slot in self._store.view.bound:
-            slot.listeners.clear()
+        self._store.calls_listeners = False
         self._end_session()
         _open.discard(self)
 

@@ -93,15 +93,23 @@ class _WsgiExchange:
 
 
 class AsgiMiddleware:
-    def __init__(self, app: AsgiApp, lifecycle: Lifecycle) -> None:
+    """`factory` is the function that a Starlette app was given, if that app has created this middleware."""
+
+    def __init__(self, app: AsgiApp, lifecycle: Lifecycle, factory: object = None) -> None:
         # Importing asyncio takes several megabytes, which other services need not spend.
         from asyncio import get_running_loop
 
         self.app = app
         self._lifecycle = lifecycle
         self._get_running_loop = get_running_loop
+        self._factory = factory
+        self._has_moved = False
 
     async def __call__(self, scope: Message, receive: Receive, send: Send) -> None:
+        if self._has_moved:
+            return await self.app(scope, receive, send)
+        if self._factory:
+            self._move_to_front(scope.get("app"))
         self._lifecycle.resume()
         signals = self._lifecycle.signals
         if signals.loop is None or not signals.loop.is_running():
@@ -113,7 +121,11 @@ class AsgiMiddleware:
         agent = _find_user_agent(scope)
         if scope["type"] != "http" or agent.startswith(SCRAPER_AGENT):
             return await self.app(scope, receive, send)
-        work = signals.begin_request(scope["path"], agent.startswith(PROBE_AGENTS), blocks_thread=False)
+        return await self._run_request(scope, receive, send, is_probe=agent.startswith(PROBE_AGENTS))
+
+    async def _run_request(self, scope: Message, receive: Receive, send: Send, is_probe: bool) -> None:
+        signals = self._lifecycle.signals
+        work = signals.begin_request(scope["path"], is_probe, blocks_thread=False)
         has_ended = False
 
         # The annotation is a string, because it would otherwise be evaluated for each request.
@@ -137,6 +149,16 @@ class AsgiMiddleware:
         finally:
             if not has_ended:
                 signals.end_request(work)
+
+    def _move_to_front(self, starlette: Any) -> None:
+        """Starlette puts later middleware in front of this one, which would then miss the failures there.
+
+        The first call, which is usually the lifespan, reveals the app. This instance still handles that call.
+        """
+        factory, self._factory = self._factory, None
+        if any(entry.cls == factory for entry in getattr(starlette, "user_middleware", ())):
+            starlette.middleware_stack = AsgiMiddleware(starlette.middleware_stack, self._lifecycle)
+            self._has_moved = True
 
     async def _run_lifespan(self, scope: Message, receive: Receive, send: Send) -> None:
         """Uvicorn ends by raising SIGTERM again, so the end of the lifespan is the last chance for a goodbye."""

@@ -5,7 +5,9 @@ from collections.abc import Mapping
 
 from ._clock import Clock, Job
 from ._http import NodeError, Transport
+from ._pending_restarts import PendingRestarts
 from ._settings import Node, Settings, encode_name
+from ._signals import Signals
 from ._store import Store
 from ._workers import Pool
 
@@ -14,6 +16,8 @@ APPLIED_TIMEOUT = 5
 APPLIED_RETRY_DELAY = 10
 MAX_FAILURES = 20
 MAX_LEAVE_ATTEMPTS = 3
+WARM_UP = 30
+BASELINE_LENGTH = 600
 
 
 class Reporter:
@@ -52,14 +56,25 @@ class Reporter:
 
 
 class AppliedReports:
-    def __init__(self, store: Store, reporter: Reporter, transport: Transport, clock: Clock) -> None:
+    def __init__(
+        self,
+        store: Store,
+        signals: Signals,
+        restarts: PendingRestarts,
+        reporter: Reporter,
+        transport: Transport,
+        clock: Clock,
+    ) -> None:
         # Older nodes reject the field `failures`.
         self.node_accepts_failures = False
         self._store = store
+        self._signals = signals
+        self._restarts = restarts
         self._reporter = reporter
         self._transport = transport
         self._clock = clock
         self._job = Job("applied", clock, self._send)
+        restarts.on_report_due = self.schedule
 
     def schedule(self) -> None:
         """The random delay batches changes, and keeps a project's clients from all reporting at the same time."""
@@ -85,4 +100,7 @@ class AppliedReports:
         failures = [{"key": key, "kind": kind} for key, kind in self._store.failures.copy().items()]
         if failures and self.node_accepts_failures:
             report["failures"] = failures[-MAX_FAILURES:]
+        if unread := self._restarts.describe_overdue():
+            # The process that replaces this one has no work from before the change to be compared with.
+            report |= unread | self._signals.describe_baseline(self._reporter.warming_since + WARM_UP, BASELINE_LENGTH)
         return report

@@ -8,6 +8,7 @@ from typing import Literal, NamedTuple
 
 from ._clock import Clock, Job
 from ._errors import log
+from ._pending_restarts import PendingRestarts
 from ._reports import Reporter
 from ._settings import Settings, sha256
 from ._signals import Comparison, Counters, Signals
@@ -40,6 +41,8 @@ class Offer:
     # None if the instance reports only a rejection.
     report_interval: float | None
     periods_ms: dict[str, int] | None
+    # The reports for a halted rollout show whether its former holders recover.
+    is_halted: bool
 
 
 @dataclass
@@ -78,15 +81,19 @@ def parse_offers(data: str, settings: Settings) -> list[Offer]:
             candidates={json.loads(item["key"]): item["content"] for item in items},
             report_interval=rollout["reportMs"] / 1000 if is_reporter else None,
             periods_ms=rollout.get("counters"),
+            is_halted=rollout.get("halted", False),
         )
         offers.append(offer)
     return offers
 
 
 class Rollouts:
-    def __init__(self, store: Store, signals: Signals, reporter: Reporter, clock: Clock) -> None:
+    def __init__(
+        self, store: Store, signals: Signals, restarts: PendingRestarts, reporter: Reporter, clock: Clock
+    ) -> None:
         self._store = store
         self._signals = signals
+        self._restarts = restarts
         self._reporter = reporter
         self._clock = clock
         self._trials: dict[Attempt, Trial] = {}
@@ -104,7 +111,9 @@ class Rollouts:
         """Keeps the candidates of the parent process, so that a new worker's first requests use them too."""
         self._ended = parent._ended.copy()
         is_current = self._clock.now() - parent._confirmed_at < MAX_UNCONFIRMED_TIME / 2
+        read_keys = self._store.candidates.keys() - self._store.unread_candidates
         self.offer([trial.offer for trial in parent._trials.values() if is_current])
+        self._store.unread_candidates -= read_keys
         self.confirm(parent._confirmed_at)
 
     def offer(self, offers: list[Offer]) -> None:
@@ -135,7 +144,7 @@ class Rollouts:
         trial = self._trials.get(offer.attempt)
         # A control can become a holder in a later stage.
         if trial is None or not trial.offer.candidates:
-            self._store.unread_candidates.update(offer.candidates)
+            self._store.expect_candidate_reads(offer.candidates)
         trial = trial or Trial(offer, self._ended.get(offer.attempt))
         trial.offer = offer
         if offer.periods_ms and trial.comparison is None:
@@ -236,6 +245,7 @@ class Rollouts:
             "uptimeMs": self._reporter.uptime_ms,
             "healthyMs": round(healthy_time * 1000),
             **(trial.comparison.describe() if trial.comparison else {}),
+            **self._restarts.describe_pending(None if trial.offer.is_halted else trial.offer.candidates),
         }
         if trial.end:
             # Nodes accept neither NUL nor lone surrogates.

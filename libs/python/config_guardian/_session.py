@@ -9,6 +9,7 @@ from ._clock import Clock, Job, start_thread
 from ._connection import Connection, warn_unavailable
 from ._errors import ConfigError, log
 from ._http import IDLE_TIMEOUT, NodeError, Transport
+from ._pending_restarts import PendingRestarts
 from ._reads import InitialRead, with_query
 from ._reports import AppliedReports, Reporter
 from ._rollouts import Rollouts
@@ -36,13 +37,12 @@ class Session:
         self._clock = clock
         self._pool = pool
         self._reporter = reporter = Reporter(settings, transport, clock, pool)
-        self._applied = AppliedReports(store, reporter, transport, clock)
-        self._rollouts = Rollouts(store, self.signals, reporter, clock)
-        self._health = ChangeHealth(store, self.signals, reporter, clock)
+        self._restarts = restarts = PendingRestarts(store, clock)
+        self._applied = applied = AppliedReports(store, self.signals, restarts, reporter, transport, clock)
+        self._rollouts = rollouts = Rollouts(store, self.signals, restarts, reporter, clock)
+        self._health = health = ChangeHealth(store, self.signals, restarts, reporter, clock)
         self._settled = threading.Event()
-        stream = Stream(
-            settings, store, transport, reporter, self._applied, self._rollouts, self._health, clock, self._settled
-        )
+        stream = Stream(settings, store, transport, reporter, applied, rollouts, health, restarts, clock, self._settled)
         self._connection = Connection(stream, self._on_key_accepted)
         self._cache = CacheFile(settings.cache_file, settings, store, clock) if settings.cache_file else None
         self._defaults_check = Job("defaults", clock, self._check_defaults)
@@ -66,9 +66,10 @@ class Session:
             self._fall_back(read)
         return False
 
-    def start(self) -> None:
+    def start(self, previous: "Session | None" = None) -> None:
         self._store.on_applied = self._on_applied
         self.signals.start()
+        self._restarts.start(previous._restarts if previous else None)
         if self._cache:
             self._cache.schedule_write()
         start_thread("watch", self._connection.run)
@@ -84,7 +85,7 @@ class Session:
     def resume(self, previous: "Session") -> None:
         """Continues with the values of the previous session, which may have been in the middle of an update."""
         with self._store.updating():
-            self.start()
+            self.start(previous)
             self._rollouts.inherit(previous._rollouts)
             self._store.refresh()
         # A worker may have been idle for hours since its fork.
@@ -106,7 +107,7 @@ class Session:
 
     def _leave(self, says_goodbye: bool, deadline: float) -> None:
         try:
-            for part in (self._rollouts, self._health, self._applied, self._defaults_check):
+            for part in (self._rollouts, self._health, self._restarts, self._applied, self._defaults_check):
                 part.stop()
             reports_deadline = deadline - CLOSE_TIMEOUT / 2
             has_delivered_rejections = self._rollouts.send_last_reports(reports_deadline)

@@ -127,6 +127,13 @@ class Signals:
         samples = self._samples.copy()
         return next((sample for sample in reversed(samples) if sample.at <= at), samples[0])
 
+    def describe_baseline(self, warm_at: float, length: float) -> dict[str, object]:
+        """Returns the `baseline` field of a report, unless nothing is measured."""
+        now = self.sample()
+        if not now.signals and not now.outcomes:
+            return {}
+        return {"baseline": self.count_until(max(warm_at, now.at - length), now)}
+
     def count_until(self, start: float, last: Sample) -> Counters:
         first = self.first_sample_from(start)
         return count_between(first if first and first.at <= last.at else last, last)
@@ -174,8 +181,8 @@ class Signals:
         for work in open_work:
             if now - work.started_at >= MAX_OPEN_TIME:
                 self._count_response(work, None)
-        # A supervisor does no work, and its healthy seconds would dilute the stalls of its workers.
-        if open_work or self.loop or self._last_finished_at > -math.inf:
+        # The healthy seconds of a process that has had no work would dilute stalls, and make its app look measured.
+        if open_work or self._last_finished_at > -math.inf:
             # This timer is late if code holds the interpreter's lock, or blocks gevent's loop.
             is_late = elapsed >= 2 * SAMPLE_INTERVAL
             _add(self._signals, "stalls", self._ping_loop() or is_late or self._is_hung(open_work, now), elapsed)

@@ -7,7 +7,7 @@ import json
 import math
 import threading
 from collections import deque
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -65,6 +65,19 @@ class Slot:
 class View:
     texts: Mapping[str, str]
     bound: Mapping[Slot, Parsed]
+    # Only the first read of each config in a view is recorded, so that all others stay fast.
+    noted_keys: set[str] = field(default_factory=set)
+
+    def find_text(self, key: str, slot: Slot | None) -> str | None:
+        """Returns the text that a read yields. A binding keeps its last good text if the current one is invalid."""
+        return self.bound[slot].text if slot else self.texts.get(key)
+
+
+class Read(NamedTuple):
+    # None for a read without a binding.
+    slot: Slot | None
+    # None if the config was missing.
+    text: str | None
 
 
 class Store:
@@ -79,6 +92,11 @@ class Store:
         self.failures: dict[str, Literal["parse", "listener"]] = {}
         self.used_keys: set[str] = set()
         self.unread_candidates: set[str] = set()
+        # A closed client keeps its listeners, because its last reports depend on them.
+        self.calls_listeners = True
+        self.is_starting = True
+        # The last read of each config that has been read only during the startup.
+        self._startup_reads: dict[str, Read] = {}
         self.on_candidate_read: Action = lambda: None
         self.on_candidate_failed: Callable[[str, str], object] = lambda key, reason: None
         self.on_applied: Action = lambda: None
@@ -110,9 +128,41 @@ class Store:
     def after_listeners(self, action: Action) -> None:
         self._notifications.append(action)
 
-    def mark_candidate_read(self, key: str) -> None:
-        self.unread_candidates.discard(key)
-        self.on_candidate_read()
+    def note_read(self, view: View, key: str, slot: Slot | None) -> None:
+        """It takes no lock. The key is marked first, so that a concurrent reset of the marks is never lost."""
+        if not self._note_use(key):
+            return
+        view.noted_keys.add(key)
+        text = view.find_text(key, slot)
+        if self.is_starting:
+            self._startup_reads[key] = Read(slot, text)
+        else:
+            self._startup_reads.pop(key, None)
+        # This may have overwritten the record of another thread, which has read a newer view.
+        if view is not self.view:
+            self.view.noted_keys.discard(key)
+        if key in self.unread_candidates and text == self.candidates.get(key):
+            self.unread_candidates.discard(key)
+            self.on_candidate_read()
+
+    def expect_candidate_reads(self, keys: Iterable[str]) -> None:
+        self.unread_candidates.update(keys)
+        self.view.noted_keys.clear()
+
+    def end_startup(self) -> None:
+        self.is_starting = False
+        self.view.noted_keys.clear()
+
+    def is_startup_config(self, key: str) -> bool:
+        return key in self._startup_reads and not self.has_listener(key)
+
+    def find_pending_keys(self) -> set[str]:
+        """Returns the startup configs for which a read would now yield another text than the last one did."""
+        # The reads are copied first, so that none of them is newer than the view.
+        reads = self._startup_reads.copy()
+        view = self.view
+        changed = (key for key, read in reads.items() if read.text != view.find_text(key, read.slot))
+        return set(filter(self.is_startup_config, changed))
 
     def published_text(self, key: str) -> str | None:
         config = self.published.configs.get(key)
@@ -121,11 +171,8 @@ class Store:
     def has_listener(self, key: str) -> bool:
         return any(slot.key == key and slot.listeners for slot in self.view.bound)
 
-    def require_text(self, key: str) -> str:
-        text = self.view.texts.get(key)
-        # A service may build keys from its callers' input.
-        if text is not None or len(self.used_keys) < len(self.view.texts) + MAX_MISSING_KEYS:
-            self.used_keys.add(key)
+    def require_text(self, view: View, key: str) -> str:
+        text = view.texts.get(key)
         if text is not None:
             return text
         if key in self.published.unavailable:
@@ -178,7 +225,8 @@ class Store:
 
     def bind(self, slot: Slot) -> None:
         with self.updating():
-            text = self.require_text(slot.key)
+            self._note_use(slot.key)
+            text = self.require_text(self.view, slot.key)
             try:
                 parsed = slot.parse(text)
             except Exception as error:
@@ -216,6 +264,12 @@ class Store:
         self.after_listeners(partial(self._mark_applied, self.published.index))
         self.after_listeners(lambda: self.on_applied())
 
+    def _note_use(self, key: str) -> bool:
+        """Returns False if too many missing configs are known. A service may build keys from its callers' input."""
+        if key in self.view.texts or len(self.used_keys) < len(self.view.texts) + MAX_MISSING_KEYS:
+            self.used_keys.add(key)
+        return key in self.used_keys
+
     def _is_candidate(self, key: str, text: str) -> bool:
         return text == self.candidates.get(key) and text != self.published_text(key)
 
@@ -244,6 +298,8 @@ class Store:
                 notifying.release()
 
     def _call_listeners(self, slot: Slot, before: Parsed, after: Parsed) -> None:
+        if not self.calls_listeners:
+            return
         for listener in slot.listeners.copy().values():
             try:
                 listener(before.value, after.value)

@@ -3,10 +3,12 @@
 import json
 import threading
 from dataclasses import dataclass, field, replace
+from typing import Any
 
 from ._change_health import ChangeHealth
 from ._clock import Action, Clock
 from ._http import IDLE_TIMEOUT, NodeError, Transport
+from ._pending_restarts import PendingRestarts
 from ._reads import with_query
 from ._reports import AppliedReports, Reporter
 from ._rollouts import Rollouts, parse_offers
@@ -27,6 +29,7 @@ class Stream:
     applied: AppliedReports
     rollouts: Rollouts
     health: ChangeHealth
+    restarts: PendingRestarts
     clock: Clock
     # It is set once the first stream has caught up, or has failed.
     settled: threading.Event
@@ -96,11 +99,16 @@ class Stream:
                     self.rollouts.confirm(self.clock.now())
                 self.settled.set()
             case "health" if self.settings.rollouts:
-                self.applied.node_accepts_failures = True
-                self.health.offer(json.loads(data)["window"])
-                if event not in self._seen_events and self.store.failures:
-                    self.applied.schedule()
+                self._handle_health(json.loads(data))
         self._seen_events.add(event)
+
+    def _handle_health(self, health: dict[str, Any]) -> None:
+        self.applied.node_accepts_failures = True
+        self.restarts.is_accepted = health.get("acceptsUnreadKeys") is True
+        self.health.offer(health["window"])
+        # The node of a new stream may not have had the earlier reports.
+        if "health" not in self._seen_events and (self.store.failures or self.restarts.describe_overdue()):
+            self.applied.schedule()
 
     def _handle_heartbeat(self, confirmed_at: float) -> None:
         # A node that supports these events sends them before its first heartbeat.
@@ -108,6 +116,7 @@ class Stream:
             self.rollouts.offer([])
         if "health" not in self._seen_events:
             self.health.offer(None)
+            self.restarts.is_accepted = False
         self.rollouts.confirm(confirmed_at)
         self.health.confirm(confirmed_at)
         self.store.confirm(confirmed_at)

@@ -86,7 +86,10 @@ class Handler(BaseHTTPRequestHandler):
         self.server.open_streams.add(self.connection)
         self.server.stream_headers.append(dict(self.headers))
         try:
-            self.wfile.write(f"event: candidates\ndata: {data}\n\nid: 1\nage: 0\n\n".encode())
+            if "X-Config-Rollouts" in self.headers:
+                health = json.dumps({"window": None, "acceptsUnreadKeys": True})
+                self.wfile.write(f"event: candidates\ndata: {data}\n\nevent: health\ndata: {health}\n\n".encode())
+            self.wfile.write(b"id: 1\nage: 0\n\n")
             if not self.server.ends_streams:
                 self.rfile.read()
         finally:

@@ -33,11 +33,16 @@ class ProcessTest(unittest.TestCase):
             cwd=Path(__file__).parents[1],
             env={**os.environ, "CG_URL": self.node.url, "CG_API_KEY": "cfg_test", "CG_APP": "shop"},
             stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
             stderr=subprocess.PIPE,
             text=True,
         )
         self.addCleanup(process.kill)
         return process
+
+    def wait_for_line(self, process: "subprocess.Popen[str]") -> None:
+        assert process.stdout
+        self.assertTrue(process.stdout.readline(), "The process ended early.")
 
     def finish(self, process: "subprocess.Popen[str]", code: int = 0) -> None:
         _, errors = process.communicate(timeout=TIMEOUT)
@@ -117,6 +122,39 @@ class ForkTest(ProcessTest):
             assert tasks._running["second"].can_stall
         """
         self.finish(self.start(script))
+
+
+class InheritedReadsTest(ProcessTest):
+    """The supervisor reads the config while it loads the app, as gunicorn does with --preload."""
+
+    def find_unread_keys_of_worker(self, before_fork: str, in_worker: str) -> object:
+        process = self.start(f"""
+            config = connect()
+            banner = config.bind("banner", str)
+            print(banner.get(), flush=True)
+            restarts = config._lifecycle._session._restarts
+            until(restarts.describe_overdue)
+            {before_fork}
+            def work():
+                config.record("jobs", True)
+                {in_worker}
+            worker = Process(target=work)
+            worker.start()
+            worker.join()
+            sys.exit(worker.exitcode)
+        """)
+        self.wait_for_line(process)
+        self.node.publish("second")
+        self.finish(process)
+        return next(report for report in self.node.reports if "leaving" in report).get("unreadKeys")
+
+    def test_a_new_worker_reports_the_pending_config_of_its_supervisor_without_another_delay(self) -> None:
+        self.assertEqual(self.find_unread_keys_of_worker("pass", "pass"), ["banner"])
+
+    def test_the_first_minute_of_a_worker_ends_with_that_of_its_supervisor(self) -> None:
+        before_fork = "restarts.stop(); restarts._started_at -= 60"
+        in_worker = "banner.get(); assert not config._store.is_startup_config('banner')"
+        self.assertIsNone(self.find_unread_keys_of_worker(before_fork, in_worker))
 
 
 class ExitTest(ProcessTest):

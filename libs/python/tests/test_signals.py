@@ -9,6 +9,9 @@ from wsgiref.util import FileWrapper
 
 import httpx
 import requests
+from fastapi import FastAPI, Request
+from fastapi.responses import PlainTextResponse
+from fastapi.testclient import TestClient
 
 from config_guardian import from_values
 from config_guardian._integrations import CeleryTasks
@@ -146,6 +149,40 @@ class AsgiTest(SignalsTest):
 
         self.call(app)
         self.assertEqual(self.count("stalls"), {"all": 25, "bad": 4})
+
+
+class FastApiTest(SignalsTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.app = FastAPI()
+        self.app.get("/")(lambda: "Hello")
+        self.app.add_middleware(self.config.asgi)
+
+    def test_failures_of_a_later_middleware_count_and_each_request_counts_once(self) -> None:
+        @self.app.middleware("http")
+        async def fail_on_request(request: Request, call_next: Any) -> Any:
+            if "fail" in request.query_params:
+                raise KeyError
+            return await call_next(request)
+
+        with TestClient(self.app, raise_server_exceptions=False) as client:
+            statuses = [client.get(path).status_code for path in ("/?fail", "/", "/?fail", "/?fail")]
+        self.assertEqual(statuses, [500, 200, 500, 500])
+        self.assertEqual(self.count("responses"), {"all": 4, "bad": 3})
+
+    def test_a_mounted_app_does_not_count_the_requests_of_the_app_around_it(self) -> None:
+        outer = FastAPI()
+        outer.mount("/first", self.app)
+        outer.mount("/second", self.config.asgi(PlainTextResponse("Hello")))
+        client = TestClient(outer)
+        for path in ("/first/", "/second/", "/other") * 2:
+            client.get(path)
+        self.assertEqual(self.count("responses"), {"all": 4, "bad": 0})
+
+    def test_nothing_is_measured_until_the_first_request(self) -> None:
+        with TestClient(self.app):
+            self.clock.advance(60)
+            self.assertEqual(count_between(self.first_sample, self.signals.sample()), {"seconds": 60})
 
 
 class TaskTest(SignalsTest):

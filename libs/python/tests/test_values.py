@@ -72,6 +72,25 @@ class ValuesTest(unittest.TestCase):
         config.set("limit", 1)
         self.assertEqual(config._store.failures, {})
 
+    def test_a_bound_config_is_pending_only_while_a_read_would_return_another_value(self) -> None:
+        config = from_values({"database": {"port": 1}})
+        config.bind("database", Database.model_validate).get()
+        with self.assertLogs("config_guardian"):
+            config.set("database", {"port": "invalid"})
+        self.assertEqual(config._store.find_pending_keys(), set())
+        config.set("database", {"port": 2})
+        self.assertEqual(config._store.find_pending_keys(), {"database"})
+
+    def test_closing_silences_a_listener_without_making_its_config_pending(self) -> None:
+        config = from_values({"limit": 1})
+        limit = config.bind("limit", int)
+        limit.get()
+        limit.on_change(listener := Mock())
+        config.close()
+        config.set("limit", 2)
+        listener.assert_not_called()
+        self.assertEqual(config._store.find_pending_keys(), set())
+
     def test_an_async_listener_is_refused_because_it_would_never_run(self) -> None:
         async def listener(old: int, new: int) -> None:
             pass

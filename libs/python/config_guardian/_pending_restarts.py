@@ -1,0 +1,86 @@
+"""Finds the configs that this process read only at startup, and whose new values therefore wait for a restart."""
+
+from collections.abc import Iterable
+from itertools import accumulate
+
+from ._clock import Action, Clock, Ticker
+from ._store import Store
+
+STARTUP_TIME = 60
+CHECK_INTERVAL = 1
+# A service that reads on every request has usually read the new value by then.
+REPORT_DELAY = 3
+REPEAT_INTERVAL = 300
+MAX_KEYS = 200
+MAX_KEY_BYTES = 8192
+
+
+class PendingRestarts:
+    """Its `describe` methods return fields for reports, and omit empty lists."""
+
+    def __init__(self, store: Store, clock: Clock) -> None:
+        # Older nodes reject these fields.
+        self.is_accepted = False
+        self.on_report_due: Action = lambda: None
+        self._store = store
+        self._clock = clock
+        self._started_at = clock.now()
+        self._pending_since: dict[str, float] = {}
+        self._reported_keys: list[str] = []
+        self._reported_at = clock.now()
+        self._ticker = Ticker(clock, CHECK_INTERVAL, self._check)
+
+    def start(self, parent: "PendingRestarts | None") -> None:
+        """A forked worker runs with the values that its parent read, so it is as old as its parent."""
+        if parent:
+            self.is_accepted = parent.is_accepted
+            self._started_at = parent._started_at
+            self._pending_since = parent._pending_since
+        else:
+            # The wait for a node must not use up the time in which the service starts.
+            self._started_at = self._clock.now()
+        self._check()
+        self._ticker.start()
+
+    def stop(self) -> None:
+        self._ticker.stop()
+
+    def describe_overdue(self) -> dict[str, object]:
+        return self._describe("unreadKeys", self._find_overdue_keys())
+
+    def describe_pending(self, keys: Iterable[str] | None = None) -> dict[str, object]:
+        """Describes those of the keys that are pending now, or else all pending configs."""
+        pending = self._store.find_pending_keys()
+        return self._describe("unreadKeys", _limit(pending if keys is None else pending.intersection(keys)))
+
+    def describe_startup(self, keys: Iterable[str]) -> dict[str, object]:
+        if self._store.is_starting:
+            return {}
+        return self._describe("startupKeys", _limit(filter(self._store.is_startup_config, keys)))
+
+    def _describe(self, field: str, keys: list[str]) -> dict[str, object]:
+        return {field: keys} if keys and self.is_accepted else {}
+
+    def _find_overdue_keys(self) -> list[str]:
+        now = self._clock.now()
+        pending_since = self._pending_since
+        return _limit(
+            key for key in self._store.find_pending_keys() if now >= pending_since.get(key, now) + REPORT_DELAY
+        )
+
+    def _check(self) -> None:
+        now = self._clock.now()
+        if self._store.is_starting and now >= self._started_at + STARTUP_TIME:
+            self._store.end_startup()
+        self._pending_since = {key: self._pending_since.get(key, now) for key in self._store.find_pending_keys()}
+        keys = self._find_overdue_keys() if self._pending_since and self.is_accepted else []
+        if keys != self._reported_keys or (keys and now >= self._reported_at + REPEAT_INTERVAL):
+            self._reported_keys = keys
+            self._reported_at = now
+            self.on_report_due()
+
+
+def _limit(keys: Iterable[str]) -> list[str]:
+    """Config keys are ASCII, so their lengths are their sizes."""
+    first = sorted(keys)[:MAX_KEYS]
+    return [key for key, size in zip(first, accumulate(map(len, first)), strict=True) if size <= MAX_KEY_BYTES]
