@@ -43,7 +43,7 @@ describe('GET /v1/projects/{id}/instances', () => {
     );
     await Promise.all(clients.map((client) => client.close()));
     const empty = { items: [], index: expect.any(Number), unreachableNodes: [], startingNodes: expect.any(Array) };
-    expect(await listInstances()).toEqual({ ...empty, failingApps: [] });
+    expect(await listInstances()).toEqual({ ...empty, pendingRestarts: [], failingApps: [] });
   });
 
   it('shows only reported progress, and marks an instance that disconnects abruptly as lost', async () => {
@@ -88,6 +88,36 @@ describe('GET /v1/projects/{id}/instances', () => {
     expect(await onlyInstance()).toBeUndefined();
     await send(report, 'cfg_unknown').expect(401);
     await send({ ...report, app: '' }).expect(400);
+  });
+
+  it('shows which instances wait for a restart, for the configs that exist and that their API key permits', async () => {
+    for (const key of ['db', 'mail', 'menu']) await fixture.create(key, 1);
+    const limitedKey = await world.anApiKey(fixture.project, 'db', ['db*']);
+    const report = (instance: string, apiKey: string, fields: object) =>
+      world
+        .http('post', '/v1/watch/applied')
+        .set('X-API-Key', apiKey)
+        .send({ app: 'shop', instance, index: fixture.appliedIndex, ...fields })
+        .expect(204);
+    await report('a', fixture.project.apiKey, { unreadKeys: ['db', 'hunter2', 'mail'] });
+    await report('b', limitedKey, { unreadKeys: ['db', 'menu'] });
+    await report('c', fixture.project.apiKey, {});
+    expect(await listInstances()).toMatchObject({
+      items: [{ unreadKeys: ['db', 'mail'] }, { unreadKeys: ['db'] }, { instance: 'c' }],
+      pendingRestarts: [
+        { key: 'db', app: 'shop', pendingCount: 2, instanceCount: 3, instances: ['a', 'b'] },
+        { key: 'mail', app: 'shop', pendingCount: 1, instanceCount: 2, instances: ['a'] },
+      ],
+    });
+    expect((await world.asAdmin('get', fixture.path('instances?key=mail'))).body).toMatchObject({
+      items: [{ unreadKeys: ['mail'] }, { instance: 'c' }],
+      pendingRestarts: [{ key: 'mail', pendingCount: 1, instanceCount: 2 }],
+    });
+
+    await report('a', fixture.project.apiKey, {});
+    const baseline = { seconds: 600, responses: { all: 1, bad: 0 } };
+    await report('c', fixture.project.apiKey, { client: 'worker', unreadKeys: ['db'], baseline });
+    expect((await listInstances()).pendingRestarts).toMatchObject([{ key: 'db', instances: ['b', 'c'] }]);
   });
 
   describe('a problem', () => {

@@ -1,5 +1,6 @@
 import { HistoryPruner } from '../../../apps/server/src/changes/retention/history-pruner';
 import { WindowConductor } from '../../../apps/server/src/delivery/change-health/observation/window-conductor';
+import { WatchedProcesses } from '../../../apps/server/src/delivery/change-health/observation/watched-processes';
 import { RolloutConductor } from '../../../apps/server/src/delivery/rollouts/conductor/rollout-conductor';
 import { eventually } from '../../support/common/eventually';
 import { skipSeconds } from '../../support/common/frozen-clock';
@@ -83,6 +84,19 @@ it('sees a recovery behind a restarted agent only once it has applied its values
   await second.post('applied', { index });
   await suite.run(10, 'good');
   expect(await suite.healthOf(index)).toMatchObject({ state: 'recovered' });
+});
+
+it('remembers the pending configs and the baseline of a process that has ended, without secrets', async () => {
+  const { world, fixture } = suite;
+  await world.asAdmin('put', fixture.path('secrets/db')).send({ value: 'hunter2' }).expect(200);
+  const reporter = await suite.connect({ instance: 'a' });
+  const baseline = { seconds: 600, outcomes: { 'login hunter2': { all: 5, bad: 0 } } };
+  await reporter.post('applied', { index: 0, leaving: true, unreadKeys: ['menu'], baseline });
+  await suite.crash([reporter]);
+  skipSeconds(590);
+  expect(world.app.get(WatchedProcesses).list(fixture.project.id, ['menu'])).toMatchObject([
+    { hasLeft: true, unreadKeys: ['menu'], baseline: { counts: { 'outcomes:***': { all: 5 } } } },
+  ]);
 });
 
 it('rolls a window over under constant changes, with few log entries, and drops it with its project', async () => {
@@ -242,7 +256,9 @@ it('asks for nothing and logs nothing with CHANGE_HEALTH=false', async () => {
     const { modIndex } = await fixture.create('menu');
     await world.app.get(WindowConductor).runPass();
     expect(await suite.healthOf(modIndex, world)).toBeUndefined();
-    expect(reporter.window).toBeUndefined();
+    expect(reporter.stream.events.filter(({ event }) => event === 'health')).toMatchObject([
+      { data: { window: null, acceptsUnreadKeys: true } },
+    ]);
     expect(fixture.appliedIndex).toBe(modIndex);
   } finally {
     reporter.stream.close();

@@ -67,6 +67,12 @@ describe('rate limits', () => {
     await report();
   });
 
+  it('neither count nor reject the reports of instances that wait for a restart', async () => {
+    const { apiKey } = await world.aProject();
+    await runConcurrently(keyLimit + 1, () => reportApplied(apiKey, { unreadKeys: ['db'] }).expect(204));
+    await runConcurrently(keyLimit, () => world.http('get', '/v1/read').set('X-API-Key', apiKey).expect(200));
+  });
+
   it('let the goodbye of an instance through, but not its other reports', async () => {
     const { apiKey } = await world.aProject();
     await runConcurrently(keyLimit, () => world.http('get', '/v1/read').set('X-API-Key', apiKey).expect(200));

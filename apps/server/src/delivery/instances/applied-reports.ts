@@ -6,6 +6,7 @@ import type { ApiKeyGrant } from '../../access/projects/api-key-grant';
 import { ApiKeys } from '../../access/projects/api-keys';
 import { lastVersionOf } from '../../changes/changesets/changeset.rules';
 import { ReadAdmission } from '../read/read-admission';
+import { toCounters } from './counters.dto';
 import { sdkOf } from './instance';
 import type { ValueFailure } from './instance';
 import type { AppliedDto } from './instances.dto';
@@ -14,7 +15,7 @@ import { ReportTexts } from './report-texts';
 
 /**
  * Accepts instances' reports of the changes they have applied. Reports use the project's API key and pass the same
- * admission checks as reads, except for a goodbye.
+ * admission checks as reads, except for a goodbye. Those with pending configs do not count against the rate limit.
  */
 @Injectable()
 export class AppliedReportsService {
@@ -26,17 +27,21 @@ export class AppliedReportsService {
     private readonly texts: ReportTexts,
   ) {}
 
-  async accept(
-    { app, instance, client = '', index, leaving = false, problem: reported, failures: reportedFailures }: AppliedDto,
-    request: ContextRequest,
-  ): Promise<void> {
+  async accept(dto: AppliedDto, request: ContextRequest): Promise<void> {
+    const { app, instance, client = '', index, leaving = false } = dto;
     const apiKey = String(request.headers['x-api-key'] ?? '');
+    // Every instance of an app that reads at startup sends these, and they must not use up the limit for its reads.
+    const isRateLimited = !dto.unreadKeys?.length;
     // A rollout counts an instance without a goodbye as lost, so a goodbye must get through even during an election.
-    if (!leaving || this.apiKeys.grantOf(apiKey) === undefined) await this.admission.admit(request, apiKey);
+    if (!leaving || this.apiKeys.grantOf(apiKey) === undefined)
+      await this.admission.admit(request, apiKey, { isRateLimited });
     const grant = this.apiKeys.grantOf(apiKey) ?? reject('invalid-api-key');
     const { projectId, permitted } = grant;
-    const problem = reported && (await this.texts.sanitizeReason(reported, grant));
-    const failures = this.#selectFailures(reportedFailures ?? [], grant);
+    const problem = dto.problem && (await this.texts.sanitizeReason(dto.problem, grant));
+    const failures = this.#selectFailures(dto.failures ?? [], grant);
+    const unreadKeys = [...new Set(dto.unreadKeys)].filter((key) => this.#isKnownConfig(key, grant));
+    const baseline =
+      dto.baseline && toCounters(dto.baseline, (name) => this.texts.sanitizeOutcomeName(name, projectId));
     const report = {
       projectId,
       app,
@@ -46,15 +51,20 @@ export class AppliedReportsService {
       isLeaving: leaving,
       ...(problem && { problem }),
       ...(failures.length > 0 && { failures }),
+      ...(unreadKeys.length > 0 && { unreadKeys }),
+      ...(baseline && { baseline }),
     };
     await this.instances.report({ ...report, patterns: permitted?.patterns }, sdkOf(request.headers), grant);
   }
 
-  /** Keeps one failure for each current or deleted config that the API key permits. Any other key is free text. */
-  #selectFailures(failures: readonly ValueFailure[], { projectId, permitted }: ApiKeyGrant): readonly ValueFailure[] {
-    const known = failures.filter(
-      ({ key }) => (permitted?.has(key) ?? true) && lastVersionOf(this.consensus.state, { projectId, key }) > 0,
-    );
+  /** Returns true for a current or deleted config that the API key permits. Any other key is free text. */
+  #isKnownConfig(key: string, { projectId, permitted }: ApiKeyGrant): boolean {
+    return (permitted?.has(key) ?? true) && lastVersionOf(this.consensus.state, { projectId, key }) > 0;
+  }
+
+  /** Keeps one failure for each known config. */
+  #selectFailures(failures: readonly ValueFailure[], grant: ApiKeyGrant): readonly ValueFailure[] {
+    const known = failures.filter(({ key }) => this.#isKnownConfig(key, grant));
     return [...new Map(known.map(({ key, kind }) => [key, { key, kind }])).values()];
   }
 }

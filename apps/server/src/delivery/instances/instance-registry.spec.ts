@@ -35,6 +35,18 @@ describe('InstanceRegistry', () => {
     expect(listed()).toEqual([]);
   });
 
+  it('counts a process as short-lived for a minute, even if it reconnects, unless it is a worker of a pool', () => {
+    const { registry, time } = aRegistry();
+    const shortLived = () => registry.list('p').map(({ isShortLived }) => isShortLived);
+    registry.registerStream('p', shop, 'sdk', aStream(5))();
+    registry.registerStream('p', { ...shop, client: '2' }, 'sdk', aStream(5), grant, 'pool');
+    time.now += 59 * second;
+    registry.registerStream('p', shop, 'sdk', aStream(5));
+    expect(shortLived()).toEqual([true, undefined]);
+    time.now += second;
+    expect(shortLived()).toEqual([undefined, undefined]);
+  });
+
   it('does not mark an instance lost if it reconnects before the old stream ends, or leaves cleanly', () => {
     const { registry, listed } = aRegistry();
     const onClose = registry.registerStream('p', shop, 'sdk', aStream(5));

@@ -1,7 +1,11 @@
+import { PermittedConfigs } from '../../access/projects/api-key-grant';
 import type { ApiKeyGrant } from '../../access/projects/api-key-grant';
+import { groupBy } from '../../common/group-by';
 import type { WatchedKeys } from '../read/watch/event-frames';
+import type { Counters } from './counters.rules';
 import { identityKeyOf } from './instance';
 import type { InstanceIdentity, SeenInstance } from './instance';
+import { hasWork } from './pending-restarts.rules';
 
 /** An instance's watch stream. */
 export interface InstanceStream {
@@ -10,12 +14,22 @@ export interface InstanceStream {
   acknowledge(index: number): void;
 }
 
-/** The parts of an instance's latest report that describe what went wrong. */
-type Faults = Pick<SeenInstance, 'problem' | 'failures'>;
+/** The parts of an instance's latest report that describe which values it does not use. */
+interface Faults extends Pick<SeenInstance, 'problem' | 'failures' | 'unreadKeys'> {
+  readonly baseline?: Counters | undefined;
+}
+
+/** The instances that watch only some configs, by their identity keys. Sent between nodes. */
+export interface LimitedWatchers {
+  readonly patterns: readonly string[];
+  readonly identityKeys: readonly string[];
+}
 
 interface InstanceEntry extends InstanceIdentity {
   readonly sdk: string;
   connectedSince: string;
+  readonly firstSeenAt: number;
+  pool?: string | undefined;
   stream: InstanceStream | undefined;
   /** The index from the latest report made without a stream. */
   reportedIndex: number;
@@ -36,6 +50,7 @@ const maxInstancesPerProject = 10_000;
 const lostAfterMs = 30_000;
 /** How long a lost instance stays in the list. */
 const lostRetentionMs = 60_000;
+const longRunningMs = 60_000;
 /** Clients reconnect within ten seconds, so the list is complete this long after startup. */
 export const warmUpMs = 15_000;
 
@@ -66,6 +81,7 @@ export class InstanceRegistry {
     sdk: string,
     stream: InstanceStream,
     grant?: ApiKeyGrant,
+    pool?: string,
   ): () => void {
     const entry = this.#findOrCreate(projectId, identity, sdk);
     // The project has reached its instance limit, so this instance is not listed. Its stream stays open, because
@@ -73,6 +89,7 @@ export class InstanceRegistry {
     if (!entry) return () => undefined;
     entry.stream = stream;
     entry.keys = stream.keys;
+    entry.pool = pool;
     entry.grant = grant;
     entry.hasInvalidKey = false;
     entry.connectedSince = new Date().toISOString();
@@ -148,7 +165,9 @@ export class InstanceRegistry {
     this.#prune(projectId);
     return [...(this.#byProject.get(projectId)?.values() ?? [])].map((entry) => {
       const { app, instance, client, sdk, connectedSince, stream, reportedIndex, keys, faults } = entry;
-      const { problem, failures } = faults ?? {};
+      const { problem, failures, unreadKeys: allUnreadKeys = [], baseline } = faults ?? {};
+      const unreadKeys = configKeys?.filter((key) => allUnreadKeys.includes(key)) ?? allUnreadKeys;
+      const isShortLived = !entry.pool && this.now() - entry.firstSeenAt < longRunningMs;
       const silentMs = stream ? 0 : this.now() - entry.lastSeenAt;
       // A client with an invalid key waits up to a minute before it retries, so its silence does not mean that it is
       // lost.
@@ -167,8 +186,21 @@ export class InstanceRegistry {
         silentMs,
         ...(problem !== undefined && { problem }),
         ...(failures && { failures }),
+        ...(unreadKeys.length > 0 && { unreadKeys }),
+        ...(baseline && hasWork(baseline) && { hasWork: true as const }),
+        ...(isShortLived && { isShortLived }),
         ...(configKeys?.every((key) => keys?.has(key) === false) && { ignoresKey: true as const }),
       };
+    });
+  }
+
+  /** The instances of an app share one object for their keys, so each list of keys is usually returned once. */
+  listLimitedWatchers(projectId: string): readonly LimitedWatchers[] {
+    const groups = groupBy(this.#byProject.get(projectId) ?? [], ([, { keys }]) => keys);
+    return [...groups].flatMap(([keys, entries]) => {
+      if (!keys) return [];
+      const patterns = keys instanceof PermittedConfigs ? keys.patterns : [...keys];
+      return { patterns, identityKeys: entries.map(([identityKey]) => identityKey) };
     });
   }
 
@@ -190,6 +222,7 @@ export class InstanceRegistry {
       client,
       sdk,
       connectedSince,
+      firstSeenAt: this.now(),
       stream: undefined,
       reportedIndex: 0,
       lastSeenAt: this.now(),

@@ -44,6 +44,12 @@ export interface SeenInstance extends InstanceIdentity {
   /** Why the instance has not applied later changes. */
   readonly problem?: string;
   readonly failures?: readonly ValueFailure[];
+  /** The configs that the process read only at startup, and whose value has changed since. */
+  readonly unreadKeys?: readonly string[];
+  /** Set if it has served requests or run jobs. Known only for a process with `unreadKeys`. */
+  readonly hasWork?: true;
+  /** Set if it is less than a minute old and not a worker of a pool, such as a cron job. */
+  readonly isShortLived?: true;
   /** Set if the list was requested for configs that the instance does not watch. */
   readonly ignoresKey?: true;
 }

@@ -7,20 +7,23 @@ import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import { ApiKeyAuthentication } from '../../access/projects/api-key-authentication';
 import type { ApiKeyGrant } from '../../access/projects/api-key-grant';
-import { defaultKeyName } from '../../access/projects/api-key-grant';
+import { defaultKeyName, PermittedConfigs } from '../../access/projects/api-key-grant';
 import { ApiKeys } from '../../access/projects/api-keys';
 import { ApiKeyUsage } from '../read/api-key-usage';
 import { WatchStreams } from '../read/watch/watch-streams';
 import { mergeConnections, toNodeConnections } from './connections.rules';
 import type { ApiKeyUse, NodeConnections } from './connections.rules';
+import type { Counters } from './counters.rules';
 import { DepartedReplicas } from './departed-replicas';
-import { identityOf, sdkOf } from './instance';
+import { identityKeyOf, identityOf, parseName, sdkOf } from './instance';
 import type { InstanceIdentity, SeenInstance, ValueFailure } from './instance';
 import { InstanceRegistry } from './instance-registry';
-import type { InstanceStream } from './instance-registry';
+import type { InstanceStream, LimitedWatchers } from './instance-registry';
 import type { ConnectionsDto, InstancesDto } from './instances.dto';
 import { mergeInstances } from './merge-instances.rules';
 import type { InstanceAtNode } from './merge-instances.rules';
+import { findPendingRestarts } from './pending-restarts.rules';
+import type { PendingRestarts } from './pending-restarts.rules';
 import { StoppedNodes } from './stopped-nodes';
 
 /** An instance's report of the index that it has applied. */
@@ -30,6 +33,8 @@ export interface AppliedReport extends InstanceIdentity {
   readonly isLeaving: boolean;
   readonly problem?: string;
   readonly failures?: readonly ValueFailure[];
+  readonly unreadKeys?: readonly string[];
+  readonly baseline?: Counters;
   /** Set if the instance's API key is limited to some configs. */
   readonly patterns?: readonly string[] | undefined;
 }
@@ -42,6 +47,8 @@ interface NodeInstances {
   readonly isFilling: boolean;
   /** Nodes before 0.6.0 omit it. */
   readonly apiKeyUses?: readonly ApiKeyUse[];
+  /** Nodes before 0.8.0 omit it. */
+  readonly limitedWatchers?: readonly LimitedWatchers[];
 }
 
 interface ListRequest {
@@ -88,7 +95,9 @@ export class InstancesService implements OnModuleInit {
     this.streams.onOpened((stream, { headers }, credential) => {
       const grant = 'apiKeyHash' in credential ? credential : undefined;
       const identity = identityOf(headers);
-      return identity && this.#registry.registerStream(credential.projectId, identity, sdkOf(headers), stream, grant);
+      if (!identity) return undefined;
+      const pool = parseName(headers['x-config-pool']);
+      return this.#registry.registerStream(credential.projectId, identity, sdkOf(headers), stream, grant, pool);
     });
     this.streams.onOpened((_stream, _request, credential) =>
       'apiKeyHash' in credential ? this.usage.recordStream(credential) : undefined,
@@ -146,9 +155,11 @@ export class InstancesService implements OnModuleInit {
       seen.map((instance): InstanceAtNode => ({ ...instance, node })),
     );
     const startingNodes = all.flatMap(([node, { isFilling }]) => (isFilling ? [node] : [])).sort();
-    const items = mergeInstances(instances)
-      .filter(({ ignoresKey }) => !ignoresKey)
-      .map(({ app, instance, sdk, apiKeyName, node, connectedSince, appliedIndex, presence, problem, failures }) => ({
+    const processes = mergeInstances(instances).filter(({ ignoresKey }) => !ignoresKey);
+    const limitedWatchers = all.flatMap(([, view]) => view.limitedWatchers ?? []);
+    const { restarts, unreadKeysOf } = findRestartsAmong(processes, limitedWatchers);
+    const items = processes.map(
+      ({ app, instance, sdk, apiKeyName, node, connectedSince, appliedIndex, presence, problem, failures }) => ({
         app,
         instance,
         sdk,
@@ -160,7 +171,9 @@ export class InstancesService implements OnModuleInit {
         ...(presence === 'refused' && { refused: true }),
         ...(problem !== undefined && { problem }),
         ...(failures && { failures }),
-      }));
+        unreadKeys: unreadKeysOf({ app, instance }),
+      }),
+    );
     const apiKeyUses = all.flatMap(([, view]) => view.apiKeyUses ?? []);
     return {
       items,
@@ -168,6 +181,7 @@ export class InstancesService implements OnModuleInit {
       unreachableNodes: unreachable,
       startingNodes,
       failingApps: this.#failingAppsOf(request.projectId),
+      pendingRestarts: restarts,
       apiKeyUses,
     };
   }
@@ -197,14 +211,15 @@ export class InstancesService implements OnModuleInit {
       const grant = this.apiKeys.grantOfHash(apiKeyHash);
       return grant ? { name: grant.name, usedAtMs } : [];
     });
-    return { seen, isFilling: this.#registry.isWarmingUp, apiKeyUses };
+    const limitedWatchers = this.#registry.listLimitedWatchers(projectId);
+    return { seen, isFilling: this.#registry.isWarmingUp, apiKeyUses, limitedWatchers };
   }
 
   /** Returns true if the instance's stream is on this node. */
   #record(report: AppliedReport): boolean {
     for (const listener of this.#reportListeners) listener(report);
-    const { projectId, index, isLeaving, problem, failures } = report;
-    const isKnown = this.#registry.acknowledge(projectId, report, index, { problem, failures });
+    const { projectId, index, isLeaving } = report;
+    const isKnown = this.#registry.acknowledge(projectId, report, index, report);
     if (isLeaving) this.#registry.leave(projectId, report);
     return isKnown;
   }
@@ -240,4 +255,13 @@ export class InstancesService implements OnModuleInit {
     );
     return { responses, unreachable: unreachable.sort() };
   }
+}
+
+function findRestartsAmong(processes: readonly SeenInstance[], limited: readonly LimitedWatchers[]): PendingRestarts {
+  const watchedBy = new Map<string, PermittedConfigs>();
+  for (const { patterns, identityKeys } of limited) {
+    const watched = new PermittedConfigs(patterns);
+    for (const identityKey of identityKeys) watchedBy.set(identityKey, watched);
+  }
+  return findPendingRestarts(processes.map((seen) => ({ ...seen, watched: watchedBy.get(identityKeyOf(seen)) })));
 }

@@ -7,6 +7,7 @@ import type { WatchedKeys } from '../read/watch/event-frames';
 import type { WatchStream } from '../read/watch/watch-stream';
 import { WatchStreams } from '../read/watch/watch-streams';
 import { Watchers } from '../read/watch/watchers';
+import type { Counters } from './counters.rules';
 import { identityKeyOf, identityOf, parseName } from './instance';
 import type { InstanceIdentity, ValueFailure } from './instance';
 import { InstancesService } from './instances.service';
@@ -43,6 +44,9 @@ interface ProcessEntry extends InstanceIdentity {
   /** Since when it has been reporting that it has not applied its values. */
   problemSince?: number | undefined;
   failures: readonly (ValueFailure & { readonly at: number })[];
+  /** Its pending configs and its work, as of its latest applied report. */
+  unreadKeys?: readonly string[] | undefined;
+  baseline?: Counters | undefined;
 }
 
 /** The registry updates a process in place, so a feature can keep a reference and attach its own data to it. */
@@ -167,6 +171,8 @@ export class ProcessRegistry implements OnModuleInit, OnModuleDestroy {
       const at = kind === 'reload' ? (process.problemSince ?? now) : now;
       return process.failures.find((known) => known.key === key && known.kind === kind) ?? { key, kind, at };
     });
+    process.unreadKeys = report.unreadKeys;
+    process.baseline = report.baseline;
     if (!report.isLeaving) return;
     process.goodbye = { permitted: report.patterns ? new PermittedConfigs(report.patterns) : null };
     this.#update(report.projectId, process, process.presence);

@@ -25,13 +25,13 @@ export class ReadAdmission {
    * Resolves when the request can be served from local state. Callers must check the API key again, because it may have
    * been rotated in the meantime.
    */
-  async admit(request: ContextRequest, apiKey: string): Promise<void> {
+  async admit(request: ContextRequest, apiKey: string, { isRateLimited = true } = {}): Promise<void> {
     const { context } = request;
     await this.#waitForRead(parseReadConsistency(request), apiKey, context.deadline);
     // Authentication reads the key from here, whether it came in the path or the header.
     request.params['apiKey'] = apiKey;
     context.apiKeyProjectId = await this.authentication.authenticate(request);
-    await this.limit.count(apiKey, request.res);
+    if (isRateLimited) await this.limit.count(apiKey, request.res);
     this.usage.record({ projectId: context.apiKeyProjectId, apiKeyHash: hashApiKey(apiKey) });
   }
 

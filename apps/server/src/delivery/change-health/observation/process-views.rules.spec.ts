@@ -25,6 +25,12 @@ it('takes the place of a process from the node with its latest stream', () => {
     expect(mergeProcessViews(ordered)).toMatchObject([{ isConnected: true, placedAt: null }]);
 });
 
+it('forgets the pending configs that only the node with an earlier stream has', () => {
+  const earlier = aView({ isConnected: true, lastSeenAt: 20, unreadKeys: ['menu'] });
+  const [merged] = mergeProcessViews([earlier, aView({ streamedAt: 5 })]);
+  expect(merged?.unreadKeys).toBeUndefined();
+});
+
 it('counts a report to another node only if the process has had a stream', () => {
   const report = { at: 9, window: 1, change: 1, used: [] };
   const reported = aView({ isConnected: false, streamedAt: null, keys: [], report });

@@ -42,7 +42,7 @@ export const mergeProcessViews = (views: readonly ProcessView[]): readonly Watch
 
 /** The latest stream decides. A process that has moved to a node without a free place would otherwise look silent. */
 function mergePair(a: ProcessView, b: ProcessView): ProcessView {
-  const { streamedAt, placedAt, failures, hasProblem } =
+  const { streamedAt, placedAt, failures, hasProblem, unreadKeys, baseline } =
     (a.streamedAt ?? -Infinity) > (b.streamedAt ?? -Infinity) ? a : b;
-  return { ...mergeWatched(a, b), streamedAt, placedAt, failures, hasProblem };
+  return { ...mergeWatched(a, b), streamedAt, placedAt, failures, hasProblem, unreadKeys, baseline };
 }

@@ -51,12 +51,13 @@ export class WatchedProcesses {
   /** Omits the processes that are known to follow none of the configs. */
   list(projectId: string, keys: readonly string[]): readonly ProcessView[] {
     const { now } = this.registry;
-    const views = this.registry
-      .list(projectId)
-      .filter((process) => this.#isWatched(process, keys) && !isRecycledLongAgo(process, now))
-      .map((process) => this.#toView(process, keys, now));
-    const absent = views.filter(({ isConnected }) => !isConnected);
-    return [...views.filter(({ isConnected }) => isConnected), ...absent.slice(-maxAbsent)];
+    const watched = this.registry.list(projectId).filter((process) => this.#isWatched(process, keys));
+    const streaming = watched.filter(({ presence }) => presence === 'streaming');
+    const ended = watched.filter((process) => process.presence !== 'streaming' && !isRecycledLongAgo(process, now));
+    // The next start may be the restart that these workers waited for. They come first, so they are dropped first.
+    const pendingWorkers = watched.filter((process) => process.unreadKeys && isRecycledLongAgo(process, now));
+    const absent = [...pendingWorkers, ...ended].slice(-maxAbsent);
+    return [...streaming, ...absent].map((process) => this.#toView(process, keys, now));
   }
 
   #streamOf({ presence, follower }: KnownProcess): HealthStream | undefined {
@@ -78,6 +79,8 @@ export class WatchedProcesses {
       hasProblem: process.problemSince !== undefined,
       report: this.#reports.get(process) ?? null,
       failures: process.failures,
+      unreadKeys: process.unreadKeys,
+      baseline: process.baseline,
       keys: follower?.keys === null ? null : changedKeys.filter((key) => follower?.keys?.has(key)),
       streamedAt: follower?.openedAt ?? null,
       placedAt,
@@ -86,5 +89,8 @@ export class WatchedProcesses {
   }
 }
 
-const isRecycledLongAgo = ({ follower, goodbye, lastSeenAt }: KnownProcess, now: number): boolean =>
-  goodbye !== undefined && Boolean(follower?.pool) && now - lastSeenAt > recycledWorkerMemoryMs;
+const isRecycledLongAgo = ({ presence, follower, goodbye, lastSeenAt }: KnownProcess, now: number): boolean =>
+  presence !== 'streaming' &&
+  goodbye !== undefined &&
+  Boolean(follower?.pool) &&
+  now - lastSeenAt > recycledWorkerMemoryMs;

@@ -4,6 +4,7 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
 import { isActive } from '../../../content/write-gate/rollout.rules';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
+import { pendingRestartsFeature } from '../../instances/instance';
 import { follows, ProcessRegistry } from '../../instances/process-registry';
 import type { Follower } from '../../instances/process-registry';
 import type { WatchStream } from '../../read/watch/watch-stream';
@@ -46,8 +47,8 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   readonly #audiences = new Map<string, Audience>();
   /** The latest offer that each reporter has received, or does not need. */
   readonly #reporters = new Map<HealthStream, Offer>();
-  /** The streams that opened before the cluster supported the event. */
-  readonly #unannounced = new Set<HealthStream>();
+  /** The streams that have not been sent `acceptsUnreadKeys`, with the cluster version that they last heard of. */
+  readonly #outdated = new Map<HealthStream, number>();
   #limits = placeLimitsOf(1, 0);
   #leaderClockOffsetMs = 0;
   #timer: NodeJS.Timeout | undefined;
@@ -81,6 +82,15 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     this.#leaderClockOffsetMs = now - this.consensus.now;
   }
 
+  get #acceptsUnreadKeys(): boolean {
+    return this.consensus.state.clusterVersion >= pendingRestartsFeature.since;
+  }
+
+  /** Pending restarts need the event even if no change is watched. */
+  get #sendsEvents(): boolean {
+    return this.windows.isEnabled || this.#acceptsUnreadKeys;
+  }
+
   #ageOf(at: number): number {
     return Math.max(0, Math.round(this.consensus.now + this.#leaderClockOffsetMs - at));
   }
@@ -99,14 +109,14 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     audience.offer ??= this.#offerIn(grant.projectId);
     this.processes.attach(stream);
     const { offer } = audience;
-    if (this.windows.isEnabled) this.#send(stream, offer && this.#hasRoomFor(stream, offer) ? offer : undefined);
-    else this.#unannounced.add(stream);
+    if (this.#sendsEvents) this.#send(stream, offer && this.#hasRoomFor(stream, offer) ? offer : undefined);
+    else this.#outdated.set(stream, this.consensus.state.clusterVersion);
     return () => {
       audience.streams.delete(stream);
       audience.selected = undefined;
       if (audience.streams.size === 0) this.#audiences.delete(grant.projectId);
       this.#reporters.delete(stream);
-      this.#unannounced.delete(stream);
+      this.#outdated.delete(stream);
     };
   }
 
@@ -120,14 +130,14 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
 
   #refresh(): void {
     this.#earlyRefresh = undefined;
-    if (this.#audiences.size === 0 || !this.windows.isEnabled) return;
+    if (this.#audiences.size === 0 || !this.#sendsEvents) return;
     this.#updateLimits();
     const selections = Array.from(this.#audiences, ([projectId, audience]) => this.#select(projectId, audience));
     const placed = new Set(interleave(selections).slice(0, this.#limits.total));
-    for (const stream of new Set([...placed, ...this.#reporters.keys(), ...this.#unannounced])) {
+    for (const stream of new Set([...placed, ...this.#reporters.keys(), ...this.#outdated.keys()])) {
       const offer = placed.has(stream) ? this.#audiences.get(stream.grant.projectId)?.offer : undefined;
-      if (this.#unannounced.delete(stream) || isNews(offer, this.#reporters.get(stream), stream))
-        this.#send(stream, offer);
+      const isUpgraded = this.consensus.state.clusterVersion > (this.#outdated.get(stream) ?? Infinity);
+      if (isUpgraded || isNews(offer, this.#reporters.get(stream), stream)) this.#send(stream, offer);
       else if (offer) this.#reporters.set(stream, offer);
     }
   }
@@ -171,13 +181,16 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   #send(stream: HealthStream, offer: Offer | undefined): void {
     if (offer) this.#reporters.set(stream, offer);
     else this.#reporters.delete(stream);
+    if (this.#acceptsUnreadKeys) this.#outdated.delete(stream);
+    else this.#outdated.set(stream, this.consensus.state.clusterVersion);
     stream.placedAt = offer ? (stream.placedAt ?? this.registry.now) : null;
     const connection = this.#audiences.get(stream.grant.projectId)?.streams.get(stream);
     connection?.sendHealth(() => `event: health\ndata: ${JSON.stringify(this.#toEvent(stream, offer))}\n\n`);
   }
 
   #toEvent({ follower }: HealthStream, offer: Offer | undefined): HealthEventDto {
-    if (!offer) return { window: null };
+    const features = this.#acceptsUnreadKeys && { acceptsUnreadKeys: true };
+    if (!offer) return { window: null, ...features };
     return {
       window: {
         id: offer.id,
@@ -187,6 +200,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
         reportMs,
         counters: counterPeriods,
       },
+      ...features,
     };
   }
 }

@@ -1,0 +1,81 @@
+// Decides which instances wait for a restart. A process reports the configs that it read only at startup, and whose
+// value has changed since. An instance can have several processes, such as web workers and a cron job.
+import { groupBy } from '../../common/group-by';
+import { outcomePrefix } from './counters.rules';
+import type { Counters } from './counters.rules';
+import type { SeenInstance } from './instance';
+import type { PendingRestartDto } from './instances.dto';
+
+export interface FollowingProcess extends Pick<
+  SeenInstance,
+  'app' | 'instance' | 'presence' | 'unreadKeys' | 'hasWork' | 'isShortLived'
+> {
+  /** Undefined if it watches every config, or if its node does not say which. */
+  readonly watched?: { has(key: string): boolean } | undefined;
+}
+
+type InstanceName = Pick<SeenInstance, 'app' | 'instance'>;
+
+interface Instance extends InstanceName {
+  readonly processes: readonly FollowingProcess[];
+  readonly pendingKeys: ReadonlySet<string>;
+}
+
+export interface PendingRestarts {
+  readonly restarts: readonly PendingRestartDto[];
+  /** Returns undefined for an instance that waits for no restart. */
+  readonly unreadKeysOf: (name: InstanceName) => readonly string[] | undefined;
+}
+
+const maxListedInstances = 10;
+
+/** Returns whether a process has served a request or run a job. */
+export const hasWork = ({ counts }: Counters): boolean =>
+  Object.entries(counts).some(
+    ([signal, count]) => (signal === 'responses' || signal.startsWith(outcomePrefix)) && Boolean(count?.all),
+  );
+
+const instanceKeyOf = ({ app, instance }: InstanceName): string => JSON.stringify([app, instance]);
+
+const follows = ({ watched }: FollowingProcess, key: string): boolean => watched?.has(key) ?? true;
+
+export function findPendingRestarts(all: readonly FollowingProcess[]): PendingRestarts {
+  const running = all.filter(({ presence }) => presence !== 'lost');
+  const instances = new Map<string, Instance>();
+  for (const [instanceKey, processes] of groupBy(running, instanceKeyOf)) {
+    const [{ app, instance }] = processes;
+    instances.set(instanceKey, { app, instance, processes, pendingKeys: findPendingKeys(processes) });
+  }
+  return {
+    restarts: [...groupBy(instances.values(), ({ app }) => app)].flatMap(([app, own]) => summarizeApp(app, own)),
+    unreadKeysOf: (name) => {
+      const keys = [...(instances.get(instanceKeyOf(name))?.pendingKeys ?? [])];
+      return keys.length > 0 ? keys.sort() : undefined;
+    },
+  };
+}
+
+/** An instance is pending if a process that does its work is, or else if all its long-running ones are. */
+function findPendingKeys(processes: readonly FollowingProcess[]): ReadonlySet<string> {
+  const reports = processes.map((process) => ({ process, unread: new Set(process.unreadKeys) }));
+  const isPending = (key: string): boolean => {
+    const followers = reports.filter(({ process, unread }) => unread.has(key) || follows(process, key));
+    if (followers.some(({ process, unread }) => process.hasWork && unread.has(key))) return true;
+    const longRunning = followers.filter(({ process }) => !process.isShortLived);
+    return (longRunning.length > 0 ? longRunning : followers).every(({ unread }) => unread.has(key));
+  };
+  const reportedKeys = new Set(processes.flatMap(({ unreadKeys = [] }) => unreadKeys));
+  return new Set([...reportedKeys].filter(isPending));
+}
+
+function summarizeApp(app: string, instances: readonly Instance[]): readonly PendingRestartDto[] {
+  const keys = new Set(instances.flatMap(({ pendingKeys }) => [...pendingKeys]));
+  return [...keys].sort().map((key) => {
+    const followers = instances.filter(
+      ({ processes, pendingKeys }) => pendingKeys.has(key) || processes.some((process) => follows(process, key)),
+    );
+    const pending = followers.filter(({ pendingKeys }) => pendingKeys.has(key));
+    const names = pending.slice(0, maxListedInstances).map(({ instance }) => instance);
+    return { key, app, pendingCount: pending.length, instanceCount: followers.length, instances: names };
+  });
+}
