@@ -263,5 +263,12 @@ function findRestartsAmong(processes: readonly SeenInstance[], limited: readonly
     const watched = new PermittedConfigs(patterns);
     for (const identityKey of identityKeys) watchedBy.set(identityKey, watched);
   }
-  return findPendingRestarts(processes.map((seen) => ({ ...seen, watched: watchedBy.get(identityKeyOf(seen)) })));
+  return findPendingRestarts(
+    processes.map((seen) => ({
+      ...seen,
+      doesWork: seen.hasWork ?? false,
+      isLongRunning: !seen.isShortLived,
+      watched: watchedBy.get(identityKeyOf(seen)),
+    })),
+  );
 }

@@ -5,13 +5,15 @@ const aProcess = (fields: Partial<FollowingProcess>): FollowingProcess => ({
   app: 'web',
   instance: 'a',
   presence: 'streaming',
+  doesWork: false,
+  isLongRunning: true,
   ...fields,
 });
 const pending = { unreadKeys: ['db'] };
-const shortLived = { isShortLived: true } as const;
+const shortLived = { isLongRunning: false };
 
 it.each<[string, Partial<FollowingProcess>[], boolean]>([
-  ['one of the processes that do its work is', [{ ...pending, hasWork: true }, {}], true],
+  ['one of the processes that do its work is', [{ ...pending, doesWork: true }, {}], true],
   ['all its long-running processes are, beside a fresh cron job', [pending, pending, shortLived], true],
   ['it has only short-lived processes, and all are', [{ ...pending, ...shortLived }], true],
   ['its only other process is lost', [pending, { presence: 'lost' }], true],
@@ -19,7 +21,7 @@ it.each<[string, Partial<FollowingProcess>[], boolean]>([
   ['only an idle process beside a current one is', [pending, {}], false],
   ['only a cron job is', [{ ...pending, ...shortLived }, {}], false],
   ['only one of its short-lived processes is', [{ ...pending, ...shortLived }, shortLived], false],
-  ['only a lost process is', [{ ...pending, hasWork: true, presence: 'lost' }, shortLived], false],
+  ['only a lost process is', [{ ...pending, doesWork: true, presence: 'lost' }, shortLived], false],
 ])('decides whether an instance is pending if %s', (_case, processes, isPending) => {
   const { unreadKeysOf } = findPendingRestarts(processes.map(aProcess));
   expect(unreadKeysOf({ app: 'web', instance: 'a' })).toEqual(isPending ? ['db'] : undefined);

@@ -6,13 +6,16 @@ import type { Counters } from './counters.rules';
 import type { SeenInstance } from './instance';
 import type { PendingRestartDto } from './instances.dto';
 
-export interface FollowingProcess extends Pick<
-  SeenInstance,
-  'app' | 'instance' | 'presence' | 'unreadKeys' | 'hasWork' | 'isShortLived'
-> {
-  /** Undefined if it watches every config, or if its node does not say which. */
+export interface ReportingProcess {
+  readonly unreadKeys?: readonly string[] | undefined;
+  readonly doesWork: boolean;
+  /** Whether it is a minute old, or a worker of a pool. */
+  readonly isLongRunning: boolean;
+  /** Undefined if it watches every config, or if that is not known. */
   readonly watched?: { has(key: string): boolean } | undefined;
 }
+
+export type FollowingProcess = ReportingProcess & Pick<SeenInstance, 'app' | 'instance' | 'presence'>;
 
 type InstanceName = Pick<SeenInstance, 'app' | 'instance'>;
 
@@ -37,35 +40,38 @@ export const hasWork = ({ counts }: Counters): boolean =>
 
 const instanceKeyOf = ({ app, instance }: InstanceName): string => JSON.stringify([app, instance]);
 
-const follows = ({ watched }: FollowingProcess, key: string): boolean => watched?.has(key) ?? true;
+const follows = ({ watched }: ReportingProcess, key: string): boolean => watched?.has(key) ?? true;
 
 export function findPendingRestarts(all: readonly FollowingProcess[]): PendingRestarts {
   const running = all.filter(({ presence }) => presence !== 'lost');
   const instances = new Map<string, Instance>();
   for (const [instanceKey, processes] of groupBy(running, instanceKeyOf)) {
     const [{ app, instance }] = processes;
-    instances.set(instanceKey, { app, instance, processes, pendingKeys: findPendingKeys(processes) });
+    instances.set(instanceKey, { app, instance, processes, pendingKeys: new Set(pendingKeysOf(processes)) });
   }
   return {
     restarts: [...groupBy(instances.values(), ({ app }) => app)].flatMap(([app, own]) => summarizeApp(app, own)),
     unreadKeysOf: (name) => {
       const keys = [...(instances.get(instanceKeyOf(name))?.pendingKeys ?? [])];
-      return keys.length > 0 ? keys.sort() : undefined;
+      return keys.length > 0 ? keys : undefined;
     },
   };
 }
 
-/** An instance is pending if a process that does its work is, or else if all its long-running ones are. */
-function findPendingKeys(processes: readonly FollowingProcess[]): ReadonlySet<string> {
+/**
+ * Takes the processes of one instance. A config is pending if it is in a process that does the instance's work, or else
+ * in all its long-running ones.
+ */
+export function pendingKeysOf(processes: readonly ReportingProcess[]): readonly string[] {
   const reports = processes.map((process) => ({ process, unread: new Set(process.unreadKeys) }));
   const isPending = (key: string): boolean => {
     const followers = reports.filter(({ process, unread }) => unread.has(key) || follows(process, key));
-    if (followers.some(({ process, unread }) => process.hasWork && unread.has(key))) return true;
-    const longRunning = followers.filter(({ process }) => !process.isShortLived);
+    if (followers.some(({ process, unread }) => process.doesWork && unread.has(key))) return true;
+    const longRunning = followers.filter(({ process }) => process.isLongRunning);
     return (longRunning.length > 0 ? longRunning : followers).every(({ unread }) => unread.has(key));
   };
   const reportedKeys = new Set(processes.flatMap(({ unreadKeys = [] }) => unreadKeys));
-  return new Set([...reportedKeys].filter(isPending));
+  return [...reportedKeys].filter(isPending).sort();
 }
 
 function summarizeApp(app: string, instances: readonly Instance[]): readonly PendingRestartDto[] {
