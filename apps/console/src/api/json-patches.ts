@@ -1,14 +1,15 @@
+// Builds the JSON Patches of change requests. A patch does more than change values: a scheduled change writes every
+// path that its patch names, and a temporary change gives up those paths, even where the value stays the same.
 import {
   diffJson,
   isJsonArray,
   isJsonObject,
   isSameJsonValue,
+  isSecretOrTemplate,
   jsonText,
   mergesByLines,
   parseStored,
   pointerOf,
-  referencedSecretName,
-  templateText,
   tokensOf,
   valueAt,
 } from '@config-guardian/values';
@@ -18,59 +19,95 @@ import { JsonText } from '../json/json-text';
 
 export type PatchOperation = ApiSchemas['JsonPatchOperationDto'];
 
-const exactText = (value: JsonValue): JsonText => new JsonText(jsonText(value));
-const replace = (path: string, value: JsonValue): PatchOperation => ({ op: 'replace', path, value: exactText(value) });
-const findValue = (document: JsonValue, path: string): MaybeJson => valueAt(document, tokensOf(path) ?? []);
-const parentOf = (path: string): string => pointerOf((tokensOf(path) ?? []).slice(0, -1));
+/** A value that a patch writes over whatever is at a path. */
+interface Assignment {
+  readonly path: string;
+  readonly value: JsonValue;
+}
 
-/**
- * The JSON Patch that turns one JSON text into another. Numbers keep every digit. The edit of a text config is one
- * replacement of the whole content, which the server merges by lines.
- */
+const rootPath = '';
+
+const toExactText = (value: JsonValue): JsonText => new JsonText(jsonText(value));
+const add = (path: string, value: JsonValue): PatchOperation => ({ op: 'add', path, value: toExactText(value) });
+const replace = (path: string, value: JsonValue): PatchOperation => ({
+  op: 'replace',
+  path,
+  value: toExactText(value),
+});
+const remove = (path: string): PatchOperation => ({ op: 'remove', path });
+
+const findValue = (document: JsonValue, path: string): MaybeJson => valueAt(document, tokensOf(path) ?? []);
+const findParent = (document: JsonValue, path: string): MaybeJson =>
+  valueAt(document, (tokensOf(path) ?? []).slice(0, -1));
+
+/** Returns the patch that turns one JSON text into another. Numbers keep every digit. */
 export function patchBetween(before: string, after: string): readonly PatchOperation[] {
-  const [base, edited] = [parseStored(before), parseStored(after)];
+  const base = parseStored(before);
+  const edited = parseStored(after);
   const { patch } = diffJson(base, edited, { maxBytes: Infinity });
-  if (patch.length > 0 && mergesByLines(base, edited)) return [replace('', edited)];
-  return patch.map((step) => (step.op === 'remove' ? step : { ...step, value: exactText(step.value) }));
+  if (patch.length === 0) return [];
+  // The server merges a text config by lines only if the patch replaces it as a whole.
+  if (mergesByLines(base, edited)) return [replace(rootPath, edited)];
+  return patch.map((step) => (step.op === 'remove' ? step : { ...step, value: toExactText(step.value) }));
 }
 
 /**
- * The patch of a change request after its content was edited. It keeps naming the paths that the earlier patch set to
- * the value that they have already, because a diff omits them, yet they matter to a schedule or an expiry.
+ * Returns the patch of a change request whose content was edited. `before` is the config's text, and `after` is the
+ * edited content.
+ *
+ * For example, the earlier patch sets `/on` to false, which it already is, to turn it off again on Monday. A diff omits
+ * that assignment, so it is carried over.
  */
 export function editPatch(
   earlier: readonly PatchOperation[],
   before: string,
   after: string,
 ): readonly PatchOperation[] {
-  const [base, edited] = [parseStored(before), parseStored(after)];
+  const base = parseStored(before);
+  const edited = parseStored(after);
   const diff = patchBetween(before, after);
-  const unchanged = earlier.flatMap(({ op, path, value }) => {
-    const current = findValue(base, path);
-    const setsValue = op === 'replace' || (op === 'add' && isJsonObject(findValue(base, parentOf(path))));
-    if (!setsValue || !value || current === undefined || !isSameJsonValue(current, findValue(edited, path))) return [];
-    return diff.length === 0 || isSameJsonValue(current, parseStored(value.text)) ? replace(path, current) : [];
+  const assignments = earlier.flatMap((operation) => toAssignment(operation, base) ?? []);
+  // A patch must not be empty, so it keeps all of its paths if the edit took out every change.
+  const carriedOver = diff.length === 0 ? assignments : assignments.filter((it) => isInEffect(it, base));
+  const repeated = carriedOver.flatMap(({ path }) => {
+    const value = findValue(base, path);
+    return value !== undefined && isInEffect({ path, value }, edited) ? replace(path, value) : [];
   });
-  return [...unchanged, ...diff];
+  return [...repeated, ...diff];
+}
+
+/** In a list, `add` inserts an entry instead of overwriting one. */
+function toAssignment({ op, path, value }: PatchOperation, base: JsonValue): Assignment | undefined {
+  const overwrites = op === 'replace' || (op === 'add' && isJsonObject(findParent(base, path)));
+  return overwrites && value ? { path, value: parseStored(value.text) } : undefined;
+}
+
+const isInEffect = ({ path, value }: Assignment, document: JsonValue): boolean =>
+  isSameJsonValue(value, findValue(document, path));
+
+/** Returns a patch that names these paths, but leaves `text` unchanged. */
+export function repeatPatch(paths: readonly string[], text: string): readonly PatchOperation[] {
+  const document = parseStored(text);
+  return paths.flatMap((path) => {
+    const value = findValue(document, path);
+    return value === undefined ? nameMissingField(path) : [replace(path, value)];
+  });
 }
 
 /**
- * The patch that names these paths without changing `text`. The server treats that as taking their values over from a
- * temporary change, and a scheduled change sets them again.
+ * Only `replace` names a path without changing it, and it needs an existing value, so the field is added for a moment.
+ * Replacing the parent instead would also name its other fields.
  */
-export function repeatPatch(paths: readonly string[], text: string): readonly PatchOperation[] {
-  const document = parseStored(text);
-  return paths.flatMap((path): readonly PatchOperation[] => {
-    const value = findValue(document, path);
-    if (value !== undefined) return [replace(path, value)];
-    // Only an existing value can be replaced. Naming the whole object would also take over its other fields.
-    return [{ op: 'add', path, value: exactText(null) }, replace(path, null), { op: 'remove', path }];
-  });
-}
+const nameMissingField = (path: string): readonly PatchOperation[] => [
+  add(path, null),
+  replace(path, null),
+  remove(path),
+];
 
-/** The paths of the scalars outside lists. Only there does a scheduled change overwrite what an earlier one wrote. */
-export function* schedulablePaths(value: JsonValue, path = ''): Generator<string> {
-  if (isJsonArray(value) || (referencedSecretName(value) ?? templateText(value)) !== undefined) return;
-  if (!isJsonObject(value)) return yield path;
-  for (const [name, field] of Object.entries(value)) yield* schedulablePaths(field, path + pointerOf([name]));
+/** Yields the paths of the scalars outside lists. Only there does a scheduled change overwrite an earlier one. */
+export function* schedulablePaths(value: JsonValue, path = rootPath): Generator<string> {
+  if (isJsonArray(value) || isSecretOrTemplate(value)) return;
+  if (isJsonObject(value))
+    for (const [name, field] of Object.entries(value)) yield* schedulablePaths(field, path + pointerOf([name]));
+  else yield path;
 }
