@@ -54,6 +54,9 @@ export { specialSpaceInName, specialSpaceInValue } from './text/special-spaces';
 export { chatEventTypes, isChatFormat } from './product/chat-events';
 export { chooseSchemaName, isNameOrNumbered } from './product/schema-name';
 export { describeProxyResponse, isNodeProblem } from './product/proxy-response';
+export { countInstances, describePendingRestarts, formatProcessCount, groupByInstance } from './product/instances';
+export { describeDistanceFromOnset } from './product/suspects';
+export { formatTimeSpan } from './time/time-span';
 export { webhookLabel } from './product/webhook-label';
 export {
   dayMs,

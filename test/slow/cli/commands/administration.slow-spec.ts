@@ -332,7 +332,7 @@ it('delete, apply --prune, promote and new-key report how many instances are aff
     });
     expect(await shell.cg('delete', 'web', ...flags)).toMatchObject({
       code: 2,
-      err: like(/In use by \d running instance/),
+      err: like(/In use by \d process/),
     });
     expect(await shell.cg('project', 'new-key', project.name)).toMatchObject({
       code: 2,
@@ -345,7 +345,7 @@ it('delete, apply --prune, promote and new-key report how many instances are aff
     expect(pruned).toMatchObject({
       code: 0,
       out: like(/^- mail/),
-      err: like(/^mail will be deleted from .*, but is in use by \d running/),
+      err: like(/^mail will be deleted from .*, but is in use by \d process/),
     });
   } finally {
     await Promise.all(services.map((service) => service.close()));

@@ -1,7 +1,10 @@
+import { createConnection, createServer, type Socket } from 'node:net';
+import { pipeline } from 'node:stream';
 import { connect } from '../../../../libs/client/src';
 import { replace, ValueChanges } from '../../../support/changes/value-changes';
 import { CommandLine, waitForExit, like } from '../../../support/cli/command-line';
 import { eventually } from '../../../support/common/eventually';
+import { freePort } from '../../../support/common/free-port';
 import { Rollouts } from '../../../support/delivery/rollouts';
 import { describeUnless, withoutTools } from '../../../support/runner/skip-reasons';
 import { sharedWorld } from '../../../support/runner/shared-node';
@@ -113,6 +116,33 @@ describe('development commands', () => {
       // The instance has version 2, although its content is gone.
       expect(await shell.cg('wait', 'app', '--version', '2', '--timeout', '4m')).toMatchObject({ code: 0 });
     } finally {
+      await client.close();
+    }
+  });
+
+  it('wait retries until its timeout while the node is unreachable', async () => {
+    await createConfig('app', { port: 1 });
+    const port = await freePort();
+    const variables = { CG_URL: `http://127.0.0.1:${port}` };
+    const timedOut = await shell.with(variables, '', 'wait', 'app', '--timeout', '1s');
+    expect(timedOut).toMatchObject({ code: 2, err: like(/^Retrying for up to 1 second: /) });
+
+    const client = await connect({ urls: world.url, apiKey: project.apiKey, app: 'shop', waitMs: 60_000 });
+    const sockets: Socket[] = [];
+    const restartedNode = createServer((socket) => {
+      sockets.push(socket);
+      pipeline(socket, createConnection(Number(new URL(world.url).port), '127.0.0.1'), socket, () => undefined);
+    });
+    try {
+      const child = shell.start(['wait', 'app', '--timeout', '4m'], variables);
+      child.stderr?.once('data', () => restartedNode.listen(port, '127.0.0.1'));
+      expect(await waitForExit(child)).toMatchObject({
+        code: 0,
+        err: like(/^Retrying.*\nAll instances have version 1/),
+      });
+    } finally {
+      for (const socket of sockets) socket.destroy();
+      restartedNode.close();
       await client.close();
     }
   });

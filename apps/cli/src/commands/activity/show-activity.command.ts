@@ -1,6 +1,6 @@
 import { Option } from 'commander';
 import type { Command } from 'commander';
-import { formatCount } from '@config-guardian/values';
+import { describeDistanceFromOnset, formatCount } from '@config-guardian/values';
 import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
 import type { Api, Query } from '../../api/api';
 import { defineCommand, withContext, parsePositiveInteger } from '../shared/command';
@@ -136,13 +136,17 @@ function formatExpiry({ temporary }: Activity): string | null {
   return `temporary change, ${temporary.isLive ? 'due' : 'expired or replaced, was due'} to expire ${formatTime(temporary.until)}`;
 }
 
-function formatHealth({ health }: Activity): readonly string[] {
+export function formatHealth({ at: publishedAt, health }: Pick<Activity, 'at' | 'health'>): readonly string[] {
   if (!health) return [];
-  const { state, message, apps, suspects } = health;
+  const { state, reason, endedFailure, message, apps, suspects, lessLikely = [] } = health;
+  const detail = endedFailure ? 'recovered after this change' : reason;
+  const { failedAt, restartedAt } = apps.find((app) => app.state === 'worse' || app.state === 'recovered') ?? {};
   return [
-    `health: ${state}. ${message}`,
+    `health: ${state}${detail === undefined ? '' : ` (${detail})`}. ${message}`,
     ...apps.filter((app) => app.state === 'worse' && app.message !== message).map((app) => app.message),
+    ...(failedAt === undefined ? [] : [describeDistanceFromOnset({ publishedAt, restartedAt, failedAt })]),
     ...(suspects.length > 1 ? [`suspects, most likely first: ${suspects.join(', ')}`] : []),
+    ...(lessLikely.length > 0 ? [`less likely suspects: ${lessLikely.join(', ')}`] : []),
   ];
 }
 

@@ -1,4 +1,4 @@
-import { jsonText, summarizePatch, formatCount } from '@config-guardian/values';
+import { countInstances, jsonText, summarizePatch, formatCount } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { errorMessage, isSafeguardError, withFlagNames } from '../../api/policy-errors';
@@ -88,7 +88,7 @@ async function describeRotationReach(
     `/v1/projects/${projectIds[0]}/instances`,
     { key },
   );
-  const count = formatCount(items.filter(({ lost }) => !lost).length, 'connected instance');
+  const count = formatCount(countInstances(items.filter(({ lost }) => !lost)), 'connected instance');
   const gap = unreachableNodes.length > 0 ? ` (possibly more: ${unreachableNodes.join(', ')} did not respond)` : '';
   return [`    ${count} may read it${gap}`];
 }

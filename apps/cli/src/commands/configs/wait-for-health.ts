@@ -9,20 +9,24 @@ import { ignoreUnsupported } from '../change-requests/failed-checks';
 import { retryDuringOutage } from '../change-requests/stages/follow-rollout';
 import { type Context, parseDurationMs } from '../shared/command';
 import { listRevisions, type Revision } from '../shared/revisions';
+import { describeRestarts, fetchInstances } from './pending-restarts';
 
 type Change = ApiSchemas['ActivityDto'];
+type Health = ApiSchemas['ChangeHealthDto'];
+type AppHealth = ApiSchemas['AppHealthDto'];
 
 export interface AwaitedVersion {
   readonly project: Project;
   readonly key: string;
   readonly modIndex: number;
+  readonly publishedAt: number;
   /** For example, "version 3 of checkout". */
   readonly label: string;
 }
 
 const maxDurationMs = 600_000;
 const pollIntervalMs = 1_000;
-/** The last reports arrive after the watch has ended. */
+/** The last reports arrive after the watch has ended, and the first ones a while after a restart. */
 const reportDelayMs = 30_000;
 
 export function parseHealthyFor(text: string): number {
@@ -38,8 +42,11 @@ export async function waitForHealth(
   target: AwaitedVersion,
   { durationMs, lastBlockedAt }: Readonly<Record<'durationMs' | 'lastBlockedAt', number>>,
 ): Promise<void> {
-  // A terminal shows the reason in its progress line.
-  let isFailureShown = process.stderr.isTTY;
+  const { project, key, label } = target;
+  const startedAt = Date.now();
+  const listRestarts = async (): Promise<readonly string[]> =>
+    describeRestarts(await retryDuringOutage(context, () => fetchInstances(context.api, project.id, key)), key);
+  const announced = new Set<string>();
   for (;;) {
     const { health } = await retryDuringOutage(context, () => requireNotWorse(context, target));
     if (!health)
@@ -52,36 +59,61 @@ export async function waitForHealth(
     const until = Math.max(Date.parse(health.until), lastBlockedAt + durationMs);
     await retryDuringOutage(context, () => requireCurrentUntil(context, target, until));
     const messages = apps.map(({ message }) => message);
-    const isMeasured = health.healthyMs >= durationMs && apps.some(({ healthyMs }) => healthyMs >= durationMs);
+    const isMeasured = hasWorkedFor(durationMs, health, apps);
     if (isMeasured && Date.now() >= lastBlockedAt + durationMs) {
-      const summary = `No harm seen for ${durationMs / 1_000} s after ${target.label}.`;
-      return context.out.message(hangingIndent([summary, ...messages.map(escapeControls)]));
+      const summary = `No harm seen for ${durationMs / 1_000} s after ${label}.`;
+      return context.out.message(hangingIndent([summary, ...messages.map(escapeControls), ...(await listRestarts())]));
     }
     const reasons =
       apps.length > 0
-        ? [health.message, ...messages]
-        : [`No app in ${target.project.name} has reported that it uses it.`];
-    if (!isMeasured && !canImprove(health)) cannotTell(target, [...new Set(reasons)]);
-    if (!isFailureShown && health.state === 'failing-before' && health.healthyMs === 0) {
-      context.out.message(`Waiting up to ten minutes for normal work: ${escapeControls(health.message)}`);
-      isFailureShown = true;
+        ? [...new Set([health.message, ...messages])]
+        : [`No app in ${project.name} has reported that it uses it.`];
+    if (!isMeasured && !canImprove(health)) {
+      if (!apps.some(isUnread)) cannotTell(target, reasons);
+      const restarts = await listRestarts();
+      // A pipeline may have restarted the instances just now, which starts another watch.
+      const mayResume = restarts.length === 0 && Date.now() < startedAt + reportDelayMs;
+      if (!mayResume) cannotTell(target, [...reasons, ...restarts, restartAdvice]);
+    }
+    // A terminal shows the reason in its progress line.
+    const delay = process.stderr.isTTY ? undefined : findLongDelay(health, apps);
+    if (delay && !announced.has(delay.awaited)) {
+      context.out.message(`Waiting up to ten minutes for ${delay.awaited}: ${escapeControls(delay.message)}`);
+      announced.add(delay.awaited);
     }
     await context.progress.during(`Watching: ${reasons[0]}`, () => wait(pollIntervalMs));
   }
+}
+
+const restartAdvice = 'Only a restart tries the value. Restart one instance, and run this command again.';
+
+const isUnread = ({ reason }: AppHealth): boolean => reason === 'not-read';
+
+/** The work of an app that reads the config continuously says nothing about one that waits for a restart. */
+export const hasWorkedFor = (durationMs: number, health: Health, apps: readonly AppHealth[]): boolean =>
+  health.healthyMs >= durationMs && apps.some(({ healthyMs }) => healthyMs >= durationMs) && !apps.some(isUnread);
+
+function findLongDelay(
+  { state, healthyMs, message }: Health,
+  apps: readonly AppHealth[],
+): Readonly<Record<'awaited' | 'message', string>> | undefined {
+  const unread = apps.find(isUnread);
+  if (unread) return { awaited: 'a restart', message: unread.message };
+  return state === 'failing-before' && healthyMs === 0 ? { awaited: 'normal work', message } : undefined;
 }
 
 /** A changeset can span configs and environments, and work with the others says nothing about this one. */
 async function fetchReaders(
   { api }: Context,
   { project, key, modIndex }: AwaitedVersion,
-): Promise<readonly ApiSchemas['AppHealthDto'][]> {
+): Promise<readonly AppHealth[]> {
   const query = { projectId: project.id, index: modIndex, key };
   const { items } = await api.get<ApiSchemas['PageOfActivityDto']>('/v1/activity', query);
   return items[0]?.health?.apps.filter(({ projectId }) => projectId === project.id) ?? [];
 }
 
 /** A fix stays `failing-before`, but its measured time grows once the app has recovered. */
-const canImprove = ({ state, until }: ApiSchemas['ChangeHealthDto']): boolean =>
+const canImprove = ({ state, until }: Health): boolean =>
   state === 'watching' || (state === 'failing-before' && Date.now() < Date.parse(until) + reportDelayMs);
 
 function cannotTell({ label }: AwaitedVersion, reasons: readonly string[]): never {
@@ -94,12 +126,13 @@ export async function requireNotWorse({ api, targetFlags }: Context, target: Awa
   const page = await api.get<ApiSchemas['PageOfActivityDto']>('/v1/activity', query).catch(ignoreUnsupported);
   if (!page) cannotTell(target, ['This server does not watch changes. Upgrade all nodes to 0.7.0 or later.']);
   const change = page.items[0] ?? cannotTell(target, ['The server has no record of this change.']);
-  const { apps = [], suspects = [] } = change.health ?? {};
+  const { apps = [], suspects = [], lessLikely = [] } = change.health ?? {};
   const worseApps = apps.filter(({ state }) => state === 'worse' || state === 'recovered');
   if (worseApps.length === 0) return change;
   return abortCommand('differs', [
     ...hangingIndent([`Worse after ${target.label}:`, ...worseApps.map(({ message }) => escapeControls(message))]),
     ...(suspects.length > 1 ? [`Suspects in cg activity, most likely first: ${suspects.join(', ')}.`] : []),
+    ...(lessLikely.length > 0 ? [`Less likely suspects: ${lessLikely.join(', ')}.`] : []),
     describeUndo(change, targetFlags),
   ]);
 }

@@ -1,6 +1,7 @@
 import type { Rollout } from '../change-requests/stages/rollout';
 import { describeArrival, describeFailures, listBlockers } from './wait-for-version.command';
-import type { Instances } from './wait-for-version.command';
+import { describeRestarts, type Instances } from './pending-restarts';
+import { hasWorkedFor } from './wait-for-health';
 
 const createInstance = (instance: string, overrides: object = {}): Instances['items'][number] => ({
   app: 'shop',
@@ -22,6 +23,11 @@ describe('listBlockers', () => {
       'shop b has an older version',
     ]);
     expect(blockers([])).toEqual(['no running instance has reported yet that it uses this config']);
+  });
+
+  it('lists an instance once for all of its workers', () => {
+    const worker = createInstance('a', { appliedIndex: 9 });
+    expect(blockers([worker, worker])).toEqual(['shop a has an older version']);
   });
 
   it('lists a lost instance, whatever version it had', () => {
@@ -71,6 +77,11 @@ describe('describeArrival', () => {
     ]);
   });
 
+  it('counts the workers of an instance once', () => {
+    const items = [createInstance('a'), createInstance('a'), createInstance('b')];
+    expect(describeArrival('it', items, [])).toEqual(['All instances have it (2 instances).']);
+  });
+
   it('names a rollout that is still in progress', () => {
     const lines = describeArrival('it', [createInstance('a')], [{ ...haltOf('b'), state: 'running' }]);
     expect(lines.slice(1)).toEqual([expect.stringContaining('rollout 3f0b3c0e has not finished')]);
@@ -83,5 +94,33 @@ describe('describeArrival', () => {
       expect.stringContaining('Still failing after the halt of rollout 3f0b3c0e: shop/a.'),
       'shop b reports a problem: --health fails',
     ]);
+  });
+});
+
+describe('describeRestarts', () => {
+  it('names the instances of each app', () => {
+    const pendingRestarts = [
+      { key: 'db', app: 'web', pendingCount: 12, instanceCount: 12, instances: ['a', 'b'] },
+      { key: 'db', app: 'jobs', pendingCount: 1, instanceCount: 2, instances: ['c'] },
+    ];
+    expect(describeRestarts({ pendingRestarts }, 'db')).toEqual([
+      'Waiting for a restart on 13 of 14 instances, which read db only at startup and still use an older value:',
+      '  web: a, b and 10 more',
+      '  jobs: c',
+    ]);
+  });
+
+  it('says nothing for an older server', () => {
+    expect(describeRestarts({}, 'db')).toEqual([]);
+  });
+});
+
+describe('hasWorkedFor', () => {
+  it('does not let one app vouch for another that waits for a restart', () => {
+    const web = { app: 'web', projectId: 'shop', state: 'watching', healthyMs: 60_000, message: '' } as const;
+    const jobs = { ...web, app: 'jobs', healthyMs: 0, reason: 'not-read' };
+    const health = { ...web, until: '', suspects: [], apps: [] };
+    expect(hasWorkedFor(60_000, health, [web])).toBe(true);
+    expect(hasWorkedFor(60_000, health, [web, jobs])).toBe(false);
   });
 });

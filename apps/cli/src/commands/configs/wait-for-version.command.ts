@@ -1,27 +1,23 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { Option } from 'commander';
-import { formatCount } from '@config-guardian/values';
+import { countInstances, formatCount } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas, Page } from '../../api/api-schemas';
 import { warnAboutFailedCheck, ignoreUnsupported } from '../change-requests/failed-checks';
 import { defineCommand, parseDurationMs, withContext, parsePositiveInteger } from '../shared/command';
 import type { Context } from '../shared/command';
+import { describeRestarts, fetchInstances, type Instances } from './pending-restarts';
 import { type AwaitedVersion, parseHealthyFor, requireNotWorse, waitForHealth } from './wait-for-health';
 import { abortCommand } from '../../terminal/command-error';
 import { escapeControls, hangingIndent } from '../../terminal/terminal-text';
 import type { Project } from '../../api/find-project';
 import { requireKey } from '../../api/config-path';
-import { listRevisions } from '../shared/revisions';
+import { listRevisions, type Revision } from '../shared/revisions';
 import { configUrlPath, requireConfig } from '../shared/stored-config';
+import { retryDuringOutage } from '../change-requests/stages/follow-rollout';
 import { rolloutId, type Rollout, type RolloutSummary, listNames } from '../change-requests/stages/rollout';
-
-/**
- * The running instances of a project's services. `lost` means that an instance disconnected without shutting down, and
- * `refused` means that its API key is now rejected. Older servers do not send `refused`.
- */
-export type Instances = ApiSchemas['InstancesDto'];
 
 interface Options {
   readonly version?: number;
@@ -30,6 +26,8 @@ interface Options {
 }
 
 const pollIntervalMs = 500;
+/** An SDK reports a value that its process has not read for three seconds. */
+const restartReportDelayMs = 5_000;
 
 export const waitCommand = (): Command =>
   defineCommand('wait', 'Wait until every running instance has applied a version of a config', [
@@ -51,26 +49,47 @@ export const waitCommand = (): Command =>
     )
     .addHelpText(
       'after',
-      '\nWith --healthy-for, exits with 1 if an app is worse after the change, or if it cannot tell.',
+      '\nNames the instances that use the version only after a restart, which does not change the exit code.\n' +
+        'With --healthy-for, exits with 1 if an app is worse after the change, or if it cannot tell.',
     )
     .action(withContext(waitForVersion));
 
 async function waitForVersion(context: Context, key: string, options: Options): Promise<void> {
   const { api, out, progress } = context;
   const { healthyFor: durationMs } = options;
-  const project = await context.currentProject();
-  const version = options.version ?? (await findCurrentVersion(api, project, requireKey(key), options));
-  const label = `version ${version} of ${key}`;
-  const target = { project, key, label, modIndex: await findLogIndex(api, project, key, version) };
+  const deadline = Date.now() + options.timeout;
+  const retry = <Result>(call: () => Promise<Result>): Promise<Result> =>
+    retryDuringOutage(context, call, deadline - Date.now());
+  const target = await retry(() => findTarget(context, key, options));
+  const { project, label } = target;
   const { instances, lastBlockedAt } = await progress.during(`Waiting for all instances to apply ${label}`, () =>
-    waitForDelivery(context, target, options),
+    waitForDelivery(context, target, { deadline, checksHealth: durationMs !== undefined }),
   );
-  const rollouts = await fetchUnfinishedRollouts(api, project.id, key).catch(warnAboutFailedCheck({ out }, 'rollouts'));
+  // With --healthy-for, the watch itself shows whether the value is read.
+  const deliveredAt = Math.max(lastBlockedAt, Math.min(target.publishedAt, Date.now()));
+  const reportsDueAt = durationMs === undefined ? Math.min(deliveredAt + restartReportDelayMs, deadline) : 0;
+  const pendingRestarts = await progress.during(`Checking that the instances read ${key}`, () =>
+    waitForRestartReports(instances, reportsDueAt, () => retry(() => fetchInstances(api, project.id, key))),
+  );
+  const rollouts = await retry(() => fetchUnfinishedRollouts(api, project.id, key)).catch(
+    warnAboutFailedCheck({ out }, 'rollouts'),
+  );
   out.message(
-    hangingIndent([...describeArrival(label, instances.items, rollouts ?? []), ...describeFailures(instances, key)]),
+    hangingIndent([
+      ...describeArrival(label, instances.items, rollouts ?? []),
+      ...describeRestarts({ pendingRestarts }, key),
+      ...describeFailures(instances, key),
+    ]),
   );
   if (durationMs === undefined) return;
   await progress.during('Watching', () => waitForHealth(context, target, { durationMs, lastBlockedAt }));
+}
+
+async function findTarget(context: Context, key: string, options: Options): Promise<AwaitedVersion> {
+  const project = await context.currentProject();
+  const version = options.version ?? (await findCurrentVersion(context.api, project, requireKey(key), options));
+  const { modIndex, createdAt } = await findRevision(context.api, project, key, version);
+  return { project, key, modIndex, publishedAt: Date.parse(createdAt), label: `version ${version} of ${key}` };
 }
 
 /** A deletion is watched like any other change. Without `--healthy-for`, a deleted config is an error. */
@@ -82,14 +101,20 @@ async function findCurrentVersion(api: Api, project: Project, key: string, { hea
   return (await requireConfig(api, project, key)).version;
 }
 
-async function waitForDelivery(context: Context, target: AwaitedVersion, { timeout, healthyFor }: Options) {
+async function waitForDelivery(
+  context: Context,
+  target: AwaitedVersion,
+  { deadline, checksHealth }: { readonly deadline: number; readonly checksHealth: boolean },
+): Promise<{ readonly instances: Instances; readonly lastBlockedAt: number }> {
   const { project, key, modIndex, label } = target;
-  const deadline = Date.now() + timeout;
+  const poll = async (): Promise<Instances> => {
+    // An instance that crashes on the version never reports it as applied.
+    if (checksHealth) await requireNotWorse(context, target);
+    return fetchInstances(context.api, project.id, key);
+  };
   let lastBlockedAt = -Infinity;
   for (;;) {
-    // An instance that crashes on the version never reports it as applied.
-    if (healthyFor !== undefined) await requireNotWorse(context, target);
-    const instances = await context.api.get<Instances>(`/v1/projects/${project.id}/instances`, { key });
+    const instances = await retryDuringOutage(context, poll, deadline - Date.now());
     const blockers = listBlockers(instances, modIndex);
     if (blockers.length === 0) return { instances, lastBlockedAt };
     lastBlockedAt = Date.now();
@@ -101,6 +126,22 @@ async function waitForDelivery(context: Context, target: AwaitedVersion, { timeo
     await wait(pollIntervalMs);
   }
 }
+
+async function waitForRestartReports(
+  delivered: Instances,
+  dueAt: number,
+  refetch: () => Promise<Instances>,
+): Promise<Instances['pendingRestarts']> {
+  let latest = delivered;
+  while (mayReportMoreRestarts(latest) && Date.now() < dueAt) {
+    await wait(pollIntervalMs);
+    latest = await refetch();
+  }
+  return latest.pendingRestarts;
+}
+
+const mayReportMoreRestarts = ({ pendingRestarts, items }: Instances): boolean =>
+  pendingRestarts !== undefined && items.some(({ unreadKeys = [] }) => unreadKeys.length === 0);
 
 export function describeFailures({ items }: Pick<Instances, 'items'>, key: string): readonly string[] {
   const warnings = items.flatMap(({ app, instance, failures = [] }) =>
@@ -126,29 +167,35 @@ export function describeArrival(
     .filter((rollout) => rollout !== active)
     .flatMap((rollout) => describeFormerHolders(rollout, items));
   const subject = formerHolders.length === 0 ? 'All instances' : 'The connected instances';
+  const problems = items.flatMap(({ app, instance, refused, problem }) => {
+    if (refused) return `${app} ${instance} will not receive further updates: its API key is rejected`;
+    return problem === undefined ? [] : `${app} ${instance} reports a problem: ${escapeControls(problem)}`;
+  });
   return [
-    `${subject} have ${version} (${formatCount(items.length, 'instance')}).`,
+    `${subject} have ${version} (${formatCount(countInstances(items), 'instance')}).`,
     ...(active
       ? [
           `Warning: That is the published version. The rollout ${rolloutId(active)} has not finished, and only some instances may have its values.`,
         ]
       : []),
     ...formerHolders.map(escapeControls),
-    ...items.flatMap(({ app, instance, refused, problem }) => {
-      if (refused) return `${app} ${instance} will not receive further updates: its API key is rejected`;
-      return problem === undefined ? [] : `${app} ${instance} reports a problem: ${escapeControls(problem)}`;
-    }),
+    ...new Set(problems),
   ];
 }
 
 /** A version whose content was pruned or erased can no longer be read, but it is still listed. */
-async function findLogIndex(api: Api, project: Project, key: string, version: number): Promise<number> {
+async function findRevision(
+  api: Api,
+  project: Project,
+  key: string,
+  version: number,
+): Promise<Pick<Revision, 'modIndex' | 'createdAt'>> {
   try {
-    return (await api.get<ApiSchemas['RevisionDto']>(`${configUrlPath(project, key)}/revisions/${version}`)).modIndex;
+    return await api.get<ApiSchemas['RevisionDto']>(`${configUrlPath(project, key)}/revisions/${version}`);
   } catch (error) {
     if (error instanceof ApiError && error.code === 'version-gone')
       for await (const revision of listRevisions(api, project, key, { content: false }))
-        if (revision.version === version) return revision.modIndex;
+        if (revision.version === version) return revision;
     throw error;
   }
 }
@@ -161,13 +208,14 @@ export function listBlockers(
   { items, unreachableNodes, startingNodes }: Instances,
   modIndex: number,
 ): readonly string[] {
+  const outdated = items
+    .filter(({ appliedIndex, lost }) => lost || appliedIndex < modIndex)
+    .map((item) => `${item.app} ${item.instance} ${describeBlocker(item)}`);
   return [
     ...(items.length === 0 ? ['no running instance has reported yet that it uses this config'] : []),
     ...unreachableNodes.map((node) => `${node} is unreachable, so its instances are unknown`),
     ...startingNodes.map((node) => `${node} has just started, and instances may still reconnect to it`),
-    ...items
-      .filter(({ appliedIndex, lost }) => lost || appliedIndex < modIndex)
-      .map((item) => `${item.app} ${item.instance} ${describeBlocker(item)}`),
+    ...new Set(outdated),
   ];
 }
 

@@ -1,11 +1,11 @@
-import { formatCount } from '@config-guardian/values';
+import { formatCount, formatProcessCount } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import { abortCommand } from '../../terminal/command-error';
 import { hangingIndent } from '../../terminal/terminal-text';
 
-/** The server's preview of what a deletion would remove. `configs` and `instances` are counts. */
+/** The server's preview of what a deletion would remove. `instances` counts processes. */
 export type DeletionPreview = ApiSchemas['DeletionPreviewDto'];
 
 /** Returns undefined if the node runs an older release that does not support previews. */
@@ -25,7 +25,7 @@ export async function previewDeletion(api: Api, path: string): Promise<DeletionP
  */
 export type ResourceKind = 'project' | 'config' | 'other';
 
-/** Describes what else is deleted with a resource, and how many instances use it. */
+/** Describes what else is deleted with a resource, and how many processes use it. */
 export function describeUsage(preview: DeletionPreview | undefined, kind: ResourceKind): readonly string[] {
   if (preview?.changeRequests)
     return [`${formatCount(preview.changeRequests, 'open change request')} cannot be published without it.`];
@@ -35,10 +35,10 @@ export function describeUsage(preview: DeletionPreview | undefined, kind: Resour
   const warnings = unreachableNodes.map(describeUnreachableNode);
   if (kind === 'config')
     return [
-      `In use by ${describeInstances(countBaseInstances(preview))}.`,
+      `In use by ${describeProcesses(countBaseProcesses(preview))}.`,
       ...environments.map(
         ({ name, instances }) =>
-          `It remains in ${name}, in use by ${describeInstances(instances)}, until the deletion is promoted.`,
+          `It remains in ${name}, in use by ${describeProcesses(instances)}, until the deletion is promoted.`,
       ),
       ...warnings,
     ];
@@ -46,15 +46,15 @@ export function describeUsage(preview: DeletionPreview | undefined, kind: Resour
     ...(configs > 0 ? [`It has ${formatCount(configs, 'config')}.`] : []),
     ...environments.map(
       (environment) =>
-        `${environment.name}: ${formatCount(environment.configs, 'config')}, ${describeInstances(environment.instances)}.`,
+        `${environment.name}: ${formatCount(environment.configs, 'config')}, ${describeProcesses(environment.instances)}.`,
     ),
-    `In use by ${describeInstances(preview.instances)}.`,
+    `In use by ${describeProcesses(preview.instances)}.`,
     ...warnings,
   ];
 }
 
-/** Counts the instances that read the base project rather than one of its environments. */
-export const countBaseInstances = ({
+/** Counts the processes that read the base project rather than one of its environments. */
+export const countBaseProcesses = ({
   instances,
   environments,
 }: Pick<DeletionPreview, 'instances' | 'environments'>): number =>
@@ -70,6 +70,9 @@ export const describeInstances = (instanceCount: number): string =>
     : instanceCount === 1
       ? '1 running instance'
       : `${instanceCount} running instances`;
+
+export const describeProcesses = (processCount: number): string =>
+  processCount === 0 ? describeInstances(0) : formatProcessCount(processCount);
 
 interface Deletion {
   readonly path: string;

@@ -1,4 +1,4 @@
-import { pointerOf, shorten } from '@config-guardian/values';
+import { countInstances, pointerOf, shorten } from '@config-guardian/values';
 import type { Command } from 'commander';
 import type { Warning } from '@config-guardian/values';
 import { ApiError } from '../../api/api-error';
@@ -215,7 +215,7 @@ export const promoteCommand = (): Command =>
         if (!items.some(({ projectId }) => projectId === environment.id))
           return out.message(`${dryRun ? 'Dry run: nothing would be' : 'Nothing was'} promoted to ${name}.`);
         if (from === undefined) await suggestPromotingFrom(context, baseProject, environment);
-        const instanceCount = describeInstances(instances.items.length);
+        const instanceCount = describeInstances(countInstances(instances.items));
         if (dryRun)
           out.message(
             `Dry run: the promotion to ${name} is valid${hasInstances ? ` and would affect ${instanceCount}` : ''}.${approvalHint(items, options)}`,

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { countInstances } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
@@ -111,7 +112,7 @@ export async function confirmRevocation(
 
 async function requireNoInstances(api: Api, projectId: string, { name, label, advice }: RevokedKey): Promise<void> {
   const { items, unreachableNodes } = await api.get<ApiSchemas['InstancesDto']>(`/v1/projects/${projectId}/instances`);
-  const count = items.filter(({ apiKeyName = 'default' }) => apiKeyName === name).length;
+  const count = countInstances(items.filter(({ apiKeyName = 'default' }) => apiKeyName === name));
   if (count === 0 && unreachableNodes.length === 0) return;
   const usage = [`In use by ${describeInstances(count)}.`, ...unreachableNodes.map(describeUnreachableNode)];
   abortCommand('failed', hangingIndent([`This would revoke ${label} immediately.`, ...usage, advice]));

@@ -1,4 +1,4 @@
-import { findSecretReferences } from '@config-guardian/values';
+import { countInstances, findSecretReferences } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { shortId } from '../change-requests/change-request';
 import { findRequest } from '../change-requests/find-request';
@@ -83,7 +83,7 @@ export async function reportSecretUsage(
   const { items } = await api
     .get<ApiSchemas['InstancesDto']>(`/v1/projects/${project.id}/instances`, { key })
     .catch(() => ({ items: [] }));
-  const runningCount = items.filter(({ lost }) => !lost).length;
+  const runningCount = countInstances(items.filter(({ lost }) => !lost));
   // An instance may watch only some of the configs, so waiting for one of them is not enough.
   const command = usedBy.length === 1 ? `run: cg wait ${first}` : 'run for each of these configs: cg wait KEY';
   if (runningCount === 0) return;

@@ -1,4 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
+import { formatTimeSpan } from '@config-guardian/values';
 import { ApiError } from '../../../api/api-error';
 import { ConnectionError } from '../../../api/connection-error';
 import { withFlagNames } from '../../../api/policy-errors';
@@ -35,14 +36,18 @@ const isOutage = (error: unknown): error is Error =>
   error instanceof ConnectionError || (error instanceof ApiError && (error.isTemporary || error.status === 502));
 
 /** Repeats a call while the cluster is unreachable, has no leader or is not ready. */
-export async function retryDuringOutage<T>({ out }: RolloutContext, call: () => Promise<T>): Promise<T> {
-  const deadline = performance.now() + maxOutageMs;
+export async function retryDuringOutage<T>(
+  { out }: RolloutContext,
+  call: () => Promise<T>,
+  timeoutMs = maxOutageMs,
+): Promise<T> {
+  const deadline = performance.now() + timeoutMs;
   for (let isReported = false; ; isReported = true) {
     try {
       return await call();
     } catch (error) {
       if (!isOutage(error) || performance.now() > deadline) throw error;
-      if (!isReported) out.message(`Retrying for up to ${maxOutageMs / 60_000} minutes: ${error.message}`);
+      if (!isReported) out.message(`Retrying for up to ${formatTimeSpan(timeoutMs)}: ${error.message}`);
     }
     await wait(pollIntervalMs);
   }

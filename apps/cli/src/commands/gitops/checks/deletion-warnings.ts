@@ -2,7 +2,7 @@ import { ApiError } from '../../../api/api-error';
 import type { ApiSchemas } from '../../../api/api-schemas';
 import type { Project } from '../../../api/find-project';
 import { warnAboutFailedCheck } from '../../change-requests/failed-checks';
-import { countBaseInstances, describeInstances, previewDeletion } from '../../deletions/deletion-preview';
+import { countBaseProcesses, describeProcesses, previewDeletion } from '../../deletions/deletion-preview';
 import type { Context } from '../../shared/command';
 import { listAllEnvironments } from '../../shared/sibling-environments';
 import { configUrlPath } from '../../shared/stored-config';
@@ -16,9 +16,9 @@ export async function warnAboutDeletionsInUse(
 ): Promise<void> {
   for (const key of deletedKeys(steps)) {
     const preview = await previewDeletion(api, configUrlPath(project, key));
-    const instanceCount = preview ? countBaseInstances(preview) : 0;
-    if (instanceCount > 0)
-      out.message(`${key} will be deleted from ${project.name}, but is in use by ${describeInstances(instanceCount)}.`);
+    const processCount = preview ? countBaseProcesses(preview) : 0;
+    if (processCount > 0)
+      out.message(`${key} will be deleted from ${project.name}, but is in use by ${describeProcesses(processCount)}.`);
   }
 }
 

@@ -1,0 +1,41 @@
+import { formatCount } from '../text/plurals';
+
+/** An item of the API's list of instances, which has one for each process. */
+interface Process {
+  readonly app: string;
+  readonly instance: string;
+}
+
+/** Processes that share an app and an instance name, such as the workers of one host, are one instance. */
+export function groupByInstance<Item extends Process>(
+  processes: readonly Item[],
+): readonly (readonly [Item, ...Item[]])[] {
+  const groups = new Map<string, [Item, ...Item[]]>();
+  for (const item of processes) {
+    const id = JSON.stringify([item.app, item.instance]);
+    const group = groups.get(id);
+    if (group) group.push(item);
+    else groups.set(id, [item]);
+  }
+  return [...groups.values()];
+}
+
+export const countInstances = (processes: readonly Process[]): number => groupByInstance(processes).length;
+
+/** For the API's counts that include each worker, such as `instanceCount` of a project's connections. */
+export const formatProcessCount = (count: number): string => (count === 1 ? '1 process' : `${count} processes`);
+
+interface PendingRestart {
+  readonly app: string;
+  readonly pendingCount: number;
+  readonly instanceCount: number;
+}
+
+/** Takes the pending restarts of one project. An app that waits for several configs counts once, with its largest entry. */
+export function describePendingRestarts(restarts: readonly PendingRestart[]): string {
+  const smallestFirst = [...restarts].sort((a, b) => a.pendingCount - b.pendingCount);
+  const apps = [...new Map(smallestFirst.map((restart) => [restart.app, restart])).values()];
+  const pendingCount = apps.reduce((sum, app) => sum + app.pendingCount, 0);
+  const instanceCount = apps.reduce((sum, app) => sum + app.instanceCount, 0);
+  return `Waiting for a restart on ${pendingCount} of ${formatCount(instanceCount, 'instance')}`;
+}
