@@ -1,18 +1,31 @@
-import { stageOfEnvironment } from '@config-guardian/values';
+import { describeDistanceFromOnset, stageOfEnvironment } from '@config-guardian/values';
 import { queryOptions } from '@tanstack/react-query';
 import type { Activity, ActivityFilter } from './activity';
+import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
 
 /** Instances report at this interval. */
 export const healthPollIntervalMs = 5_000;
 const badgePollIntervalMs = 15_000;
 
-/** Whether the health of a change can still change. */
-const isWatched = ({ health }: Activity): boolean => health?.state === 'watching' || health?.state === 'worse';
+/** Whether the health of a change can still change. A restart starts another watch. */
+const isWatched = ({ health }: Activity): boolean =>
+  health?.state === 'watching' || health?.state === 'worse' || health?.reason === 'not-read';
 
 /** Development and test environments raise no alarm, because Ctrl-C on a laptop looks like a crash. */
 export const raisesAlarms = ({ environment }: Activity['places'][number]): boolean =>
   stageOfEnvironment(environment) !== 'development';
+
+type Failure = Pick<ApiSchemas['AppHealthDto'], 'app' | 'projectId' | 'failedAt'>;
+
+/** For example, `published 84 seconds before the failure`. */
+export function describeSuspectDistance(
+  { at, health }: Activity,
+  { app, projectId, failedAt }: Failure,
+): string | undefined {
+  const { restartedAt } = health?.apps.find((it) => it.app === app && it.projectId === projectId) ?? {};
+  return failedAt === undefined ? undefined : describeDistanceFromOnset({ publishedAt: at, restartedAt, failedAt });
+}
 
 interface HealthFilter extends ActivityFilter {
   readonly index?: number;
@@ -29,3 +42,10 @@ export const changeHealthQuery = (query: HealthFilter) =>
     staleTime: 0,
     refetchInterval: ({ state }) => (state.data?.some(isWatched) ? badgePollIntervalMs : false),
   });
+
+/** The suspects of all ongoing failures that the user can see. `HealthAlerts` polls them on every screen. */
+export const suspectsQuery = () => ({
+  ...changeHealthQuery({ worse: true, limit: 200 }),
+  staleTime: healthPollIntervalMs,
+  refetchInterval: false as const,
+});

@@ -26,6 +26,14 @@ export const closedStates: readonly (ChangeRequestState | undefined)[] = ['publi
 export const isPublicationOverdue = ({ state, publishAt, publishOnApproval, rollout }: ChangeRequest): boolean =>
   state === 'approved' && publishOnApproval === true && publishAt === null && !rollout;
 
+/** The configs that get a new version when the change request is published. */
+export const configsOf = ({
+  items,
+  rotation,
+  projectIds,
+}: ChangeRequestDetail): readonly Pick<ChangeItem, 'projectId' | 'key'>[] =>
+  rotation ? projectIds.flatMap((projectId) => rotation.usedBy.map((key) => ({ projectId, key }))) : items;
+
 /** The project's protection settings, which determine whether changes need approval. */
 export const projectProtectionQuery = (projectId: string) =>
   queryOptions({

@@ -74,7 +74,7 @@ function Confirmation({ kind, preview, children, footer, onConfirm, onClose }: C
               <UserText>{name}</UserText>
             </b>
           )}
-          <TargetSummary targets={targets} />
+          <TargetSummary countsProcesses targets={targets} />
           <MissingInstances unreachableNodes={preview.unreachableNodes} />
         </div>
         {kind !== 'other' && <p className="hint">{untrackedReadsNote}</p>}

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { messageOf } from '../api/problem';
 import { Subject, useSubject } from '../api/subject';
 
-interface Action {
+export interface NoticeAction {
   /** The button's label. It should name what the action affects, because several notifications may be visible at once. */
   readonly label: string;
   readonly run: () => void;
@@ -15,7 +15,7 @@ interface Notice {
   readonly isError: boolean;
   readonly isNeutral?: true;
   readonly message: ReactNode;
-  readonly action?: Action | undefined;
+  readonly action?: NoticeAction | undefined;
   /** If absent, the notification stays until it is dismissed. */
   readonly durationMs?: number;
 }
@@ -33,18 +33,18 @@ export const dismissAllNotices = (): void => notices.set([]);
  * Shows a success notification. A notification with an action stays until it is dismissed, so that the user has time
  * to use the action.
  */
-export const notifySuccess = (message: ReactNode, action?: Action, durationMs = 5_000): void =>
+export const notifySuccess = (message: ReactNode, action?: NoticeAction, durationMs = 5_000): void =>
   showNotice({ isError: false, message, action, ...(!action && { durationMs }) });
 
-/** Reports news that the user was not waiting for, and that must not look like a success. */
-export const notifyInfo = (message: ReactNode): void =>
-  showNotice({ isError: false, isNeutral: true, message, durationMs: 30_000 });
+/** Reports news that must not look like a success. */
+export const notifyInfo = (message: ReactNode, action?: NoticeAction, durationMs = 30_000): void =>
+  showNotice({ isError: false, isNeutral: true, message, action, ...(!action && { durationMs }) });
 
-export const notifyError = (error: unknown, action?: Action): void =>
+export const notifyError = (error: unknown, action?: NoticeAction): void =>
   showNotice({ isError: true, message: messageOf(error), action, ...(!action && { durationMs: 12_000 }) });
 
 /** Reports a partial result. It stays until it is dismissed, because the user still has something to do. */
-export const notifyWarning = (message: ReactNode, action?: Action): void =>
+export const notifyWarning = (message: ReactNode, action?: NoticeAction): void =>
   showNotice({ isError: true, message, action });
 
 /** The notifications in the corner of the page. */

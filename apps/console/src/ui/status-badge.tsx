@@ -3,7 +3,7 @@ import type { ChangeRequest } from '../api/change-requests';
 import type { RolloutSummary } from '../api/rollouts';
 import './status-badge.css';
 
-export type Tone = 'blue' | 'teal' | 'violet' | 'orange' | 'green' | 'red' | 'gray';
+export type Tone = 'blue' | 'teal' | 'violet' | 'indigo' | 'orange' | 'green' | 'red' | 'gray';
 type Status = readonly [label: string, tone: Tone];
 
 export const StatusBadge = ({ tone, children }: { readonly tone: Tone; readonly children: ReactNode }) => (
@@ -12,12 +12,13 @@ export const StatusBadge = ({ tone, children }: { readonly tone: Tone; readonly 
   </span>
 );
 
+/** Published is not green, because no app may have tried the values. */
 const requestStatuses: Readonly<Record<ChangeRequest['state'], Status>> = {
   open: ['Open', 'blue'],
   approved: ['Approved', 'teal'],
   rejected: ['Rejected', 'red'],
   failed: ['Failed', 'red'],
-  published: ['Published', 'green'],
+  published: ['Published', 'indigo'],
   ended: ['Expired', 'gray'],
   withdrawn: ['Withdrawn', 'gray'],
 };

@@ -1,3 +1,4 @@
+import { countInstances } from '@config-guardian/values';
 import { useQueries } from '@tanstack/react-query';
 import { instancesQuery } from '../../api/queries';
 import { TargetSummary } from '../../ui/target-summary';
@@ -8,7 +9,7 @@ import { toNamedProject, useProjectInfos } from './project-info';
 function useInstanceCounts(projectIds: readonly string[], key?: string) {
   const results = useQueries({ queries: projectIds.map((id) => instancesQuery(id, key)) });
   return {
-    counts: results.map(({ data }) => data?.items.filter(({ lost }) => !lost).length),
+    counts: results.map(({ data }) => data && countInstances(data.items.filter(({ lost }) => !lost))),
     failed: results.filter(({ data, error }) => error && !data),
     unreachableNodes: [...new Set(results.flatMap(({ data }) => data?.unreachableNodes ?? []))],
   };

@@ -2,9 +2,10 @@ import { formatCount, truncate } from '@config-guardian/values';
 import { retryWrite } from '../../api/retry-write';
 import { hasCode, messageOf } from '../../api/problem';
 import type { ChangeRequestInput, ChangeRequestDetail } from '../../api/change-requests';
-import { openRequest, cacheRequest } from '../../api/change-requests';
+import { cacheRequest, configsOf, openRequest } from '../../api/change-requests';
 import { InlineLink } from '../../ui/links';
 import { ScheduledTime } from '../../ui/scheduled-time';
+import { reportPublished } from './pending-restarts';
 import { notifySuccess, notifyError, notifyWarning } from '../../ui/notices';
 
 const maxTitleLength = 200;
@@ -54,6 +55,7 @@ function notifyRequestOpened(request: ChangeRequestDetail): void {
     </>
   );
   if (request.rollout?.state === 'halted') notifyWarning(message);
+  else if (request.state === 'published') reportPublished(message, configsOf(request));
   else notifySuccess(message, undefined, noticeDurationMs);
 }
 

@@ -9,7 +9,8 @@ import { retryWrite } from '../../api/retry-write';
 import { fetchDryRun, isRisk } from '../../api/dry-run';
 import { formatPointer } from '../../json/pointer-labels';
 import { PublishTarget } from './connected-instances';
-import { notifyError, notifySuccess, notifyWarning } from '../../ui/notices';
+import { reportPublished } from './pending-restarts';
+import { notifyError, notifyWarning } from '../../ui/notices';
 import { targetIdsOf } from './effective-changes';
 import { offerChangeRequest, truncateTitle } from './request-notices';
 import { undoTitle } from './undo-title';
@@ -147,7 +148,11 @@ async function applyUndos(
   if (leftAlone.length === 0) await onUndone?.().catch(notifyError);
   refetch();
   if (leftAlone.length > 0) return notifyWarning(`Partly undone: ${summarizeLeftAlone(leftAlone)}.`);
-  if (successMessage !== undefined) notifySuccess(successMessage);
+  if (successMessage !== undefined)
+    reportPublished(
+      successMessage,
+      undos.flatMap(({ plan }) => plan.items),
+    );
 }
 
 export const undoChangesets = (changesetIds: readonly string[], options: UndoOptions): Promise<void> =>

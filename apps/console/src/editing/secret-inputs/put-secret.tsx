@@ -9,7 +9,7 @@ import type { WriteIntent } from '../publishing/use-publish-form';
 import { PublishActions } from '../publishing/publish-actions';
 import type { SendRequest } from '../publishing/request-notices';
 import { useProtection } from '../publishing/use-protection';
-import { notifySuccess } from '../../ui/notices';
+import { reportPublished } from '../publishing/pending-restarts';
 import { SecretDialog } from './secret-dialog';
 import { validateSecretName, SecretNameInput } from './secret-name-input';
 import { SecretValueInput } from './secret-value-input';
@@ -28,9 +28,12 @@ interface PutSecretProps {
 const describeAffectedConfigs = (keys: readonly string[]): string =>
   keys.length === 1 ? `The config ${keys[0]} gets` : `${keys.length} configs get`;
 
-function notifySaved({ name, usedBy }: Secret): void {
+function notifySaved({ projectId, name, usedBy }: Secret): void {
   const consequence = usedBy.length === 0 ? '' : ` ${describeAffectedConfigs(usedBy)} a new version with this value.`;
-  notifySuccess(`Saved secret ${name}.${consequence}`);
+  reportPublished(
+    `Saved secret ${name}.${consequence}`,
+    usedBy.map((key) => ({ projectId, key })),
+  );
 }
 
 const versionOfMissingSecret = 0;

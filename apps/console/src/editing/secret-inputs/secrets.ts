@@ -3,6 +3,7 @@ import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import { fetchAllPages, queryClient } from '../../api/queries';
+import { reportPublished } from '../publishing/pending-restarts';
 import { useChange } from '../../ui/use-change';
 import type { SendWrite } from './use-strict-write';
 
@@ -79,7 +80,11 @@ export const useUndoSecret = ({ projectId, name, version: expectedVersion }: Api
     {
       invalidates: [['project', projectId, 'secrets'], ['activity'], ['requests']],
       showsErrorsInline: true,
-      successMessage: () => `Restored the previous value of ${name}.`,
+      onDone: ({ usedBy }) =>
+        reportPublished(
+          `Restored the previous value of ${name}.`,
+          usedBy.map((key) => ({ projectId, key })),
+        ),
     },
   );
 

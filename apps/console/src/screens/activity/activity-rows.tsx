@@ -2,6 +2,7 @@ import { Button, Alert } from '@mantine/core';
 import { useQueries } from '@tanstack/react-query';
 import { useState } from 'react';
 import { type Activity, type FeedEntry, type RolloutActivity, describeActivity, isChange } from '../../api/activity';
+import { describeSuspectDistance } from '../../api/change-health';
 import { isActive } from '../../api/rollouts';
 import { projectPermissionsQuery } from '../../api/queries';
 import { UndoRotationButton } from '../../editing/secret-inputs/undo-rotation-button';
@@ -10,6 +11,8 @@ import { Person } from '../../ui/people';
 import { TargetSummary } from '../../ui/target-summary';
 import { UndoDialog } from '../drafts/undo-dialog';
 import { ChangeSummary, OriginLink } from './change-summary';
+import { findRestartCandidates } from './restart-candidates';
+import { RestartLines, usePendingRestarts } from '../../editing/publishing/pending-restarts';
 import { RollbackToChangeDialog } from './rollback-to-time-dialog';
 import { RolloutLink } from '../../editing/publishing/stages/rollout-link';
 import { ClampedText } from '../../ui/clamped-text';
@@ -41,6 +44,11 @@ export function ActivityRows({ entries, isStale, configKey, isSingleProject, has
   const access = useQueries({ queries: projectIds.map(projectPermissionsQuery) });
   const canEdit = ({ projectId }: Activity['places'][number]): boolean =>
     access[projectIds.indexOf(projectId)]?.data?.permissions.includes('config.update') === true;
+  const restartCandidates = findRestartCandidates(changes, { isSingleProject });
+  const restarts = usePendingRestarts([...restartCandidates.values()].flat(), changes[0]?.at);
+  const lessLikelyFailures = new Map(
+    changes.flatMap((change) => (change.health?.lessLikely ?? []).map((index) => [index, findFailedApp(change)])),
+  );
   const showsPlaces = !isSingleProject || hasEnvironments;
   return (
     <>
@@ -67,7 +75,8 @@ export function ActivityRows({ entries, isStale, configKey, isSingleProject, has
               {showsPlaces && <PlacesCell places={change.places} isSingleProject={isSingleProject} />}
               <td className="day-main">
                 <ChangeSummary change={change} />
-                <HealthLine change={change} />
+                <HealthLine change={change} lessLikelyFor={lessLikelyFailures.get(change.index)} />
+                <RestartLines configs={restartCandidates.get(change.index) ?? []} restarts={restarts} />
               </td>
               <PeopleCell change={change} />
               <td className="feed-actions">
@@ -115,16 +124,38 @@ export function ActivityRows({ entries, isStale, configKey, isSingleProject, has
   );
 }
 
-function HealthLine({ change: { index, health } }: { readonly change: Activity }) {
+interface HealthLineProps {
+  readonly change: Activity;
+  /** The failing app, if this change is only a less likely suspect of its failure. */
+  readonly lessLikelyFor: FailedApp | undefined;
+}
+
+type FailedApp = NonNullable<Activity['health']>['apps'][number];
+
+const findFailedApp = ({ health }: Activity): FailedApp | undefined =>
+  health?.apps.find(({ state }) => state === 'worse' || state === 'recovered');
+
+function describeSuspect({ change, lessLikelyFor }: HealthLineProps): string {
+  const failed = lessLikelyFor ?? findFailedApp(change);
+  const distance = failed && describeSuspectDistance(change, failed);
+  if (distance === undefined) return '';
+  const { suspects = [] } = change.health ?? {};
+  if (lessLikelyFor) return ` A less likely suspect, ${distance}.`;
+  if (suspects.length <= 1) return ` It was ${distance}.`;
+  return suspects[0] === change.index
+    ? ` This is the most likely suspect, ${distance}.`
+    : ` Another suspect is more likely. This one was ${distance}.`;
+}
+
+function HealthLine(props: HealthLineProps) {
+  const { health } = props.change;
   if (!health) return null;
-  const { state, message, suspects } = health;
   return (
     <div>
       <HealthBadge health={health} />{' '}
       <span className="hint">
-        {state !== 'no-harm-seen' && <UserText>{message}</UserText>}
-        {suspects.length > 1 &&
-          (suspects[0] === index ? ' This is the most likely suspect.' : ' Another suspect is more likely.')}
+        {health.state !== 'no-harm-seen' && <UserText>{health.message}</UserText>}
+        {describeSuspect(props)}
       </span>
     </div>
   );
@@ -165,7 +196,7 @@ function PeopleCell({ change }: { readonly change: Activity }) {
   );
 }
 
-const tones = { running: 'orange', paused: 'orange', started: 'blue', halted: 'red', finished: 'green' } as const;
+const tones = { running: 'orange', paused: 'orange', started: 'blue', halted: 'red', finished: 'indigo' } as const;
 
 function RolloutEntry({ entry }: { readonly entry: RolloutActivity }) {
   const { type, requestId, place, title, stage, stages, reason } = entry;

@@ -3,72 +3,22 @@ import { useState } from 'react';
 import { useQuery } from '@tanstack/react-query';
 import type { Activity } from '../../api/activity';
 import { api, dataOf } from '../../api/client';
-import type { ApiSchemas } from '../../api/client';
-import { hasCode } from '../../api/problem';
 import { fullNameOf } from '../../ui/environment';
 import { UserText } from '../../ui/user-text';
-import type { Proposal } from '../drafts/publish-items';
 import { PublishItems } from '../drafts/publish-items';
 import { activeRolloutsQuery, cacheRollout } from '../../api/rollouts';
 import { useChange } from '../../ui/use-change';
 import { describeProgress, RolloutLink } from '../../editing/publishing/stages/rollout-link';
 import { ChangeButton } from '../../ui/change-button';
 import { Icon } from '../../ui/icons';
+import { proposeRollback, type RollbackTarget } from './rollback-proposal';
 
-interface RollbackProps {
-  readonly projectId: string;
-  readonly at: string;
-  /** Selects one of the changes at that time. */
-  readonly index?: number;
-  /** Undefined for all configs. */
-  readonly keys: readonly string[] | undefined;
+interface RollbackProps extends RollbackTarget {
   readonly onClose: () => void;
 }
 
 /** The time becomes part of the changeset's title, which users in other time zones read. */
 const timeFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'long', hourCycle: 'h23' });
-const maxKeysPerRequest = 1_000;
-
-/** Each response holds one changeset, in the order of the keys, so the next one continues after its last item. */
-async function fetchParts(
-  { projectId, at, index, keys }: RollbackProps,
-  skipRemoved?: true,
-): Promise<readonly Proposal[]> {
-  const parts: Proposal[] = [];
-  const fetchPart = async (range: Pick<ApiSchemas['RestoreDto'], 'keys' | 'after'>): Promise<string | undefined> => {
-    const body = { ...(index === undefined ? { at } : { index }), ...range, skipRemoved };
-    const part = await dataOf(
-      api.POST('/v1/projects/{projectId}/restorations', { params: { path: { projectId } }, body }),
-    );
-    parts.push(part);
-    return part.hasMore ? part.items.at(-1)?.key : undefined;
-  };
-  if (!keys) for (let after = await fetchPart({}); after !== undefined;) after = await fetchPart({ after });
-  else
-    for (let start = 0; start < keys.length;) {
-      const lastKey = await fetchPart({ keys: keys.slice(start, start + maxKeysPerRequest) });
-      start = lastKey === undefined ? start + maxKeysPerRequest : keys.indexOf(lastKey) + 1;
-    }
-  return parts;
-}
-
-async function proposeRollback(props: RollbackProps): Promise<Proposal> {
-  const parts = await fetchParts(props).catch((error: unknown) => {
-    if (!hasCode(error, 'version-gone')) throw error;
-    // This is only a preview. `PublishItems` asks before it leaves a config out.
-    return fetchParts(props, true);
-  });
-  const batches = parts.map(({ items }) => items);
-  const changedSecrets = [...new Set(parts.flatMap((part) => part.changedSecrets ?? []))];
-  return {
-    items: batches.flat(),
-    preview: parts.flatMap(({ preview }) => preview),
-    hasMore: false,
-    batches,
-    changedSecrets,
-    skippedKeys: [...new Set(parts.flatMap((part) => part.skippedKeys ?? []))],
-  };
-}
 
 function Rollback(props: RollbackProps) {
   const { projectId, at, index, keys, onClose } = props;
@@ -76,7 +26,7 @@ function Rollback(props: RollbackProps) {
   return (
     <PublishItems
       queryKey={['restoration', projectId, index ?? at, keys]}
-      fetchProposal={() => proposeRollback(props)}
+      fetchProposal={() => proposeRollback([props])}
       title={`Roll back to ${time}`}
       submitLabel="Roll back"
       undoLabel="rollback"
@@ -151,7 +101,7 @@ export function RollbackToChangeDialog({
 }
 
 /** Offers to halt the rollouts that a rollback would leave running. */
-function RolloutsToHalt({ projectId }: { readonly projectId: string }) {
+export function RolloutsToHalt({ projectId }: { readonly projectId: string }) {
   const { data: rollouts = [] } = useQuery(activeRolloutsQuery(projectId));
   const halt = useChange(
     async (requestId: string, header) => {

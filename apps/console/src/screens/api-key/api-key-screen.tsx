@@ -3,7 +3,7 @@ import { useInputState, useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
-import { formatCount } from '@config-guardian/values';
+import { formatProcessCount } from '@config-guardian/values';
 import { api, dataOf } from '../../api/client';
 import { projectPermissionsQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
@@ -40,7 +40,7 @@ interface KeyUse {
 
 function describeUse({ instanceCount, recentlyUsed }: KeyUse): string {
   if (instanceCount === 0 && recentlyUsed) return 'A client used this key within the last hour, and may still need it.';
-  return `This key is used by ${formatCount(instanceCount, 'connected instance')}, not counting clients such as Spring and curl.`;
+  return `This key is used by ${formatProcessCount(instanceCount)}, not counting clients such as Spring and curl.`;
 }
 
 export function ApiKeyScreen() {
@@ -73,7 +73,7 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
       <Stack maw="46rem">
         <QueryView query={keys} height={80}>
           {({ items }) => (
-            <Table columns={['Name', 'Configs', 'Key', 'Instances', 'Last used']} hasActions>
+            <Table columns={['Name', 'Configs', 'Key', 'Processes', 'Last used']} hasActions>
               {items.map(({ name, configs, unmatched, hint, instanceCount, lastUsedAt, recentlyUsed }) => (
                 <tr key={name}>
                   <td>
@@ -86,7 +86,7 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
                   <td className="col-narrow" data-label="Key">
                     <span className="code">…{hint}</span>
                   </td>
-                  <td className="col-narrow" data-label="Instances">
+                  <td className="col-narrow" data-label="Processes">
                     {instanceCount}
                   </td>
                   <td className="col-narrow" data-label="Last used">

@@ -6,6 +6,7 @@ import { ErrorAlert } from '../../ui/error-alert';
 import { Icon } from '../../ui/icons';
 import { RelativeTime } from '../../ui/relative-time';
 import { UserText } from '../../ui/user-text';
+import { areAllWorking, listFailingApps, useFailuresElsewhere } from '../change-health/app-status';
 
 /** Reports whether a service uses the project's API key. A single read does not count as a connection. */
 export function ConnectionStatus({ projectId }: { projectId: string }) {
@@ -14,33 +15,35 @@ export function ConnectionStatus({ projectId }: { projectId: string }) {
     ...connectionsQuery(projectId, project?.parentId),
     enabled: project !== undefined,
   });
+  const otherFailures = useFailuresElsewhere(project);
   if (error) return <ErrorAlert error={error} title="Could not check for connected services" />;
   if (!data) return null;
-  const { instanceCount, apps, appCount, apiKeyUsedAt, unreachableNodes, failingApps = [] } = data;
+  const { instanceCount, apps, appCount, apiKeyUsedAt, unreachableNodes } = data;
+  const failingApps = listFailingApps(data, otherFailures);
   const caveat =
     unreachableNodes.length > 0 && ` ${unreachableNodes.join(', ')} did not respond, so services may be missing.`;
   if (failingApps.length > 0)
     return (
       <Alert role="status" color="red" icon={<Icon name="alert" />} title="A service is failing">
-        Check <UserText>{failingApps.join(', ')}</UserText>. Connected instances: {instanceCount}.{caveat}
+        Check <UserText>{failingApps.join(', ')}</UserText>. Connected processes: {instanceCount}.{caveat}
       </Alert>
     );
   if (instanceCount > 0)
     return (
       <Alert
         role="status"
-        color="green"
+        color={areAllWorking(data) ? 'green' : 'indigo'}
         icon={<Icon name="check" />}
         title={appCount === 1 ? 'Your service is connected' : 'Your services are connected'}
       >
-        {instanceCount === 1 ? '1 instance receives' : `${instanceCount} instances receive`} live updates:{' '}
+        {instanceCount === 1 ? '1 process receives' : `${instanceCount} processes receive`} live updates:{' '}
         <UserText>{apps.join(', ')}</UserText>
         {appCount > apps.length && ` and ${appCount - apps.length} more`}.{caveat}
       </Alert>
     );
   if (apiKeyUsedAt !== null)
     return (
-      <Alert role="status" color="green" icon={<Icon name="check" />} title="Your service reached Config Guardian">
+      <Alert role="status" color="indigo" icon={<Icon name="check" />} title="Your service reached Config Guardian">
         The API key was used <RelativeTime time={apiKeyUsedAt} />. No SDK or agent is connected. Clients such as Spring
         and curl get changes when they read again.{caveat}
       </Alert>

@@ -19,15 +19,18 @@ const suspect = (index: number, environment: string, fields: object = {}, suspec
   note: null,
   actorId: 'bob',
   actorName: 'Bob',
-  items: [],
-  undo: {},
+  items: [{ projectId: environment, key: 'db', operation: 'update', changes: [] }],
+  configs: 1,
+  changesetId: null,
+  undo: { isExact: true },
   places: [{ projectId: environment, projectName: 'shop', environment }],
   health: { state: 'worse', suspects, apps: [{ app: 'web', projectId: environment, state: 'worse', message }] },
   ...fields,
 });
 
-function show(items: readonly object[], path = '/') {
+function show(items: readonly object[], path = '/', responses: object = {}) {
   mockApi({
+    ...responses,
     'GET /v1/activity?worse=true&limit=200': { items },
     'GET /v1/auth/me': { id: 'ada', roles: [] },
     'GET /v1/projects/staging': { id: 'staging', parentId: null },
@@ -39,7 +42,13 @@ function show(items: readonly object[], path = '/') {
   const history = createMemoryHistory({ initialEntries: [path] });
   return renderPage(<RouterProvider router={createRouter({ routeTree, history })} />);
 }
-const shownChanges = () => screen.getAllByText(/^Change \d/).map(({ textContent }) => textContent);
+const shownChanges = () =>
+  screen.getAllByText(/^Change \d/, { selector: '.feed-title *' }).map(({ textContent }) => textContent);
+const shownPlaces = () => screen.getAllByText(/ is worse after /).map(({ textContent }) => textContent.split('/')[1]);
+
+function failingAt(change: ReturnType<typeof suspect>, failedAt: string, health: object = {}) {
+  return { ...change, health: { ...change.health, apps: [{ ...change.health.apps[0], failedAt }], ...health } };
+}
 
 afterEach(() => sessionStorage.clear());
 
@@ -47,13 +56,66 @@ it('names the most likely change with the numbers, and omits development environ
   show([suspect(3, 'dev'), suspect(2, 'production', {}, [1, 2]), suspect(1, 'production', {}, [1, 2])]);
   const banner = await screen.findByRole('alert', { name: 'web is worse after a change in shop/production' });
   expect(banner.textContent).toContain(message);
-  expect(banner.textContent).toContain('View 1 other suspect');
+  expect(banner.textContent).toContain('Also likely: Change 2');
   expect(shownChanges()).toEqual(['Change 1']);
 });
 
 it("shows a project's own incidents on its screens, and those after the user's changes", async () => {
   show([suspect(3, 'live'), suspect(2, 'production', { actorId: 'ada' }), suspect(1, 'staging')], '/projects/staging');
-  await waitFor(() => expect(shownChanges()).toEqual(['Change 2', 'Change 1']));
+  await waitFor(() => expect(shownPlaces()).toEqual(['production', 'staging']));
+});
+
+it('shows production first, and one incident in full at a time', async () => {
+  const { user } = show([suspect(3, 'staging'), suspect(2, 'eu'), suspect(1, 'production')]);
+  await waitFor(() => expect(shownPlaces()).toEqual(['production', 'eu', 'staging']));
+  expect(shownChanges()).toEqual(['Change 1']);
+  await user.click(screen.getAllByRole('button', { name: 'Show details' })[1]!);
+  await waitFor(() => expect(shownChanges()).toEqual(['Change 3']));
+});
+
+it('lists a less likely suspect, and the distance of each from the onset', async () => {
+  const likely = failingAt(suspect(2, 'production', { at: '2027-01-01T10:01:24Z' }), '2027-01-01T10:01:26Z', {
+    lessLikely: [1],
+  });
+  const harmless = suspect(1, 'production', { at: '2027-01-01T10:00:00Z', health: { state: 'unknown', apps: [] } });
+  show([likely], '/', { 'GET /v1/activity?index=1': { items: [harmless] } });
+  const others = await screen.findByRole('list', { name: 'Other suspects' });
+  expect(others.textContent).toBe('Less likely: Change 1, published 86 seconds before the failure');
+  expect(screen.getByText(/^Likely change/).textContent).toContain('published 2 seconds before the failure');
+});
+
+it('offers a restore instead of an undo after a wrong fix, and shows only the requests since the failure', async () => {
+  const request = {
+    id: 'fix',
+    title: 'Restore',
+    state: 'open',
+    emergency: null,
+    createdAt: '2027-01-01T10:05:00Z',
+    projectApprovals: [],
+    projectIds: ['production'],
+  };
+  const older = { ...request, id: 'older', title: 'Unrelated', createdAt: '2027-01-01T09:00:00Z' };
+  const approvers = {
+    projectId: 'production',
+    missing: 1,
+    members: [{ id: 'eve', name: 'Eve' }],
+    memberCount: 1,
+    administratorCount: 0,
+    isSufficient: true,
+  };
+  const bad = suspect(1, 'production', { at: '2027-01-01T10:00:00.000Z', undo: { isExact: false } });
+  show([failingAt(bad, '2027-01-01T10:00:02Z')], '/', {
+    'POST /v1/projects/production/restorations': { items: [{ key: 'db' }], preview: [] },
+    'GET /v1/requests?only=active&limit=200&projectId=production&key=db': { items: [request, older] },
+    'GET /v1/requests/fix/approvers': { projects: [approvers] },
+  });
+  await screen.findByRole('button', { name: 'Restore the values from before the failure' });
+  await screen.findByText('Eve');
+  expect(screen.queryByText('Unrelated')).toBeNull();
+  expect(screen.queryByRole('button', { name: /Undo/ })).toBeNull();
+  await waitFor(() =>
+    expect(postedBodies('/restorations')).toContainEqual({ at: '2027-01-01T09:59:59.999Z', keys: ['db'] }),
+  );
 });
 
 it('keeps a dismissed banner hidden after a reload, but shows the next incident', async () => {
@@ -65,31 +127,29 @@ it('keeps a dismissed banner hidden after a reload, but shows the next incident'
 });
 
 it('shows a dismissed banner again if the same app fails again', async () => {
-  const failingAt = (failedAt: string) => {
-    const change = suspect(1, 'production');
-    return { ...change, health: { ...change.health, apps: [{ ...change.health.apps[0], failedAt }] } };
-  };
-  const { user, unmount } = show([failingAt('2027-01-01T10:00:00Z')]);
+  const { user, unmount } = show([failingAt(suspect(1, 'production'), '2027-01-01T10:00:00Z')]);
   await user.click(await screen.findByRole('button', { name: 'Dismiss' }));
   unmount();
-  show([failingAt('2027-01-01T10:05:00Z')]);
+  show([failingAt(suspect(1, 'production'), '2027-01-01T10:05:00Z')]);
   await waitFor(() => expect(shownChanges()).toEqual(['Change 1']));
 });
 
 it('undoes a rotation in two clicks', async () => {
   const undoableSecret = { projectId: 'production', name: 'db', version: 2 };
-  const { user } = show([suspect(1, 'production', { undo: null, undoableSecret })]);
+  const { user } = show([suspect(1, 'production', { undo: null, rotation: { name: 'db' }, undoableSecret })]);
   await user.click(await screen.findByRole('button', { name: 'Undo the rotation of db' }));
   await user.click(await screen.findByRole('button', { name: 'Undo' }));
   await waitFor(() => expect(postedBodies('/secrets/db/undo')).toHaveLength(1));
 });
 
 it.each([
-  ['Undone. No recovery seen yet.', 'production', { isUndone: true }],
-  ['The rotation is already undone, or its previous value is not kept.', 'production', { rotation: { name: 'db' } }],
-  ['Ask an editor to undo it.', 'staging', {}],
+  [/have their values from before the failure. No recovery seen yet/, 'production', { isUndone: true }],
+  [/is already undone, or its previous value is not kept/, 'production', { rotation: { name: 'db' } }],
+  [/Ask an editor to undo it/, 'staging', {}],
 ])('explains a missing undo: %s', async (text, environment, fields) => {
-  show([suspect(1, environment, { undo: null, ...fields })]);
+  show([suspect(1, environment, { undo: null, ...fields })], '/', {
+    'POST /v1/projects/production/restorations': { items: [], preview: [] },
+  });
   await screen.findByText(text);
   expect(screen.queryByRole('button', { name: /Undo/ })).toBeNull();
 });
@@ -100,4 +160,15 @@ it('has a green badge only for no-harm-seen', () => {
   const { container } = renderPage(states.map((state) => <HealthBadge key={state} health={{ ...health, state }} />));
   const green = container.querySelectorAll('[data-tone=green], [data-tone=teal]');
   expect(Array.from(green, ({ textContent }) => textContent)).toEqual(['No harm seen']);
+});
+
+it.each([
+  ['Recovered after', { state: 'failing-before', endedFailure: true }],
+  ['Not tried yet', { state: 'unknown', reason: 'not-read' }],
+  ['Health unknown', { state: 'unknown', reason: 'a-later-reason' }],
+] as const)('labels a change as %s', (label, fields) => {
+  const { container } = renderPage(
+    <HealthBadge health={{ until: '', suspects: [], apps: [], healthyMs: 0, message: '', ...fields }} />,
+  );
+  expect(container.querySelector('.status-badge')?.textContent).toBe(label);
 });

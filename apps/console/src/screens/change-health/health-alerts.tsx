@@ -2,7 +2,7 @@ import { useDidUpdate } from '@mantine/hooks';
 import { useIsMutating, useQuery, useQueryClient } from '@tanstack/react-query';
 import { lazy, Suspense, useEffect, useRef, useState } from 'react';
 import { describeActivity } from '../../api/activity';
-import { changeHealthQuery, healthPollIntervalMs, raisesAlarms } from '../../api/change-health';
+import { changeHealthQuery, healthPollIntervalMs, raisesAlarms, suspectsQuery } from '../../api/change-health';
 import { currentUserQuery } from '../../api/queries';
 import { notifyError, notifyInfo } from '../../ui/notices';
 
@@ -11,10 +11,7 @@ const WorseApps = lazy(async () => ({ default: (await import('./worse-apps')).Wo
 /** Reports the health of changes on every screen. The banner is downloaded only when an app is worse. */
 export function HealthAlerts() {
   const queryClient = useQueryClient();
-  const { data: suspects = [] } = useQuery({
-    ...changeHealthQuery({ worse: true, limit: 200 }),
-    refetchInterval: healthPollIntervalMs,
-  });
+  const { data: suspects = [] } = useQuery({ ...suspectsQuery(), refetchInterval: healthPollIntervalMs });
   // The screens poll less often, and their dots and badges must not contradict the banner.
   useDidUpdate(() => {
     for (const queryKey of [['activity'], ['projects', 'overview']]) void queryClient.invalidateQueries({ queryKey });

@@ -1,8 +1,12 @@
+import { stageOfEnvironment } from '@config-guardian/values';
 import type { Activity } from '../../api/activity';
 import { raisesAlarms } from '../../api/change-health';
 import type { ApiSchemas } from '../../api/client';
 
-export interface WorseApp extends Pick<ApiSchemas['AppHealthDto'], 'app' | 'message' | 'failedAt'> {
+export interface WorseApp extends Pick<
+  ApiSchemas['AppHealthDto'],
+  'app' | 'projectId' | 'message' | 'failedAt' | 'restartedAt'
+> {
   /** Identifies the app within all projects. */
   readonly id: string;
   readonly place: Activity['places'][number];
@@ -13,34 +17,46 @@ export interface Incident {
   /** Changes when another app gets worse or one fails again, so that a dismissed banner returns. */
   readonly id: string;
   readonly change: Activity;
-  readonly apps: readonly WorseApp[];
+  /** Those in production are first. */
+  readonly apps: readonly [WorseApp, ...WorseApp[]];
+  /** The other likely suspects, most likely first. */
   readonly otherSuspects: readonly Activity[];
 }
 
-const worseAppsOf = ({ health, places }: Activity): readonly WorseApp[] =>
-  places
-    .filter(raisesAlarms)
-    .flatMap((place) =>
-      (health?.apps ?? [])
-        .filter(({ state, projectId }) => state === 'worse' && projectId === place.projectId)
-        .map(({ app, message, failedAt }) => ({ id: `${place.projectId}/${app}`, app, message, failedAt, place })),
-    );
+export const worseAppsOf = ({ health, places }: Activity): readonly WorseApp[] =>
+  places.flatMap((place) =>
+    (health?.apps ?? [])
+      .filter(({ state, projectId }) => state === 'worse' && projectId === place.projectId)
+      .map((app) => ({ ...app, id: `${place.projectId}/${app.app}`, place })),
+  );
 
 /** The server lists the most likely suspects first, and omits the least likely. */
 const rankOf = ({ index, health }: Activity): number =>
   health?.suspects.includes(index) ? health.suspects.indexOf(index) : Number.MAX_SAFE_INTEGER;
 
+/** A base project, or an environment with an unusual name, may well be production, so only staging comes after them. */
+function urgencyOf({ place }: WorseApp): number {
+  const stage = stageOfEnvironment(place.environment);
+  if (stage === 'production') return 2;
+  return stage === 'staging' ? 0 : 1;
+}
+
+const byUrgency = (a: WorseApp, b: WorseApp): number => urgencyOf(b) - urgencyOf(a);
+
+/** Returns the incidents in production first. */
 export function toIncidents(suspects: readonly Activity[]): readonly Incident[] {
   const ranked = suspects
     .toSorted((a, b) => rankOf(a) - rankOf(b))
-    .map((change) => ({ change, worseApps: worseAppsOf(change) }));
+    .map((change) => ({ change, worseApps: worseAppsOf(change).filter(({ place }) => raisesAlarms(place)) }));
   const suspectsOf = (app: WorseApp): readonly Activity[] =>
     ranked.filter(({ worseApps }) => worseApps.some(({ id }) => id === app.id)).map(({ change }) => change);
-  return ranked.flatMap(({ change, worseApps }) => {
-    const apps = worseApps.filter((app) => suspectsOf(app)[0] === change);
-    if (apps.length === 0) return [];
+  const incidents = ranked.flatMap(({ change, worseApps }): Incident | readonly Incident[] => {
+    const [first, ...rest] = worseApps.filter((app) => suspectsOf(app)[0] === change).toSorted(byUrgency);
+    if (!first) return [];
+    const apps = [first, ...rest] as const;
     const otherSuspects = [...new Set(apps.flatMap(suspectsOf))].filter((other) => other !== change);
     const failureIds = apps.map(({ id, failedAt }) => `${id}@${failedAt}`).sort();
     return { id: [change.index, ...failureIds].join(' '), change, apps, otherSuspects };
   });
+  return incidents.toSorted((a, b) => byUrgency(a.apps[0], b.apps[0]));
 }

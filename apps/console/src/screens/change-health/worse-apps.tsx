@@ -1,11 +1,13 @@
 import { formatCount } from '@config-guardian/values';
-import { Alert, Button, Group, Stack } from '@mantine/core';
-import { useDisclosure, useSessionStorage } from '@mantine/hooks';
-import { useQuery } from '@tanstack/react-query';
+import { Alert, Group, Stack } from '@mantine/core';
+import { useSessionStorage } from '@mantine/hooks';
+import { useQueries, useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
+import { useState } from 'react';
 import { type Activity, describeActivity } from '../../api/activity';
-import { currentUserQuery, projectPermissionsQuery } from '../../api/queries';
-import { UndoRotationButton } from '../../editing/secret-inputs/undo-rotation-button';
+import { changeHealthQuery, describeSuspectDistance } from '../../api/change-health';
+import { currentUserQuery } from '../../api/queries';
+import { type ChangedConfig, PendingRestarts } from '../../editing/publishing/pending-restarts';
 import { fullNameOf } from '../../ui/environment';
 import { Icon } from '../../ui/icons';
 import { InlineLink } from '../../ui/links';
@@ -14,13 +16,19 @@ import { useProjectFamily } from '../../ui/project-family';
 import { RelativeTime } from '../../ui/relative-time';
 import { UserText } from '../../ui/user-text';
 import { ChangeSummary } from '../activity/change-summary';
-import { UndoDialog } from '../drafts/undo-dialog';
 import { type Incident, toIncidents } from './incidents';
+import { Remedies } from './remedies';
+import { WaitingFixes } from './waiting-fixes';
 import '../activity/activity.css';
+import './incidents.css';
 
 const maxListedApps = 3;
+const maxListedSuspects = 4;
 
-/** A project's screens show only its own incidents, and those after the user's changes. */
+/**
+ * Shows one incident in full, and the others on a line each. A project's screens show only its own incidents, and those
+ * after the user's changes.
+ */
 export function WorseApps({ suspects }: { readonly suspects: readonly Activity[] }) {
   const { projectId } = useParams({ strict: false });
   const family = useProjectFamily(projectId);
@@ -36,75 +44,109 @@ export function WorseApps({ suspects }: { readonly suspects: readonly Activity[]
     projectId === undefined ||
     apps.some(({ place }) => family?.accessible.some(({ id }) => id === place.projectId)) ||
     [change, ...otherSuspects].some(isOwn);
-  return toIncidents(suspects)
-    .filter((incident) => isRelevant(incident) && !dismissedIds.includes(incident.id))
-    .map((incident) => (
-      <Banner
-        key={incident.change.index}
-        incident={incident}
-        onDismiss={() => setDismissedIds([...dismissedIds, incident.id])}
-      />
-    ));
-}
-
-function Banner({ incident, onDismiss }: { readonly incident: Incident; readonly onDismiss: () => void }) {
-  const { change, apps, otherSuspects } = incident;
-  const subject = apps.length === 1 ? `${apps[0]?.app} is` : `${apps.length} apps are`;
-  const placeNames = [...new Set(apps.map(({ place }) => fullNameOf(place)))];
-  const where = placeNames.length === 1 ? apps[0]?.place.projectId : undefined;
-  return (
+  const [expandedIndex, setExpandedIndex] = useState<number>();
+  const incidents = toIncidents(suspects).filter(
+    (incident) => isRelevant(incident) && !dismissedIds.includes(incident.id),
+  );
+  const expanded = incidents.find(({ change }) => change.index === expandedIndex) ?? incidents[0];
+  return incidents.map((incident) => (
     <Alert
+      key={incident.change.index}
+      className="incident"
+      data-collapsed={incident !== expanded || undefined}
       color="red"
-      mb="md"
       icon={<Icon name="alert" />}
-      title={<UserText>{`${subject} worse after a change in ${placeNames.join(', ')}`}</UserText>}
+      title={<UserText>{describeIncident(incident)}</UserText>}
       withCloseButton
       closeButtonLabel="Dismiss"
-      onClose={onDismiss}
+      onClose={() => setDismissedIds([...dismissedIds, incident.id])}
     >
-      <Stack gap="xs">
-        {apps.slice(0, maxListedApps).map(({ id, message }) => (
-          <UserText key={id}>{message}</UserText>
-        ))}
-        <Stack gap={2} p="xs" bg="var(--mantine-color-body)" bdrs="sm">
-          <div className="hint">
-            Likely change, by <Person {...(change.requestedBy ?? { id: change.actorId, name: change.actorName })} />,{' '}
-            <RelativeTime time={change.at} />
-          </div>
-          <ChangeSummary change={change} />
-        </Stack>
-        <Group gap="sm">
-          <Remedy change={change} />
-          <InlineLink to="/activity" search={{ around: change.at, ...(where && { where }) }} c="inherit">
-            {otherSuspects.length > 0 ? `View ${formatCount(otherSuspects.length, 'other suspect')}` : 'View activity'}
-          </InlineLink>
-        </Group>
-      </Stack>
+      {incident === expanded ? (
+        <IncidentDetails incident={incident} />
+      ) : (
+        <button
+          type="button"
+          className="link"
+          aria-expanded={false}
+          onClick={() => setExpandedIndex(incident.change.index)}
+        >
+          Show details
+        </button>
+      )}
     </Alert>
+  ));
+}
+
+function describeIncident({ apps }: Incident): string {
+  const subject = apps.length === 1 ? `${apps[0].app} is` : `${apps.length} apps are`;
+  const cause = apps.every(({ restartedAt }) => restartedAt !== undefined)
+    ? 'a restart that first used a change'
+    : 'a change';
+  const placeNames = new Set(apps.map(({ place }) => fullNameOf(place)));
+  return `${subject} worse after ${cause} in ${[...placeNames].join(', ')}`;
+}
+
+/** The suspects' configs in the projects with a failing app, as far as the feed lists them. */
+function suspectConfigsOf({ change, otherSuspects, apps }: Incident): readonly ChangedConfig[] {
+  const configs = [change, ...otherSuspects]
+    .flatMap(({ items }) => items)
+    .filter(({ projectId }) => apps.some((app) => app.projectId === projectId));
+  return [...new Map(configs.map((config) => [`${config.projectId} ${config.key}`, config])).values()];
+}
+
+function IncidentDetails({ incident }: { readonly incident: Incident }) {
+  const { change, apps } = incident;
+  const [firstApp] = apps;
+  const where = apps.every(({ projectId }) => projectId === firstApp.projectId) ? firstApp.projectId : undefined;
+  const distance = describeSuspectDistance(change, firstApp);
+  const configs = suspectConfigsOf(incident);
+  return (
+    <Stack gap="xs">
+      {apps.slice(0, maxListedApps).map(({ id, message }) => (
+        <UserText key={id}>{message}</UserText>
+      ))}
+      <div className="incident-card">
+        <div className="hint">
+          Likely change, by <Person {...(change.requestedBy ?? { id: change.actorId, name: change.actorName })} />,{' '}
+          <RelativeTime time={change.at} />
+          {distance && `, ${distance}`}
+        </div>
+        <ChangeSummary change={change} />
+        <OtherSuspects incident={incident} />
+        <PendingRestarts configs={configs} />
+      </div>
+      <WaitingFixes configs={configs} failedAt={firstApp.failedAt ?? change.at} />
+      <Group gap="sm">
+        <Remedies incident={incident} />
+        <InlineLink to="/activity" search={{ around: change.at, ...(where && { where }) }} c="inherit">
+          View activity
+        </InlineLink>
+      </Group>
+    </Stack>
   );
 }
 
-function Remedy({ change }: { readonly change: Activity }) {
-  const { index, undo, isUndone, rotation, undoableSecret, places } = change;
-  const [isUndoing, dialog] = useDisclosure();
-  const { data: access } = useQuery(projectPermissionsQuery(places[0]?.projectId ?? ''));
-  const title = describeActivity(change);
-  if (isUndone) return <strong>Undone. No recovery seen yet.</strong>;
-  if (undo)
-    return (
-      <>
-        <Button size="xs" color="red" onClick={dialog.open}>
-          Undo this change
-        </Button>
-        {isUndoing && <UndoDialog change={{ index, title }} onClose={dialog.close} />}
-      </>
-    );
-  if (!access) return null;
-  if (!access.permissions.includes('config.update')) return <span>Ask an editor to undo it.</span>;
-  if (undoableSecret) return <UndoRotationButton secret={undoableSecret} size="xs" variant="filled" color="red" />;
+/** The ongoing failures list only the likely suspects, so the less likely ones are fetched by their index. */
+function OtherSuspects({ incident: { change, otherSuspects, apps } }: { readonly incident: Incident }) {
+  const likelyIndexes = otherSuspects.map(({ index }) => index);
+  const lessLikelyIndexes = (change.health?.lessLikely ?? []).filter((index) => !likelyIndexes.includes(index));
+  const results = useQueries({ queries: lessLikelyIndexes.map((index) => changeHealthQuery({ index })) });
+  const suspects = [...otherSuspects, ...results.flatMap(({ data = [] }) => data)];
+  if (suspects.length === 0) return null;
   return (
-    <span>
-      {rotation ? 'The rotation is already undone, or its previous value is not kept.' : 'You cannot undo this change.'}
-    </span>
+    <ul className="incident-suspects hint" aria-label="Other suspects">
+      {suspects.slice(0, maxListedSuspects).map((suspect) => (
+        <li key={suspect.index}>
+          {likelyIndexes.includes(suspect.index) ? 'Also likely' : 'Less likely'}:{' '}
+          <InlineLink to="/activity" search={{ around: suspect.at, where: apps[0].projectId }}>
+            <UserText>{describeActivity(suspect)}</UserText>
+          </InlineLink>
+          , {describeSuspectDistance(suspect, apps[0])}
+        </li>
+      ))}
+      {suspects.length > maxListedSuspects && (
+        <li>and {formatCount(suspects.length - maxListedSuspects, 'more suspect')}</li>
+      )}
+    </ul>
   );
 }

@@ -7,6 +7,7 @@ import { hasCode } from '../../api/problem';
 import { changesetQuery, projectPermissionsQuery, queryClient } from '../../api/queries';
 import type { Decision, ChangeRequestDetail } from '../../api/change-requests';
 import {
+  configsOf,
   decideRequest,
   isPublicationOverdue,
   changeRequestQuery as requestQuery,
@@ -21,6 +22,7 @@ import { PublishTarget } from '../../editing/publishing/connected-instances';
 import { PublishButton } from '../../editing/publishing/publish-button';
 import { ChangeButton } from '../../ui/change-button';
 import { ConfirmButton } from '../../ui/confirm-button';
+import { reportPublished } from '../../editing/publishing/pending-restarts';
 import { notifySuccess, notifyWarning } from '../../ui/notices';
 import { UndoDialog } from '../drafts/undo-dialog';
 import { RejectRequest } from './reject-request';
@@ -41,8 +43,10 @@ function reportDecision(decision: Decision, request: ChangeRequestDetail): void 
   if (decision === 'reject' && request.rotation) return notifySuccess('Rotation rejected. Its value was deleted.');
   if (decision === 'seen' && !request.isSeen)
     return notifySuccess('Acknowledged for your projects. It stays flagged until its other projects acknowledge it.');
+  if (decision === 'publish') return reportPublished(successMessages.publish, configsOf(request));
   if (decision !== 'approve') return notifySuccess(successMessages[decision]);
-  if (request.state === 'published') return notifySuccess('Change request approved and published.');
+  if (request.state === 'published')
+    return reportPublished('Change request approved and published.', configsOf(request));
   if (request.rollout?.state === 'running') return notifySuccess('Change request approved. Its rollout has started.');
   if (request.rollout?.state === 'halted')
     return notifyWarning(`Approved, but its rollout was halted. ${request.rollout.reason ?? ''}`);

@@ -26,7 +26,7 @@ const requestLooks: Readonly<Record<ChangeRequestDetail['events'][number]['type'
   approved: ['Approved', 'check', 'teal'],
   rejected: ['Rejected', 'remove', 'red'],
   withdrawn: ['Withdrawn', 'undo', 'gray'],
-  published: ['Published', 'check', 'green'],
+  published: ['Published', 'check', 'indigo'],
   failed: ['Failed to publish', 'alert', 'red'],
   ended: ['Expired', 'clock', 'gray'],
   emergency: ['Published as an emergency change', 'alert', 'red'],
@@ -61,7 +61,7 @@ export const rolloutEntries = ({ events }: Rollout): readonly TimelineEntry[] =>
       paused: ['Rollout paused', 'pause', 'gray'],
       resumed: ['Rollout resumed', 'rollouts', 'orange'],
       halted: [`Halted in stage ${stage}`, 'alert', 'red'],
-      finished: ['Rollout finished', 'check', 'green'],
+      finished: ['Rollout finished', 'check', 'indigo'],
     };
     return { ...event, look: looks[type], text: reason };
   });

@@ -1,7 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { activeChangeRequestsQuery, changeRequestQuery } from '../../api/change-requests';
 import type { ApiSchemas } from '../../api/client';
+import { pendingRestartsQuery } from '../../api/pending-restarts';
 import { isActive } from '../../api/rollouts';
+import { RestartLabel } from '../../editing/publishing/pending-restarts';
 import { RolloutLink } from '../../editing/publishing/stages/rollout-link';
 import { Icon } from '../../ui/icons';
 import { InlineLink } from '../../ui/links';
@@ -13,14 +15,28 @@ import { TemporaryChangeActions } from '../change-requests/temporary-change-acti
 
 const maxPending = 5;
 
-/** The temporary changes that are running in a config, and the pending change requests that would change it. */
-export function ConfigRequests({ current: { projectId, key, until, untilBy } }: { current: ApiSchemas['ConfigDto'] }) {
+/** A config's pending restarts, its running temporary changes, and the pending change requests that would change it. */
+export function ConfigRequests({ current }: { current: ApiSchemas['ConfigDto'] }) {
+  const { projectId, key, until, untilBy, updatedAt } = current;
+  const { data: restarts = [] } = useQuery(pendingRestartsQuery({ projectId, key, changedAt: updatedAt }));
   const { data: requests = [] } = useQuery(activeChangeRequestsQuery(projectId, key));
   const runningIds = requests.filter(({ isLive }) => isLive).map(({ id }) => id);
   const rollingOut = requests.find(({ rollout }) => rollout && isActive(rollout));
   const pending = requests.filter(({ id, isLive, state }) => !isLive && state !== 'published' && id !== rollingOut?.id);
   return (
     <div className="config-requests" role="status">
+      {restarts.length > 0 && (
+        <div>
+          <RestartLabel restarts={restarts} />
+          <span className="grow">
+            <UserText>{restarts.map(({ app }) => app).join(', ')}</UserText> read this config only at startup, so these
+            instances still use an older value.{' '}
+            <InlineLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} search={{ tab: 'used-by' }}>
+              View instances
+            </InlineLink>
+          </span>
+        </div>
+      )}
       {rollingOut && (
         <div>
           <Icon name="rollouts" size={15} color="var(--mantine-color-orange-7)" />

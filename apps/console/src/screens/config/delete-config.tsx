@@ -11,7 +11,7 @@ import { truncateTitle } from '../../editing/publishing/request-notices';
 import { undoChanges } from '../../editing/publishing/undo-changes';
 import type { PastChange } from '../../editing/publishing/undo-changes';
 import { DeletionDialog } from '../../shell/deletion-dialog';
-import { notifySuccess } from '../../ui/notices';
+import { reportPublished } from '../../editing/publishing/pending-restarts';
 
 interface DeleteConfigProps {
   readonly current: ApiSchemas['ConfigDto'];
@@ -51,7 +51,7 @@ export function DeleteConfig({ current, editSession }: DeleteConfigProps) {
             queryKeys: [['project', projectId]],
             successMessage: `Restored ${key}.`,
           });
-        notifySuccess(`Deleted ${key}.`, { label: 'Undo delete', run: undo });
+        reportPublished(`Deleted ${key}.`, [current], { label: 'Undo delete', run: undo });
       },
     },
   );

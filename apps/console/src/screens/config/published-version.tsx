@@ -1,4 +1,4 @@
-import { formatCount } from '@config-guardian/values';
+import { formatCount, groupByInstance } from '@config-guardian/values';
 import { CloseButton } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { changeHealthQuery } from '../../api/change-health';
@@ -8,6 +8,7 @@ import { Subject, useSubject } from '../../api/subject';
 import type { DraftKey } from '../../editing/document/drafts';
 import { type EditSession, toBaseVersion } from '../../editing/document/edit-session';
 import { undoChanges } from '../../editing/publishing/undo-changes';
+import { RestartLabel } from '../../editing/publishing/pending-restarts';
 import { InstanceCount } from '../../editing/publishing/connected-instances';
 import { type Project, useProjectFamily } from '../../ui/project-family';
 import { PublishButton } from '../../editing/publishing/publish-button';
@@ -16,24 +17,28 @@ import { HealthBadge } from '../../ui/health-badge';
 import { PromoteConfig } from './promote-config';
 import { reloadConfig, type SeenVersion } from './publish-config';
 
-/** Shows how many connected instances have applied a change, and its health. */
-function RolloutStatus({ projectId, configKey, index }: { projectId: string; configKey: string; index: number }) {
+/** Shows how many connected instances have received a change, which of them need a restart, and its health. */
+function DeliveryStatus({ projectId, configKey, index }: { projectId: string; configKey: string; index: number }) {
   const { data } = useQuery({
     ...instancesQuery(projectId, configKey),
     staleTime: 0,
     refetchInterval: ({ state }) =>
       state.data?.items.some(({ appliedIndex, lost }) => !lost && appliedIndex < index) ? 1_000 : false,
   });
-  const appliedCount = data?.items.filter(({ appliedIndex, lost }) => !lost && appliedIndex >= index).length ?? 0;
+  const instances = groupByInstance(data?.items.filter(({ lost }) => !lost) ?? []);
+  const updated = instances.filter((processes) => processes.every(({ appliedIndex }) => appliedIndex >= index));
+  const restarts = data?.pendingRestarts ?? [];
   const { data: changes } = useQuery(changeHealthQuery({ projectId, index }));
+  const health = changes?.[0]?.health;
   return (
     <>
       <InstanceCount projectId={projectId} configKey={configKey}>
         {(count) =>
-          count === 0 ? 'No connected instances' : `${appliedCount} of ${formatCount(count, 'instance')} running it`
+          count === 0 ? 'No connected instances' : `Delivered to ${updated.length} of ${formatCount(count, 'instance')}`
         }
       </InstanceCount>{' '}
-      <HealthBadge health={changes?.[0]?.health} />
+      <HealthBadge health={health} />
+      <RestartLabel restarts={restarts} />
     </>
   );
 }
@@ -112,7 +117,7 @@ export function PublishedVersion({ current, editSession }: PublishedVersionProps
             {publication.undoneVersion !== undefined && `: undid version ${publication.undoneVersion}`}.{' '}
             {isBase &&
               `${promotedTo.length > 0 ? `Promoted to ${promotedTo.join(' and ')}` : 'Not promoted to any environment yet'}. `}
-            <RolloutStatus
+            <DeliveryStatus
               projectId={current.projectId}
               configKey={current.key}
               index={publication.publishedConfig.modIndex}

@@ -24,7 +24,7 @@ import { ConfirmButton } from '../../ui/confirm-button';
 import { EnvironmentBadge, environmentNameOf } from '../../ui/environment';
 import { TextLink } from '../../ui/links';
 import { undoChangesets } from '../../editing/publishing/undo-changes';
-import { notifySuccess } from '../../ui/notices';
+import { reportPublished } from '../../editing/publishing/pending-restarts';
 import { UserText } from '../../ui/user-text';
 import '../config/config.css';
 import { RejectionReasons, wouldBeRejected } from '../promotion/config-preview';
@@ -204,10 +204,14 @@ function useChangeset(family: ProjectFamily, selectedDrafts: readonly Draft[]) {
           family.hasEnvironments && submittedDrafts.every(({ projectId }) => projectId === family.parent?.id);
         const subject = `${describeDrafts(submittedDrafts)}${locate(family, submittedDrafts)}`;
         const ids = 'valid' in result ? [] : [result.id];
-        notifySuccess(`Published ${subject}.${isOnlyBase ? ' Not promoted to any environment yet.' : ''}`, {
-          label: 'Undo',
-          run: () => void undoChangesets(ids, { queryKeys, successMessage: `Undid the change to ${subject}.` }),
-        });
+        reportPublished(
+          `Published ${subject}.${isOnlyBase ? ' Not promoted to any environment yet.' : ''}`,
+          submittedDrafts,
+          {
+            label: 'Undo',
+            run: () => void undoChangesets(ids, { queryKeys, successMessage: `Undid the change to ${subject}.` }),
+          },
+        );
       },
       showsErrorsInline: true,
     },

@@ -21,7 +21,8 @@ import { WriteWarnings } from '../../editing/publishing/write-warnings';
 import { isInProduction, useProjectInfos } from '../../editing/publishing/project-info';
 import { Icon } from '../../ui/icons';
 import { NoteInput } from '../../ui/note-input';
-import { notifySuccess, notifyWarning } from '../../ui/notices';
+import { reportPublished } from '../../editing/publishing/pending-restarts';
+import { notifyWarning } from '../../ui/notices';
 import { QueryView } from '../../ui/query-view';
 import { UserText } from '../../ui/user-text';
 import { ChangedSecretsWarning } from '../config/changed-secrets-warning';
@@ -319,6 +320,6 @@ function reportOutcome({ changes, publishedItems, error }: Outcome, submission: 
     undoLabel === undefined
       ? undefined
       : { label: `Undo ${undoLabel}`, run: () => void undoChanges(() => changes, undoOptions) };
-  if (shortfalls.length === 0) return notifySuccess(successMessage(subject), undo);
+  if (shortfalls.length === 0) return reportPublished(successMessage(subject), publishedItems, undo);
   notifyWarning([isUndo ? 'Partly undone:' : `Incomplete. ${successMessage(subject)}`, ...shortfalls].join(' '), undo);
 }

@@ -1,6 +1,6 @@
 import { useInfiniteQuery, useQueries } from '@tanstack/react-query';
 import { Link, useNavigate } from '@tanstack/react-router';
-import { formatCount } from '@config-guardian/values';
+import { formatProcessCount } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/client';
 import { lastChangesQuery, overviewQuery } from '../../api/overview';
 import { byStage, EnvironmentBadge, environmentNameOf, listedNameOf } from '../../ui/environment';
@@ -11,6 +11,7 @@ import { Person } from '../../ui/people';
 import { QueryView } from '../../ui/query-view';
 import { RelativeTime } from '../../ui/relative-time';
 import { UserText } from '../../ui/user-text';
+import { areAllWorking, type FailingApp, listFailingApps, useFailuresElsewhere } from '../change-health/app-status';
 import { HomeSection } from './home-section';
 
 type Status = ApiSchemas['ProjectStatusDto'];
@@ -32,11 +33,20 @@ function useLastChanges(projectIds: readonly string[]): ReadonlyMap<string, Last
   });
 }
 
+const listFailures = (project: ApiSchemas['ProjectOverviewDto']): readonly FailingApp[] =>
+  project.environments.flatMap(({ id, environment, connections: { failingApps = [] } }) =>
+    failingApps.map((app) => ({
+      app,
+      place: { projectId: id, projectName: project.parentName ?? project.name, environment },
+    })),
+  );
+
 export function ProjectList({ q }: { q: string }) {
   const navigate = useNavigate();
   const list = useInfiniteQuery(overviewQuery(q));
   const lastChanges = useLastChanges(list.data?.map(({ id }) => id) ?? []);
   const unreachableNodes = [...new Set(list.data?.flatMap((project) => project.unreachableNodes))];
+  const knownFailures = list.data?.flatMap(listFailures) ?? [];
   return (
     <HomeSection title="Projects" className="home-projects">
       {(q !== '' || (list.data?.length ?? 0) > maxUnfilteredProjects) && (
@@ -55,7 +65,12 @@ export function ProjectList({ q }: { q: string }) {
           <ul className="home-list">
             {projects.length === 0 && <li className="home-meta">No matching projects</li>}
             {projects.map((project) => (
-              <ProjectRow key={project.id} project={project} lastChange={lastChanges.get(project.id)} />
+              <ProjectRow
+                key={project.id}
+                project={project}
+                lastChange={lastChanges.get(project.id)}
+                knownFailures={knownFailures}
+              />
             ))}
           </ul>
         )}
@@ -68,7 +83,9 @@ export function ProjectList({ q }: { q: string }) {
 function ProjectRow({
   project,
   lastChange,
+  knownFailures,
 }: {
+  knownFailures: readonly FailingApp[];
   lastChange: LastChange | undefined;
   project: ApiSchemas['ProjectOverviewDto'];
 }) {
@@ -123,18 +140,32 @@ function ProjectRow({
         </div>
       )}
       {used.map((status) => (
-        <Services key={status.id} status={status} showsEnvironment={statuses.length > 1} />
+        <Services
+          key={status.id}
+          status={status}
+          showsEnvironment={statuses.length > 1}
+          knownFailures={knownFailures}
+        />
       ))}
     </li>
   );
 }
 
-function Services({ status, showsEnvironment }: { status: Status; showsEnvironment: boolean }) {
-  const { instanceCount, apps, appCount, apiKeyUsedAt, failingApps = [] } = status.connections;
+interface ServicesProps {
+  readonly status: Status;
+  readonly showsEnvironment: boolean;
+  readonly knownFailures: readonly FailingApp[];
+}
+
+function Services({ status, showsEnvironment, knownFailures }: ServicesProps) {
+  const { instanceCount, apps, appCount, apiKeyUsedAt } = status.connections;
+  const failingApps = listFailingApps(status.connections, useFailuresElsewhere(status, knownFailures));
+  const isWorking = failingApps.length === 0 && areAllWorking(status.connections);
   return (
     <div
       className="home-services"
       data-connected={instanceCount > 0 || undefined}
+      data-working={isWorking || undefined}
       data-failing={failingApps.length > 0 || undefined}
     >
       {showsEnvironment && (
@@ -149,8 +180,9 @@ function Services({ status, showsEnvironment }: { status: Status; showsEnvironme
       )}
       {instanceCount > 0 ? (
         <>
-          {formatCount(instanceCount, 'instance')} of <UserText>{apps.join(', ')}</UserText>
+          {formatProcessCount(instanceCount)} of <UserText>{apps.join(', ')}</UserText>
           {appCount > apps.length && ` and ${appCount - apps.length} more`}
+          {isWorking && ', working'}
         </>
       ) : (
         apiKeyUsedAt !== null && (

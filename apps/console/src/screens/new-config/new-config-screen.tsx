@@ -19,7 +19,8 @@ import { PublishActions } from '../../editing/publishing/publish-actions';
 import type { WriteIntent } from '../../editing/publishing/use-publish-form';
 import { SecretsProvider } from '../../editing/secret-inputs/secrets-provider';
 import { TextLink } from '../../ui/links';
-import { notifyError, notifySuccess } from '../../ui/notices';
+import { reportPublished } from '../../editing/publishing/pending-restarts';
+import { notifyError } from '../../ui/notices';
 import { Screen } from '../../ui/screen';
 import { useSteadyHeight } from '../../ui/steady-height';
 import { UserText } from '../../ui/user-text';
@@ -226,7 +227,7 @@ function CreateActions({ form, ...buttonRowProps }: { readonly form: NewConfig }
       deleteDraft(draftKeyOf('key'));
       deleteDraft(draftKeyOf('schema'));
       void queryClient.invalidateQueries({ queryKey: ['project', projectId, 'configs'] });
-      notifySuccess(`Version ${created.version} published.`);
+      reportPublished(`Version ${created.version} published.`, [created]);
     },
   });
   // This callback is passed to `mutate`, which skips it if this screen has unmounted. A late response therefore cannot

@@ -15,7 +15,8 @@ import { undoChangesets } from '../../editing/publishing/undo-changes';
 import type { Project } from '../../ui/project-family';
 import { ErrorAlert } from '../../ui/error-alert';
 import { NoteInput } from '../../ui/note-input';
-import { notifySuccess, notifyWarning } from '../../ui/notices';
+import { reportPublished } from '../../editing/publishing/pending-restarts';
+import { notifyWarning } from '../../ui/notices';
 import { QueryView } from '../../ui/query-view';
 import { UserText } from '../../ui/user-text';
 import { ConfigDifference } from './config-difference';
@@ -151,9 +152,11 @@ function usePublishPromotion(props: PromotionFormProps, plan: ReturnType<typeof 
         const ids = changesets.flatMap((changeset) => ('id' in changeset ? changeset.id : []));
         const successMessage = `Undid the promotion to ${target.environment}.`;
         const undo = { label: 'Undo promotion', run: () => void undoChangesets(ids, { queryKeys, successMessage }) };
-        const notify = unmerged.length > 0 ? notifyWarning : notifySuccess;
-        const reasons = unmerged.map(({ message }) => message);
-        notify([`${subject} promoted to ${target.environment}.`, ...reasons].join(' '), undo);
+        const result = `${subject} promoted to ${target.environment}.`;
+        if (unmerged.length > 0)
+          return notifyWarning([result, ...unmerged.map(({ message }) => message)].join(' '), undo);
+        const promoted = changesets.flatMap((changeset) => ('id' in changeset ? changeset.items : []));
+        reportPublished(result, promoted, undo);
       },
     },
   );

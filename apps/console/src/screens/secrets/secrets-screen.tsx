@@ -25,7 +25,7 @@ import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
 import { notifyRejection } from '../../editing/publishing/request-notices';
 import { PublishButton } from '../../editing/publishing/publish-button';
-import { notifySuccess } from '../../ui/notices';
+import { reportPublished } from '../../editing/publishing/pending-restarts';
 import { UserText } from '../../ui/user-text';
 import { publishText, buildPublishRequest } from '../config/publish-config';
 
@@ -234,7 +234,7 @@ function RepublishNotice({ projectId, configKey: key, secret }: RepublishNoticeP
     },
     onSuccess: () => {
       void queryClient.invalidateQueries(secretsQuery(projectId));
-      notifySuccess(`Services now receive the value of ${secret} in ${key}.`);
+      reportPublished(`Services now receive the value of ${secret} in ${key}.`, [{ projectId, key }]);
     },
     onError: (error) =>
       notifyRejection(error, async () => {

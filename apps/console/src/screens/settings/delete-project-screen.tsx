@@ -23,7 +23,7 @@ export function DeleteProjectScreen() {
                   <UserText>{parent.name}</UserText>
                 </b>{' '}
                 with all its environments and configs, and their API keys stop working. Before you confirm, you see how
-                many instances are connected, and until when the project can be restored.
+                many processes are connected, and until when the project can be restored.
               </p>
               <DeleteProject project={parent} />
             </Stack>

@@ -11,6 +11,7 @@ import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';
 import { fieldNameOf } from './field-names';
 import { DraftConflict, DraftError, FieldValue } from './field-value';
+import { RestartRow } from './restart-row';
 import { FilterContext, useTable } from './table-context';
 import type { CellAddress } from './table-context';
 import { CellMenu } from './table-menu';
@@ -69,6 +70,7 @@ export const ConfigRows = memo(({ row, drafts }: { row: ValueRow; drafts: readon
           <ConfigCell key={column.id} {...{ row, column, position, shown }} draft={rowDrafts.get(column.id)} />
         ))}
       </tr>
+      <RestartRow configKey={key} />
       {isOpen && (
         <FieldRows row={row} drafts={rowDrafts} loadsAll={choice === true} onLoadAll={() => setChoice(true)} />
       )}

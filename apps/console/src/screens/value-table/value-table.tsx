@@ -5,6 +5,7 @@ import type { ValueFolder, ValueRow } from '../../api/values';
 import type { Draft } from '../../editing/document/drafts';
 import { EnvironmentBadge } from '../../ui/environment';
 import { Icon } from '../../ui/icons';
+import { RestartsProvider } from './restart-row';
 import { ConfigRows } from './config-rows';
 import { TableContext, useTable } from './table-context';
 import type { TableScope } from './table-context';
@@ -43,71 +44,73 @@ export function ValueTable({
   const hasOpenFolder = rows.some(({ folder }) => folder && !folders.isCollapsed(folder));
   return (
     <TableContext value={scope}>
-      <div
-        className="values-frame"
-        data-columns={Math.min(columns.length, 6)}
-        style={{ '--columns': columns.length } as CSSProperties}
-      >
-        <table className="value-table" aria-label="Values by environment" onKeyDown={moveFocus}>
-          <thead>
-            <tr>
-              <th scope="col">
-                {rows.some(({ folder }) => folder) ? (
-                  <button
-                    type="button"
-                    className="values-toggle"
-                    aria-label="All folders"
-                    title="Collapse or expand all folders"
-                    aria-expanded={hasOpenFolder}
-                    onClick={() => folders.setAll(hasOpenFolder)}
-                  >
-                    <Icon name="down" size={14} />
-                  </button>
-                ) : (
-                  <span className="values-toggle" />
-                )}
-                Config
-              </th>
-              {columns.map((column) => (
-                <th key={column.id} scope="col">
-                  {props.hasEnvironments ? <EnvironmentBadge project={column} /> : 'Values'}
-                  {column.isProtected && (
-                    <span
-                      role="img"
-                      className="values-shield"
-                      aria-label="Protected"
-                      title="Protected: changes require approval"
-                    >
-                      <Icon name="protection" size={15} />
-                    </span>
-                  )}
-                  {props.targetIds.includes(column.id) && (
+      <RestartsProvider columns={columns}>
+        <div
+          className="values-frame"
+          data-columns={Math.min(columns.length, 6)}
+          style={{ '--columns': columns.length } as CSSProperties}
+        >
+          <table className="value-table" aria-label="Values by environment" onKeyDown={moveFocus}>
+            <thead>
+              <tr>
+                <th scope="col">
+                  {rows.some(({ folder }) => folder) ? (
                     <button
                       type="button"
-                      className="values-promote"
-                      aria-label={`Promote to ${column.environment}`}
-                      title={`Promote to ${column.environment}`}
-                      onClick={() => openDialog({ type: 'promote', targetId: column.id })}
+                      className="values-toggle"
+                      aria-label="All folders"
+                      title="Collapse or expand all folders"
+                      aria-expanded={hasOpenFolder}
+                      onClick={() => folders.setAll(hasOpenFolder)}
                     >
-                      Promote
+                      <Icon name="down" size={14} />
                     </button>
+                  ) : (
+                    <span className="values-toggle" />
                   )}
+                  Config
                 </th>
-              ))}
-            </tr>
-          </thead>
-          {rows.flatMap((row, index) => {
-            const { key, folder } = row;
-            const startsFolder = folder && folder.prefix !== rows[index - 1]?.folder?.prefix;
-            return [
-              startsFolder && <FolderRow key={`folder ${folder.prefix}`} folder={folder} folders={folders} />,
-              !(folder && folders.isCollapsed(folder)) && (
-                <ConfigRows key={key} row={row} drafts={draftsByKey.get(key) ?? noDrafts} />
-              ),
-            ];
-          })}
-        </table>
-      </div>
+                {columns.map((column) => (
+                  <th key={column.id} scope="col">
+                    {props.hasEnvironments ? <EnvironmentBadge project={column} /> : 'Values'}
+                    {column.isProtected && (
+                      <span
+                        role="img"
+                        className="values-shield"
+                        aria-label="Protected"
+                        title="Protected: changes require approval"
+                      >
+                        <Icon name="protection" size={15} />
+                      </span>
+                    )}
+                    {props.targetIds.includes(column.id) && (
+                      <button
+                        type="button"
+                        className="values-promote"
+                        aria-label={`Promote to ${column.environment}`}
+                        title={`Promote to ${column.environment}`}
+                        onClick={() => openDialog({ type: 'promote', targetId: column.id })}
+                      >
+                        Promote
+                      </button>
+                    )}
+                  </th>
+                ))}
+              </tr>
+            </thead>
+            {rows.flatMap((row, index) => {
+              const { key, folder } = row;
+              const startsFolder = folder && folder.prefix !== rows[index - 1]?.folder?.prefix;
+              return [
+                startsFolder && <FolderRow key={`folder ${folder.prefix}`} folder={folder} folders={folders} />,
+                !(folder && folders.isCollapsed(folder)) && (
+                  <ConfigRows key={key} row={row} drafts={draftsByKey.get(key) ?? noDrafts} />
+                ),
+              ];
+            })}
+          </table>
+        </div>
+      </RestartsProvider>
     </TableContext>
   );
 }

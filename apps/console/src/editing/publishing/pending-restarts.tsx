@@ -1,0 +1,98 @@
+import { describePendingRestarts } from '@config-guardian/values';
+import { useQueries } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { type PendingRestart, pendingRestartsQuery } from '../../api/pending-restarts';
+import { Icon } from '../../ui/icons';
+import { type NoticeAction, notifyInfo } from '../../ui/notices';
+import { RequestProject } from './request-project';
+
+export interface ChangedConfig {
+  readonly projectId: string;
+  readonly key: string;
+}
+
+/** Each project costs a poll of its instances. */
+const maxPolledProjects = 10;
+/** Leaves time to read a pending restart, which appears after a few seconds. */
+const noticeDurationMs = 12_000;
+
+/** Renders nothing if the list is empty. */
+export function RestartLabel({
+  restarts,
+  children,
+}: {
+  readonly restarts: readonly PendingRestart[];
+  readonly children?: ReactNode;
+}) {
+  if (restarts.length === 0) return null;
+  return (
+    <span className="pending-restart">
+      <Icon name="clock" size={14} />
+      <span>
+        {describePendingRestarts(restarts)}
+        {children}
+      </span>
+    </span>
+  );
+}
+
+type RestartsByProject = ReadonlyMap<string, readonly PendingRestart[]>;
+
+const projectIdsOf = (configs: readonly ChangedConfig[]): readonly string[] => [
+  ...new Set(configs.map(({ projectId }) => projectId)),
+];
+
+/** Polls the first few projects of these configs. */
+export function usePendingRestarts(configs: readonly ChangedConfig[], changedAt?: string): RestartsByProject {
+  const projectIds = projectIdsOf(configs).slice(0, maxPolledProjects);
+  const results = useQueries({
+    queries: projectIds.map((projectId) => pendingRestartsQuery({ projectId, changedAt })),
+  });
+  return new Map(projectIds.map((projectId, position) => [projectId, results[position]?.data ?? []]));
+}
+
+/** Shows for each project how many instances use these configs only after a restart. */
+export function RestartLines({
+  configs,
+  restarts,
+}: {
+  readonly configs: readonly ChangedConfig[];
+  readonly restarts: RestartsByProject;
+}) {
+  const projectIds = projectIdsOf(configs);
+  return projectIds.map((projectId) => {
+    const keys = new Set(configs.filter((config) => config.projectId === projectId).map(({ key }) => key));
+    return (
+      <RestartLabel key={projectId} restarts={restarts.get(projectId)?.filter(({ key }) => keys.has(key)) ?? []}>
+        {projectIds.length > 1 && (
+          <>
+            {' '}
+            in <RequestProject projectId={projectId} />
+          </>
+        )}
+      </RestartLabel>
+    );
+  });
+}
+
+/** `RestartLines` that polls for itself. */
+export function PendingRestarts({
+  configs,
+  changedAt,
+}: {
+  readonly configs: readonly ChangedConfig[];
+  readonly changedAt?: string;
+}) {
+  return <RestartLines configs={configs} restarts={usePendingRestarts(configs, changedAt)} />;
+}
+
+/** Reports that values are published. It does not look like a success, because no app may have tried them yet. */
+export function reportPublished(message: ReactNode, configs: readonly ChangedConfig[], action?: NoticeAction): void {
+  notifyInfo(
+    <>
+      <span>{message}</span> <PendingRestarts configs={configs} changedAt={new Date().toISOString()} />
+    </>,
+    action,
+    noticeDurationMs,
+  );
+}

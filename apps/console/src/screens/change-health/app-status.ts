@@ -1,0 +1,40 @@
+import { useQuery } from '@tanstack/react-query';
+import type { Activity } from '../../api/activity';
+import { suspectsQuery } from '../../api/change-health';
+import type { ApiSchemas } from '../../api/client';
+import { fullNameOf } from '../../ui/environment';
+import { worseAppsOf } from './incidents';
+
+export interface FailingApp {
+  readonly app: string;
+  readonly place: Activity['places'][number];
+}
+
+/**
+ * Returns the apps that are failing in other projects, in environments with this one's name. An app may read several
+ * projects, but is judged only in the one that changed. `known` adds the failures that no change explains.
+ */
+export function useFailuresElsewhere(
+  project: { readonly id: string; readonly environment: string | null } | undefined,
+  known: readonly FailingApp[] = [],
+): readonly FailingApp[] {
+  const { data: suspects = [] } = useQuery(suspectsQuery());
+  const failures = [...known, ...suspects.flatMap(worseAppsOf)].filter(
+    ({ place }) => place.projectId !== project?.id && place.environment === project?.environment,
+  );
+  return [...new Map(failures.map((failure) => [failure.app, failure])).values()];
+}
+
+/** Names the failing apps of a project, such as `web` or `web (in shop/production)`. */
+export function listFailingApps(
+  // Older nodes do not send `failingApps`.
+  { apps, failingApps = [] }: ApiSchemas['ConnectionsDto'],
+  elsewhere: readonly FailingApp[],
+): readonly string[] {
+  const others = elsewhere.filter(({ app }) => apps.includes(app) && !failingApps.includes(app));
+  return [...failingApps, ...others.map(({ app, place }) => `${app} (in ${fullNameOf(place)})`)];
+}
+
+/** Whether good work is being measured for every connected app. Only then may they be shown in green. */
+export const areAllWorking = ({ apps, appCount, workingApps = [] }: ApiSchemas['ConnectionsDto']): boolean =>
+  appCount > 0 && workingApps.length >= appCount && apps.every((app) => workingApps.includes(app));

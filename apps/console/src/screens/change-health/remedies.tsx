@@ -1,0 +1,81 @@
+import { Button } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
+import { useQueries } from '@tanstack/react-query';
+import { type Activity, describeActivity } from '../../api/activity';
+import { projectPermissionsQuery } from '../../api/queries';
+import { UndoRotationButton } from '../../editing/secret-inputs/undo-rotation-button';
+import { InlineLink } from '../../ui/links';
+import { UserText } from '../../ui/user-text';
+import { UndoDialog } from '../drafts/undo-dialog';
+import type { Incident } from './incidents';
+import { RestoreValues } from './restore-values';
+
+/** Offers the ways back from an incident's likely suspects. Each goes through the project's protection as usual. */
+export function Remedies({ incident: { change, otherSuspects, apps } }: { readonly incident: Incident }) {
+  const projectIds = [...new Set(apps.map(({ projectId }) => projectId))];
+  const access = useQueries({ queries: projectIds.map(projectPermissionsQuery) });
+  if (access.some(({ isPending }) => isPending)) return null;
+  const editableIds = projectIds.filter((_id, position) =>
+    access[position]?.data?.permissions.includes('config.update'),
+  );
+  const suspects = [change, ...otherSuspects];
+  if (editableIds.length === 0)
+    return (
+      <span>
+        {suspects.every(({ isUndone }) => isUndone) ? 'Undone. No recovery seen yet.' : 'Ask an editor to undo it.'}
+      </span>
+    );
+
+  const edits = suspects.filter(({ rotation }) => !rotation);
+  // An undo is exact only while its configs are unchanged, and then it restores all that a single suspect changed.
+  const canUndo = change.undo?.isExact === true;
+  const needsRestore = edits.some((edit) => edit !== change || !canUndo);
+  return (
+    <>
+      {canUndo && <UndoButton change={change} />}
+      {needsRestore && <RestoreValues suspects={edits} projectIds={editableIds} />}
+      {latestRotationsOf(suspects).map((suspect) => (
+        <RotationRemedy key={suspect.index} change={suspect} projectId={apps[0].projectId} />
+      ))}
+    </>
+  );
+}
+
+/** Only the latest rotation of a secret can be undone. */
+function latestRotationsOf(suspects: readonly Activity[]): readonly Activity[] {
+  const oldestFirst = suspects.filter(({ rotation }) => rotation).toSorted((a, b) => a.index - b.index);
+  return [...new Map(oldestFirst.map((change) => [change.rotation?.name, change])).values()];
+}
+
+function UndoButton({ change }: { readonly change: Activity }) {
+  const [isUndoing, dialog] = useDisclosure();
+  return (
+    <>
+      <Button size="xs" color="red" onClick={dialog.open}>
+        Undo this change
+      </Button>
+      {isUndoing && (
+        <UndoDialog change={{ index: change.index, title: describeActivity(change) }} onClose={dialog.close} />
+      )}
+    </>
+  );
+}
+
+function RotationRemedy({ change, projectId }: { readonly change: Activity; readonly projectId: string }) {
+  const { undoableSecret, rotation } = change;
+  if (undoableSecret)
+    return (
+      <span>
+        <UndoRotationButton secret={undoableSecret} size="xs" variant="filled" color="red" /> the rotation of{' '}
+        <UserText isCode>{undoableSecret.name}</UserText>
+      </span>
+    );
+  return (
+    <span>
+      The rotation of <UserText isCode>{rotation?.name}</UserText> is already undone, or its previous value is not kept.{' '}
+      <InlineLink to="/projects/$projectId/secrets" params={{ projectId }} c="inherit">
+        View secrets
+      </InlineLink>
+    </span>
+  );
+}
