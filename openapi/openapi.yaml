@@ -3624,7 +3624,7 @@ paths:
       tags:
         - Rollouts
     put:
-      description: Omitted fields are turned off. Project admins can add or tighten safeguards. Only system administrators can weaken them. Each environment has its own.
+      description: Omitted fields are turned off, except `requireWork`. Project admins can add or tighten safeguards. Only system administrators can weaken them. Each environment has its own.
       operationId: setSafeguards
       parameters:
         - $ref: "#/components/parameters/projectId"
@@ -4122,7 +4122,7 @@ paths:
       tags:
         - Requests
     put:
-      description: Replaces the items, schedule or title. This clears all approvals and reopens a rejected change request. Available to its authors, if they have the roles for all of its changes. A change request can be edited at most 100 times.
+      description: Replaces the items, schedule or title. This clears all approvals and reopens a rejected change request. Available to its authors, if they have the roles for all of its changes. A change request can be edited at most 100 times. If `requireWork` is omitted, it keeps its value while there are stages.
       operationId: editRequest
       parameters:
         - $ref: "#/components/parameters/requestId"
@@ -13007,6 +13007,10 @@ components:
             - refusals
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
           x-nullable: true
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
       required:
         - keys
     RolloutWarningDto:
@@ -13104,6 +13108,10 @@ components:
           example:
             - refusals
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
         stageStartedAt:
           type: string
           format: date-time
@@ -13351,6 +13359,17 @@ components:
           type: array
           items:
             type: string
+        needRestart:
+          example:
+            - checkout/checkout-7d9f
+          description: Up to 50 former holders that read the change at startup, and use it until they are restarted.
+          type: array
+          items:
+            type: string
+        final:
+          type: boolean
+          example: false
+          description: Whether the watch has ended. If so, the other fields describe its end, and not the present.
         message:
           type: string
           example: Recovered within 5 s.
@@ -13620,6 +13639,10 @@ components:
           example:
             - refusals
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
         stageStartedAt:
           type: string
           format: date-time
@@ -13675,7 +13698,7 @@ components:
           type: string
           nullable: true
           example: null
-          description: The kind of `waitingFor`, such as `time`, `pause`, `no-reader` or `gap` (reports may be missing). `finding` and `no-holder` mean that the change is under suspicion.
+          description: The kind of `waitingFor`, such as `time`, `pause`, `no-reader`, `restart`, `no-work` or `gap` (reports may be missing). `finding` and `no-holder` mean that the change is under suspicion.
         haltsAt:
           type: string
           format: date-time
@@ -13713,6 +13736,11 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/UntriedDto"
+        untested:
+          type: string
+          nullable: true
+          example: null
+          description: Why a finished rollout has published its change untested. Null if it was tested, or has not finished.
         apps:
           type: array
           items:
@@ -13809,6 +13837,10 @@ components:
           type: boolean
           example: false
           description: Rejects a change without `confirm` if a list, object or text of ten or more entries or lines loses over half of them or doubles.
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether every rollout of the project runs with `requireWork`.
         defaultStages:
           description: "The stages to propose for a rollout: the required ones, if there are any."
           type: array
@@ -13846,6 +13878,10 @@ components:
         sizeGuard:
           type: boolean
           description: Rejects a change without `confirm` if a list, object or text of ten or more entries or lines loses over half of them or doubles. Defaults to `false`.
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether every rollout of the project runs with `requireWork`. If omitted, it keeps its value.
     BlockedScheduleDto:
       type: object
       properties:
@@ -13877,6 +13913,10 @@ components:
           type: boolean
           example: false
           description: Rejects a change without `confirm` if a list, object or text of ten or more entries or lines loses over half of them or doubles.
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether every rollout of the project runs with `requireWork`.
         defaultStages:
           description: "The stages to propose for a rollout: the required ones, if there are any."
           type: array
@@ -14182,6 +14222,10 @@ components:
           example:
             - refusals
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
         rollout:
           description: Present from the start of its rollout until the change request is published, edited or withdrawn.
           allOf:
@@ -14580,6 +14624,10 @@ components:
             - refusals
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
           x-nullable: true
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
       required:
         - title
     OwnedValuesDto:
@@ -14930,6 +14978,10 @@ components:
           example:
             - refusals
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
         rollout:
           description: Present from the start of its rollout until the change request is published, edited or withdrawn.
           allOf:
@@ -15175,6 +15227,10 @@ components:
             - refusals
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
           x-nullable: true
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
       required:
         - title
     DecideRequestDto:
@@ -15439,6 +15495,10 @@ components:
             - refusals
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
           x-nullable: true
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
         keepPrevious:
           type: boolean
           description: Keep the replaced value for seven days, to allow an undo. Defaults to `true`.

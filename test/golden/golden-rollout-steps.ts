@@ -3,10 +3,12 @@ import { deleteProjectV3 } from '../../apps/server/src/changes/change-requests/c
 import {
   editChangeRequestV2,
   editChangeRequestV3,
+  editChangeRequestV4,
 } from '../../apps/server/src/changes/change-requests/commands/edit-change-request.command';
 import {
   openChangeRequestV2,
   openChangeRequestV3,
+  openChangeRequestV4,
 } from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
 import { removeProtection } from '../../apps/server/src/changes/change-requests/commands/remove-protection.command';
 import { restoreProjectV2 } from '../../apps/server/src/changes/change-requests/commands/restore-project.command';
@@ -29,7 +31,10 @@ import { controlRollout } from '../../apps/server/src/delivery/rollouts/commands
 import type { RolloutAction } from '../../apps/server/src/delivery/rollouts/commands/control-rollout.command';
 import { recordWindow } from '../../apps/server/src/delivery/change-health/log/record-window.command';
 import { storeEvidence } from '../../apps/server/src/delivery/rollouts/commands/store-evidence.command';
-import { setSafeguards } from '../../apps/server/src/delivery/rollouts/commands/set-safeguards.command';
+import {
+  setSafeguards,
+  setSafeguardsV2,
+} from '../../apps/server/src/delivery/rollouts/commands/set-safeguards.command';
 import { startRollout } from '../../apps/server/src/delivery/rollouts/commands/start-rollout.command';
 import { succeedClusterV2 } from '../../apps/server/src/delivery/rollouts/commands/succeed-cluster.command';
 import { createSchema } from '../../apps/server/src/content/schemas/commands/create-schema.command';
@@ -238,4 +243,21 @@ export const healthSteps: readonly GoldenStep[] = [
   step('health-record', recordWindow, rollOver),
   step('health-record-stale', recordWindow, rollOver),
   step('health-record-without-project', recordWindow, { ...rollOver, projectId: 'nothing' }),
+];
+
+const working = staged('fleet-working', 8, 5, { requireWork: true });
+const ignoringReads = { ...working, ignore: '["reads"]' };
+const inheriting = staged('fleet-inheriting', 9, 5);
+
+export const requiredWorkSteps: readonly GoldenStep[] = [
+  step('work-open-ignoring-reads', openChangeRequestV4, ignoringReads, 'fay'),
+  step('work-open', openChangeRequestV4, working, 'fay'),
+  step('work-edit-ignoring-reads', editChangeRequestV4, ignoringReads, 'fay'),
+  step('work-edit', editChangeRequestV4, { ...working, title: 'Edited' }, 'fay'),
+  step('work-require', setSafeguardsV2, { ...safeguards, requireWork: true }, 'fay'),
+  step('work-weaken', setSafeguardsV2, { ...safeguards, requireWork: false }, 'fay'),
+  step('work-kept-by-version-1', setSafeguards, safeguards, 'fay'),
+  control('work-halt-other', ignoringMore, 'halt', 'fay'),
+  step('work-inheriting-open', openChangeRequestV2, inheriting, 'fay'),
+  start('work-inheriting-start', inheriting, 'fay'),
 ];

@@ -1,7 +1,10 @@
 import { hash } from 'node:crypto';
 import { grantRole } from '../../apps/server/src/access/roles/commands/grant-role.command';
 import { approveChangeRequest } from '../../apps/server/src/changes/change-requests/commands/approve-change-request.command';
-import { openRotation } from '../../apps/server/src/changes/change-requests/commands/open-rotation.command';
+import {
+  openRotation,
+  openRotationV2,
+} from '../../apps/server/src/changes/change-requests/commands/open-rotation.command';
 import { publishRotation } from '../../apps/server/src/changes/change-requests/commands/publish-rotation.command';
 import { rejectChangeRequest } from '../../apps/server/src/changes/change-requests/commands/reject-change-request.command';
 import { setProtectionV2 } from '../../apps/server/src/changes/change-requests/commands/set-protection.command';
@@ -92,4 +95,11 @@ export const undoWindowSteps: readonly GoldenStep[] = [
   step('undo-window-emergency', undoSecretV3, urgent(10), 'root'),
   step('undo-window-rotate', putSecretInEmergency, { ...urgent(11), keepPrevious: true }, 'root'),
   step('undo-window-open', undoSecretV3, put(12), 'fay'),
+];
+
+const working = { ...open('working'), stages, requireWork: true };
+
+export const rotationWorkSteps: readonly GoldenStep[] = [
+  step('rotation-work-ignoring-reads', openRotationV2, { ...working, ignore: '["reads"]' }, 'fay'),
+  step('rotation-work', openRotationV2, working, 'fay'),
 ];

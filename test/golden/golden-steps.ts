@@ -45,7 +45,7 @@ import { environmentSteps } from './golden-environment-steps';
 import { schemaOwnerSteps } from './golden-owner-steps';
 import { schemaRestoreSteps, formerUserSteps, userRestoreSteps, webhookRestoreSteps } from './golden-restore-steps';
 import { acknowledgementSteps } from './golden-acknowledgement-steps';
-import { rotationSteps, undoWindowSteps } from './golden-rotation-steps';
+import { rotationSteps, rotationWorkSteps, undoWindowSteps } from './golden-rotation-steps';
 import { keptSecretSteps, secretSteps, templateSteps } from './golden-secret-steps';
 import { commentSteps } from './golden-comment-steps';
 import { retentionSteps } from './golden-retention-steps';
@@ -53,6 +53,7 @@ import {
   evidenceSteps,
   healthSteps,
   ignoredSignalSteps,
+  requiredWorkSteps,
   rolloutRecoverySteps,
   rolloutSteps,
 } from './golden-rollout-steps';
@@ -428,4 +429,6 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...undoWindowSteps,
   ...acknowledgementSteps,
   ...healthSteps,
+  ...requiredWorkSteps,
+  ...rotationWorkSteps,
 ];

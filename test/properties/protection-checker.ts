@@ -253,7 +253,9 @@ export class ProtectionChecker {
         content: contentOf(payload),
         approvalScope: json([
           contentOf(payload),
-          ...['publishAt', 'until', 'stages', 'checks', 'ignore', 'confirm'].map((name) => payload[name]),
+          ...['publishAt', 'until', 'stages', 'checks', 'ignore', 'requireWork', 'confirm'].map(
+            (name) => payload[name],
+          ),
         ]),
       };
       const times = { publishAt: parseTime(payload['publishAt']), until: parseTime(payload['until']) };

@@ -1,10 +1,12 @@
 import {
   editChangeRequestV2,
   editChangeRequestV3,
+  editChangeRequestV4,
 } from '../../apps/server/src/changes/change-requests/commands/edit-change-request.command';
 import {
   openChangeRequestV2,
   openChangeRequestV3,
+  openChangeRequestV4,
 } from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
 import { changeRequests } from '../../apps/server/src/content/write-gate/tables/change-request.table';
 import type { ChangeRequestInput } from '../../apps/server/src/changes/change-requests/rules/write-change-request.rules';
@@ -18,7 +20,11 @@ import { controlRollout } from '../../apps/server/src/delivery/rollouts/commands
 import { healthWindows } from '../../apps/server/src/delivery/change-health/log/health.table';
 import { recordWindow } from '../../apps/server/src/delivery/change-health/log/record-window.command';
 import { storeEvidence } from '../../apps/server/src/delivery/rollouts/commands/store-evidence.command';
-import { setSafeguards } from '../../apps/server/src/delivery/rollouts/commands/set-safeguards.command';
+import {
+  setSafeguards,
+  setSafeguardsV2,
+} from '../../apps/server/src/delivery/rollouts/commands/set-safeguards.command';
+import type { SetSafeguards } from '../../apps/server/src/delivery/rollouts/commands/set-safeguards.command';
 import { startRollout } from '../../apps/server/src/delivery/rollouts/commands/start-rollout.command';
 import type { RolloutEntity } from '../../apps/server/src/content/write-gate/tables/rollout.entity';
 import { rollouts } from '../../apps/server/src/content/write-gate/tables/rollouts.table';
@@ -58,6 +64,19 @@ const randomStagedRequest = (context: GeneratorContext, requestId: string, field
 
 const randomIgnoringRequest = (context: GeneratorContext, requestId: string): ChangeRequestInput =>
   randomStagedRequest(context, requestId, { ignore: context.pick.of(['["reads"]', '["refusals","latency"]']) });
+
+const randomWorkingRequest = (context: GeneratorContext, requestId: string): ChangeRequestInput =>
+  randomStagedRequest(context, requestId, {
+    requireWork: true,
+    ...(context.pick.chance(0.2) && { ignore: '["reads"]' }),
+  });
+
+const randomSafeguards = (context: GeneratorContext): SetSafeguards => ({
+  projectId: pickProtectedConfig(context).projectId,
+  stages: context.pick.chance(0.25) ? randomStages(context) : null,
+  checks: randomChecks(context),
+  sizeGuard: context.pick.chance(0.5),
+});
 
 /** Includes halted rollouts, because a node may act on one that has just been halted. */
 function pickRollout({ state, pick }: GeneratorContext): RolloutEntity | undefined {
@@ -117,6 +136,8 @@ const aFinish = generatorFor(finishRollout, (context) => {
 export const rolloutGenerators: readonly ProposalGenerator[] = [
   generatorFor(openChangeRequestV3, (context) => randomIgnoringRequest(context, context.newId('request'))),
   editWith(editChangeRequestV3, randomIgnoringRequest),
+  generatorFor(openChangeRequestV4, (context) => randomWorkingRequest(context, context.newId('request'))),
+  editWith(editChangeRequestV4, randomWorkingRequest),
   aStart,
   aFinish,
   generatorFor(controlRollout, (context) => ({
@@ -154,12 +175,8 @@ export const rolloutGenerators: readonly ProposalGenerator[] = [
       events: [{ type: context.pick.of(['worsened', 'recovered'] as const), summary: '{}' }],
     };
   }),
-  generatorFor(setSafeguards, (context) => ({
-    projectId: pickProtectedConfig(context).projectId,
-    stages: context.pick.chance(0.25) ? randomStages(context) : null,
-    checks: randomChecks(context),
-    sizeGuard: context.pick.chance(0.5),
-  })),
+  generatorFor(setSafeguards, randomSafeguards),
+  generatorFor(setSafeguardsV2, (context) => ({ ...randomSafeguards(context), requireWork: context.pick.chance(0.5) })),
 ];
 
 /** Extra weight for the steps that lead to a finished rollout, because each depends on the previous one. */

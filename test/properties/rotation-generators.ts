@@ -1,4 +1,8 @@
-import { openRotation } from '../../apps/server/src/changes/change-requests/commands/open-rotation.command';
+import {
+  openRotation,
+  openRotationV2,
+} from '../../apps/server/src/changes/change-requests/commands/open-rotation.command';
+import type { OpenRotation } from '../../apps/server/src/changes/change-requests/commands/open-rotation.command';
 import { publishRotation } from '../../apps/server/src/changes/change-requests/commands/publish-rotation.command';
 import { setProtectionV2 } from '../../apps/server/src/changes/change-requests/commands/set-protection.command';
 import { configs } from '../../apps/server/src/content/configs/tables/configs.table';
@@ -35,6 +39,20 @@ function pickPending({ state, pick }: GeneratorContext, hasStages: boolean) {
 
 const anEmergency = (context: GeneratorContext) => ({ id: context.newId('emergency'), reason: 'It has leaked.' });
 
+function randomRotation(context: GeneratorContext): OpenRotation {
+  const used = [...context.state.of(configs).all()].flatMap((config) =>
+    secretNamesOf(config).map((name) => ({ projectId: config.projectId, name })),
+  );
+  return {
+    ...context.pick.of([...used, ...used, pickExisting(context)]),
+    requestId: context.newId('request'),
+    sealed: context.newId('sealed'),
+    note: null,
+    keepPrevious: context.pick.chance(0.7),
+    ...context.maybe('stages', () => randomStages(context)),
+  };
+}
+
 /** One generator for each command of rotations and of the protection that covers them. */
 export const rotationGenerators: readonly ProposalGenerator[] = [
   generatorFor(setProtectionV2, (context) => ({
@@ -45,19 +63,12 @@ export const rotationGenerators: readonly ProposalGenerator[] = [
     ...context.maybe('secrets', () => context.pick.chance(0.8)),
     ...context.maybe('approvers', () => context.pick.of([[], [`user:${context.actor()}`, `user:${context.actor()}`]])),
   })),
-  generatorFor(openRotation, (context) => {
-    const used = [...context.state.of(configs).all()].flatMap((config) =>
-      secretNamesOf(config).map((name) => ({ projectId: config.projectId, name })),
-    );
-    return {
-      ...context.pick.of([...used, ...used, pickExisting(context)]),
-      requestId: context.newId('request'),
-      sealed: context.newId('sealed'),
-      note: null,
-      keepPrevious: context.pick.chance(0.7),
-      ...context.maybe('stages', () => randomStages(context)),
-    };
-  }),
+  generatorFor(openRotation, randomRotation),
+  generatorFor(openRotationV2, (context) => ({
+    ...randomRotation(context),
+    stages: randomStages(context),
+    requireWork: true,
+  })),
   generatorFor(publishRotation, (context) => {
     const { requestId, secret } = pickPending(context, false);
     return { ...rotation(context, secret), requestId };

@@ -76,7 +76,7 @@ describe('--stages', () => {
     expect({ code, err }).toMatchObject({
       code: 0,
       err: like(
-        /cannot take part.*billing\/old-1.*Stage 1 of 2: 50% for 1s.*Stage 2 of 2.*finished\. Published web\. Could not take part: 1 of billing\.[^\n]*\n$/s,
+        /cannot take part.*billing\/old-1.*Stage 1 of 2: 50% for 1s.*Stage 2 of 2.*\nPublished untested\. Rollout \w+ finished\. Published web\. No app .* Could not take part: 1 of billing\.[^\n]*\n$/s,
       ),
     });
     expect(JSON.parse(out)).toMatchObject({ state: 'finished', keys: ['web'] });
@@ -159,8 +159,9 @@ describe('safeguards', () => {
       code: 0,
       err: like(/staging has NO safeguards\.\nTo change the environments too, add --all-environments/),
     });
+    await safeguards('--require-work');
     expect((await safeguards('--size-guard', '--all-environments')).out).toMatch(
-      /stages: 10%\/10m,50%\/10m,100%\/10m\n {2}Size guard: on\n {2}Checks:\n {4}up: min\(up\) >= 1\n$/,
+      /stages: 10%\/10m,50%\/10m,100%\/10m\n {2}Work in each stage: required\n {2}Size guard: on\n {2}Checks:\n {4}up: min\(up\) >= 1\n$/,
     );
     expect(await get(`/v1/projects/${staging.id}/safeguards`)).toMatchObject({
       stages: null,

@@ -132,7 +132,7 @@ describe('a bad rollout', () => {
       await holder.crash();
       holder = await rollouts.connect({ instance: 'a', status: 'silent' });
     }
-    const reason = 'shop: 2 of 3 processes crashed or went silent with the change: a.';
+    const reason = expect.stringContaining('shop: 2 of 3 processes crashed or went silent with the change: a.');
     await rollouts.waitFor(id, { state: 'halted', reason });
   });
 

@@ -30,6 +30,8 @@ const reportIntervalMs = 200;
 export class RolloutHolder {
   status: NonNullable<HolderOptions['status']>;
   isUsed = true;
+  /** The configs that it reports as pending, as a holder and after a halt. */
+  unreadKeys: readonly string[] | undefined;
   /** The counts to report, as a holder or a control. */
   signals: object | undefined;
   readonly #startedAt = performance.now();
@@ -119,11 +121,13 @@ export class RolloutHolder {
   #reportIfPicked(): void {
     // On a busy machine, reports would pile up until the holder looks silent.
     if (this.#openRequests > 0) return;
-    const { held, status, signals } = this;
+    const { held, status, signals, unreadKeys } = this;
     for (const { id: rollout, attempt, candidates, halted } of this.#entries) {
       if (candidates.length > 0 || (halted && !this.failures)) continue;
       const counters = this.#nextCounters(attempt, halted ? 'after' : 'without');
-      this.report({ rollout, attempt, status: 'starting', signals, counters }).catch(() => undefined);
+      this.report({ rollout, attempt, status: 'starting', signals, counters, ...(halted && { unreadKeys }) }).catch(
+        () => undefined,
+      );
     }
     if (!held || status !== 'healthy') this.#healthy = undefined;
     if (!held || status === 'silent') return;
@@ -135,7 +139,9 @@ export class RolloutHolder {
     };
     const counters = this.#nextCounters(attempt, 'with');
     // The node may be stopping at the end of a test.
-    this.report({ rollout, attempt, status, used: this.isUsed, signals, counters, ...times }).catch(() => undefined);
+    this.report({ rollout, attempt, status, used: this.isUsed, unreadKeys, signals, counters, ...times }).catch(
+      () => undefined,
+    );
   }
 
   #nextCounters(attempt: number, side: 'with' | 'without' | 'after'): object | undefined {

@@ -246,7 +246,9 @@ function describeFormerHolders(rollout: Rollout, connected: readonly Instance[])
   const connectedNames = new Set(connected.map(({ app, instance }) => `${app}/${instance}`));
   const holders = rollout.apps.flatMap(({ app, instances }) => instances.map(({ instance }) => `${app}/${instance}`));
   const gone = holders.filter((name) => !connectedNames.has(name));
-  const failing = rollout.recovery?.failing.filter((name) => connectedNames.has(name)) ?? [];
+  // The instances stop reporting when the watch ends, so a final result says nothing about the present.
+  const current = rollout.recovery?.final === false ? rollout.recovery : undefined;
+  const failing = current?.failing.filter((name) => connectedNames.has(name)) ?? [];
   const describe = (status: string, names: readonly string[]): readonly string[] =>
     names.length === 0
       ? []

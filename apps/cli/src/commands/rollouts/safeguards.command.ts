@@ -21,6 +21,7 @@ interface Changes {
   readonly stages?: boolean | readonly Stage[];
   readonly check?: readonly Check[];
   readonly removeCheck?: readonly string[];
+  readonly requireWork?: boolean;
   readonly sizeGuard?: boolean;
 }
 
@@ -31,16 +32,26 @@ interface Options extends Changes {
 type Result = Safeguards & Partial<ApiSchemas['UpdatedSafeguardsDto']>;
 
 export function safeguardsCommand(): Command {
-  const command = defineCommand('safeguards', "Show or change a project's required stages, checks and size guard", [
-    'cg safeguards shop/production',
-    'cg safeguards shop/production --stages 10%/10m,50%/10m,100%/30m',
-    `cg safeguards shop/production --check 'errors: sum by (pod) (rate(http_errors_total{pod=~"$holders"}[4m]) or 0 * rate(http_requests_total{pod=~"$holders"}[4m])) <= 0.05'`,
-    'cg safeguards shop --size-guard --all-environments',
-    'cg safeguards shop/production --no-stages --remove-check errors',
-  ]).argument('<project>', 'Project name, or PROJECT/ENVIRONMENT');
+  const command = defineCommand(
+    'safeguards',
+    "Show or change a project's required stages and work, checks and size guard",
+    [
+      'cg safeguards shop/production',
+      'cg safeguards shop/production --stages 10%/10m,50%/10m,100%/30m',
+      `cg safeguards shop/production --check 'errors: sum by (pod) (rate(http_errors_total{pod=~"$holders"}[4m]) or 0 * rate(http_requests_total{pod=~"$holders"}[4m])) <= 0.05'`,
+      'cg safeguards shop/production --require-work',
+      'cg safeguards shop --size-guard --all-environments',
+      'cg safeguards shop/production --no-stages --remove-check errors',
+    ],
+  ).argument('<project>', 'Project name, or PROJECT/ENVIRONMENT');
   addStagesOption(command, 'Require a rollout for updates, at least as cautious as these stages or the default ones');
   return command
     .option('--no-stages', 'Do not require a rollout')
+    .option(
+      '--require-work',
+      'Pass the stages of every rollout only after 20 successful requests or jobs with the change',
+    )
+    .option('--no-require-work', 'Let each change request decide whether it requires work')
     .addOption(checkOption('Add or replace a Prometheus check that every rollout runs'))
     .option('--remove-check <name>', 'Remove a check. Repeatable', (name: string, earlier: readonly string[] = []) => [
       ...earlier,
@@ -91,6 +102,8 @@ async function applyChanges(api: Api, { id }: Project, current: Safeguards, chan
     stages: stages === true ? current.defaultStages : stages || null,
     checks: [...current.checks.filter(({ name }) => !dropped.has(name)), ...added],
     sizeGuard,
+    // The server keeps this one if it is omitted, and older servers reject it.
+    requireWork: changes.requireWork === Boolean(current.requireWork) ? undefined : changes.requireWork,
   });
 }
 
@@ -102,9 +115,13 @@ function warnAboutSchedules(out: Output, { blockedSchedules = [] }: Result): voi
     );
 }
 
-const describeSafeguards = (projectLabel: string, { stages, checks, sizeGuard }: Safeguards): readonly string[] => [
+const describeSafeguards = (
+  projectLabel: string,
+  { stages, checks, requireWork, sizeGuard }: Safeguards,
+): readonly string[] => [
   `Safeguards of ${projectLabel}:`,
   `  Required stages: ${stages ? formatStages(stages) : 'none'}`,
+  `  Work in each stage: ${requireWork ? 'required' : 'optional'}`,
   `  Size guard: ${sizeGuard ? 'on' : 'off'}`,
   `  Checks:${checks.length === 0 ? ' none' : ''}`,
   ...checks.map((check) => `    ${formatCheck(check)}`),
@@ -115,10 +132,11 @@ async function describeUntouched(api: Api, { id }: Project, label: string): Prom
     if (!(error instanceof ApiError) || error.code !== 'project-not-found') throw error;
   });
   if (!safeguards) return `${label} keeps its own safeguards, which you cannot see.`;
-  const { stages, checks, sizeGuard } = safeguards;
+  const { stages, checks, requireWork, sizeGuard } = safeguards;
   const parts = [
     ...(stages ? [`stages ${formatStages(stages)}`] : []),
     ...(checks.length > 0 ? [formatCount(checks.length, 'check')] : []),
+    ...(requireWork ? ['required work'] : []),
     ...(sizeGuard ? ['size guard'] : []),
   ];
   return parts.length === 0 ? `${label} has NO safeguards.` : `${label} keeps its own safeguards: ${parts.join(', ')}.`;

@@ -5,6 +5,7 @@ import type { KeyboardEvent, RefObject } from 'react';
 import { useEffect, useRef } from 'react';
 import { isRisk } from '../../api/dry-run';
 import { IgnoreFields } from './stages/ignored-signals';
+import { RequireWorkField } from './stages/required-work';
 import { CheckFields, StageFields } from './stages/plan-fields';
 import { fromPlan, validatePlan } from './stages/rollout-plan';
 import { RolloutWarnings } from './stages/rollout-warnings';
@@ -107,6 +108,7 @@ function RolloutFields({ form, projectId, ...props }: PartProps) {
         <>
           <StageFields plan={plan} onChange={setEditedPlan} error={failure} autoFocus={wantsStages} />
           <CheckFields plan={plan} onChange={setEditedPlan} error={failure} required={form.safeguards?.checks} />
+          <RequireWorkField plan={plan} onChange={setEditedPlan} isEnforced={form.safeguards?.requireWork} />
           <IgnoreFields plan={plan} onChange={setEditedPlan} />
           {props.rolloutKeys && !form.schedule.isScheduled && validatePlan(plan) === undefined && (
             <RolloutWarnings projectId={projectId} keys={props.rolloutKeys} stages={fromPlan(plan).stages} />

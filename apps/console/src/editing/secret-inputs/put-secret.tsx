@@ -74,9 +74,18 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
       },
       { onError },
     );
-  const openRotation: SendRequest = ({ stages, checks, ignore, publishOnApproval }, header) => {
+  const openRotation: SendRequest = ({ stages, checks, ignore, requireWork, publishOnApproval }, header) => {
     const params = { path: { projectId, name }, header };
-    const body = { value, note, keepPrevious: shouldKeepPrevious, stages, checks, ignore, publishOnApproval };
+    const body = {
+      value,
+      note,
+      keepPrevious: shouldKeepPrevious,
+      stages,
+      checks,
+      ignore,
+      requireWork,
+      publishOnApproval,
+    };
     return sendStrictly((query) =>
       dataOf(api.POST('/v1/projects/{projectId}/secrets/{name}/rotations', { params: { ...params, query }, body })),
     );

@@ -16,6 +16,7 @@ import {
 } from '../../editing/publishing/schedule-fields';
 import { useProtection } from '../../editing/publishing/use-protection';
 import { IgnoreFields } from '../../editing/publishing/stages/ignored-signals';
+import { RequireWorkField } from '../../editing/publishing/stages/required-work';
 import { CheckFields, StageFields } from '../../editing/publishing/stages/plan-fields';
 import { type RolloutPlan, fromPlan, toPlan, validatePlan } from '../../editing/publishing/stages/rollout-plan';
 import {
@@ -85,7 +86,7 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
   const [publishOnApproval, setPublishOnApproval] = useState(request.publishOnApproval || request.publishAt !== null);
   const waitsOnlyForApproval = approvalsNeeded > 0 && times.publishAt === '';
   const [projectId = ''] = request.projectIds;
-  const [plan, setPlan] = useState(request.stages && toPlan(request.stages, request.checks, request.ignore));
+  const [plan, setPlan] = useState(request.stages && toPlan(request.stages, request));
   const { edits, onEdited, buildItems } = useEditedItems(items);
   const close = (): void => void navigate({ to: '.', search: {} });
   const save = useChange(
@@ -98,6 +99,8 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
         ...toScheduleFields(times, request),
         ...(waitsOnlyForApproval && publishOnApproval && { publishOnApproval }),
         ...(reverts && { reverts }),
+        // The server keeps `requireWork` unless the edit turns it off.
+        ...(request.requireWork && { requireWork: false }),
         ...(plan && fromPlan(plan)),
         ...((isConfirmed || isStillConfirmed) && { confirm: true }),
       };
@@ -229,11 +232,7 @@ function RolloutChoice({ request, plan, onChange, error }: RolloutChoiceProps) {
           label="Roll out in stages"
           checked={plan !== undefined}
           onChange={({ currentTarget }) =>
-            onChange(
-              currentTarget.checked
-                ? toPlan(request.stages ?? safeguards.defaultStages, request.checks, request.ignore)
-                : undefined,
-            )
+            onChange(currentTarget.checked ? toPlan(request.stages ?? safeguards.defaultStages, request) : undefined)
           }
         />
       )}
@@ -241,6 +240,7 @@ function RolloutChoice({ request, plan, onChange, error }: RolloutChoiceProps) {
         <>
           <StageFields plan={plan} onChange={onChange} error={error} />
           <CheckFields plan={plan} onChange={onChange} error={error} required={safeguards?.checks} />
+          <RequireWorkField plan={plan} onChange={onChange} isEnforced={safeguards?.requireWork} />
           <IgnoreFields plan={plan} onChange={onChange} />
         </>
       )}

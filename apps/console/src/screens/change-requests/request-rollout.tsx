@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ChangeRequestDetail } from '../../api/change-requests';
 import { isActive, rolloutQuery } from '../../api/rollouts';
 import { formatIgnored } from '../../editing/publishing/stages/ignored-signals';
+import { requiredWorkDescription } from '../../editing/publishing/stages/required-work';
 import { CheckList } from '../../editing/publishing/stages/plan-fields';
 import { RolloutLink } from '../../editing/publishing/stages/rollout-link';
 import { formatStages } from '../../editing/publishing/stages/rollout-plan';
@@ -56,7 +57,7 @@ export function RequestRollout({ request }: { readonly request: ChangeRequestDet
 
 /** Entries for the list of a change request's facts. */
 export const RolloutFacts = ({
-  request: { stages, checks = [], ignore = [] },
+  request: { stages, checks = [], ignore = [], requireWork },
 }: {
   readonly request: ChangeRequestDetail;
 }) =>
@@ -64,6 +65,12 @@ export const RolloutFacts = ({
     <>
       <dt>Stages</dt>
       <dd>{formatStages(stages)}</dd>
+      {requireWork && (
+        <>
+          <dt>Required work</dt>
+          <dd>{requiredWorkDescription}</dd>
+        </>
+      )}
       {ignore.length > 0 && (
         <>
           <dt>Ignored signals</dt>

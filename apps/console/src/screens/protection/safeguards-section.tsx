@@ -9,6 +9,7 @@ import { safeguardsQuery } from '../../api/rollouts';
 import type { Safeguards } from '../../api/rollouts';
 import { useChange } from '../../ui/use-change';
 import { CheckFields, CheckList, StageFields } from '../../editing/publishing/stages/plan-fields';
+import { RequireWorkField } from '../../editing/publishing/stages/required-work';
 import {
   formatStages,
   fromPlan,
@@ -27,7 +28,7 @@ import { QueryView } from '../../ui/query-view';
 import { UserText } from '../../ui/user-text';
 import { Form } from '../../ui/form';
 
-type Settings = Pick<Safeguards, 'stages' | 'checks' | 'sizeGuard'>;
+type Settings = Pick<Safeguards, 'stages' | 'checks' | 'requireWork' | 'sizeGuard'>;
 
 interface BlockedSchedule {
   readonly projectId: string;
@@ -40,7 +41,7 @@ interface SafeguardsProps {
   readonly environments: readonly Project[];
 }
 
-/** The required stages, the checks of all rollouts, and the size guard. */
+/** The required stages, the checks and required work of all rollouts, and the size guard. */
 export function SafeguardsSection({ projectId, environments }: SafeguardsProps) {
   const query = useQuery(safeguardsQuery(projectId));
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
@@ -83,12 +84,14 @@ const BlockedSchedules = ({ requests }: { readonly requests: readonly BlockedSch
   </Alert>
 );
 
-const SafeguardsSummary = ({ current: { stages, checks, sizeGuard } }: { readonly current: Settings }) => (
+const SafeguardsSummary = ({ current: { stages, checks, requireWork, sizeGuard } }: { readonly current: Settings }) => (
   <dl className="facts">
     <dt>Required stages</dt>
     <dd>{stages ? formatStages(stages) : 'None'}</dd>
     <dt>Checks</dt>
     <dd>{checks.length > 0 ? <CheckList checks={checks} /> : 'None'}</dd>
+    <dt>Work in each stage</dt>
+    <dd>{requireWork ? 'Required' : 'Optional'}</dd>
     <dt>Size guard</dt>
     <dd>{sizeGuard ? 'On' : 'Off'}</dd>
   </dl>
@@ -105,7 +108,7 @@ interface FormProps extends SafeguardsProps {
 }
 
 function SafeguardsForm({ projectId, environments, current, onBlocked }: FormProps) {
-  const savedPlan = toPlan(current.defaultStages, current.checks);
+  const savedPlan = toPlan(current.defaultStages, current);
   const [plan, setPlan] = useState(savedPlan);
   const [requiresStages, setRequiresStages] = useInputState(current.stages !== null);
   const [sizeGuard, setSizeGuard] = useInputState(current.sizeGuard);
@@ -131,9 +134,16 @@ function SafeguardsForm({ projectId, environments, current, onBlocked }: FormPro
   const isUnchanged =
     JSON.stringify([usedPlan, requiresStages, sizeGuard]) ===
     JSON.stringify([savedPlan, current.stages !== null, current.sizeGuard]);
+  // An older node does not return the field, and rejects it.
+  const supportsRequireWork = current.requireWork !== undefined;
   const submit = (): void => {
     const { stages, checks } = fromPlan(usedPlan);
-    save.mutate({ stages: requiresStages ? stages : null, checks, sizeGuard });
+    save.mutate({
+      stages: requiresStages ? stages : null,
+      checks,
+      ...(supportsRequireWork && { requireWork: plan.requireWork }),
+      sizeGuard,
+    });
   };
   return (
     <Form onSubmit={submit}>
@@ -146,6 +156,7 @@ function SafeguardsForm({ projectId, environments, current, onBlocked }: FormPro
         />
         {requiresStages && <StageFields plan={plan} onChange={setPlan} error={save.error} />}
         <CheckFields plan={plan} onChange={setPlan} error={save.error} />
+        {supportsRequireWork && <RequireWorkField plan={plan} onChange={setPlan} />}
         <Checkbox
           label="Size guard"
           description="Asks for confirmation if a list, object or text of ten or more entries or lines loses over half of them, or doubles."
@@ -179,8 +190,13 @@ function SafeguardsForm({ projectId, environments, current, onBlocked }: FormPro
   );
 }
 
-export function summarizeSafeguards({ stages, checks, sizeGuard }: Settings): string {
-  const parts = [stages && 'required rollouts', checks.length > 0 && 'checks', sizeGuard && 'size guard'];
+export function summarizeSafeguards({ stages, checks, requireWork, sizeGuard }: Settings): string {
+  const parts = [
+    stages && 'required rollouts',
+    checks.length > 0 && 'checks',
+    requireWork && 'required work',
+    sizeGuard && 'size guard',
+  ];
   return parts.filter(Boolean).join(', ') || 'no safeguards';
 }
 

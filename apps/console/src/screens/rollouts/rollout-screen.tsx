@@ -11,6 +11,7 @@ import type { Rollout } from '../../api/rollouts';
 import { Empty } from '../../ui/empty';
 import { ErrorAlert } from '../../ui/error-alert';
 import { formatIgnored } from '../../editing/publishing/stages/ignored-signals';
+import { requiredWorkDescription } from '../../editing/publishing/stages/required-work';
 import { TextLink, InlineLink } from '../../ui/links';
 import { Screen } from '../../ui/screen';
 import { RolloutStatus } from '../../ui/status-badge';
@@ -78,6 +79,7 @@ function RolloutView({ rollout, refreshError }: { readonly rollout: Rollout; rea
       {refreshError && <ErrorAlert title="This page is not up to date" error={refreshError} />}
       <RolloutVerdict rollout={rollout} />
       {!rollout.unstaged && <StageProgress rollout={rollout} />}
+      {rollout.requireWork && isActive(rollout) && <p className="hint">{requiredWorkDescription}</p>}
       {ignore.length > 0 && <p className="hint">Ignored signals: {formatIgnored(ignore)}.</p>}
       {earlierReason !== null && isActive(rollout) && (
         <p className="hint">

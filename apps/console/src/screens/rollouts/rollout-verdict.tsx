@@ -51,6 +51,8 @@ function headlineOf({ assessments = [], checks, waitingCause }: Rollout): Headli
     return { color: 'orange', title: 'The change is under suspicion', advice };
   const mayMissReports = waitingCause === 'gap';
   if (mayMissReports) return { color: 'gray', title: 'The evidence may be incomplete' };
+  if (waitingCause === 'restart') return { color: 'orange', title: 'Waiting for a restart' };
+  if (waitingCause === 'no-work') return { color: 'gray', title: 'Waiting for requests or jobs with the change' };
   const unmeasured = nameApps('not-measured');
   if (unmeasured)
     return {
@@ -96,12 +98,18 @@ const recoveryHeadlines: Readonly<Record<NonNullable<Rollout['recovery']>['state
   unknown: { color: 'orange', title: 'The recovery is not confirmed' },
 };
 
+function recoveryHeadlineOf({ state, final, needRestart }: NonNullable<Rollout['recovery']>): Headline {
+  // The instances may have been restarted since their last reports.
+  if (final && (state === 'failing' || needRestart)) return recoveryHeadlines.unknown;
+  return needRestart ? { color: 'red', title: 'Some instances still run with the change' } : recoveryHeadlines[state];
+}
+
 function Halted({ rollout: { reason, apps, events, spared, recovery } }: VerdictProps) {
   const wasAutomatic = events.at(-1)?.actorId === null;
   const title = wasAutomatic ? 'The rollout halted itself' : 'The rollout was halted';
   // The reason for a rejection is written by the instance, so anyone with an API key can choose it.
   const reasonHasUntrustedText = apps.some(({ instances }) => instances.some(({ state }) => state === 'rejected'));
-  const headline = recovery && recoveryHeadlines[recovery.state];
+  const headline = recovery && recoveryHeadlineOf(recovery);
   return (
     <div className="halt-verdict">
       <Alert color="red" icon={<Icon name="alert" />} role="alert" title={title}>
@@ -132,19 +140,25 @@ function StagesOutcome({ rollout: { unstaged, reason } }: VerdictProps) {
 }
 
 function Finished({ rollout }: VerdictProps) {
-  const { untried = [] } = rollout;
+  const { untried = [], untested } = rollout;
   const failingApps = useFailingApps(rollout);
   const isFailing = failingApps.length > 0;
+  const needsAttention = isFailing || Boolean(untested);
   // A published change is green only if its evidence was good.
-  const color = isFailing ? 'orange' : headlineOf(rollout).color;
+  const color = needsAttention ? 'orange' : headlineOf(rollout).color;
   return (
     <Alert
       color={color}
-      icon={<Icon name={isFailing ? 'alert' : 'check'} />}
+      icon={<Icon name={needsAttention ? 'alert' : 'check'} />}
       role="status"
-      title="The change is published"
+      title={untested ? 'Published untested' : 'The change is published'}
     >
       <StagesOutcome rollout={rollout} />
+      {untested && (
+        <div>
+          <UserText>{untested}</UserText>
+        </div>
+      )}
       {isFailing && (
         <div>
           <b>Failing now:</b> <UserText>{failingApps.join(', ')}</UserText>

@@ -5,9 +5,19 @@ import { addComment } from './comments/commands/add-comment.command';
 import { approveChangeRequest } from './commands/approve-change-request.command';
 import { deleteComment } from './comments/commands/delete-comment.command';
 import { deleteProjectV3 } from './commands/delete-project.command';
-import { editChangeRequest, editChangeRequestV2, editChangeRequestV3 } from './commands/edit-change-request.command';
-import { openChangeRequest, openChangeRequestV2, openChangeRequestV3 } from './commands/open-change-request.command';
-import { openRotation } from './commands/open-rotation.command';
+import {
+  editChangeRequest,
+  editChangeRequestV2,
+  editChangeRequestV3,
+  editChangeRequestV4,
+} from './commands/edit-change-request.command';
+import {
+  openChangeRequest,
+  openChangeRequestV2,
+  openChangeRequestV3,
+  openChangeRequestV4,
+} from './commands/open-change-request.command';
+import { openRotation, openRotationV2 } from './commands/open-rotation.command';
 import { publishRotation } from './commands/publish-rotation.command';
 import { rejectChangeRequest } from './commands/reject-change-request.command';
 import { removeProtection } from './commands/remove-protection.command';
@@ -24,9 +34,11 @@ export const changeRequestsFeature: Feature = {
     openChangeRequest,
     openChangeRequestV2,
     openChangeRequestV3,
+    openChangeRequestV4,
     editChangeRequest,
     editChangeRequestV2,
     editChangeRequestV3,
+    editChangeRequestV4,
     approveChangeRequest,
     rejectChangeRequest,
     withdrawChangeRequest,
@@ -36,6 +48,7 @@ export const changeRequestsFeature: Feature = {
     addComment,
     deleteComment,
     openRotation,
+    openRotationV2,
     publishRotation,
     setProtection,
     setProtectionV2,

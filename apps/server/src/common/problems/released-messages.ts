@@ -194,14 +194,20 @@ export interface ProtectionSummary {
   readonly approverCount?: number;
 }
 
-/** The audit summaries of `safeguards.set@1` are the only history of a project's safeguards. */
+/** The audit summaries of `safeguards.set` are the only history of a project's safeguards. */
 export function parseSafeguardsSummary(
   summary: string,
-): { requiresStages: boolean; checkCount: number; sizeGuard: boolean } | undefined {
-  const [, stages, checks, sizeGuard] =
-    /^set safeguards: stages (\S+), (\d+) checks, size guard (on|off)$/.exec(summary) ?? [];
+): { requiresStages: boolean; checkCount: number; sizeGuard: boolean; requireWork?: boolean } | undefined {
+  const [, stages, checks, sizeGuard, work] =
+    /^set safeguards: stages (\S+), (\d+) checks, size guard (on|off)(?:, work (required|optional))?$/.exec(summary) ??
+    [];
   if (stages === undefined) return undefined;
-  return { requiresStages: stages !== 'optional', checkCount: Number(checks), sizeGuard: sizeGuard === 'on' };
+  return {
+    requiresStages: stages !== 'optional',
+    checkCount: Number(checks),
+    sizeGuard: sizeGuard === 'on',
+    ...(work && { requireWork: work === 'required' }),
+  };
 }
 
 /** The hash at the end of a summary. It is needed to verify the chain, but is noise for readers. */

@@ -41,24 +41,44 @@ export interface RequestOptions {
   readonly checks?: string | null | undefined;
   /** The signals that its rollout ignores, as JSON text. This needs cluster version 6. */
   readonly ignore?: string | null | undefined;
+  /** Whether each stage needs successful work with the change. This needs cluster version 8. */
+  readonly requireWork?: boolean | null | undefined;
 }
 
 /** Returns only the options that are set. */
-export const optionsOf = ({ reverts, publishOnApproval, confirm, stages, checks, ignore }: RequestOptions) => ({
+export const optionsOf = ({
+  reverts,
+  publishOnApproval,
+  confirm,
+  stages,
+  checks,
+  ignore,
+  requireWork,
+}: RequestOptions) => ({
   ...(reverts && { reverts }),
   ...(publishOnApproval && { publishOnApproval }),
   ...(confirm && { confirm }),
   ...(stages && { stages, checks: checks ?? null }),
   ...(ignore && { ignore }),
+  ...(requireWork && { requireWork }),
 });
 
 /** Options count only if they are set, so that change requests from earlier releases keep their hashes. */
 export function optionsToHash(options: RequestOptions): string {
-  const { reverts = null, publishOnApproval = false, confirm, stages, checks, ignore } = optionsOf(options);
+  const {
+    reverts = null,
+    publishOnApproval = false,
+    confirm,
+    stages,
+    checks,
+    ignore,
+    requireWork,
+  } = optionsOf(options);
   let text = '';
   if (reverts || publishOnApproval) text += JSON.stringify({ reverts, publishOnApproval });
   if (confirm) text += JSON.stringify({ confirm });
   if (stages) text += JSON.stringify({ stages, checks });
   if (ignore) text += JSON.stringify({ ignore });
+  if (requireWork) text += JSON.stringify({ requireWork });
   return text;
 }

@@ -1,11 +1,12 @@
 import { type Rejected, rejectionWithAdvice } from '../../common/problems/rejected';
 import type { StateView } from '../../storage/consensus/state/state';
+import type { RequestOptions } from './change-intent.rules';
 import type { SafeguardsEntity } from './tables/rollout.entity';
 import { safeguards } from './tables/rollouts.table';
-import { checksOf, formatStages, satisfiesStages, stagesOf } from './stages.rules';
+import { checksOf, formatStages, ignoreOf, satisfiesStages, stagesOf } from './stages.rules';
 
-/** A project's required rollout stages and checks, and whether it rejects suspicious changes in size. */
-export type Safeguards = Pick<SafeguardsEntity, 'stages' | 'checks' | 'sizeGuard'>;
+/** A project's required rollout stages, checks and work, and whether it rejects suspicious changes in size. */
+export type Safeguards = Pick<SafeguardsEntity, 'stages' | 'checks' | 'sizeGuard' | 'requireWork'>;
 
 /** Returns undefined if the project has no safeguards. */
 export const safeguardsOf = (state: StateView, projectId: string): SafeguardsEntity | undefined =>
@@ -22,6 +23,7 @@ export function isWeaker(current: Safeguards, next: Safeguards): boolean {
   const keptChecks = new Set(checksOf(next).map((check) => JSON.stringify(check)));
   return (
     (current.sizeGuard && !next.sizeGuard) ||
+    (current.requireWork === true && !next.requireWork) ||
     !allowsStages(current, next.stages) ||
     checksOf(current).some((check) => !keptChecks.has(JSON.stringify(check)))
   );
@@ -33,5 +35,23 @@ export function stagesRequiredError(current: Safeguards): Rejected {
     'stages-required',
     `This project requires a rollout for updates, at least as cautious as ${stages}.`,
     'Open a change request with "stages" (cg: --stages).',
+  );
+}
+
+interface RolloutOptions extends Pick<RequestOptions, 'ignore' | 'requireWork'> {
+  readonly projectId: string;
+}
+
+export const requiresWork = (state: StateView, { projectId, requireWork }: RolloutOptions): boolean =>
+  requireWork === true || safeguardsOf(state, projectId)?.requireWork === true;
+
+/** Work proves nothing about a change that no instance has read, so a rollout that requires work cannot ignore reads. */
+export function findIgnoredReadsRejection(state: StateView, options: RolloutOptions): Rejected | undefined {
+  if (!requiresWork(state, options) || !ignoreOf(options).includes('reads')) return undefined;
+  const source = options.requireWork ? 'The change request has "requireWork"' : 'The safeguards have "requireWork"';
+  return rejectionWithAdvice(
+    'validation-failed',
+    `${source}, so the rollout cannot ignore reads.`,
+    'Remove "reads" from "ignore" (cg: --ignore).',
   );
 }

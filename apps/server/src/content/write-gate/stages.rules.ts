@@ -6,6 +6,9 @@ export const stagedRollouts = { since: 4 } as const satisfies VersionChain;
 /** A change request can ignore signals from this cluster version on. */
 export const ignoringSignals = { since: 6 } as const satisfies VersionChain;
 
+/** Change requests and safeguards can have `requireWork` from this cluster version on. */
+export const requiringWork = { since: 8 } as const satisfies VersionChain;
+
 export interface Stage {
   /** The share of each app's instances that use the candidates. The last stage has 100. */
   readonly percent: number;
@@ -32,7 +35,7 @@ export const stagesOf = ({ stages }: { readonly stages?: string | null }): reado
 export const checksOf = ({ checks }: { readonly checks?: string | null }): readonly Check[] =>
   checks ? (JSON.parse(checks) as Check[]) : [];
 
-export const ignoreOf = ({ ignore }: { readonly ignore?: string | null }): readonly IgnorableSignal[] =>
+export const ignoreOf = ({ ignore }: { readonly ignore?: string | null | undefined }): readonly IgnorableSignal[] =>
   ignore ? (JSON.parse(ignore) as IgnorableSignal[]) : [];
 
 /** Formats stages as `cg --stages` accepts them. */

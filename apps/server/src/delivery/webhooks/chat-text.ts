@@ -39,7 +39,8 @@ const quoted = (input: string): string => `“${escapeChatText(input)}”`;
 
 /** Formats an event as a human-readable chat message. */
 export function formatChatMessage(event: WebhookEvent, names: ChatNames, link?: string): string {
-  return `${describeEvent(event, names)}${endingOf(event)}${describeApprovers(names)}${describeStoppedSchedules(names)}${link === undefined ? '' : ` <${link}|View in the console>`}`;
+  const warning = event.rollout?.untested === undefined ? '' : 'Published untested: ';
+  return `${warning}${describeEvent(event, names)}${endingOf(event)}${describeApprovers(names)}${describeStoppedSchedules(names)}${link === undefined ? '' : ` <${link}|View in the console>`}`;
 }
 
 const describeApprovers = ({ approvers = [] }: ChatNames): string =>
@@ -54,6 +55,7 @@ function endingOf({ request, rollout, health }: WebhookEvent): string {
   if (request?.note) return `: ${quoted(truncate(request.note, maxNoteLength))}`;
   const sentences = [
     rollout?.reason ?? health?.failure.message ?? '',
+    ...(rollout?.untested === undefined ? [] : [rollout.untested]),
     ...(rollout?.untried ?? []).map(({ message }) => message),
   ];
   // Anyone with an API key can supply a reason or a name. In a code span, it cannot even use emphasis.
@@ -144,8 +146,10 @@ const describeSafeguards = ({
   requiresStages,
   checkCount,
   sizeGuard,
+  requireWork,
 }: NonNullable<WebhookEvent['safeguards']>): string =>
-  `stages ${requiresStages ? 'required' : 'optional'}, ${formatCount(checkCount, 'check')}, size guard ${sizeGuard ? 'on' : 'off'}`;
+  `stages ${requiresStages ? 'required' : 'optional'}, ${formatCount(checkCount, 'check')}, size guard ${sizeGuard ? 'on' : 'off'}` +
+  (requireWork === undefined ? '' : `, work ${requireWork ? 'required' : 'optional'}`);
 
 function describeChange({ key, operation, version }: EventChange): string {
   switch (operation) {

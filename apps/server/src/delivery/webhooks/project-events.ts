@@ -5,7 +5,7 @@ import { parseProtectionSummary, parseSafeguardsSummary } from '../../common/pro
 import type { RolloutEventType } from '../../content/write-gate/tables/rollout.entity';
 import type { AnnouncedFailure } from '../change-health/log/stored-window.rules';
 import { appsOf } from '../rollouts/rule/progress.rules';
-import { describeUntried } from '../rollouts/rule/untried.rules';
+import { describeUntested, describeUntried } from '../rollouts/rule/untried.rules';
 import type { EventChangeRequest, EventRollout, WebhookEvent } from './webhook-message';
 import type { EventType } from './webhook.rules';
 
@@ -114,7 +114,7 @@ const rolloutEventsSql = `
   SELECT index, at, actor_id, type, json_build_object(
     'id', request_id, 'attempt', attempt, 'title', title, 'keys', keys::json, 'stage', stage,
     'stageCount', json_array_length(stages::json), 'isUnstaged', is_unstaged, 'reason', reason
-  ) AS rollout, CASE type WHEN 'finished' THEN apps END AS apps
+  ) AS rollout, CASE type WHEN 'finished' THEN apps END AS apps, require_work
   FROM (
     SELECT * FROM rollout_events WHERE project_id = $1 AND index > $2 AND index <= $3 AND type = ANY ($4)
     ORDER BY index FETCH FIRST ${batchSize} ROWS WITH TIES
@@ -152,6 +152,7 @@ interface RolloutRow extends EventRow {
   readonly type: (typeof rolloutSteps)[number];
   readonly rollout: EventRollout;
   readonly apps: string | null;
+  readonly require_work: boolean | null;
 }
 interface HealthRow extends EventRow {
   readonly type: (typeof healthSteps)[number];
@@ -193,9 +194,9 @@ export async function readProjectEvents(
     const event = events.get(Number(index));
     if (event && type === 'finished') events.set(event.index, { ...event, finishesRollout: true });
   }
-  const rolloutEvents = rolloutRows.map(({ apps, ...row }) => ({
+  const rolloutEvents = rolloutRows.map((row) => ({
     ...toEvent(`rollout.${row.type}`, row, projectId),
-    rollout: { ...row.rollout, ...(apps !== null && { untried: describeUntried(appsOf({ apps })) }) },
+    rollout: toEventRollout(row),
   }));
   const healthEvents = healthRows.map((row) => ({
     ...toEvent(`health.${row.type}`, row, projectId),
@@ -234,4 +235,11 @@ function toRequestEvent(row: RequestRow, projectId: string, configEvent: Webhook
     ...(configEvent?.secret && { secret: configEvent.secret }),
     ...(configEvent && { fallback: configEvent }),
   };
+}
+
+function toEventRollout({ rollout, apps: appsText, require_work: requireWork }: RolloutRow): EventRollout {
+  if (appsText === null) return rollout;
+  const apps = appsOf({ apps: appsText });
+  const untested = describeUntested(apps, { requireWork, reason: rollout.reason });
+  return { ...rollout, untried: describeUntried(apps), ...(untested !== null && { untested }) };
 }

@@ -38,6 +38,8 @@ export interface EventRollout {
   readonly reason: string | null;
   /** Only in `rollout.finished`. */
   readonly untried?: readonly Untried[];
+  /** Only in `rollout.finished`, if the change was published untested: the reason. */
+  readonly untested?: string;
 }
 
 /** An event in one project, at one log index. */
@@ -51,7 +53,13 @@ export interface WebhookEvent {
   readonly changes?: readonly EventChange[];
   readonly request?: EventChangeRequest;
   readonly protection?: ProtectionSummary;
-  readonly safeguards?: { readonly requiresStages: boolean; readonly checkCount: number; readonly sizeGuard: boolean };
+  readonly safeguards?: {
+    readonly requiresStages: boolean;
+    readonly checkCount: number;
+    readonly sizeGuard: boolean;
+    /** Present if it is on, or was until this change. */
+    readonly requireWork?: boolean;
+  };
   readonly rollout?: EventRollout;
   /** `position` distinguishes the health events of one log entry. */
   readonly health?: { readonly position: number; readonly failure: AnnouncedFailure };

@@ -52,7 +52,7 @@ export async function requirePossible(
   change: PlannedChange,
   options: ChangeOptions,
 ): Promise<void> {
-  const { stages, check: checks, ignore, unstaged, at, detach, emergency } = options;
+  const { stages, check: checks, ignore, requireWork, unstaged, at, detach, emergency } = options;
   const phases = toPhases(change.items);
   const resumed = stages && (await findResumable(context, change, options));
   const ownIds = [resumed?.id, ...(change.replacedIds ?? [])];
@@ -72,7 +72,14 @@ export async function requirePossible(
     abortCommand('differs', describeHaltedCommit(resumed, context.targetFlags));
   const updates = phases.find(({ operation }) => operation === 'update');
   if (updates && !resumed?.rollout) {
-    const body = { keys: startsNow ? updates.keys : [], ...(stages !== true && { stages }), checks, ignore, unstaged };
+    const body = {
+      keys: startsNow ? updates.keys : [],
+      ...(stages !== true && { stages }),
+      checks,
+      ignore,
+      requireWork,
+      unstaged,
+    };
     const preview = await previewRollout(context, change.projectId, body).catch((error: unknown) => {
       if (!(error instanceof ApiError) || error.code !== 'route-not-found') throw error;
       return warnAboutFailedCheck(context, 'obstacles to the rollout')(error);

@@ -10,6 +10,7 @@ export interface RolloutOptions {
   readonly check?: readonly Check[];
   /** The server checks the names. */
   readonly ignore?: readonly string[];
+  readonly requireWork?: true;
   readonly detach?: true;
   readonly unstaged?: true;
 }
@@ -73,6 +74,7 @@ export function withRolloutOptions(command: Command): Command {
   const dependentOptions = [
     checkOption('Halt if a Prometheus query is out of bounds'),
     ignoreOption(),
+    new Option('--require-work', 'Pass a stage only after 20 successful requests or jobs with the change'),
     detachOption(),
     // The server starts these rollouts itself, and never without stages.
     unstagedOption().conflicts(['at', 'publishOnApproval']),

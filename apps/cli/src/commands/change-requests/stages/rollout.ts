@@ -84,13 +84,19 @@ export function describeEnd(
   targetFlags: string,
   { isStatusCommand = false } = {},
 ): readonly string[] {
-  const { state, stage, stages, reason, keys, unstaged, spared } = rollout;
+  const { state, stage, stages, reason, keys, unstaged, untested, spared } = rollout;
   const id = rolloutId(rollout);
   if (state === 'finished') {
-    if (unstaged) return [`Published ${listNames(keys)} without stages, because no instance could take part.`];
+    const warning = untested ? 'Published untested. ' : '';
+    if (unstaged)
+      return [`${warning}Published ${listNames(keys)} without stages, because no instance could take part.`];
     // Servers before 0.5.0 do not send this field.
     const caveats = (rollout.untried ?? []).map(({ message }) => message);
-    const result = [`Rollout ${id} finished. Published ${listNames(keys)}.`, ...caveats].join(' ');
+    const result = [
+      `${warning}Rollout ${id} finished. Published ${listNames(keys)}.`,
+      ...(untested ? [untested] : []),
+      ...caveats,
+    ].join(' ');
     return [
       ...(reason ? [`Finished early: ${reason}`] : []),
       ...describeAssessments(rollout, { onlyCounts: true }),
@@ -116,8 +122,10 @@ const describeChecks = (rollout: Rollout): readonly string[] =>
     ];
   });
 
-export const describeIgnored = ({ ignore = [] }: Rollout): readonly string[] =>
-  ignore.length === 0 ? [] : [`Ignored signals: ${ignore.join(', ')}.`];
+export const describeRuleOptions = ({ ignore = [], requireWork }: Rollout): readonly string[] => [
+  ...(ignore.length > 0 ? [`Ignored signals: ${ignore.join(', ')}.`] : []),
+  ...(requireWork ? ['Each stage requires work with the change.'] : []),
+];
 
 export const describeEarlierHalt = ({ earlierReason }: Rollout): readonly string[] =>
   earlierReason === null ? [] : [`An earlier attempt was halted: ${earlierReason}`];
@@ -139,7 +147,7 @@ export function describeRollout(rollout: Rollout, projectLabel: string, targetFl
     `${title} (${rolloutId(rollout)}): ${state}`,
     `  ${listNames(keys)} in ${projectLabel}, in stages ${formatStages(stages)}`,
     `  started${startedByName ? ` by ${startedByName}` : ''} on ${formatTime(startedAt)}`,
-    ...describeIgnored(rollout),
+    ...describeRuleOptions(rollout),
     ...describeEarlierHalt(rollout),
     ...progress,
     ...describeChecks(rollout),

@@ -4,11 +4,18 @@ import { formatCheck, formatStages } from './stages';
 
 type ChangeRequest = ApiSchemas['RequestDto'];
 
-/** Reviewers approve the stages, checks, ignored signals and confirmation together with the diff. */
-export const describeStaging = ({ stages, checks = [], ignore = [], confirm }: ChangeRequest): readonly string[] => [
+/** Reviewers approve the stages, checks, ignored signals, required work and confirmation together with the diff. */
+export const describeStaging = ({
+  stages,
+  checks = [],
+  ignore = [],
+  requireWork,
+  confirm,
+}: ChangeRequest): readonly string[] => [
   ...(stages ? [`in stages ${formatStages(stages)}`] : []),
   ...checks.map((check) => `check ${formatCheck(check)}`),
   ...(ignore.length > 0 ? [`ignores these signals: ${ignore.join(', ')}`] : []),
+  ...(requireWork ? ['requires work with the change in each stage'] : []),
   ...(confirm ? ['confirmed by its author, so the size guard does not apply'] : []),
 ];
 

@@ -22,7 +22,7 @@ import {
   describeBystanders,
   describeEarlierHalt,
   describeEnd,
-  describeIgnored,
+  describeRuleOptions,
   hasEnded,
   rethrowIfUnsupported,
   rolloutId,
@@ -36,26 +36,32 @@ export type Safeguards = ApiSchemas['SafeguardsDto'];
 export const fetchSafeguards = (api: Api, projectId: string): Promise<Safeguards> =>
   api.get<Safeguards>(`/v1/projects/${projectId}/safeguards`).catch(rethrowIfUnsupported);
 
-/** Returns the `stages`, `checks` and `ignore` of a new change request. */
+/** Returns the `stages`, `checks`, `ignore` and `requireWork` of a new change request. */
 export async function toRolloutFields(
   api: Api,
   projectId: string | undefined,
-  { stages, check: checks, ignore }: RolloutOptions,
-): Promise<Pick<ChangeRequestDetails, 'stages' | 'checks'> & Pick<RolloutOptions, 'ignore'>> {
+  { stages, check: checks, ignore, requireWork }: RolloutOptions,
+): Promise<Pick<ChangeRequestDetails, 'stages' | 'checks'> & Pick<RolloutOptions, 'ignore' | 'requireWork'>> {
   if (stages === undefined || projectId === undefined) return {};
   const { defaultStages } = await fetchSafeguards(api, projectId);
-  return { stages: stages === true ? defaultStages : stages, ...(checks && { checks }), ...(ignore && { ignore }) };
+  return {
+    stages: stages === true ? defaultStages : stages,
+    ...(checks && { checks }),
+    ...(ignore && { ignore }),
+    ...(requireWork && { requireWork }),
+  };
 }
 
-/** Whether an existing change request has the stages, checks and ignored signals that the options ask for. */
+/** Whether an existing change request has the rollout that the options ask for. */
 export const hasRequestedStages = (
   request: ChangeRequestDetails,
-  { stages, check = [], ignore }: RolloutOptions,
+  { stages, check = [], ignore, requireWork }: RolloutOptions,
 ): boolean =>
   request.stages !== undefined &&
   (stages === true || isDeepStrictEqual(request.stages, stages)) &&
   isDeepStrictEqual(request.checks, check) &&
-  isDeepStrictEqual(new Set(request.ignore), new Set(ignore));
+  isDeepStrictEqual(new Set(request.ignore), new Set(ignore)) &&
+  request.requireWork === requireWork;
 
 export const startRollout = (
   { api }: RolloutContext,
@@ -79,7 +85,7 @@ export async function reportStarted(
   if (!hasEnded(rollout))
     out.message([
       `Started rollout ${id} in stages ${formatStages(rollout.stages)}.`,
-      ...describeIgnored(rollout),
+      ...describeRuleOptions(rollout),
       ...describeEarlierHalt(rollout),
     ]);
   if (!detachedResult) return followRollout(context, rollout);

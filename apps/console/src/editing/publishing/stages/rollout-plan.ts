@@ -13,11 +13,12 @@ export interface StageInput {
 
 export type CheckInput = Readonly<Record<keyof Check, string>>;
 
-/** The stages, checks and ignored signals of a rollout, as the user edits them. The server validates them. */
+/** The stages, checks and options of a rollout, as the user edits them. The server validates them. */
 export interface RolloutPlan {
   readonly stages: readonly StageInput[];
   readonly checks: readonly CheckInput[];
   readonly ignore: readonly IgnorableSignal[];
+  readonly requireWork: boolean;
 }
 
 function toStageInput({ percent, seconds }: Stage): StageInput {
@@ -26,23 +27,30 @@ function toStageInput({ percent, seconds }: Stage): StageInput {
   return { percent: String(percent), duration: String(seconds / secondsPerUnit[unit]), unit };
 }
 
+interface PlanOptions {
+  readonly checks?: readonly Check[] | undefined;
+  readonly ignore?: readonly IgnorableSignal[] | undefined;
+  readonly requireWork?: boolean | undefined;
+}
+
 export const toPlan = (
   stages: readonly Stage[],
-  checks: readonly Check[] = [],
-  ignore: readonly IgnorableSignal[] = [],
+  { checks = [], ignore = [], requireWork = false }: PlanOptions = {},
 ): RolloutPlan => ({
   stages: stages.map(toStageInput),
   checks: checks.map(({ name, query, min, max }) => ({ name, query, min: String(min ?? ''), max: String(max ?? '') })),
   ignore,
+  requireWork,
 });
 
 interface PlanBody {
   readonly stages: Stage[];
   readonly checks: Check[];
   readonly ignore?: IgnorableSignal[];
+  readonly requireWork?: true;
 }
 
-export const fromPlan = ({ stages, checks, ignore }: RolloutPlan): PlanBody => ({
+export const fromPlan = ({ stages, checks, ignore, requireWork }: RolloutPlan): PlanBody => ({
   stages: stages.map(({ percent, duration, unit }) => ({
     percent: Number(percent),
     seconds: Math.round(Number(duration) * secondsPerUnit[unit]),
@@ -53,8 +61,9 @@ export const fromPlan = ({ stages, checks, ignore }: RolloutPlan): PlanBody => (
     ...(max !== '' && { max: Number(max) }),
     ...(min !== '' && { min: Number(min) }),
   })),
-  // Nodes before 0.6.0 reject the field, even if it is empty.
+  // Older nodes reject these fields, even if they are empty.
   ...(ignore.length > 0 && { ignore: [...ignore] }),
+  ...(requireWork && { requireWork }),
 });
 
 /** Finds only the inputs that JSON cannot carry: a bound that is not a number would be sent as no bound at all. */

@@ -165,7 +165,7 @@ export class ChangeRequestsController {
     description:
       'Replaces the items, schedule or title. This clears all approvals and reopens a rejected change request. ' +
       'Available to its authors, if they have the roles for all of its changes. A change request can be edited ' +
-      'at most 100 times.',
+      'at most 100 times. If `requireWork` is omitted, it keeps its value while there are stages.',
   })
   @WritesChangeRequest(...writeProblems, 'too-many-edits', 'risky-change')
   edit(

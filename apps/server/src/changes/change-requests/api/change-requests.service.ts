@@ -30,11 +30,17 @@ import { ChangeRequestPublisher } from '../publishing/change-request-publisher';
 import { ChangeRequestReader, type ChangeRequestResponse } from '../reading/change-request-reader';
 import { ChangeRequestRebaser } from '../publishing/change-request-rebaser';
 import { approveChangeRequest } from '../commands/approve-change-request.command';
-import { editChangeRequest, editChangeRequestV2, editChangeRequestV3 } from '../commands/edit-change-request.command';
+import {
+  editChangeRequest,
+  editChangeRequestV2,
+  editChangeRequestV3,
+  editChangeRequestV4,
+} from '../commands/edit-change-request.command';
 import {
   openChangeRequest,
   openChangeRequestV2,
   openChangeRequestV3,
+  openChangeRequestV4,
   type Reopening,
 } from '../commands/open-change-request.command';
 import { openRotation } from '../commands/open-rotation.command';
@@ -68,6 +74,7 @@ function ignoreRejection(error: unknown): void {
 
 /** Returns the oldest command versions that can carry the change request, because older nodes know only those. */
 function commandsFor(metadata: ChangeRequestMetadata & Reopening, items: readonly ChangeInput[]) {
+  if (metadata.requireWork) return { open: openChangeRequestV4, edit: editChangeRequestV4 };
   if (metadata.ignore) return { open: openChangeRequestV3, edit: editChangeRequestV3 };
   const hasOptions = Object.keys(optionsOf(metadata)).length > 0;
   const hasPatches = items.some(({ operation }) => operation === 'patch');
@@ -212,7 +219,13 @@ export class ChangeRequestsService {
     const changeRequest = requireChangeRequest(this.consensus.state, context, id);
     requireMayEdit(this.consensus.state, context, changeRequest);
     await this.#enforceEditLimit(id, context);
-    const metadata = parseMetadata(this.consensus.state, { source: changeRequest.source ?? undefined, ...dto });
+    // Older clients do not know `requireWork`, and must not turn it off by editing something else.
+    const requireWork = dto.requireWork ?? Boolean(dto.stages && changeRequest.requireWork);
+    const metadata = parseMetadata(this.consensus.state, {
+      source: changeRequest.source ?? undefined,
+      ...dto,
+      requireWork,
+    });
     if (!dto.items) return rejectField('/items', 'is required to edit a change request');
     const { items: previousItems } = await this.contents.read(changeRequest, context.deadline);
     const items = carryOverBaseVersions(this.consensus.state, previousItems, await parseChangeInputs(dto.items));

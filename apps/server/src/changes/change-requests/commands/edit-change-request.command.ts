@@ -2,7 +2,7 @@ import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
 import { anyUser } from '../../../access/users/users.permissions';
 import { recordEvent, requiredRolesOf, requireChangeRequest } from '../../../content/write-gate/change-request.rules';
-import { ignoringSignals } from '../../../content/write-gate/stages.rules';
+import { ignoringSignals, requiringWork } from '../../../content/write-gate/stages.rules';
 import { valueChanges } from '../../../content/write-gate/temporary-values.rules';
 import { requireNoRotation } from '../rules/rotation.rules';
 import {
@@ -38,3 +38,6 @@ export const editChangeRequestV2 = defineCommand({ ...editChangeRequest, version
 
 /** Like version 2, but the payload may have `ignore`. */
 export const editChangeRequestV3 = defineCommand({ ...editChangeRequestV2, version: 3, since: ignoringSignals.since });
+
+/** Like version 3, but the payload may have `requireWork`. */
+export const editChangeRequestV4 = defineCommand({ ...editChangeRequestV3, version: 4, since: requiringWork.since });

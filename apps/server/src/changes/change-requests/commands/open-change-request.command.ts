@@ -5,7 +5,7 @@ import { anyUser } from '../../../access/users/users.permissions';
 import { findSuperseded, requireReopenable } from '../rules/author-access.rules';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import { closeChangeRequest, recordEvent, requiredRolesOf } from '../../../content/write-gate/change-request.rules';
-import { ignoringSignals } from '../../../content/write-gate/stages.rules';
+import { ignoringSignals, requiringWork } from '../../../content/write-gate/stages.rules';
 import { valueChanges } from '../../../content/write-gate/temporary-values.rules';
 import { changeRequestAuditNote, resultOf, writeChangeRequest } from '../rules/write-change-request.rules';
 import type { ChangeRequestResult, ChangeRequestInput } from '../rules/write-change-request.rules';
@@ -51,6 +51,9 @@ export const openChangeRequestV2 = defineCommand<ChangeRequestInput & Reopening,
 
 /** Like version 2, but the payload may have `ignore`. */
 export const openChangeRequestV3 = defineCommand({ ...openChangeRequestV2, version: 3, since: ignoringSignals.since });
+
+/** Like version 3, but the payload may have `requireWork`. */
+export const openChangeRequestV4 = defineCommand({ ...openChangeRequestV3, version: 4, since: requiringWork.since });
 
 export function withdraw(
   state: WritableState,

@@ -9,6 +9,8 @@ import type { Rotation } from '../../../content/secrets/secret-protection.rules'
 import type { RequestOptions } from '../../../content/write-gate/change-intent.rules';
 import { optionsOf } from '../../../content/write-gate/change-intent.rules';
 import { uneditableRequestRow, recordEvent } from '../../../content/write-gate/change-request.rules';
+import { findIgnoredReadsRejection } from '../../../content/write-gate/safeguards.rules';
+import { requiringWork } from '../../../content/write-gate/stages.rules';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
 import { defineCommand } from '../../../storage/consensus/command';
@@ -57,7 +59,7 @@ export const openRotation = defineCommand<OpenRotation, ChangeRequestResult>({
       withdraw(state, earlier, 'A newer rotation by the same author replaces it.', context);
     enforceChangeRequestLimit(state, projectId);
     if (payload.stages) requireStageableConfigs(state, payload);
-    const stagesRejection = findStagesRejection(state, payload, name);
+    const stagesRejection = findStagesRejection(state, payload, name) ?? findIgnoredReadsRejection(state, payload);
     if (stagesRejection) throw stagesRejection;
 
     const rotation = JSON.stringify({ name, replacedVersion: current.version, keepPrevious } satisfies Rotation);
@@ -75,3 +77,6 @@ export const openRotation = defineCommand<OpenRotation, ChangeRequestResult>({
   audit: ({ requestId, projectId, name }) =>
     changeRequestAuditNote('open', requestId, { id: requestId, title: rotationTitle(name), projectId }),
 });
+
+/** Like version 1, but the payload may have `requireWork`. */
+export const openRotationV2 = defineCommand({ ...openRotation, version: 2, since: requiringWork.since });

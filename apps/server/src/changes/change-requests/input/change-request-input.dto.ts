@@ -18,7 +18,7 @@ import { BooleanStringProperty } from '../../../common/http/validation/boolean-s
 import type { BooleanString } from '../../../common/http/validation/boolean-string';
 import { PageQuery } from '../../../common/http/pagination/page';
 import { ExpectedConfigDto, PromoteDto } from '../../environments/promotions.dto';
-import { ChecksProperty, IgnoreProperty, StagesProperty } from './stages.dto';
+import { ChecksProperty, IgnoreProperty, RequireWorkProperty, StagesProperty } from './stages.dto';
 import { hashProperty, timestampProperty, changeRequestStates } from './change-request.dto';
 import type { PublicChangeRequestState } from './change-request.dto';
 import { ChangeIntentDto, ConfirmProperty } from '../../../content/write-gate/change-intent.dto';
@@ -162,6 +162,9 @@ export class CreateRequestDto extends RequestTimesDto {
 
   @IgnoreProperty()
   readonly ignore?: readonly unknown[];
+
+  @RequireWorkProperty()
+  readonly requireWork?: boolean;
 }
 
 export class EditRequestDto extends CreateRequestDto {}

@@ -11,7 +11,7 @@ import { configContentProperty, keyProperty, versionProperty } from '../../../co
 import { skippedProperty, unmergedProperty } from '../../environments/promotions.dto';
 import type { SkippedConfigDto, UnmergedTextDto } from '../../environments/promotions.dto';
 import type { IgnorableSignal } from '../../../content/write-gate/stages.rules';
-import { ignoreSchema, PrometheusCheckDto, StageDto } from './stages.dto';
+import { ignoreSchema, PrometheusCheckDto, requireWorkSchema, StageDto } from './stages.dto';
 import { AnyJson } from '../../../content/schemas/any-json';
 import { NamedSchemaDto, previousSchemaProperty, schemaProperty } from '../../../content/schemas/named-schema';
 import { requestEventTypes } from '../../../content/write-gate/tables/request-event.entity';
@@ -202,6 +202,9 @@ export class RequestDto {
 
   @ApiPropertyOptional(ignoreSchema)
   readonly ignore?: readonly IgnorableSignal[];
+
+  @ApiPropertyOptional(requireWorkSchema)
+  readonly requireWork?: boolean;
 
   @ApiPropertyOptional({
     type: RequestRolloutDto,

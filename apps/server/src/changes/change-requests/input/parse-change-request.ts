@@ -4,7 +4,7 @@ import { parseRfc3339 } from '../../../storage/audit/rfc3339';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { PromoteDto } from '../../environments/promotions.dto';
 import type { PromotionScope } from '../../environments/promotions.service';
-import { serializeChecks, serializeIgnore, serializeStages } from './stages.dto';
+import { parseRequireWork, serializeChecks, serializeIgnore, serializeStages } from './stages.dto';
 import { users } from '../../../access/users/users.table';
 import type { CreateRequestDto } from './change-request-input.dto';
 import { confirmationOf } from '../../../content/write-gate/change-intent';
@@ -42,13 +42,15 @@ export function parseMetadata(state: StateView, dto: CreateRequestDto): ChangeRe
 
 export function parseRolloutOptions(
   state: StateView,
-  dto: Pick<CreateRequestDto, 'stages' | 'checks' | 'ignore' | 'publishOnApproval'>,
+  dto: Pick<CreateRequestDto, 'stages' | 'checks' | 'ignore' | 'requireWork' | 'publishOnApproval'>,
 ): RequestOptions {
   const [stages, checks] = [serializeStages(dto.stages), serializeChecks(dto.checks)];
   if (checks && !stages) rejectField('/checks', 'requires stages');
   const ignore = serializeIgnore(state, dto.ignore);
   if (ignore && !stages) rejectField('/ignore', 'requires stages');
-  return optionsOf({ publishOnApproval: dto.publishOnApproval, stages, checks, ignore });
+  const requireWork = parseRequireWork(state, dto.requireWork);
+  if (requireWork && !stages) rejectField('/requireWork', 'requires stages');
+  return optionsOf({ publishOnApproval: dto.publishOnApproval, stages, checks, ignore, requireWork });
 }
 
 function parseTimestamp(dto: CreateRequestDto, name: 'publishAt' | 'until'): string | null {

@@ -5,7 +5,7 @@ import { CreateRequestDto } from './change-request-input.dto';
 
 export class CreateRotationDto extends IntersectionType(
   PickType(PutSecretDto, ['value']),
-  PickType(CreateRequestDto, ['note', 'stages', 'checks', 'ignore', 'publishOnApproval']),
+  PickType(CreateRequestDto, ['note', 'stages', 'checks', 'ignore', 'requireWork', 'publishOnApproval']),
 ) {
   @ApiPropertyOptional({ default: true, description: 'Keep the replaced value for seven days, to allow an undo.' })
   @IsOptional()

@@ -1,11 +1,11 @@
 import { applyDecorators } from '@nestjs/common';
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import type { ApiPropertyOptions } from '@nestjs/swagger';
-import { ArrayMaxSize, ArrayMinSize, IsArray, IsInt, IsNumber, IsOptional, Max, Min } from 'class-validator';
+import { ArrayMaxSize, ArrayMinSize, IsArray, IsBoolean, IsInt, IsNumber, IsOptional, Max, Min } from 'class-validator';
 import { IsName, nameSchema } from '../../../common/http/validation/is-name';
 import { reject } from '../../../common/problems/rejected';
 import type { StateView } from '../../../storage/consensus/state/state';
-import { ignorableSignals, ignoringSignals } from '../../../content/write-gate/stages.rules';
+import { ignorableSignals, ignoringSignals, requiringWork } from '../../../content/write-gate/stages.rules';
 import type { Check, Stage } from '../../../content/write-gate/stages.rules';
 import { IsNonEmptyStringUpTo } from '../../../common/http/validation/bounds';
 import { parseField, rejectField } from './body-fields';
@@ -95,6 +95,21 @@ export const ignoreSchema = {
 export const IgnoreProperty = () =>
   applyDecorators(ApiPropertyOptional(ignoreSchema), IsOptional(), IsArray({ message: 'must be a list of signals' }));
 
+export const requireWorkSchema = {
+  type: Boolean,
+  example: false,
+  description:
+    'Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in ' +
+    'each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.',
+} satisfies ApiPropertyOptions;
+
+export const RequireWorkProperty = () =>
+  applyDecorators(
+    ApiPropertyOptional(requireWorkSchema),
+    IsOptional(),
+    IsBoolean({ message: 'must be true or false' }),
+  );
+
 /** Validates the `stages` of a request body, and returns them as they are stored and hashed. */
 export function serializeStages(input: readonly unknown[] | null | undefined): string | null {
   if (!input) return null;
@@ -143,4 +158,14 @@ export function serializeIgnore(state: StateView, input: readonly unknown[] | nu
       retryAfterSeconds: 5,
     });
   return JSON.stringify(ignorableSignals.filter((signal) => input.includes(signal)));
+}
+
+export function parseRequireWork(state: StateView, input: boolean | null | undefined): boolean {
+  if (input && state.clusterVersion < requiringWork.since)
+    reject('cluster-upgrading', {
+      detail:
+        'Work can be required once every node runs release 0.8.0 or later. Finish the upgrade, or do not require it.',
+      retryAfterSeconds: 5,
+    });
+  return input ?? false;
 }

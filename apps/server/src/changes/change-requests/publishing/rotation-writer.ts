@@ -10,7 +10,7 @@ import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { validateAndPropose } from '../../../storage/consensus/validate-and-propose';
 import type { OpenRotation } from '../commands/open-rotation.command';
-import { findReplacedRotations, openRotation } from '../commands/open-rotation.command';
+import { findReplacedRotations, openRotation, openRotationV2 } from '../commands/open-rotation.command';
 import type { PublishRotation } from '../commands/publish-rotation.command';
 import { publishRotation } from '../commands/publish-rotation.command';
 import { parseRolloutOptions } from '../input/parse-change-request';
@@ -57,7 +57,8 @@ export class RotationWriter {
         this.secrets.requireNotRepeated(secret, { value: dto.value });
       return payload;
     };
-    const { result } = await validateAndPropose(this.consensus, openRotation, buildPayload, context);
+    const command = options.requireWork ? openRotationV2 : openRotation;
+    const { result } = await validateAndPropose(this.consensus, command, buildPayload, context);
     return result.id;
   }
 

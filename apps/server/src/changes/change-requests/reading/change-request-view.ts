@@ -69,6 +69,7 @@ function commonFields(
     reverts: changeRequest.reverts ?? null,
     ...(changeRequest.confirm && { confirm: true }),
     ...(stages && { stages, checks: checksOf(changeRequest), ignore: ignoreOf(changeRequest) }),
+    ...(changeRequest.requireWork && { requireWork: true }),
     ...(rollout && { rollout: { state: publicStateOf(rollout), reason: rollout.reason } }),
   };
   return { id, title, hash, projectIds, ...people, publishAt, until, timeZone, ...options, emergency, ...creation };

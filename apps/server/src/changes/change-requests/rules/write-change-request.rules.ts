@@ -11,6 +11,7 @@ import { checkProjectRole } from '../../../access/projects/projects.permissions'
 import type { RoleName } from '../../../access/roles/role.entity';
 import { includesRole } from '../../../access/roles/role.rules';
 import { removeRollout } from '../../../content/write-gate/rollout.rules';
+import { findIgnoredReadsRejection } from '../../../content/write-gate/safeguards.rules';
 import { templatesField } from '../../../content/secret-values/secret.rules';
 import { changeRequestItems } from './change-request-items.table';
 import { optionsOf } from '../../../content/write-gate/change-intent.rules';
@@ -141,6 +142,8 @@ function requireValidChange(state: StateView, input: RequestedChange, context: A
   if (until !== null && until <= (publishAt ?? context.at))
     reject('validation-failed', `/until: must be after ${publishAt === null ? 'now' : 'publishAt'}.`);
   if (stages) requireStageable(items);
+  const rejection = items[0] && findIgnoredReadsRejection(state, { ...input, projectId: items[0].projectId });
+  if (rejection) throw rejection;
   // A running rollout may be over by the time of publishing, so `isUrgent` is set just to skip the check for one.
   requireSafeguards(state, { ...optionsOf(input), items, isUndo: Boolean(reverts), isUrgent: true }, context);
 }

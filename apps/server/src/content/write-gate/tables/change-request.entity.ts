@@ -111,6 +111,9 @@ export class ChangeRequestEntity {
   @Column({ type: 'text', nullable: true, comment: 'JSON list of the signals that the rollout ignores.' })
   readonly ignore?: string | null;
 
+  @Column({ name: 'require_work', type: 'boolean', nullable: true, comment: 'Whether each stage needs measured work.' })
+  readonly requireWork?: boolean | null;
+
   /** Approvals given below cluster version 4 have no entry. */
   @Column({
     name: 'approval_scopes',

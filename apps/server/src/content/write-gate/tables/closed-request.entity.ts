@@ -73,6 +73,9 @@ export class ClosedRequestEntity {
   @Column({ type: 'text', nullable: true, comment: 'JSON list of the signals that the rollout ignores.' })
   readonly ignore?: string | null;
 
+  @Column({ name: 'require_work', type: 'boolean', nullable: true, comment: 'Whether each stage needs measured work.' })
+  readonly requireWork?: boolean | null;
+
   @Column({
     type: 'text',
     nullable: true,

@@ -32,6 +32,9 @@ export abstract class RolloutColumns {
   @Column({ type: 'text', nullable: true, comment: 'JSON list of the signals that the rollout ignores.' })
   readonly ignore?: string | null;
 
+  @Column({ name: 'require_work', type: 'boolean', nullable: true, comment: 'Whether each stage needs measured work.' })
+  readonly requireWork?: boolean | null;
+
   @Column({ type: 'integer', comment: 'The current stage, starting at 1.' })
   readonly stage: number;
 
@@ -156,6 +159,9 @@ export class SafeguardsEntity {
 
   @Column({ name: 'size_guard', type: 'boolean' })
   readonly sizeGuard: boolean;
+
+  @Column({ name: 'require_work', type: 'boolean', nullable: true, comment: 'Whether each stage needs measured work.' })
+  readonly requireWork?: boolean | null;
 
   @Column({ ...safeInteger, name: 'mod_index' })
   readonly modIndex: number;

@@ -42,11 +42,15 @@ export class EvidenceReader {
     const progress = progressOf(rollout);
     const isHalted = rollout.state === 'halted';
     const wasHarmSeen = rows.some(isHarmed) || progress.apps.some(hasFailedHolder);
+    const isFinal = stored !== undefined || !this.#isWatched(rollout);
     const canAssess = isActive(rollout) || rows.length > 0;
     return {
       evidence: rows.map((row) => toDto(row, withSeries)),
       assessments: canAssess ? assessApps(progress.apps, rows, { isHalted }) : [],
-      recovery: isHalted && recovery ? { ...recovery, message: describeRecovery(recovery, wasHarmSeen) } : null,
+      recovery:
+        isHalted && recovery
+          ? { ...recovery, final: isFinal, message: describeRecovery(recovery, { wasHarmSeen, isFinal }) }
+          : null,
       spared: isHalted ? countSpared(progress) : null,
     };
   }
@@ -65,12 +69,15 @@ export class EvidenceReader {
 
   async #askLeader(rollout: Rollout): Promise<EvidenceSummary> {
     const { rows, recovery } = await this.recorder.summaryOf(rollout);
-    const { state, now } = this.consensus;
-    const current = state.of(rollouts).get(rollout.requestId);
     // Right after a halt, the leader has not begun to watch the former holders. Report the initial state, `watching`.
-    const isRecentlyHalted = current !== undefined && isInRecoveryWindow(state, current, now);
-    const initialRecovery = isRecentlyHalted ? newWatch.recovery : null;
+    const initialRecovery = this.#isWatched(rollout) ? newWatch.recovery : null;
     return { rows, recovery: recovery ?? initialRecovery };
+  }
+
+  #isWatched({ requestId }: Rollout): boolean {
+    const { state, now } = this.consensus;
+    const current = state.of(rollouts).get(requestId);
+    return current !== undefined && isInRecoveryWindow(state, current, now);
   }
 }
 

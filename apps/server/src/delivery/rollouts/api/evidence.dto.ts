@@ -114,6 +114,18 @@ export class RecoveryDto {
   @ApiProperty({ ...namesSchema, description: 'Up to 50 former holders that are not connected.' })
   readonly gone: readonly string[];
 
+  @ApiPropertyOptional({
+    ...namesSchema,
+    description: 'Up to 50 former holders that read the change at startup, and use it until they are restarted.',
+  })
+  readonly needRestart?: readonly string[];
+
+  @ApiPropertyOptional({
+    example: false,
+    description: 'Whether the watch has ended. If so, the other fields describe its end, and not the present.',
+  })
+  readonly final?: boolean;
+
   @ApiProperty({ example: 'Recovered within 5 s.' })
   readonly message: string;
 }

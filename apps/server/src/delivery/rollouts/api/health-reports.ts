@@ -80,6 +80,8 @@ export class HealthReports {
       role,
       status,
       isUsed: used,
+      // After a halt, clients list every pending config.
+      unreadKeys: dto.unreadKeys ? keysOf(rollout).filter((key) => dto.unreadKeys?.includes(key)) : undefined,
       reason: status === 'rejected' ? this.texts.sanitizeReasonImmediately(dto.reason ?? '', rollout.projectId) : null,
       at,
       healthySince: at - healthyMs,

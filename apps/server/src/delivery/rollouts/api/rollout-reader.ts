@@ -27,7 +27,7 @@ import { RolloutSurvey } from '../conductor/rollout-survey';
 import { EvidenceReader } from './evidence-reader';
 import { instanceStates } from './rollouts.dto';
 import type { InstanceState, ListRolloutsQuery, RolloutAppDto, RolloutDto, RolloutSummaryDto } from './rollouts.dto';
-import { describeUntried } from '../rule/untried.rules';
+import { describeUntested, describeUntried } from '../rule/untried.rules';
 import { judge } from '../rule/verdict.rules';
 
 type Details = Pick<
@@ -137,6 +137,7 @@ export class RolloutReader {
       ...details,
       ...evidence,
       untried: rollout.state === 'finished' ? describeUntried(appsOf(rollout)) : [],
+      untested: rollout.state === 'finished' ? describeUntested(appsOf(rollout), rollout) : null,
       earlierReason:
         eventRows.find((event) => event.type === 'halted' && Number(event.attempt) < attempt)?.reason ?? null,
       events,
@@ -156,6 +157,7 @@ export class RolloutReader {
       stage,
       stages: stagesOf(rollout) ?? [],
       ignore: ignoreOf(rollout),
+      requireWork: rollout.requireWork ?? false,
       stageStartedAt,
       stageEndsAt: new Date(stageEndOf(rollout)).toISOString(),
       reason,

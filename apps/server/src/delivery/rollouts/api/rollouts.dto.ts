@@ -13,6 +13,8 @@ import {
   IgnoreProperty,
   ignoreSchema,
   PrometheusCheckDto,
+  RequireWorkProperty,
+  requireWorkSchema,
   StageDto,
   StagesProperty,
 } from '../../../changes/change-requests/input/stages.dto';
@@ -62,6 +64,9 @@ export class PreviewRolloutDto extends PickType(StartRolloutDto, ['unstaged']) {
 
   @IgnoreProperty()
   readonly ignore?: readonly unknown[];
+
+  @RequireWorkProperty()
+  readonly requireWork?: boolean;
 }
 
 export class RolloutWarningDto {
@@ -143,6 +148,9 @@ export class RolloutSummaryDto {
 
   @ApiPropertyOptional(ignoreSchema)
   readonly ignore?: readonly IgnorableSignal[];
+
+  @ApiPropertyOptional(requireWorkSchema)
+  readonly requireWork?: boolean;
 
   @ApiProperty(time)
   readonly stageStartedAt: string;
@@ -301,7 +309,7 @@ export class RolloutDto extends RolloutSummaryDto {
   @ApiProperty({
     ...optionalText,
     description:
-      'The kind of `waitingFor`, such as `time`, `pause`, `no-reader` or `gap` (reports may be missing). ' +
+      'The kind of `waitingFor`, such as `time`, `pause`, `no-reader`, `restart`, `no-work` or `gap` (reports may be missing). ' +
       '`finding` and `no-holder` mean that the change is under suspicion.',
   })
   readonly waitingCause: string | null;
@@ -338,6 +346,13 @@ export class RolloutDto extends RolloutSummaryDto {
     description: 'What the rollout has not shown to be safe. Empty unless it has finished.',
   })
   readonly untried: readonly UntriedDto[];
+
+  @ApiPropertyOptional({
+    ...optionalText,
+    description:
+      'Why a finished rollout has published its change untested. Null if it was tested, or has not finished.',
+  })
+  readonly untested?: string | null;
 
   @ApiProperty({ type: [RolloutAppDto] })
   readonly apps: readonly RolloutAppDto[];

@@ -7,8 +7,18 @@ import {
   requirePublishableRotation,
   requireStageableConfigs,
 } from '../../../changes/change-requests/rules/rotation.rules';
-import { serializeChecks, serializeIgnore, serializeStages } from '../../../changes/change-requests/input/stages.dto';
-import { allowsStages, safeguardsOf, stagesRequiredError } from '../../../content/write-gate/safeguards.rules';
+import {
+  parseRequireWork,
+  serializeChecks,
+  serializeIgnore,
+  serializeStages,
+} from '../../../changes/change-requests/input/stages.dto';
+import {
+  allowsStages,
+  findIgnoredReadsRejection,
+  safeguardsOf,
+  stagesRequiredError,
+} from '../../../content/write-gate/safeguards.rules';
 import { defaultStages, stagesOf } from '../../../content/write-gate/stages.rules';
 import { enforceIntentLimits } from '../../../content/write-gate/change-intent';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
@@ -93,6 +103,9 @@ export class RolloutsService implements OnModuleInit {
     const stages = serializeStages(dto.stages) ?? safeguards?.stages ?? JSON.stringify(defaultStages);
     if (safeguards && !allowsStages(safeguards, stages)) throw stagesRequiredError(safeguards);
     const ignore = serializeIgnore(this.consensus.state, dto.ignore);
+    const requireWork = parseRequireWork(this.consensus.state, dto.requireWork);
+    const rejection = findIgnoredReadsRejection(this.consensus.state, { projectId, ignore, requireWork });
+    if (rejection) throw rejection;
     const changeRequest = { id: randomUUID(), projectId, stages, checks: serializeChecks(dto.checks), ignore };
     const planned = { projectId, keys, stages: stagesOf(changeRequest) ?? [] };
     if (keys.length === 0) return { stages: planned.stages, warnings: [] };

@@ -11,13 +11,14 @@ import type { RequestContext } from '../../../common/http/request-context';
 import { AllowApiTokens, Executes, Requires } from '../../../storage/consensus/access.decorators';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { projectRole } from '../../../access/roles/roles.permissions';
-import { setSafeguards } from '../commands/set-safeguards.command';
+import { setSafeguards, setSafeguardsV2 } from '../commands/set-safeguards.command';
 import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
-import { safeguardsOf } from '../../../content/write-gate/safeguards.rules';
+import { findIgnoredReadsRejection, safeguardsOf } from '../../../content/write-gate/safeguards.rules';
 import type { Safeguards } from '../../../content/write-gate/safeguards.rules';
 import {
   PrometheusCheckDto,
   ChecksProperty,
+  parseRequireWork,
   serializeChecks,
   serializeStages,
   StageDto,
@@ -28,6 +29,7 @@ import { checksOf, defaultStages, stagesOf } from '../../../content/write-gate/s
 const descriptions = {
   stages: 'If set, updates need a rollout that is at least as cautious. Undo within the window and emergencies do not.',
   checks: 'The checks that every rollout of the project runs, in addition to its own.',
+  requireWork: 'Whether every rollout of the project runs with `requireWork`.',
   sizeGuard:
     'Rejects a change without `confirm` if a list, object or text of ten or more entries or lines loses over half of them or doubles.',
 };
@@ -43,6 +45,11 @@ export class SetSafeguardsDto {
   @IsOptional()
   @IsBoolean()
   readonly sizeGuard?: boolean;
+
+  @ApiPropertyOptional({ example: false, description: `${descriptions.requireWork} If omitted, it keeps its value.` })
+  @IsOptional()
+  @IsBoolean()
+  readonly requireWork?: boolean;
 }
 
 export class SafeguardsDto {
@@ -54,6 +61,9 @@ export class SafeguardsDto {
 
   @ApiProperty({ example: false, description: descriptions.sizeGuard })
   readonly sizeGuard: boolean;
+
+  @ApiPropertyOptional({ example: false, description: descriptions.requireWork })
+  readonly requireWork?: boolean;
 
   @ApiProperty({
     type: [StageDto],
@@ -109,7 +119,7 @@ export class SafeguardsController {
     operationId: 'setSafeguards',
     summary: 'Replace the safeguards of a project',
     description:
-      'Omitted fields are turned off. Project admins can add or tighten safeguards. Only system administrators can ' +
+      'Omitted fields are turned off, except `requireWork`. Project admins can add or tighten safeguards. Only system administrators can ' +
       'weaken them. Each environment has its own.',
   })
   @Writes(UpdatedSafeguardsDto, { problems: ['project-not-found', 'cluster-upgrading'] })
@@ -118,14 +128,21 @@ export class SafeguardsController {
     @Body() dto: SetSafeguardsDto,
     @Ctx() context: RequestContext,
   ): Promise<UpdatedSafeguardsDto> {
+    const { state } = this.consensus;
+    const wasWorkRequired = safeguardsOf(state, projectId)?.requireWork ?? false;
+    // Older clients do not know the field, and must not turn it off by changing something else.
+    const requireWork = parseRequireWork(state, dto.requireWork ?? wasWorkRequired);
+    const isAboutWork = requireWork || wasWorkRequired;
+    const command = isAboutWork ? setSafeguardsV2 : setSafeguards;
     const payload = {
       projectId,
       stages: serializeStages(dto.stages),
       checks: serializeChecks(dto.checks),
       sizeGuard: dto.sizeGuard ?? false,
+      ...(isAboutWork && { requireWork }),
     };
-    precheckAccess(this.consensus, setSafeguards, payload, context);
-    await this.consensus.execute(setSafeguards, payload, context);
+    precheckAccess(this.consensus, command, payload, context);
+    await this.consensus.execute(command, payload, context);
     const blockedSchedules = await this.#findBlockedSchedules(projectId, context);
     return { ...this.#toDto(projectId, context, payload), blockedSchedules };
   }
@@ -136,6 +153,7 @@ export class SafeguardsController {
       stages,
       checks: checksOf(safeguards),
       sizeGuard: safeguards.sizeGuard ?? false,
+      requireWork: safeguards.requireWork ?? false,
       defaultStages: stages ?? defaultStages,
       canMakeEmergency: mayMakeEmergency(this.consensus.state, projectId, context),
     };
@@ -145,16 +163,17 @@ export class SafeguardsController {
   async #findBlockedSchedules(projectId: string, context: RequestContext): Promise<readonly BlockedScheduleDto[]> {
     const { state } = this.consensus;
     const safeguards = safeguardsOf(state, projectId);
-    if (!safeguards?.stages && !safeguards?.sizeGuard) return [];
+    if (!safeguards?.stages && !safeguards?.sizeGuard && !safeguards?.requireWork) return [];
     const scheduled = [...changeRequestsOf(state, projectId)].filter(
       (request) => request.state === 'open' && request.publishAt !== null && !activeRolloutOf(state, request.id),
     );
     const blocked: BlockedScheduleDto[] = [];
-    for (const { id, title } of scheduled) {
+    for (const request of scheduled) {
+      const { id, title } = request;
       const { items } = await this.reader.get(id, context);
       const errors = items.flatMap((item) => (item.projectId === projectId ? item.errors : []));
-      if (errors.some(({ keyword }) => keyword === 'stages-required' || keyword === 'suspicious-change'))
-        blocked.push({ id, title });
+      const isRejected = errors.some(({ keyword }) => keyword === 'stages-required' || keyword === 'suspicious-change');
+      if (isRejected || findIgnoredReadsRejection(state, request)) blocked.push({ id, title });
     }
     return blocked;
   }

@@ -5,23 +5,35 @@ import { requireActor } from '../../../access/users/users.permissions';
 import { safeguards } from '../../../content/write-gate/tables/rollouts.table';
 import { isWeaker, safeguardsOf } from '../../../content/write-gate/safeguards.rules';
 import type { Safeguards } from '../../../content/write-gate/safeguards.rules';
-import { checksOf, formatStages, stagedRollouts, stagesOf } from '../../../content/write-gate/stages.rules';
+import {
+  checksOf,
+  formatStages,
+  requiringWork,
+  stagedRollouts,
+  stagesOf,
+} from '../../../content/write-gate/stages.rules';
 
 export interface SetSafeguards extends Safeguards {
   readonly projectId: string;
 }
 
-/** Project admins can add or tighten safeguards. Weakening them requires a system administrator. */
+/**
+ * Project admins can add or tighten safeguards. Weakening them requires a system administrator. The payload of this
+ * version has no `requireWork`, which keeps its value.
+ */
 export const setSafeguards = defineCommand<SetSafeguards, null>({
   type: 'safeguards.set',
   version: 1,
   ...stagedRollouts,
   requires: projectRole('admin'),
-  apply(state, { projectId, stages, checks, sizeGuard }, context) {
-    const [current, requested] = [safeguardsOf(state, projectId), { stages, checks, sizeGuard }];
+  apply(state, { projectId, stages, checks, sizeGuard, ...payload }, context) {
+    const current = safeguardsOf(state, projectId);
+    const requireWork = payload.requireWork ?? current?.requireWork;
+    const requested = { stages, checks, sizeGuard, ...(requireWork && { requireWork }) };
     if (current && isWeaker(current, requested) && !requireActor(state, context).isAdmin)
       reject('forbidden', 'Only a system administrator can weaken safeguards.');
-    if (stages || checks || sizeGuard) state.of(safeguards).put({ projectId, ...requested, modIndex: context.index });
+    if (stages || checks || sizeGuard || requireWork)
+      state.of(safeguards).put({ projectId, ...requested, modIndex: context.index });
     else if (current) state.of(safeguards).delete(projectId);
     return null;
   },
@@ -29,4 +41,15 @@ export const setSafeguards = defineCommand<SetSafeguards, null>({
     subject: { type: 'project', id: projectId, projectId },
     summary: `set safeguards: stages ${formatStages(stagesOf(lists) ?? []) || 'optional'}, ${checksOf(lists).length} checks, size guard ${sizeGuard ? 'on' : 'off'}`,
   }),
+});
+
+/** Like version 1, but the payload has `requireWork`. */
+export const setSafeguardsV2 = defineCommand<SetSafeguards, null>({
+  ...setSafeguards,
+  version: 2,
+  ...requiringWork,
+  audit(payload, result) {
+    const record = setSafeguards.audit(payload, result);
+    return { ...record, summary: `${record.summary}, work ${payload.requireWork ? 'required' : 'optional'}` };
+  },
 });

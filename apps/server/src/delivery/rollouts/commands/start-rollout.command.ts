@@ -21,7 +21,7 @@ import {
   saveRollout,
 } from '../../../content/write-gate/rollout.rules';
 import { candidates, rollouts } from '../../../content/write-gate/tables/rollouts.table';
-import { safeguardsOf } from '../../../content/write-gate/safeguards.rules';
+import { findIgnoredReadsRejection, requiresWork, safeguardsOf } from '../../../content/write-gate/safeguards.rules';
 import { checksOf, stagedRollouts } from '../../../content/write-gate/stages.rules';
 import type { Check } from '../../../content/write-gate/stages.rules';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
@@ -92,14 +92,17 @@ export const startRollout = defineCommand<StartRollout, RolloutResult>({
 /** Returns the stages of the change request, as JSON text. */
 export function requireStartable(
   state: StateView,
-  { id: requestId, stages }: ChangeRequestEntity,
+  changeRequest: ChangeRequestEntity,
   { isDue }: { readonly isDue: boolean },
 ): string {
+  const { id: requestId, stages } = changeRequest;
   if (!stages) return reject('request-not-ready', 'It has no stages. Publish it, or edit it to add stages.');
   if (activeRolloutOf(state, requestId)) reject('rollout-not-ready', 'Its rollout is in progress already.');
   // The approver's node and the leader both start a due rollout, and the slower one must not undo a halt.
   if (isDue && state.of(rollouts).get(requestId))
     reject('rollout-not-ready', 'Its rollout was halted. Only a user can start it again.');
+  const rejection = findIgnoredReadsRejection(state, changeRequest);
+  if (rejection) throw rejection;
   return stages;
 }
 
@@ -132,6 +135,7 @@ export function recordStart(
     stages,
     checks: checks.length === 0 ? null : JSON.stringify(checks),
     ...(ignore && { ignore }),
+    ...(requiresWork(state, changeRequest) && { requireWork: true }),
     stage: 1,
     apps: JSON.stringify(apps),
     reason: null,

@@ -215,5 +215,5 @@ function isWorthStoring({ rows, recovery }: EvidenceSummary): boolean {
   if (rows.length > 0) return true;
   if (recovery === null) return false;
   // Even an unconfirmed recovery is useful if it names instances that never came back.
-  return recovery.state !== 'unknown' || recovery.gone.length > 0;
+  return recovery.state !== 'unknown' || recovery.gone.length > 0 || recovery.needRestart !== undefined;
 }

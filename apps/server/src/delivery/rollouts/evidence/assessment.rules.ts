@@ -32,6 +32,9 @@ const notMeasured =
   'It sends no counts, so failed requests cannot halt the rollout. ' +
   'Start its agent with --metrics URL, or use a current Node SDK with signals on.';
 
+const noWorkCounted =
+  'No request or job has been counted. If it handles some, check that they pass through the middleware.';
+
 /** `size` is the number of instances that can take part, and `picked` lists those that were chosen as holders. */
 const takesPart = ({ size = 0, picked }: AppProgress): boolean => size + picked.length > 0;
 
@@ -68,10 +71,11 @@ function listLostHolders({ picked }: AppProgress, isHalted: boolean): readonly s
   return instancesOf(isHalted ? failed : failed.filter(({ isReplaced }) => !isReplaced));
 }
 
-function explainMissingEvidence({ picked, sendsCounts, isRead }: AppProgress): Conclusion | undefined {
+function explainMissingEvidence({ picked, sendsCounts, isRead, pendingHolders }: AppProgress): Conclusion | undefined {
   if (picked.length === 0) return { code: 'pending', message: 'The change has not reached this app.' };
   // The first report of a holder sets `sendsCounts` to true or false.
   if (sendsCounts === undefined) return { code: 'pending', message: 'No instance with the change has reported.' };
+  if (pendingHolders) return { code: 'unread', message: `Waiting for a restart: ${listNames(pendingHolders)}.` };
   if (!isRead)
     return { code: 'unread', message: 'No instance has read the change, so its work says nothing about it.' };
   if (!sendsCounts) return { code: 'not-measured', message: notMeasured };
@@ -80,6 +84,8 @@ function explainMissingEvidence({ picked, sendsCounts, isRead }: AppProgress): C
 
 /** Decides whether an app without failures has done enough work to call the change safe. */
 function assessCounts(app: AppProgress, row: Row | undefined): Conclusion {
+  const hasCountedWork = row ? isResponsesOrOutcomes(row.signal) : app.hasWorked !== false;
+  if (!hasCountedWork) return { code: 'not-measured', message: noWorkCounted };
   if (!row) return { code: 'pending', message: 'There are no counts for this app.' };
   // The row has this flag while the rollout runs, and the app once it has finished.
   const isIdle = row.hasStoppedWorking || app.hasStoppedWorking;
@@ -90,7 +96,8 @@ function assessCounts(app: AppProgress, row: Row | undefined): Conclusion {
       code: 'few-responses',
       message: 'Its main signal is ignored, so its counts cannot show that the change is safe.',
     };
-  const hasEnoughWork = isResponsesOrOutcomes(row.signal) && row.with.all >= minCounts.responses;
+  // The row also counts refusals, and the work of holders that use only a part of the change.
+  const hasEnoughWork = row.with.all >= minCounts.responses && app.hasWorked !== false;
   if (hasEnoughWork) return { code: 'good', message: describeRow(row) };
   return { code: 'few-responses', message: 'Too few responses or outcomes with the change to call it safe.' };
 }

@@ -5,6 +5,7 @@ import type { AppProgress, Progress } from '../rule/progress.rules';
 import { assessApps } from './assessment.rules';
 import { openRecording, recordRecovery, recordStep, withLastSamplesOnly } from './recording.rules';
 import type { Recording } from './recording.rules';
+import { describeRecovery } from './recovery.rules';
 import { finalize, serializeSummary, summarize } from './summary.rules';
 import type { EvidenceSummary } from './summary.rules';
 import { findWarnings } from './warnings.rules';
@@ -60,6 +61,11 @@ function aProcess(instance: string, role: Role, since: Counters, before = respon
   };
 }
 
+const toPending = ({ report, ...process }: ObservedProcess): ObservedProcess => ({
+  ...process,
+  report: report && { ...report, isUsed: false, unreadKeys: ['web'] },
+});
+
 type Survey = readonly ObservedProcess[];
 
 /** Surveys are five seconds apart. */
@@ -94,6 +100,14 @@ describe('the totals', () => {
     expect(summarize(record(surveys, rollout, handedOver)).rows).toMatchObject([
       { with: { all: 37, bad: 1 }, without: { all: 20, bad: 2 }, before: { all: 2_000, bad: 0 } },
     ]);
+  });
+
+  it('count the work of a pending holder as without the change, until it reads the change', () => {
+    const surveys = [
+      [toPending(aProcess('a', 'holder', responses(300, 0)))],
+      [aProcess('a', 'holder', responses(310, 0))],
+    ];
+    expect(summarize(record(surveys)).rows).toMatchObject([{ with: { all: 10 }, without: { all: 300 } }]);
   });
 
   it('estimate the work of a 0.5.0 client from its recent rate', () => {
@@ -140,6 +154,8 @@ describe('the assessment of an app', () => {
     ['failing-anyway', 'an outage that began during the rollout', [300, 300, 0], {}],
     ['failing-anyway', 'an outage that began before it', [300, 300, 300], {}],
     ['unread', 'good work without a read', [0, 0, 0], { isRead: false }],
+    ['unread', 'good work beside a pending holder', [0, 0, 0], { pendingHolders: ['b'] }],
+    ['few-responses', 'responses that are all refusals', [0, 0, 0], { hasWorked: false }],
     ['not-measured', 'holders without counts', [0, 0, 0], { sendsCounts: false }],
     ['lost', 'good work before a crash', [0, 0, 0], { picked: [{ instance: 'a', pickedAt: 0, lostAt: 1 }] }],
   ] as const)('is %s for %s', (code, _case, [withChange, without, before], fields) => {
@@ -159,6 +175,15 @@ describe('the assessment of an app', () => {
     const surveys = Array.from({ length: 1 + reports }, () => [aProcess('a', 'holder', responses(300, 0))]);
     expect(assessApps(apps, record(surveys, { ...rollout, apps }).rows)).toMatchObject([{ code }]);
   });
+
+  it.each([{}, { stalls: { all: 300, bad: 0 } }])(
+    'is not-measured for a middleware without requests, beside %j',
+    (others) => {
+      const counters = { seconds: 300, counts: { responses: { all: 0, bad: 0 }, ...others } };
+      const { rows } = record([[aProcess('a', 'holder', counters, counters)]]);
+      expect(assessApps([{ ...web, hasWorked: false }], rows)).toMatchObject([{ code: 'not-measured' }]);
+    },
+  );
 
   it('is not good for a quiet service', () => {
     const { rows } = record([[aProcess('a', 'holder', responses(30, 0))]]);
@@ -194,6 +219,19 @@ describe('the recovery', () => {
     ['a missing instance', [[aProcess('b', 'control', responses(99, 0))]], { state: 'unknown', gone: ['web/a'] }],
   ])('reports %s', (_case, surveys, expected) => {
     expect(recover(surveys).recovery).toMatchObject(expected);
+  });
+
+  it('names a pending instance, unless it had started long before the pick', () => {
+    const pending = former(20, 0).map(toPending);
+    expect(recover([pending]).recovery).toMatchObject({ state: 'unknown', needRestart: ['web/a'] });
+    const older = pending.map((process) => ({ ...process, startedAt: -60_000 }));
+    expect(recover([older]).recovery).toEqual({ state: 'recovered', seconds: 5, failing: [], gone: [] });
+  });
+
+  it('says that an instance is still failing only while reports arrive', () => {
+    const recovery = { state: 'failing', seconds: null, failing: ['web/a'], gone: [] } as const;
+    expect(describeRecovery(recovery, { wasHarmSeen: true, isFinal: false })).toMatch(/^Still failing: web\/a/);
+    expect(describeRecovery(recovery, { wasHarmSeen: true, isFinal: true })).toMatch(/^When the watch ended/);
   });
 
   it('needs more good work after a partial failure', () => {

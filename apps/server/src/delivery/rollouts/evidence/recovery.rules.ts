@@ -2,9 +2,10 @@
 // jobs. An instance that is merely connected, or gets no traffic, has not shown anything.
 import { listNames } from '../../../common/problems/list-names';
 import { noCounters } from '../../instances/counters.rules';
-import { groupBy, isSilent, keyOf, nameOf, processKeyOf } from '../rule/evidence.rules';
+import { groupBy, isPending, isSilent, keyOf, nameOf, processKeyOf } from '../rule/evidence.rules';
 import type { Evidence, ObservedProcess } from '../rule/evidence.rules';
 import type { AppProgress, PickedInstance, Progress } from '../rule/progress.rules';
+import { startupMs } from '../rule/restarts.rules';
 import type { Work } from '../rule/signals.rules';
 import type { Row } from './findings.rules';
 import { extendStreak, newStreak } from './streak.rules';
@@ -21,6 +22,8 @@ export interface Recovery {
   readonly seconds: number | null;
   readonly failing: readonly string[];
   readonly gone: readonly string[];
+  /** The instances that read the candidate at startup, and still use it. Releases before 0.8.0 did not store this. */
+  readonly needRestart?: readonly string[];
 }
 
 /**
@@ -62,6 +65,7 @@ export const hasRejectedOrCrashed = ({ hasRejected, lostAt }: PickedInstance): b
 interface FormerHolder {
   readonly app: AppProgress;
   readonly name: string;
+  readonly pickedAt: number;
   readonly processes: readonly ObservedProcess[];
 }
 
@@ -79,8 +83,17 @@ export function watchRecovery(watch: RecoveryWatch, rollout: Progress, observati
   const recoveryTimes = holders
     .flatMap(({ processes }) => processes)
     .map((process) => streakOf(streaks, process).firstGoodAt ?? observations.now);
-  return { streaks, recovery: toRecovery(results, Math.max(...recoveryTimes) - haltedAt) };
+  const recovery = toRecovery(results, Math.max(...recoveryTimes) - haltedAt);
+  const needRestart = holders.filter(keepsCandidate).map(({ name }) => name);
+  return {
+    streaks,
+    recovery: { ...recovery, ...(needRestart.length > 0 && { needRestart: needRestart.slice(0, maxNames) }) },
+  };
 }
+
+/** A process that had finished starting before the pick never read the candidate. It waits for an earlier change. */
+const keepsCandidate = ({ processes, pickedAt }: FormerHolder): boolean =>
+  processes.some((process) => isPending(process) && process.startedAt + startupMs > pickedAt);
 
 /** An app that never read the change has nothing to recover from. A holder can crash before it reports a read, though. */
 function mayBeAffected({ isRead, picked: holders }: AppProgress): boolean {
@@ -93,10 +106,10 @@ function formerHoldersOf(
   app: AppProgress,
   processesByInstance: ReadonlyMap<string, readonly ObservedProcess[]>,
 ): readonly FormerHolder[] {
-  const all = app.picked.map(({ instance, leftAt, isReplaced }) => {
+  const all = app.picked.map(({ instance, pickedAt, leftAt, isReplaced }) => {
     const id = { app: app.app, instance };
     const isRetired = leftAt !== undefined || isReplaced === true;
-    return { app, name: nameOf(id), processes: processesByInstance.get(keyOf(id)) ?? [], isRetired };
+    return { app, name: nameOf(id), pickedAt, processes: processesByInstance.get(keyOf(id)) ?? [], isRetired };
   });
   const remaining = all.filter(({ processes, isRetired }) => processes.length > 0 || !isRetired);
   // If all have left, the change may have made them exit, so they are reported as gone.
@@ -123,14 +136,15 @@ function extendStreaks(
 }
 
 /** An instance can have several processes, and the worst one decides. */
-function classifyInstance({ processes }: FormerHolder, streaks: Streaks, { now, gap }: Observations): InstanceResult {
+function classifyInstance(holder: FormerHolder, streaks: Streaks, { now, gap }: Observations): InstanceResult {
+  const { processes } = holder;
   const mayMissReports = gap !== null;
   if (processes.length === 0) return mayMissReports ? 'unproven' : 'gone';
   const results = processes.map((process) =>
     isSilent(process, now) ? 'failing' : resultOf(streakOf(streaks, process)),
   );
   if (results.includes('failing')) return 'failing';
-  return results.includes('unproven') ? 'unproven' : 'recovered';
+  return results.includes('unproven') || keepsCandidate(holder) ? 'unproven' : 'recovered';
 }
 
 function resultOf({ isProven, failedReports }: Streak): InstanceResult {
@@ -156,20 +170,35 @@ export const endRecovery = (recovery: Recovery): Recovery =>
 /** Spring merges new values into its old ones, so a map entry that the change added survives the halt. */
 const restartAdvice = 'Restart any that read the value only at startup, or that keep removed map entries (Spring).';
 
-/** An instance that worked well with the change would also work well if it kept it, so that case gets a caveat. */
-export function describeRecovery({ state, seconds, failing, gone }: Recovery, wasHarmSeen: boolean): string {
+/**
+ * An instance that worked well with the change would also work well if it kept it, so that case gets a caveat. Once the
+ * result is final, no reports arrive, so the message says nothing about the present.
+ */
+export function describeRecovery(
+  { state, seconds, failing, gone, needRestart = [] }: Recovery,
+  { wasHarmSeen, isFinal }: Readonly<Record<'wasHarmSeen' | 'isFinal', boolean>>,
+): string {
   const list = (names: readonly string[]): string => {
     const mayBeTruncated = names.length >= maxNames;
     return mayBeTruncated ? `${listNames(names)}, and possibly more` : listNames(names);
   };
   const missing = gone.length > 0 ? ` Not connected: ${list(gone)}. Check that they were restarted or replaced.` : '';
+  const describeTrouble = (status: string, names: readonly string[]): string =>
+    isFinal
+      ? `When the watch ended, these were ${status}: ${list(names)}. Restart them, if you have not since.`
+      : `Still ${status}: ${list(names)}. Restart them.`;
+  if (needRestart.length > 0) {
+    const otherFailing = failing.filter((name) => !needRestart.includes(name));
+    const failures = otherFailing.length > 0 ? ` ${describeTrouble('failing', otherFailing)}` : '';
+    return `${describeTrouble('running with the change', needRestart)}${failures}${missing}`;
+  }
   switch (state) {
     case 'recovered':
       return wasHarmSeen
         ? `Recovered within ${seconds} s.`
         : `They work normally, but they also did with the change. ${restartAdvice}`;
     case 'failing':
-      return `Still failing: ${list(failing)}. Restart them. If other instances fail too, look for another cause.${missing}`;
+      return `${describeTrouble('failing', failing)} If other instances fail too, look for another cause.${missing}`;
     case 'watching':
       return `Waiting up to two minutes for the instances that had the change to handle requests or jobs.${missing}`;
     case 'unknown':

@@ -4,7 +4,7 @@ import { wasPresentAtStart } from '../rule/baseline.rules';
 import { signalsIn, sumWork } from '../rule/work.rules';
 import { countersOf, isLegacyReport, noCounters, workInStep } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
-import { hasDropped, isLive, processKeyOf, reportOf } from '../rule/evidence.rules';
+import { hasDropped, hasReadChange, isLive, isPending, processKeyOf, reportOf } from '../rule/evidence.rules';
 import type { Evidence, ObservedProcess } from '../rule/evidence.rules';
 import type { Progress } from '../rule/progress.rules';
 
@@ -75,7 +75,8 @@ export function countWork(
     .filter(({ app }) => apps.has(app))
     .flatMap((process) => findDelta(previous, process, isHalted ? 'after' : sideOf(process), now) ?? []);
   const baselines = isHalted ? [] : deltas.flatMap(({ process }) => findNewBaseline(previous, process, rollout) ?? []);
-  for (const { process, side, increase } of [...deltas, ...baselines]) {
+  for (const { process, side: reportedSide, increase } of [...deltas, ...baselines]) {
+    const side = reportedSide === 'with' && runsOldValues(process) ? 'without' : reportedSide;
     const appTally = apps.get(process.app);
     if (appTally) apps.set(process.app, { ...appTally, [side]: addCounters(appTally[side], increase) });
   }
@@ -83,6 +84,9 @@ export function countWork(
 }
 
 const sideOf = ({ role }: ObservedProcess): Side => (role === 'holder' ? 'with' : 'without');
+
+/** A pending holder that has read no part of the change works without it, as a control does. */
+const runsOldValues = (holder: ObservedProcess): boolean => isPending(holder) && !hasReadChange(holder);
 
 function findDelta(previous: Tally, process: ObservedProcess, side: Side, now: number): Delta | undefined {
   const report = reportOf(process);

@@ -5,31 +5,36 @@ import { baselineOf, hasBaseline, minSampleSize } from './baseline.rules';
 import type { AppBaseline } from './baseline.rules';
 import { wholeApp } from './comparison.rules';
 import { countersOf } from '../../instances/counters.rules';
-import { reportOf } from './evidence.rules';
+import { isPending, reportOf } from './evidence.rules';
 import type { AppView } from './losses.rules';
 import type { AppProgress, Progress, ExpectedSignal } from './progress.rules';
 import { isFailureSignal, isResponsesOrOutcomes } from './signals.rules';
-import { sumWork } from './work.rules';
+import { countSuccesses, sumWork } from './work.rules';
 
 /** Too little data is a caveat only for these two, because many healthy services have none for the other signals. */
 const expectedSignals: readonly ExpectedSignal[] = ['responses', 'stalls'];
 /** The data that counts as enough: responses, and seconds that were watched for stalls. */
 export const minCounts: Readonly<Record<ExpectedSignal, number>> = { responses: 200, stalls: 60 };
+/** With fewer successful requests or jobs than this, an app has not tried a change. */
+export const minWorkCount = 20;
 /** If this share failed before the rollout, the rule tolerates so many failures that passing shows little. */
 const failingShare = 0.5;
 
 /** A signal is measured once the holders have counted `minCounts` events with the change. It then stays measured. */
-export function findMeasured({ app, processes }: AppView): Pick<AppProgress, 'measured' | 'sendsCounts'> {
-  const reports = processes.map(reportOf).filter((report) => report?.role === 'holder');
+export function findMeasured({ app, processes }: AppView): Pick<AppProgress, 'measured' | 'sendsCounts' | 'hasWorked'> {
+  const holders = processes.filter((process) => reportOf(process)?.role === 'holder');
   // `since` has the counters since the process became a holder.
-  const countersWithChange = reports.flatMap((report) => countersOf(report)?.since ?? []);
+  const countersWithChange = holders
+    .filter((holder) => !isPending(holder))
+    .flatMap((holder) => countersOf(reportOf(holder))?.since ?? []);
   const isMeasured = (signal: ExpectedSignal): boolean =>
     app.measured?.includes(signal) || sumWork(signal, countersWithChange).all >= minCounts[signal];
   return {
     measured: expectedSignals.filter(isMeasured),
     // This is false if holders report without counters, as an agent without --metrics does.
     // The last result stays while no holder reports.
-    sendsCounts: reports.length === 0 ? app.sendsCounts : countersWithChange.length > 0,
+    sendsCounts: holders.length === 0 ? app.sendsCounts : holders.some((holder) => countersOf(reportOf(holder))),
+    hasWorked: app.hasWorked === true || countSuccesses(countersWithChange) >= minWorkCount,
   };
 }
 

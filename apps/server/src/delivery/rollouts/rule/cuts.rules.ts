@@ -79,7 +79,14 @@ interface RankedInstance {
   readonly rank: number;
 }
 
-export const newApp = (app: string): AppProgress => ({ app, cut: null, reportCut: null, controlCut: 0, picked: [] });
+export const newApp = (app: string): AppProgress => ({
+  app,
+  cut: null,
+  reportCut: null,
+  controlCut: 0,
+  picked: [],
+  hasWorked: false,
+});
 
 /** Returns the apps at the start of a stage. `previous` is empty for the first one. */
 export function cutStage(previous: readonly AppProgress[], input: CutInput): readonly AppProgress[] {

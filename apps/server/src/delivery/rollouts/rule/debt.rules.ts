@@ -24,6 +24,8 @@ export interface Sample {
   readonly instance: string;
   readonly group: string;
   readonly isHolder: boolean;
+  /** Set if a holder needs a restart to use a `part` of the change, or `all` of it. */
+  readonly pending?: 'part' | 'all' | undefined;
   /** The counts from before the process became a holder or control. */
   readonly before: Counters;
   /** The counts during this step. */

@@ -25,6 +25,8 @@ export interface HealthReport extends Measurements {
   readonly role: Role;
   readonly status: HealthStatus;
   readonly isUsed: boolean;
+  /** The rollout's configs that the process read only at startup, and that have changed since. */
+  readonly unreadKeys?: readonly string[] | undefined;
   readonly reason: string | null;
   readonly at: number;
   readonly healthySince: number;
@@ -74,6 +76,9 @@ export const heardAtOf = (process: ObservedProcess): number => reportOf(process)
 
 export const hasReadChange = ({ report }: ObservedProcess): boolean => report?.role === 'holder' && report.isUsed;
 
+/** A pending holder needs a restart to use the whole change. After a halt, a pending process needs one to drop it. */
+export const isPending = (process: ObservedProcess): boolean => (reportOf(process)?.unreadKeys?.length ?? 0) > 0;
+
 export const hasDropped = (process: ObservedProcess): boolean => reportOf(process)?.status === 'dropped';
 
 export const isSilent = (process: ObservedProcess, now: number): boolean =>
@@ -81,6 +86,16 @@ export const isSilent = (process: ObservedProcess, now: number): boolean =>
 
 export const isLive = (process: ObservedProcess, now: number): boolean =>
   process.isConnected && !process.hasLeft && !isSilent(process, now) && !hasDropped(process);
+
+/** A current holder need not be live, because it may be reconnecting. */
+export const isCurrentHolder = (process: ObservedProcess, now: number): boolean =>
+  process.role === 'holder' && !process.hasLeft && !isSilent(process, now);
+
+export const isHealthy = (holder: ObservedProcess): boolean =>
+  holder.isConnected && reportOf(holder)?.status === 'healthy';
+
+export const wasHealthyFor = ({ report }: ObservedProcess, ms: number): boolean =>
+  report !== null && report.at - report.healthySince >= ms;
 
 export const instancesOf = (items: readonly { readonly instance: string }[]): readonly string[] => [
   ...new Set(items.map(({ instance }) => instance)),

@@ -2,9 +2,11 @@
 import type { Count, Counters } from '../../instances/counters.rules';
 import type { ObservedProcess } from './evidence.rules';
 import { openLedger, stepLedger } from './ledger.rules';
+import type { Ledger } from './ledger.rules';
 import type { Progress } from './progress.rules';
-import { describeUntried } from './untried.rules';
+import { describeUntested, describeUntried } from './untried.rules';
 import { judge } from './verdict.rules';
+import { countSuccesses } from './work.rules';
 
 interface Pod extends Partial<Pick<ObservedProcess, 'role' | 'group' | 'roleSince'>> {
   /** The bad share, or the mean latency, in the five seconds up to a time. Null means that there was no work. */
@@ -13,6 +15,7 @@ interface Pod extends Partial<Pick<ObservedProcess, 'role' | 'group' | 'roleSinc
   readonly earlierCount?: number;
   readonly unmeasuredAt?: number;
   readonly isUnread?: true;
+  readonly isPending?: true;
   readonly client?: 'released' | 'unmeasured';
 }
 
@@ -70,29 +73,37 @@ function observe(pod: Pod, instance: string, signal: string, seconds: number): O
     role,
     roleSince,
     triesOtherChange: false,
-    report: { role, status: 'healthy', isUsed: !pod.isUnread, reason: null, at, healthySince: 0, ...measurements },
+    report: {
+      role,
+      status: 'healthy',
+      isUsed: !pod.isUnread,
+      unreadKeys: pod.isPending && ['web'],
+      reason: null,
+      at,
+      healthySince: 0,
+      ...measurements,
+    },
   };
 }
 
+const aRollout = ({ stageMs = 600_000, ...fields }: Partial<Progress>, size: number): Progress => ({
+  rolloutId: 'r',
+  startedAt: 0,
+  stage: 1,
+  percent: 100,
+  stageMs,
+  stageEndsAt: stageMs,
+  isPaused: false,
+  stateChangedAt: 0,
+  checks: [],
+  ignore: [],
+  apps: [{ app: 'shop', cut: 0, reportCut: null, picked: [], size }],
+  ...fields,
+});
+
 /** Runs a last stage until it ends. Times are in seconds. */
-function play(
-  pods: readonly Pod[],
-  { signal = 'responses', newLeaderAt = Infinity, stageMs = 600_000, ...fields }: Story = {},
-) {
-  let rollout: Progress = {
-    rolloutId: 'r',
-    startedAt: 0,
-    stage: 1,
-    percent: 100,
-    stageMs,
-    stageEndsAt: stageMs,
-    isPaused: false,
-    stateChangedAt: 0,
-    checks: [],
-    ignore: [],
-    apps: [{ app: 'shop', cut: 0, reportCut: null, picked: [], size: pods.length }],
-    ...fields,
-  };
+function play(pods: readonly Pod[], { signal = 'responses', newLeaderAt = Infinity, ...fields }: Story = {}) {
+  let rollout = aRollout(fields, pods.length);
   let ledger = openLedger(rollout, 0);
   let announced: number | undefined;
   const logged = new Set<string>();
@@ -104,7 +115,8 @@ function play(
     const { outcome, apps } = judge(rollout, evidence, ledger.scorecards);
     if (outcome.kind !== 'wait') {
       const untried = describeUntried(apps).map(({ code }) => code);
-      return { ...outcome, at, announced, untried, logEntries: logged.size };
+      const untested = describeUntested(apps, { reason: null });
+      return { ...outcome, at, announced, untried, untested, logEntries: logged.size };
     }
     announced = outcome.haltsAt && outcome.haltsAt / 1_000;
     logged.add(JSON.stringify(apps));
@@ -240,5 +252,65 @@ describe('the result names an app', () => {
     ['that sends no counts', { ...well, client: 'unmeasured' }, ['not-measured']],
   ])('%s', (_name, pod, untried) => {
     expect(play([pod])).toMatchObject({ kind: 'pass', untried });
+  });
+});
+
+describe('holders that wait for a restart', () => {
+  const pending: Pod = { ...well, isUnread: true, isPending: true };
+  const manyPending = Array.from({ length: 30 }, () => pending);
+
+  it('do not dilute the failures of one that has restarted', () => {
+    expect(play([failing(), ...manyPending, control()])).toMatchObject({ kind: 'halt', at: 20 });
+  });
+
+  it('do not make its failure look late, or isolated', () => {
+    const restartedLater: Pod = { shareAt: (at) => (at > 300 ? 1 : null) };
+    expect(play([restartedLater, pending, control()])).toMatchObject({ kind: 'halt', at: 320 });
+    expect(play([failing(400), pending, pending, control()])).toMatchObject({ kind: 'halt' });
+  });
+
+  it('count against the change if they fail themselves', () => {
+    expect(play([{ ...failing(), isPending: true }, control()])).toMatchObject({ kind: 'halt', at: 20 });
+  });
+});
+
+describe('work with the change', () => {
+  const idle: Pod = { shareAt: () => null };
+
+  it.each([
+    ['requests', well, 'responses'],
+    ['jobs', well, 'outcomes:mail'],
+  ])('can be %s', (_name, pod, signal) => {
+    expect(play([pod], { signal, requireWork: true })).toMatchObject({ kind: 'pass', at: 600, untested: null });
+  });
+
+  it.each([
+    ['no traffic', [idle], 'responses'],
+    ['no counts', [{ ...well, client: 'unmeasured' }], 'responses'],
+    ['other signals', [well], 'calls'],
+    ['the work of controls', [idle, control()], 'responses'],
+    ['the work of pending holders', [idle, { ...well, isPending: true }], 'responses'],
+  ] as const)('is missing with %s', (_name, pods, signal) => {
+    expect(play(pods, { signal })).toMatchObject({ kind: 'pass', untested: expect.any(String) });
+    expect(play(pods, { signal, requireWork: true })).toMatchObject({
+      kind: 'halt',
+      reason: expect.stringMatching(/^Waited for an hour\. The stage needs 20 .* has 0\./),
+    });
+  });
+
+  it('does not include failed or refused requests', () => {
+    const counts = { responses: { all: 100, bad: 10 }, refusals: { all: 90, bad: 85 } };
+    expect(countSuccesses([{ seconds: 5, counts }])).toBe(5);
+  });
+
+  it('is counted again in each stage', () => {
+    const countAfter = (ledger: Ledger, stage: number, seconds: number): Ledger => {
+      const processes = [observe(well, 'a', 'responses', seconds)];
+      const evidence = { now: seconds * 1_000, processes, gap: null, checkResults: new Map() };
+      return stepLedger(ledger, aRollout({ stage }, 1), evidence);
+    };
+    const first = countAfter(countAfter(openLedger(aRollout({}, 1), 0), 1, 5), 1, 10);
+    const second = countAfter(countAfter(first, 2, 15), 2, 20);
+    expect([first, second].map(({ scorecards }) => scorecards[0]?.stageWorkCount)).toEqual([100, 50]);
   });
 });

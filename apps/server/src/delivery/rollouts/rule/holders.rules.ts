@@ -7,9 +7,9 @@ import { replacementMs } from './losses.rules';
 import type { AppView, Loss } from './losses.rules';
 import type { AppProgress, PickedInstance } from './progress.rules';
 
-/** An instance that shuts down often returns under the same name, so no older one takes its place for a moment. */
-const leaveGraceMs = 5_000;
-const firstReadMs = 60_000;
+/** An instance that shuts down often returns under the same name, so no older one takes its place while it restarts. */
+const leaveGraceMs = 120_000;
+export const firstReadMs = 60_000;
 
 /** Adds a silent process for each picked instance that no node knows, because a restarted node forgets its losses. */
 export function withMissingHolders(
@@ -120,12 +120,18 @@ export function pickSuccessors({ rollout, app, processes, now }: AppView): AppPr
     picked.add(instance);
     added.push({ instance, pickedAt: now });
   };
+  const isNew = ({ startedAt }: ObservedProcess): boolean =>
+    startedAt > Math.max(rollout.startedAt, now - replacementMs);
+  // A cron job that starts beside a running service does not make their instance new.
+  const olderInstances = new Set(instancesOf(live.filter((process) => !isNew(process))));
   const newcomers = live
-    .filter(({ startedAt }) => startedAt > Math.max(rollout.startedAt, now - replacementMs))
+    .filter(({ instance }) => !olderInstances.has(instance))
     .sort((a, b) => b.startedAt - a.startedAt);
   const graceMs = silentAfterMs + scaleToStage(replacementMs, rollout);
   const mayReturn = (process: ObservedProcess): boolean =>
-    process.hasLeft ? now - process.lastSeenAt < leaveGraceMs : now - heardAtOf(process) < graceMs;
+    process.hasLeft
+      ? now - process.lastSeenAt < scaleToStage(leaveGraceMs, rollout)
+      : now - heardAtOf(process) < graceMs;
 
   let { raisedInStage } = app;
   for (const [group, members] of [...groupsOf(live), ['', live] as const]) {

@@ -9,12 +9,12 @@
 // wait. The scorecards therefore also need to know when a stage begins.
 import { inheritScorecard, openScorecard, stepScorecard } from './scorecard.rules';
 import type { Scorecard, ScorecardStep } from './scorecard.rules';
-import { signalsIn } from './work.rules';
+import { countSuccesses, signalsIn } from './work.rules';
 import { groupsOf, wholeApp } from './comparison.rules';
 import { countersOf, isLegacyReport, noCounters, subtract, workInStep } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
 import type { Sample } from './debt.rules';
-import { groupBy, hasDropped, hasReadChange, isLive, processKeyOf, reportOf } from './evidence.rules';
+import { groupBy, hasDropped, hasReadChange, isLive, isPending, processKeyOf, reportOf } from './evidence.rules';
 import type { Evidence, HealthReport, ObservedProcess } from './evidence.rules';
 import type { AppProgress, Progress } from './progress.rules';
 import { reportIntervalOf } from './report-periods.rules';
@@ -82,10 +82,18 @@ export function stepLedger(ledger: Ledger, rollout: Progress, evidence: Evidence
     // An app gets no debt for its holders' failures until one of them has read the change.
     const isRead = app.isRead || pairs.some(({ process }) => hasReadChange(process));
     const step = { now, seconds, isWidened, hasMissedStart, isRead };
-    return stepApp(app, scorecardsByApp.get(app.app) ?? [], samples, step);
+    const previous = scorecardsByApp.get(app.app) ?? [];
+    // The first step after the start of a stage still has work from the stage before.
+    const stageWorkCount = isNewStage || !isRead ? 0 : addStageWork(previous, samples);
+    return stepApp(app, previous, samples, step).map((scorecard) => ({ ...scorecard, stageWorkCount }));
   });
   const lastReports = collectLastReports(appReports.flatMap(({ pairs }) => pairs));
   return { steppedAt: now, stage: rollout.stage, scorecards, lastReports };
+}
+
+function addStageWork([scorecard]: readonly Scorecard[], samples: readonly Sample[]): number {
+  const workWithChange = samples.filter(({ isHolder, pending }) => isHolder && !pending).map(({ work }) => work);
+  return (scorecard?.stageWorkCount ?? 0) + countSuccesses(workWithChange);
 }
 
 const isBeforeLeaderChange = (time: number, { leaderChangedAt }: Evidence): boolean =>
@@ -123,7 +131,12 @@ function toSample(pair: ReportPair, seconds: number, evidence: Evidence): Sample
   const work = findNewWork(pair, seconds, evidence);
   if (!before || !work) return undefined;
   const { instance, group, role } = pair.process;
-  return { instance, group, isHolder: role === 'holder', before, work };
+  return { instance, group, isHolder: role === 'holder', pending: pendingShareOf(pair.process), before, work };
+}
+
+function pendingShareOf(process: ObservedProcess): Sample['pending'] {
+  if (!isPending(process)) return undefined;
+  return hasReadChange(process) ? 'part' : 'all';
 }
 
 /** Returns the work between the two reports, or undefined if the process takes no part in this step. */

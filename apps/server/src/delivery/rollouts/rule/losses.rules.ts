@@ -42,6 +42,10 @@ const toleratedFactor = 2;
 const toleratedLossesPerHolder = 0.02;
 const maxExcess = 2.5;
 
+/** No SDK installs a signal handler, so a process that SIGTERM kills looks like one that crashed. */
+export const goodbyeAdvice =
+  'A plain process must turn SIGTERM into an ordinary exit, or stopping it counts as a crash.';
+
 /** Returns the losses of holders and controls, oldest first. */
 export function findLosses({ rollout, app, processes, now }: AppView): readonly Loss[] {
   const newcomers = processes.filter(({ startedAt }) => startedAt > rollout.startedAt);
@@ -136,7 +140,12 @@ export function judgeLosses(view: AppView, losses: readonly Loss[]): readonly Fi
     const controlCount = members.filter(({ role }) => role === 'control').length;
     const comparison = controlCount > 0 ? `, ${others} of ${Math.max(others, controlCount)} without` : '';
     const evidence = `${lost.length} of ${holders.length} processes crashed or went silent with the change${comparison}`;
-    return { isConclusive, text: `${describeScope(app.app, group)}: ${evidence}: ${listNames(instancesOf(lost))}.` };
+    const hasEndedWithoutGoodbye = holders.some(({ isConnected, hasLeft }) => !isConnected && !hasLeft);
+    return {
+      isConclusive,
+      text: `${describeScope(app.app, group)}: ${evidence}: ${listNames(instancesOf(lost))}.`,
+      advice: hasEndedWithoutGoodbye ? goodbyeAdvice : undefined,
+    };
   });
 }
 

@@ -10,17 +10,40 @@ import { requiredResults } from './check-results.rules';
 import { scaleToStage } from './comparison.rules';
 import type { Finding } from './comparison.rules';
 import { countersOf } from '../../instances/counters.rules';
+import { minWorkCount } from './coverage.rules';
 import { waitsForLastStage } from './cuts.rules';
-import { hasReadChange, heardAtOf, instancesOf, isLive, isSilent, reportOf } from './evidence.rules';
+import {
+  heardAtOf,
+  instancesOf,
+  isCurrentHolder,
+  isHealthy,
+  isLive,
+  isPending,
+  nameOf,
+  reportOf,
+  wasHealthyFor,
+} from './evidence.rules';
 import type { Evidence, ObservedProcess } from './evidence.rules';
 import { newLeaderWatchMs } from './failures.rules';
+import { firstReadMs } from './holders.rules';
 import type { AppView } from './losses.rules';
 import type { Progress } from './progress.rules';
 import { reportIntervalOf } from './report-periods.rules';
+import { canVouch, findReaders } from './restarts.rules';
 
 /** The reason why a stage has not passed. */
 export interface Obstacle {
-  readonly cause: 'pause' | 'gap' | 'finding' | 'no-holder' | 'time' | 'health' | 'no-reader' | 'check';
+  readonly cause:
+    | 'pause'
+    | 'gap'
+    | 'finding'
+    | 'no-holder'
+    | 'time'
+    | 'health'
+    | 'no-reader'
+    | 'restart'
+    | 'no-work'
+    | 'check';
   readonly waitingFor: string;
   /** When the rollout halts if nothing changes, if that is known. */
   readonly haltsAt?: number | undefined;
@@ -45,8 +68,13 @@ export function findObstacle(rollout: Progress, apps: readonly JudgedApp[], evid
   if (missingReportsReason !== null) return { cause: 'gap', waitingFor: missingReportsReason };
   const possibleHarm = findPossibleHarm(apps);
   if (possibleHarm) return possibleHarm;
-  if (now < rollout.stageEndsAt) return { cause: 'time', waitingFor: 'The stage has not run for its full time yet.' };
-  return findMissingEvidence(rollout, apps, evidence);
+  if (now >= rollout.stageEndsAt) return findMissingEvidence(rollout, apps, evidence);
+  const timeObstacle = { cause: 'time', waitingFor: 'The stage has not run for its full time yet.' } as const;
+  // A restarted holder needs a whole stage of its own, so the request for a restart does not wait for the stage's end.
+  const stageStartedAt = rollout.stageEndsAt - rollout.stageMs;
+  const hasHadTimeToRead = now - stageStartedAt >= scaleToStage(firstReadMs, rollout);
+  const restart = hasHadTimeToRead ? findMissingRestart(rollout, apps) : undefined;
+  return restart?.cause === 'restart' ? restart : timeObstacle;
 }
 
 /** Returns the finding that will halt the rollout first, or an app that has lost all its holders. */
@@ -62,13 +90,6 @@ function findPossibleHarm(apps: readonly JudgedApp[]): Obstacle | undefined {
   const waitingFor = `Every instance of ${appWithoutHolder.app} that had the change is gone. If the change is the cause, halt the rollout.`;
   return { cause: 'no-holder', waitingFor };
 }
-
-/** A current holder need not be live, because it may be reconnecting. */
-export const isCurrentHolder = (process: ObservedProcess, now: number): boolean =>
-  process.role === 'holder' && !process.hasLeft && !isSilent(process, now);
-
-export const isHealthy = (holder: ObservedProcess): boolean =>
-  holder.isConnected && reportOf(holder)?.status === 'healthy';
 
 /** Returns whether an app has no holder left, although the stage cannot pass without one. */
 function mustWaitForHolder({ rollout, app, processes, now }: AppView): boolean {
@@ -97,13 +118,56 @@ function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evid
   // A live control is enough here, because it can still be picked.
   const live = evidence.processes.filter((process) => isLive(process, evidence.now));
   if (live.length === 0) return { cause: 'no-holder', waitingFor: 'No connected instance can try the change.' };
-  const hasReader = live.some((process) => isHealthy(process) && hasReadChange(process));
-  if (!hasReader && !rollout.ignore.includes('reads')) {
+  const restart = findMissingRestart(rollout, apps);
+  if (restart) return restart;
+  if (lacksReader(rollout, apps)) {
     const advice = 'If they are rarely read, halt the rollout and repeat the change with --ignore reads.';
     return { cause: 'no-reader', waitingFor: `No instance has read the changed configs yet. ${advice}` };
   }
+  const missingWork = findMissingWork(rollout, apps);
+  if (missingWork) return { cause: 'no-work', waitingFor: missingWork };
   const pendingCheck = findPendingCheck(rollout, evidence);
   return pendingCheck === undefined ? undefined : { cause: 'check', waitingFor: pendingCheck };
+}
+
+export const lacksReader = ({ ignore }: Progress, apps: readonly AppView[]): boolean =>
+  !ignore.includes('reads') && !apps.some((view) => findReaders(view).some((reader) => canVouch(reader, view)));
+
+/** Any one reader lets a stage pass. With `requireWork`, each app with pending holders needs one that is not pending. */
+function findMissingRestart(rollout: Progress, apps: readonly AppView[]): Obstacle | undefined {
+  if (!rollout.requireWork && !lacksReader(rollout, apps)) return undefined;
+  const restartedHoldersOf = (view: AppView): readonly ObservedProcess[] =>
+    findReaders(view).filter((reader) => !isPending(reader));
+  const waitingApps = apps
+    .filter(({ app }) => app.pendingHolders !== undefined)
+    .filter((view) => !restartedHoldersOf(view).some((holder) => canVouch(holder, view)));
+  const [first] = waitingApps;
+  if (!first) return undefined;
+
+  const unrestartedApps = waitingApps.filter((view) => restartedHoldersOf(view).length === 0);
+  const names = unrestartedApps.flatMap(({ app: { app, pendingHolders = [] } }) =>
+    pendingHolders.map((instance) => nameOf({ app, instance })),
+  );
+  if (names.length === 0) {
+    const waitingFor = `No instance of ${first.app.app} has been healthy for a whole stage since it read the change.`;
+    return { cause: 'health', waitingFor };
+  }
+  const advice = 'Restart them under the same instance names, or let `cg agent --restart` run the app.';
+  return {
+    cause: 'restart',
+    waitingFor: `These instances read the changed configs only at startup: ${listNames(names)}. ${advice}`,
+  };
+}
+
+function findMissingWork({ requireWork }: Progress, apps: readonly JudgedApp[]): string | undefined {
+  if (!requireWork) return undefined;
+  const counts = apps.flatMap(({ scorecards }) => scorecards.map(({ stageWorkCount = 0 }) => stageWorkCount));
+  const count = Math.floor(Math.max(0, ...counts));
+  if (count >= minWorkCount) return undefined;
+  return (
+    `The stage needs ${minWorkCount} successful requests or jobs with the change in one app, and has ${count}. ` +
+    'If there were more, check the middleware or `cg agent --metrics`.'
+  );
 }
 
 /**
@@ -147,9 +211,7 @@ function findMissingHealth({ rollout, app, processes, now }: AppView): string | 
   // Waiting for every overdue holder is cheap: it soon either reports or counts as lost.
   if (areTooManyUnproven || holders.some(isOverdue))
     return `${unproven.length} of ${total} picked instances of ${app.app} have not proved healthy yet: ${listNames(unproven)}.`;
-  const wasHealthyForWholeStage = ({ report }: ObservedProcess): boolean =>
-    report !== null && report.at - report.healthySince >= rollout.stageMs;
-  if (app.isRead && !holders.filter(isHealthy).some(wasHealthyForWholeStage))
+  if (app.isRead && !holders.some((holder) => isHealthy(holder) && wasHealthyFor(holder, rollout.stageMs)))
     return `No instance of ${app.app} has been healthy for a whole stage yet.`;
   return undefined;
 }

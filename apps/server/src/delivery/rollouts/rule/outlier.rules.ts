@@ -12,7 +12,7 @@
 // In stages of under ten minutes, `scaleToStage` shortens these periods.
 import { scaleToStage, wholeApp } from './comparison.rules';
 import { suspiciousDebt } from './debt.rules';
-import { isLive } from './evidence.rules';
+import { isLive, isPending } from './evidence.rules';
 import type { ObservedProcess } from './evidence.rules';
 import type { AppView } from './losses.rules';
 import type { Scorecard, SuspiciousScorecard } from './scorecard.rules';
@@ -60,7 +60,7 @@ export function findOutlier(view: AppView, scorecards: readonly SuspiciousScorec
       return view.now - expectedFailureAt >= scaleToStage(peerMarginMs, view.rollout);
     };
     const peers = liveHoldersOf(view, scorecard).filter(({ instance }) => instance !== isolated.instance);
-    if (peers.some(hasOutlasted)) return isolated.instance;
+    if (peers.some((peer) => !isPending(peer) && hasOutlasted(peer))) return isolated.instance;
   }
   return view.app.outlier;
 }

@@ -1,6 +1,6 @@
 // A pool is the worker processes of one supervisor, such as gunicorn, which may replace a worker every few seconds.
 // The rules judge a series of such workers as one long-running process. A crash ends a series, so crash loops still show.
-import { groupBy, processKeyOf, reportOf, reports } from './evidence.rules';
+import { groupBy, isPending, processKeyOf, reportOf, reports } from './evidence.rules';
 import type { HealthReport, ObservedProcess, Process } from './evidence.rules';
 
 const poolKeyOf = ({ app, instance, pool }: Process): string => JSON.stringify([app, instance, pool]);
@@ -30,8 +30,10 @@ export const joinWorkers = <Worker extends ObservedProcess>(processes: readonly 
   joinSeries(processes, (successor, predecessor) => {
     const { startedAt, role, roleSince } = predecessor;
     if (role !== successor.role || !reports(role)) return { ...successor, startedAt };
-    const own = reportOrStartOf(successor);
+    // The time of a pending worker is no time with the change, so a successor that uses the change starts from zero.
+    if (isPending(predecessor) && reportOf(successor) && !isPending(successor)) return { ...successor, startedAt };
     const earlier = reportOrStartOf(predecessor);
+    const own = reportOf(successor) ?? { ...reportOrStartOf(successor), unreadKeys: earlier.unreadKeys };
     const report = { ...own, isUsed: own.isUsed || earlier.isUsed, healthySince: earlier.healthySince };
     return { ...successor, startedAt, roleSince, report };
   });

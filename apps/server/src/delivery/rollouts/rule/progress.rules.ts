@@ -43,6 +43,10 @@ export interface AppProgress {
   /** The last stage in which an older instance was picked because no holder was left. */
   readonly raisedInStage?: number | undefined;
   readonly isRead?: boolean;
+  /** The holders that need a restart to use the change. Undefined if there are none. */
+  readonly pendingHolders?: readonly string[] | undefined;
+  /** Whether holders that use the change have done enough successful work. Releases before 0.8.0 did not record it. */
+  readonly hasWorked?: boolean;
   /** The holders that were not healthy when the last stage passed. */
   readonly unhealthy?: readonly string[];
   /** The one instance whose failures are not blamed on the change. */
@@ -75,6 +79,8 @@ export interface Progress {
   readonly stateChangedAt: number;
   readonly checks: readonly Check[];
   readonly ignore: readonly IgnorableSignal[];
+  /** Whether each stage needs successful work with the change. */
+  readonly requireWork?: boolean;
   readonly apps: readonly AppProgress[];
   /** Set for a change that is already published. Its verdict undoes nothing, so it needs no controls to confirm it. */
   readonly isUnstaged?: true;
@@ -101,5 +107,6 @@ export const progressOf = (rollout: Rollout): Progress => ({
   stateChangedAt: Date.parse(rollout.stateChangedAt),
   checks: checksOf(rollout),
   ignore: ignoreOf(rollout),
+  requireWork: rollout.requireWork ?? false,
   apps: appsOf(rollout),
 });

@@ -8,7 +8,15 @@
 import type { AppBaseline } from './baseline.rules';
 import { addCounts, noCount } from '../../instances/counters.rules';
 import type { Count } from '../../instances/counters.rules';
-import { emptyBalance, failingDebt, maxDebt, scoreSamples, stepBalance, suspiciousDebt } from './debt.rules';
+import {
+  debtPerSecondOf,
+  emptyBalance,
+  failingDebt,
+  maxDebt,
+  scoreSamples,
+  stepBalance,
+  suspiciousDebt,
+} from './debt.rules';
 import type { Balance, Rating, Sample } from './debt.rules';
 import { nothingRequired } from './signals.rules';
 
@@ -27,6 +35,8 @@ export interface Scorecard {
   readonly idleSeconds: number;
   /** How long this leader has had complete reports for the scorecard. */
   readonly watchedSeconds: number;
+  /** The successful requests and jobs of the whole app with the change in this stage. The ledger sets it. */
+  readonly stageWorkCount?: number;
   readonly episode: Episode | undefined;
 }
 
@@ -115,7 +125,8 @@ export function stepScorecard(scorecard: Scorecard, step: ScorecardStep): Scorec
   const controlRating = scoreSamples(signal, step.controls, step.baseline);
   const holders = stepBalance(scorecard.holders, holderRating, step.seconds);
   const controls = stepBalance(scorecard.controls, controlRating, step.seconds);
-  const hasWorkedWithoutDebt = holders.debt === 0 && holderRating.scale > 0;
+  const hasUsedChange = step.holders.some(({ pending, work }) => pending !== 'all' && work.counts[signal]?.all);
+  const hasWorkedWithoutDebt = holders.debt === 0 && holderRating.scale > 0 && hasUsedChange;
   const earlierCleanSeconds = step.isWidened ? 0 : scorecard.cleanSeconds;
   const next: Scorecard = {
     app,
@@ -139,7 +150,13 @@ export function stepScorecard(scorecard: Scorecard, step: ScorecardStep): Scorec
 /** A change cannot harm an app that has not read it. The work of such an app is counted, but adds no debt. */
 function rateHolders(signal: string, { holders, baseline, isRead }: ScorecardStep): Rating {
   const rating = scoreSamples(signal, holders, baseline);
-  return isRead ? rating : { ...rating, ...nothingRequired };
+  if (!isRead) return { ...rating, ...nothingRequired };
+  if (!holders.some(({ pending }) => pending)) return rating;
+  // The good work of pending holders must not dilute the failures of one that has restarted.
+  const restarted = holders.filter(({ pending }) => !pending);
+  const restartedRating = scoreSamples(signal, restarted, baseline);
+  const isWorse = debtPerSecondOf(restartedRating) > Math.max(0, debtPerSecondOf(rating));
+  return isWorse ? restartedRating : rating;
 }
 
 /** An episode has an early onset if the scorecard has at most this many `cleanSeconds` when it begins. */
@@ -184,7 +201,7 @@ function nextFailingSince({ failingSince }: Episode, debt: number, rating: Ratin
 function followSuspect(suspect: Suspect | undefined, signal: string, step: ScorecardStep): Suspect | undefined {
   const instance = suspect?.instance ?? findWorstHolder(signal, step);
   if (instance === undefined) return undefined;
-  const peers = step.holders.filter((holder) => holder.instance !== instance);
+  const peers = step.holders.filter((holder) => holder.instance !== instance && !holder.pending);
   return {
     instance,
     since: suspect?.since ?? step.now,

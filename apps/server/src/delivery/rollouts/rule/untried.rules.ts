@@ -1,6 +1,9 @@
 // Names what a finished rollout has not shown to be safe. The API and webhooks both return these sentences.
 import { listNames } from '../../../common/problems/list-names';
+import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
+import { minWorkCount } from './coverage.rules';
 import { nameOf } from './evidence.rules';
+import { goodbyeAdvice } from './losses.rules';
 import type { AppProgress, ExpectedSignal } from './progress.rules';
 
 export const untriedCodes = [
@@ -26,6 +29,12 @@ export interface Untried {
 const lacks = ({ isRead, sendsCounts, measured }: AppProgress, signal: ExpectedSignal): boolean =>
   isRead === true && sendsCounts !== false && !measured?.includes(signal);
 
+function listUnread({ app, isRead, size, picked, pendingHolders = [] }: AppProgress): readonly string[] {
+  if (isRead) return pendingHolders.map((instance) => nameOf({ app, instance }));
+  // Release 0.4.0 recorded neither reads nor sizes.
+  return size || (isRead === false && picked.length > 0) ? [app] : [];
+}
+
 const kinds: Record<Untried['code'], readonly [label: string, namesIn: (app: AppProgress) => readonly string[]]> = {
   lost: [
     'Crashed or went silent with the change',
@@ -37,11 +46,7 @@ const kinds: Record<Untried['code'], readonly [label: string, namesIn: (app: App
     ({ app, unhealthy = [], outlier = [] }) =>
       [...new Set(unhealthy.concat(outlier))].map((instance) => nameOf({ app, instance })),
   ],
-  unread: [
-    'Never read the change',
-    // Release 0.4.0 recorded neither reads nor sizes.
-    ({ app, isRead, size, picked }) => (!isRead && (size || (isRead === false && picked.length > 0)) ? [app] : []),
-  ],
+  unread: ['Never read the change', listUnread],
   'short-lived': [
     'Restarted too often to compare',
     ({ app, isRead, isShortLived }) => (isRead && isShortLived ? [app] : []),
@@ -69,6 +74,20 @@ export const describeUntried = (apps: readonly AppProgress[]): readonly Untried[
     const [label, namesIn] = kinds[code];
     const affected = apps.filter((app) => namesIn(app).length > 0);
     if (affected.length === 0) return [];
-    const message = `${label}: ${listNames(affected.flatMap(namesIn))}.`;
+    const message = `${label}: ${listNames(affected.flatMap(namesIn))}.${code === 'lost' ? ` ${goodbyeAdvice}` : ''}`;
     return { code, apps: affected.map(({ app }) => app), message };
   });
+
+/** Returns why a finished rollout has published its change untested, or null if it has tested it. */
+export function describeUntested(
+  apps: readonly AppProgress[],
+  { requireWork, reason }: Pick<Rollout, 'requireWork' | 'reason'>,
+): string | null {
+  // With `requireWork`, every stage that passed has tried the change. Only an early finish has a reason.
+  if (requireWork && reason === null && apps.length > 0) return null;
+  const pendingApps = apps.filter(({ pendingHolders }) => pendingHolders !== undefined).map(({ app }) => app);
+  if (pendingApps.length > 0) return `Instances of ${listNames(pendingApps)} will use the change only after a restart.`;
+  // Earlier releases did not record the work, so their rollouts are not called untested.
+  const mayHaveWorked = apps.some(({ isRead, hasWorked }) => hasWorked === undefined || (isRead && hasWorked));
+  return mayHaveWorked ? null : `No app was seen to complete ${minWorkCount} requests or jobs with the change.`;
+}

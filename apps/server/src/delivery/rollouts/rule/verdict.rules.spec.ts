@@ -5,7 +5,7 @@ import { mergeObserved } from './evidence.rules';
 import type { Evidence, HealthReport, ObservedProcess, Role } from './evidence.rules';
 import { splitByEnd } from './pools.rules';
 import type { AppProgress, Progress } from './progress.rules';
-import { describeUntried } from './untried.rules';
+import { describeUntested, describeUntried } from './untried.rules';
 import { judge } from './verdict.rules';
 
 /** The stage starts at time 0 and takes 600 seconds. The app has only the fields that release 0.4.0 wrote. */
@@ -88,7 +88,7 @@ describe('a stage passes', () => {
     const { outcome, apps } = verdictAt(601, rollout, [...all('abcdefghi', 601), ...all('j', 1)]);
     expect([outcome.kind, describeUntried(apps)[0]?.message]).toEqual([
       'pass',
-      'Crashed or went silent with the change: shop/j.',
+      expect.stringMatching(/^Crashed or went silent with the change: shop\/j\. .*SIGTERM/),
     ]);
     expect(outcomeAt(601, rollout, [...all('abcdefghi', 601), ...all('j', 590)])).toMatch(/^wait 1 of 10/);
     expect(outcomeAt(31, rollout, [...all('abcdefgh', 31), ...all('ij', 1)])).toMatch(
@@ -135,7 +135,7 @@ describe('a loss', () => {
   });
 
   it('counts for an instance that no node knows, or that has one hung process', () => {
-    expect(outcomeAt(30, aRollout('a'), [])).toMatch(/^halt/);
+    expect(outcomeAt(30, aRollout('a'), [])).toMatch(/^halt .*SIGTERM/);
     expect(outcomeAt(50, aRollout('a'), [alive('a', -5, 10), alive('a', -6, 49)])).toMatch(/^halt/);
   });
 
@@ -208,10 +208,10 @@ describe('a clean shutdown', () => {
     expect(outcomeAt(700, aRollout('a', { percent: 100 }, { isShortLived: true }), at(700))).toBe('pass');
   });
 
-  it('of the last holder picks an older instance once in a stage', () => {
+  it('of the last holder picks an older instance after two minutes, once in a stage', () => {
     const processes = (at: number) => [left('a', -5, 10), ...all('b', at, 'control')];
-    expect(noted(12, aRollout('a'), processes(12)).apps[0]?.picked).toHaveLength(1);
-    expect(noted(15, aRollout('a'), processes(15)).apps).toMatchObject([
+    expect(noted(129, aRollout('a'), processes(129)).apps[0]?.picked).toHaveLength(1);
+    expect(noted(130, aRollout('a'), processes(130)).apps).toMatchObject([
       { raisedInStage: 1, picked: [{}, { instance: 'b' }] },
     ]);
     expect(verdictAt(700, aRollout('a', {}, { raisedInStage: 1 }), processes(700))).toMatchObject({
@@ -220,10 +220,72 @@ describe('a clean shutdown', () => {
     });
   });
 
+  it('of the last holder picks a new instance immediately, but not one that has only started a cron job', () => {
+    const processes = [left('a', -5, 10), ...all('b', 12, 'control'), alive('b', 11, 12, { role: 'control' })];
+    const pickedWith = (...others: ObservedProcess[]) =>
+      noted(12, aRollout('a'), [...processes, ...others]).apps[0]?.picked;
+    expect(pickedWith()).toMatchObject([{ instance: 'a' }]);
+    expect(pickedWith(alive('c', 11, 12, { role: 'control' }))).toMatchObject([{ instance: 'a' }, { instance: 'c' }]);
+  });
+
   it('of a whole app that read the change holds back every stage but the last', () => {
     const processes = [left('a', -5, 10), { ...alive('a', -5, 700), app: 'mail' }];
     expect(outcomeAt(700, aRollout('a'), processes)).toMatch(/^wait Every instance of shop/);
     expect(outcomeAt(700, aRollout('a', { percent: 100 }), processes)).toBe('pass');
+  });
+});
+
+describe('a holder that read the config at startup', () => {
+  const pending = (instance: string, to: number, report: Partial<HealthReport> = {}): ObservedProcess =>
+    alive(instance, -900, to, { isUsed: false, unreadKeys: ['web'], ...report });
+  const mail = { ...alive('m', -900, 700), app: 'mail' };
+
+  it('is named after a minute, with the ways to restart it', () => {
+    expect(outcomeAt(59, aRollout('a'), [pending('a', 59)])).toMatch(/full time/);
+    expect(outcomeAt(60, aRollout('a'), [pending('a', 60)])).toMatch(/^wait .*: shop\/a\. Restart .*--restart/);
+    expect(outcomeAt(700, aRollout('a'), [pending('a', 700)])).not.toContain('--ignore');
+  });
+
+  it.each([
+    ['under its name', 600_000, alive('a', 690, 700)],
+    ['under its name, for minutes', 600_000, alive('a', 400, 700)],
+    ['under its name, for longer than a short stage', 10_000, alive('a', 670, 700)],
+    ['under another name', 600_000, alive('job', 400, 700)],
+  ])('is not vouched for by a cron job %s', (_name, stageMs, job) => {
+    expect(outcomeAt(700, aRollout('a', { stageMs }), [pending('a', 700), job])).toMatch(/^wait/);
+  });
+
+  it('lets the stage pass once another has been healthy for a whole stage since its restart', () => {
+    const at = (time: number) => [pending('a', time), alive('b', 300, time)];
+    expect(outcomeAt(899, aRollout('ab'), at(899))).toMatch(/whole stage since it read/);
+    expect(outcomeAt(900, aRollout('ab'), at(900))).toBe('pass');
+  });
+
+  it('passes no healthy time to a worker that uses the change', () => {
+    const predecessor = { ...pending('a', 650), isConnected: false, hasLeft: true };
+    const at = (time: number) => [predecessor, alive('a', 651, time)].map((worker) => ({ ...worker, pool: 'p' }));
+    expect(outcomeAt(700, aRollout('a'), at(700))).toMatch(/whole stage/);
+    expect(outcomeAt(1_251, aRollout('a'), at(1_251))).toBe('pass');
+  });
+
+  it('does not make its instance pending if an older process uses the change', () => {
+    const processes = [alive('a', -1_000, 700), pending('a', 700)];
+    expect(verdictAt(700, aRollout('a'), processes)).toMatchObject({
+      outcome: { kind: 'pass' },
+      apps: [{ pendingHolders: undefined }],
+    });
+  });
+
+  it.each([
+    ['another app reads the change', [pending('a', 700), mail]],
+    ['it reads another config of the change', [pending('a', 700, { isUsed: true })]],
+  ])('leaves the change untested if %s, and blocks a rollout that requires work', (_name, processes) => {
+    const { outcome, apps } = verdictAt(700, aRollout('a', { percent: 100 }), processes);
+    expect([outcome.kind, describeUntested(apps, { reason: null })]).toEqual([
+      'pass',
+      'Instances of shop will use the change only after a restart.',
+    ]);
+    expect(verdictAt(700, aRollout('a', { requireWork: true }), processes).outcome).toMatchObject({ cause: 'restart' });
   });
 });
 

@@ -13,18 +13,28 @@ import type { AppBaseline } from './baseline.rules';
 import { requiredResults } from './check-results.rules';
 import { findBlindSpots, findMeasured } from './coverage.rules';
 import { joinEarly, maxApps, newApp } from './cuts.rules';
-import { groupBy, hasDropped, hasReadChange, instancesOf, isLive, nameOf } from './evidence.rules';
+import {
+  groupBy,
+  hasDropped,
+  hasReadChange,
+  instancesOf,
+  isCurrentHolder,
+  isHealthy,
+  isLive,
+  nameOf,
+} from './evidence.rules';
 import type { Evidence, InstanceName, ObservedProcess } from './evidence.rules';
 import { judgeExits } from './exits.rules';
 import { isSuspicious, judgeFailedWork, summarizeFailures } from './failures.rules';
 import { limitControls, nextWaitingApp, pickSuccessors, updatePicked, withMissingHolders } from './holders.rules';
 import { findLosses, judgeLosses } from './losses.rules';
 import type { AppView, Loss } from './losses.rules';
-import { findObstacle, isCurrentHolder, isHealthy, joinSentences } from './obstacles.rules';
+import { findObstacle, joinSentences, lacksReader } from './obstacles.rules';
 import type { JudgedApp, Obstacle } from './obstacles.rules';
 import { findOutlier } from './outlier.rules';
 import { joinWorkers } from './pools.rules';
 import type { AppProgress, Progress } from './progress.rules';
+import { findPendingHolders } from './restarts.rules';
 
 export type Outcome =
   | { readonly kind: 'halt'; readonly reason: string; readonly isTimeout?: true }
@@ -54,7 +64,12 @@ export function judge(rollout: Progress, evidence: Evidence, scorecards: readonl
   if (reason) return { outcome: { kind: 'halt', reason }, apps: judged.map(({ app }) => app) };
   const outcome = decideStageOutcome(rollout, judged, evidence);
   const isFinished = outcome.kind === 'pass' && rollout.percent === 100;
-  return { outcome, apps: isFinished ? judged.map(toFinishedApp) : pickHolders(judged, outcome) };
+  return {
+    outcome,
+    apps: isFinished
+      ? judged.map(toFinishedApp)
+      : pickHolders(judged, needsAnotherApp(rollout, judged, outcome, evidence.now)),
+  };
 }
 
 /**
@@ -70,13 +85,19 @@ function judgeWithMissingReports(rollout: Progress, views: readonly AppView[], e
   return { outcome: decideStageOutcome(rollout, unjudged, evidence), apps: rollout.apps };
 }
 
+/** Returns whether the stage is overdue because no holder reads the change, or none does the required work. */
+function needsAnotherApp(rollout: Progress, judged: readonly AppView[], outcome: Outcome, now: number): boolean {
+  if (outcome.kind !== 'wait' || now < rollout.stageEndsAt) return false;
+  if (outcome.cause === 'restart') return lacksReader(rollout, judged);
+  return outcome.cause === 'no-reader' || outcome.cause === 'no-work';
+}
+
 /**
- * Replaces the holders that are gone. An app with one instance normally waits for the last stage, but if no holder
- * reads the change, one such app joins early.
+ * Replaces the holders that are gone. An app with one instance normally waits for the last stage, but if the stage needs
+ * another app, one such app joins early.
  */
-function pickHolders(judged: readonly AppView[], outcome: Outcome): readonly AppProgress[] {
-  const needsReader = outcome.kind === 'wait' && outcome.cause === 'no-reader';
-  const joining = needsReader ? nextWaitingApp(judged) : undefined;
+function pickHolders(judged: readonly AppView[], isAppNeeded: boolean): readonly AppProgress[] {
+  const joining = isAppNeeded ? nextWaitingApp(judged) : undefined;
   const views = judged.map((view) => (view === joining ? { ...view, app: joinEarly(view.app) } : view));
   return views.map(pickSuccessors);
 }
@@ -115,8 +136,7 @@ function summarizeCounts(view: AppView): Partial<AppProgress> {
   const storedBaseline: AppBaseline = view.app;
   const { earlierShares, earlierRates } = takeBaselineIfMissing(view) ?? storedBaseline;
   // These let a finished rollout name the signals that had too little data.
-  const { measured, sendsCounts } = findMeasured(view);
-  return { earlierShares, earlierRates, measured, sendsCounts };
+  return { earlierShares, earlierRates, ...findMeasured(view) };
 }
 
 /** Returns the app's next state for the log. The fields are independent, and `AppProgress` describes each of them. */
@@ -127,6 +147,7 @@ function updateProgress(
 ): AppProgress {
   // These let a new leader continue with the failures that have already begun.
   const { failingSince, failingGroups } = summarizeFailures(suspicious);
+  const pendingHolders = findPendingHolders(view);
   return {
     ...view.app,
     // Records which holders have joined, crashed or shut down.
@@ -134,6 +155,7 @@ function updateProgress(
     // In a large app, only a sample of the controls reports. This threshold selects them.
     controlCut: limitControls(view),
     isRead: view.app.isRead || view.processes.some(hasReadChange),
+    pendingHolders: pendingHolders.length > 0 ? pendingHolders : undefined,
     // The one instance that fails for its own reasons, if any.
     outlier: findOutlier(view, suspicious),
     failingSince,

@@ -2,7 +2,7 @@
 //   { seconds: 5, counts: { responses: { all: 100, bad: 2 }, 'outcomes:send-mail': { all: 3, bad: 0 } } }
 import type { Counters } from '../../instances/counters.rules';
 import { builtInSignals, maxOutcomes } from '../../instances/counters.rules';
-import { kindOf } from './signals.rules';
+import { isResponsesOrOutcomes, kindOf } from './signals.rules';
 import type { Work } from './signals.rules';
 
 export const noWork: Work = { all: 0, bad: 0, seconds: 0 };
@@ -18,6 +18,15 @@ export function sumWork(signal: string, counterSets: readonly Counters[]): Work 
     sum.seconds += seconds;
   }
   return sum;
+}
+
+/** Counts the requests that neither failed nor were refused, and the jobs that succeeded. */
+export function countSuccesses(counterSets: readonly Counters[]): number {
+  const totals = signalsIn(counterSets)
+    .filter(isResponsesOrOutcomes)
+    .map((signal) => sumWork(signal, counterSets));
+  const unfailedCount = totals.reduce((sum, { all, bad }) => sum + all - bad, 0);
+  return Math.max(0, unfailedCount - sumWork('refusals', counterSets).bad);
 }
 
 /**
