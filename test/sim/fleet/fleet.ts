@@ -17,6 +17,7 @@ interface Slot {
   readonly number: number;
   pod?: Pod;
   isRemoved?: true;
+  readonly isCronJob?: true;
   otherRolloutUntil?: number;
   backoffMs?: number;
 }
@@ -178,7 +179,7 @@ export class Fleet {
     const run = (): void => {
       this.#after(cronJob.periodMs, run);
       if (!host.pod?.isRunning) return;
-      const slot: Slot = { plan, number: host.number };
+      const slot: Slot = { plan, number: host.number, isCronJob: true };
       this.#start(slot, host.pod.seen.instance);
       this.#after(cronJob.lifeMs, () => slot.pod && this.#end(slot.pod, true));
     };

@@ -2,6 +2,7 @@ import type { WatchedProcess } from '../../../apps/server/src/delivery/change-he
 import { healthOf } from '../../../apps/server/src/delivery/change-health/rule/health.rules';
 import type { ChangeHealth } from '../../../apps/server/src/delivery/change-health/rule/health.rules';
 import { NotedChanges } from '../../../apps/server/src/delivery/change-health/rule/noted-changes';
+import { findPendingApps, toRestarts } from '../../../apps/server/src/delivery/change-health/rule/restarts.rules';
 import { stepWatch } from '../../../apps/server/src/delivery/change-health/rule/watch.rules';
 import type { WindowLedger } from '../../../apps/server/src/delivery/change-health/rule/watch.rules';
 import { counterPeriods, reportMs, watchMs } from '../../../apps/server/src/delivery/change-health/rule/window.rules';
@@ -12,20 +13,27 @@ import type {
 } from '../../../apps/server/src/delivery/change-health/rule/window.rules';
 import type { Count, Counters } from '../../../apps/server/src/delivery/instances/counters.rules';
 
-type ScriptedProcess = { -readonly [Field in keyof WatchedProcess]: WatchedProcess[Field] } & {
+type Shares = Readonly<Partial<Record<'errors' | 'refusals', number>>>;
+
+export type ScriptedProcess = { -readonly [Field in keyof WatchedProcess]: WatchedProcess[Field] } & {
   isIdle: boolean;
+  /** Set if it reads "checkout" only at startup, to the content that it has read. */
+  startupContent?: string;
+  /** Replaces the project's shares. */
+  shares?: Shares;
   /** The cumulative responses at each second of its life. */
-  readonly totals: Count[];
+  readonly totals: (Count & { readonly refused: number })[];
 };
 
 const responsesPerSecond = 10;
 
 function countBetween({ totals, startedAt }: ScriptedProcess, from: number, to: number): Counters {
-  const secondOf = (at: number): number => Math.max(0, (at - startedAt) / 1_000);
+  const secondOf = (at: number): number => Math.max(0, Math.floor((at - startedAt) / 1_000));
   const first = totals[secondOf(from)]!;
   const last = totals[secondOf(to)]!;
   const responses = { all: last.all - first.all, bad: last.bad - first.bad };
-  return { seconds: secondOf(to) - secondOf(from), counts: { responses } };
+  const refusals = { all: responses.all - responses.bad, bad: last.refused - first.refused };
+  return { seconds: secondOf(to) - secondOf(from), counts: { responses, refusals } };
 }
 
 /** Runs the rule of change health without noise. It starts with two instances of "web" that use two configs. */
@@ -40,7 +48,10 @@ export class WatchedProject {
   readonly windows = new Map<number, HealthWindow>();
   readonly transitions: Transition[] = [];
   readonly noted = new NotedChanges();
+  /** The value of "checkout". */
+  content = 'initial';
   readonly #changes: NotedChange[] = [];
+  #appliedIndex = 0;
 
   constructor() {
     this.start('a');
@@ -54,10 +65,23 @@ export class WatchedProject {
   }
 
   publish(key = 'checkout', ...otherKeys: string[]): number {
-    const change = { index: this.#changes.length, at: this.now, keys: [key, ...otherKeys] };
+    const change = { index: ++this.#appliedIndex, at: this.now, keys: [key, ...otherKeys] };
     this.#changes.push(change);
     this.noted.note(change);
     return change.index;
+  }
+
+  /** Publishes a value of "checkout", which may be one that it had before. */
+  publishContent(content: string): number {
+    this.content = content;
+    return this.publish();
+  }
+
+  /** Replaces a process with one that has read the current value at startup. */
+  restart(process: ScriptedProcess, fields: Partial<ScriptedProcess> = {}): ScriptedProcess {
+    this.end(process, { hasLeft: true });
+    this.run(2);
+    return this.start(process.instance, { startupContent: this.content, ...fields });
   }
 
   start(instance: string, fields: Partial<ScriptedProcess> = {}): ScriptedProcess {
@@ -76,7 +100,7 @@ export class WatchedProject {
       failures: [],
       heldCandidateAt: null,
       isIdle: false,
-      totals: [{ all: 0, bad: 0 }],
+      totals: [{ all: 0, bad: 0, refused: 0 }],
       ...fields,
     };
     this.processes.push(process);
@@ -102,7 +126,7 @@ export class WatchedProject {
   }
 
   healthOf(index: number): ChangeHealth | undefined {
-    const change = this.#changes[index]!;
+    const change = this.#changes.find((known) => known.index === index)!;
     const windows = [...this.windows.values()];
     const scope = { projectId: 'shop', keys: change.keys, windows, live: this.ledger?.window, isFollowed: true };
     return healthOf(change, [scope], this.now);
@@ -113,10 +137,14 @@ export class WatchedProject {
   }
 
   #serve(process: ScriptedProcess): void {
-    const { all, bad } = process.totals.at(-1)!;
+    const { all, bad, refused } = process.totals.at(-1)!;
+    const { errors = this.errorShare, refusals = 0 } = process.shares ?? {};
     const count = process.isIdle ? 0 : responsesPerSecond;
-    process.totals.push({ all: all + count, bad: bad + count * this.errorShare });
+    process.totals.push({ all: all + count, bad: bad + count * errors, refused: refused + count * refusals });
     process.lastSeenAt = this.now;
+    const isPending = (process.startupContent ?? this.content) !== this.content;
+    process.unreadKeys = isPending ? ['checkout'] : undefined;
+    process.baseline = isPending ? countBetween(process, this.now - counterPeriods.beforeMs, this.now) : undefined;
     if (this.hasCandidate) process.heldCandidateAt = this.now;
     this.#report(process, reportMs);
   }
@@ -125,20 +153,33 @@ export class WatchedProject {
     const { now, window } = this;
     if (this.windows.size === 0 || window.closedAt !== null) return;
     if (process.report?.window === window.id && now - process.report.at < intervalMs) return;
-    const change = this.#changes.at(-1)!;
+    const published = this.#changes.at(-1)!;
+    const change = published.index > window.lastChange.index ? published : window.lastChange;
     const counters = {
       before: countBetween(process, window.startedAt - counterPeriods.beforeMs, window.startedAt),
       recent: countBetween(process, change.at - counterPeriods.recentMs, change.at),
       since: countBetween(process, window.startedAt, now),
     };
     process.placedAt ??= now;
-    process.report = { at: now, window: window.id, change: change.index, used: ['checkout', 'limits'], counters };
+    process.report = {
+      at: now,
+      window: window.id,
+      change: change.index,
+      used: ['checkout', 'limits'],
+      unreadKeys: process.unreadKeys,
+      startupKeys: process.startupContent === undefined ? undefined : ['checkout'],
+      counters,
+    };
   }
 
   #step(): void {
     const { now, window, ledger, hasGap } = this;
     const processes = this.processes.filter(({ lastSeenAt }) => now - lastSeenAt < watchMs);
-    const step = stepWatch({ window, ledger, changes: this.noted.list(now), evidence: { now, processes, hasGap } });
+    const evidence = { now, processes, hasGap };
+    const restarts = findPendingApps(evidence).flatMap((app) => toRestarts(app, this.#changes));
+    const changes = this.noted.list(now);
+    const step = stepWatch({ window, ledger, changes, restarts, appliedIndex: this.#appliedIndex, evidence });
+    this.#appliedIndex += step.writes.length;
     this.ledger = step.ledger;
     this.transitions.push(...step.transitions);
     this.writeCount += step.writes.length;

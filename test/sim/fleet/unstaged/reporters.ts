@@ -10,6 +10,7 @@ import {
 } from '../../../../apps/server/src/delivery/change-health/observation/places.rules';
 import type { Fleet, Pod } from '../fleet';
 
+export const keys = ['config'];
 const limits = placeLimitsOf(1, 0);
 const grant = { name: 'api-key' };
 const recycledWorkerMemoryMs = 60_000;
@@ -26,7 +27,7 @@ export class Reporters {
     const { pods, now } = this.fleet;
     return pods
       .filter(({ seen }) => now - seen.lastSeenAt < (seen.pool && seen.hasLeft ? recycledWorkerMemoryMs : watchMs))
-      .map(({ seen }) => ({
+      .map(({ seen, isPending, traffic, slot }) => ({
         app: seen.app,
         instance: seen.instance,
         client: seen.client,
@@ -40,6 +41,8 @@ export class Reporters {
         placedAt: this.#placedAt.get(seen.client) ?? null,
         report: this.#reports.get(seen.client) ?? null,
         failures: [],
+        unreadKeys: isPending ? keys : undefined,
+        baseline: isPending ? traffic.report(seen.lastSeenAt, slot.plan).counters?.before : undefined,
         heldCandidateAt: seen.triesOtherChange ? seen.lastSeenAt : null,
       }));
   }
@@ -49,8 +52,9 @@ export class Reporters {
     const { pods, now } = this.fleet;
     const applicants = pods
       .filter(({ seen }) => seen.isConnected || seen.startedAt > this.#selectedAt)
-      .map(({ seen }) => ({
+      .map(({ seen, isPending }) => ({
         follower: seen,
+        isPending,
         grant,
         openedAt: seen.startedAt,
         placedAt: this.#placedAt.get(seen.client) ?? null,
@@ -73,14 +77,20 @@ export class Reporters {
   }
 }
 
-function toReport({ seen, traffic, slot: { plan } }: Pod, window: HealthWindow, change: NotedChange): WindowReport {
+function toReport(
+  { seen, traffic, isPending, slot: { plan } }: Pod,
+  window: HealthWindow,
+  change: NotedChange,
+): WindowReport {
   const { counters } = traffic.report(window.startedAt, plan);
   const recent = traffic.countBetween(change.at - counterPeriods.recentMs, change.at, plan);
   return {
     at: seen.lastSeenAt,
     window: window.id,
     change: change.index,
-    used: plan.reads ? change.keys : [],
+    used: plan.reads ? keys : [],
+    unreadKeys: isPending ? keys : undefined,
+    startupKeys: plan.readsAtStartup && seen.lastSeenAt - seen.startedAt >= 60_000 ? keys : undefined,
     counters: counters && { before: counters.before, since: counters.since, recent },
   };
 }

@@ -12,7 +12,7 @@ import type {
 import { Random } from '../../random';
 import { Fleet } from '../fleet';
 import { gapsOf } from '../simulation';
-import { Reporters } from './reporters';
+import { keys, Reporters } from './reporters';
 import type { UnstagedScenario } from './scenario';
 
 export interface UnstagedResult {
@@ -26,7 +26,6 @@ export interface UnstagedResult {
 }
 
 export const openingDelayMs = 1_000;
-const keys = ['config'];
 
 /** The index of a change is its time. */
 const changeAt = (at: number): NotedChange => ({ index: at, at, keys });
@@ -57,7 +56,7 @@ export function simulateUnstaged(scenario: UnstagedScenario): UnstagedResult {
     if (window) reporters.place(window);
     if (now >= leaderChangeAt && now - reportMs < leaderChangeAt) ledger = undefined;
     const evidence = { now, processes: reporters.processes, hasGap: gapAt(now) !== null };
-    const step = stepWatch({ window, ledger, changes, evidence });
+    const step = stepWatch({ window, ledger, changes, restarts: [], appliedIndex: now, evidence });
     ledger = step.ledger;
     window = step.writes.at(-1) ?? window;
     if (window?.openedAt === now) reporters.collect(window, changes.at(-1)!);

@@ -5,6 +5,7 @@ import { ReadModule } from '../read/read.module';
 import { RolloutsModule } from '../rollouts/rollouts.module';
 import { LoggedWindows } from './log/logged-windows';
 import { RecentChanges } from './observation/recent-changes';
+import { RestartSurvey } from './observation/restart-survey';
 import { WatchedProcesses } from './observation/watched-processes';
 import { WindowOffers } from './observation/window-offers';
 import { WindowSurvey } from './observation/window-survey';
@@ -19,6 +20,7 @@ import { CounterReportsController } from './api/counter-reports.controller';
     ChangeHealthReader,
     LoggedWindows,
     RecentChanges,
+    RestartSurvey,
     WatchedProcesses,
     WindowConductor,
     WindowOffers,

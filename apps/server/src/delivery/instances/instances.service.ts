@@ -62,6 +62,10 @@ interface SummaryRequest {
   readonly projectIds: readonly string[];
 }
 
+type FetchWorkingApps = (
+  projectIds: readonly string[],
+) => Promise<Readonly<Partial<Record<string, readonly string[]>>>>;
+
 type ConnectionsByProject = Readonly<Record<string, NodeConnections>>;
 
 // Peer protocol methods. A "refusal" reports that an instance sent an invalid API key.
@@ -74,6 +78,7 @@ const peerTimeoutMs = 2_000;
 export class InstancesService implements OnModuleInit {
   readonly #registry = new InstanceRegistry();
   readonly #reportListeners: ((report: AppliedReport) => void)[] = [];
+  #fetchWorkingApps: FetchWorkingApps = () => Promise.resolve({});
   #failingAppsOf: (projectId: string) => readonly string[] = () => [];
 
   constructor(
@@ -135,6 +140,10 @@ export class InstancesService implements OnModuleInit {
     this.#failingAppsOf = failingAppsOf;
   }
 
+  provideWorkingApps(fetchWorkingApps: FetchWorkingApps): void {
+    this.#fetchWorkingApps = fetchWorkingApps;
+  }
+
   isRegistered(projectId: string, identity: InstanceIdentity, stream: InstanceStream): boolean {
     return this.#registry.hasStream(projectId, identity, stream);
   }
@@ -144,8 +153,11 @@ export class InstancesService implements OnModuleInit {
   }
 
   async list(projectId: string, key?: string, keys?: readonly string[]): Promise<InstancesDto> {
-    const { apiKeyUses: _apiKeyUses, ...instances } = await this.listWithKeyUses({ projectId, key, keys });
-    return instances;
+    const [{ apiKeyUses: _apiKeyUses, ...instances }, working] = await Promise.all([
+      this.listWithKeyUses({ projectId, key, keys }),
+      this.#fetchWorkingApps([projectId]),
+    ]);
+    return { ...instances, workingApps: working[projectId] ?? [] };
   }
 
   async listWithKeyUses(request: ListRequest): Promise<InstancesDto & { readonly apiKeyUses: readonly ApiKeyUse[] }> {
@@ -188,12 +200,16 @@ export class InstancesService implements OnModuleInit {
 
   /** Counts the clients of many projects, with one request to each node. */
   async summarize(projectIds: readonly string[]) {
-    const { responses, unreachable } = await this.requestFromPeers<ConnectionsByProject>(summaryMethod, { projectIds });
+    const [{ responses, unreachable }, working] = await Promise.all([
+      this.requestFromPeers<ConnectionsByProject>(summaryMethod, { projectIds }),
+      this.#fetchWorkingApps(projectIds),
+    ]);
     const views = [this.#summarizeLocal({ projectIds }), ...responses.map(([, view]) => view)];
     return {
       connectionsOf: (projectId: string): ConnectionsDto => ({
         ...mergeConnections(views.flatMap((view) => view[projectId] ?? [])),
         failingApps: this.#failingAppsOf(projectId),
+        workingApps: working[projectId] ?? [],
       }),
       unreachableNodes: unreachable,
     };

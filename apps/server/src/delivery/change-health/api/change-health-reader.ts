@@ -10,6 +10,7 @@ import { failingAppsOf, openSuspectsOf } from '../rule/window.rules';
 import type { HealthWindow } from '../rule/window.rules';
 import { healthWindows } from '../log/health.table';
 import { LoggedWindows } from '../log/logged-windows';
+import { windowOf } from '../log/stored-window.rules';
 import { WindowSurvey } from '../observation/window-survey';
 import type { Scope } from '../observation/window-survey';
 import { WindowConductor } from '../observation/window-conductor';
@@ -56,6 +57,7 @@ export class ChangeHealthReader implements OnModuleInit {
       const window = this.windows.openIn(projectId);
       return window ? failingAppsOf(window) : [];
     });
+    this.instances.provideWorkingApps((projectIds) => this.conductor.fetchWorkingApps(projectIds));
   }
 
   /** Returns the log indexes of the suspects of ongoing failures. */
@@ -73,7 +75,7 @@ export class ChangeHealthReader implements OnModuleInit {
     const projectIds = [...new Set(scopes.map(({ projectId }) => projectId))];
     const [logged, live, followed] = await Promise.all([
       this.#loadWindows(scopes, deadline),
-      this.conductor.fetchLiveWindows(projectIds.filter((projectId) => this.windows.openIn(projectId))),
+      this.conductor.fetchLiveWindows(projectIds),
       this.#findFollowed(scopes),
     ]);
     const healthByIndex = new Map<number, ChangeHealthDto>();
@@ -104,13 +106,21 @@ export class ChangeHealthReader implements OnModuleInit {
       byProject.set(projectId, current ? [current] : []);
     }
     if (watched.length === 0) return byProject;
-    const parameters = [watched.map(({ projectId }) => projectId), watched.map(({ index }) => index), appliedIndex];
+    const origins = watched.flatMap((scope) => [scope, ...this.#findRestartWindows(scope)]);
+    const parameters = [origins.map(({ projectId }) => projectId), origins.map(({ index }) => index), appliedIndex];
     const rows = await this.history.at(appliedIndex, deadline, (transaction) =>
       transaction.query<{ projectId: string; summary: string }[]>(closedWindowsSql, parameters),
     );
     for (const { projectId, summary } of rows.toReversed())
       byProject.get(projectId)?.unshift(JSON.parse(summary) as HealthWindow);
     return byProject;
+  }
+
+  /** Returns where the windows begin that watched the change after a restart. */
+  #findRestartWindows({ projectId, index }: ChangeScope): readonly Pick<ChangeScope, 'projectId' | 'index'>[] {
+    const row = this.consensus.state.of(healthWindows).get(projectId);
+    const marks = (row && windowOf(row).restartMarks) ?? [];
+    return marks.flatMap((mark) => (mark.index === index ? { projectId, index: mark.windowId } : []));
   }
 
   async #findFollowed(scopes: readonly ChangeScope[]): Promise<ReadonlySet<ChangeScope>> {

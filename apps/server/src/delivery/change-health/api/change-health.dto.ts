@@ -1,7 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { CountDto } from '../../instances/counters.dto';
-import { healthStates } from '../rule/health.rules';
-import type { HealthState } from '../rule/health.rules';
+import { healthStates } from '../rule/assessment.rules';
+import type { HealthState } from '../rule/assessment.rules';
 
 const ReasonProperty = (): PropertyDecorator =>
   ApiPropertyOptional({

@@ -45,7 +45,7 @@ export function toPayload(
       closed?.id === latest.id
         ? { state: 'closed', summary: JSON.stringify(withoutVerdicts(closed)) }
         : { state: 'open', summary: JSON.stringify(latest) },
-    closed: closed ? { windowId: closed.id, summary: JSON.stringify(closed) } : null,
+    closed: closed ? { windowId: closed.id, summary: JSON.stringify({ ...closed, restartMarks: undefined }) } : null,
     events: transitions.map((transition) => ({ type: transition.kind, summary: JSON.stringify(announce(transition)) })),
   };
 }
@@ -56,6 +56,7 @@ const withoutVerdicts = (closed: HealthWindow): HealthWindow => ({
   keys: [],
   apps: carryOver(closed, closed.observedUntil),
   gaps: [],
+  restarts: undefined,
 });
 
 const withoutOutcomeNames = (window: HealthWindow): HealthWindow => ({
@@ -75,5 +76,5 @@ const omitOutcomes = <Value>(bySignal: Readonly<Record<string, Value>>): Record<
 function announce({ app, failure }: Transition): AnnouncedFailure {
   const unnamed = withoutOutcomeName(failure);
   const { signal, suspects, before, after } = unnamed;
-  return { app, signal, suspects, before, after, message: describeFailure(app, unnamed) };
+  return { app, signal, suspects, before, after, message: describeFailure(app, unnamed, suspects[0]) };
 }

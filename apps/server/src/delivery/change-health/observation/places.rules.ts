@@ -20,6 +20,8 @@ export interface Applicant {
   readonly grant: Pick<ApiKeyGrant, 'name'>;
   readonly openedAt: number;
   readonly placedAt: number | null;
+  /** Whether its process waits for a restart. */
+  readonly isPending?: boolean;
 }
 
 /** Rollouts come first, but leave room for one window, because one API key can supply all their reporters. */
@@ -50,12 +52,16 @@ export function selectReporters<Stream extends Applicant>(
   return interleave(groupBy(selected, ({ grant }) => grant.name).values()).slice(0, limits.perWindow);
 }
 
-/** Reporters keep their places. Next come new processes, which show a crash loop, and then those with the longest past. */
+/**
+ * Reporters keep their places. Next come new processes, which show a crash loop, and then those with the longest past.
+ * Only a reporter that waits for a restart yields, to a process that has tried the change.
+ */
 function orderByClaim<Stream extends Applicant>(
   streams: readonly Stream[],
   windowStartedAt: number,
 ): readonly Stream[] {
-  const rankOf = ({ placedAt, openedAt }: Applicant): number => {
+  const rankOf = ({ placedAt, openedAt, isPending }: Applicant): number => {
+    if (isPending) return placedAt === null ? 4 : 3;
     if (placedAt !== null) return 0;
     return openedAt > windowStartedAt ? 1 : 2;
   };

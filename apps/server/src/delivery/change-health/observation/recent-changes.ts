@@ -8,7 +8,7 @@ import { DomainEvents } from '../../../storage/consensus/domain-events';
 import { History } from '../../../storage/consensus/history';
 import { onConfigChanges } from '../../../content/configs/config.events';
 import { changesOf, maxNotedChanges, maxOfferedKeys, NotedChanges, offeredKeysOf } from '../rule/noted-changes';
-import { maxOpeningDelayMs } from '../rule/watch.rules';
+import { maxOpeningDelayMs } from '../rule/window.rules';
 import type { NotedChange } from '../rule/window.rules';
 import { LoggedWindows } from '../log/logged-windows';
 import { openRowsOf } from '../log/stored-window.rules';
@@ -17,7 +17,7 @@ const maxProjects = 2_000;
 const sweepIntervalMs = 30_000;
 const loadTimeoutMs = 10_000;
 
-interface StoredChange {
+export interface StoredChange {
   readonly index: string;
   readonly createdAt: Date;
   readonly keys: readonly string[];
@@ -127,7 +127,7 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
   }
 }
 
-const toNotedChange = ({ index, createdAt, keys }: StoredChange): NotedChange => ({
+export const toNotedChange = ({ index, createdAt, keys }: StoredChange): NotedChange => ({
   index: Number(index),
   at: createdAt.getTime(),
   keys,

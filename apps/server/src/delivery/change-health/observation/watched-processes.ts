@@ -11,6 +11,7 @@ import type { ProcessView } from './process-views.rules';
 /** A stream that can report. */
 export interface HealthStream extends Pick<Follower, 'grant' | 'openedAt'> {
   readonly follower: Follower;
+  readonly isPending: boolean;
   placedAt: number | null;
 }
 

@@ -9,7 +9,7 @@ import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
 import { projects } from '../../../access/projects/projects.table';
 import { stepWatch } from '../rule/watch.rules';
 import type { WindowLedger } from '../rule/watch.rules';
-import { reportMs } from '../rule/window.rules';
+import { reportMs, workingAppsOf } from '../rule/window.rules';
 import type { HealthWindow, Transition } from '../rule/window.rules';
 import type { HealthWindowEntity } from '../log/health.entity';
 import { healthWindows } from '../log/health.table';
@@ -17,6 +17,7 @@ import { recordWindow } from '../log/record-window.command';
 import { toPayload, windowOf, openRowsOf } from '../log/stored-window.rules';
 import { LoggedWindows } from '../log/logged-windows';
 import { RecentChanges } from './recent-changes';
+import { RestartSurvey } from './restart-survey';
 import { WindowSurvey } from './window-survey';
 
 interface Watch {
@@ -27,9 +28,11 @@ interface Watch {
   readonly hasGap: boolean;
 }
 
-type LiveWindows = Readonly<Partial<Record<string, HealthWindow>>>;
+type ByProject<Value> = Readonly<Partial<Record<string, Value>>>;
+type LiveWindows = ByProject<HealthWindow>;
 
 const liveMethod = 'change-health/live';
+const workingMethod = 'change-health/working';
 const leaderTimeoutMs = 1_000;
 
 /** The leader's task that opens windows, judges their apps, and closes them. */
@@ -47,12 +50,14 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
     private readonly windows: LoggedWindows,
     private readonly changes: RecentChanges,
     private readonly survey: WindowSurvey,
+    private readonly restarts: RestartSurvey,
     private readonly logger: PinoLogger,
   ) {}
 
   onModuleInit(): void {
     this.tasks.register(this);
     this.network.on(liveMethod, (body) => this.#localWindows(body as readonly string[]));
+    this.network.on(workingMethod, (body) => this.#localWorkingApps(body as readonly string[]));
   }
 
   /** Starts the work without awaiting it, because an unreachable node would delay the leader's other tasks. */
@@ -69,11 +74,29 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
   }
 
   /** Returns the leader's windows by project, which are ahead of the log. Those that may lack reports are omitted. */
-  async fetchLiveWindows(projectIds: readonly string[]): Promise<LiveWindows> {
+  fetchLiveWindows(projectIds: readonly string[]): Promise<LiveWindows> {
+    return this.#askLeader(liveMethod, projectIds, () => this.#localWindows(projectIds));
+  }
+
+  fetchWorkingApps(projectIds: readonly string[]): Promise<ByProject<readonly string[]>> {
+    return this.#askLeader(workingMethod, projectIds, () => this.#localWorkingApps(projectIds));
+  }
+
+  async #askLeader<Value>(
+    method: string,
+    projectIds: readonly string[],
+    local: () => ByProject<Value>,
+  ): Promise<ByProject<Value>> {
     const { role, leaderId } = this.consensus.status();
-    if (role === 'leader') return this.#localWindows(projectIds);
-    if (leaderId === null || projectIds.length === 0) return {};
-    return this.network.request<LiveWindows>(leaderId, liveMethod, projectIds, leaderTimeoutMs).catch(() => ({}));
+    if (role === 'leader') return local();
+    const watched = projectIds.filter((projectId) => this.windows.openIn(projectId));
+    if (leaderId === null || watched.length === 0) return {};
+    return this.network.request<ByProject<Value>>(leaderId, method, watched, leaderTimeoutMs).catch(() => ({}));
+  }
+
+  #localWorkingApps(projectIds: readonly string[]): ByProject<readonly string[]> {
+    const windows = Object.entries(this.#localWindows(projectIds));
+    return Object.fromEntries(windows.map(([id, window]) => [id, window && workingAppsOf(window, this.consensus.now)]));
   }
 
   #localWindows(projectIds: readonly string[]): LiveWindows {
@@ -91,8 +114,9 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
     this.#dropStaleWatches();
     const open = new Set(openRowsOf(this.consensus.state).map(({ projectId }) => projectId));
     const opening = await this.#findFollowed(this.changes.projectIds.filter((projectId) => !open.has(projectId)));
+    const restarting = await this.restarts.findProjects();
     const steps: Promise<void>[] = [];
-    for (const projectId of [...open, ...opening].filter((id) => this.#isDue(id))) {
+    for (const projectId of [...new Set([...open, ...opening, ...restarting])].filter((id) => this.#isDue(id))) {
       steps.push(
         this.#step(projectId).catch((error: unknown) =>
           this.logger.warn({ err: error, project: projectId }, 'failed to judge health after a change; will retry'),
@@ -141,11 +165,14 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
     // The survey covers only the configs that have changed before it starts.
     const { appliedIndex } = this.consensus;
     const changes = this.changes.of(projectId);
-    const evidence = await this.survey.collect(projectId);
+    const evidence = await this.survey.collect(projectId, this.restarts.keysOf(projectId));
+    const restarts = await this.restarts.findRestarts(projectId, evidence);
     const { ledger, writes, transitions } = stepWatch({
       window: row && windowOf(row),
       ledger: this.#watches.get(projectId)?.ledger,
       changes,
+      restarts,
+      appliedIndex,
       evidence,
     });
     if (!(await this.#record(projectId, row, writes, transitions))) return;

@@ -6,7 +6,7 @@ import { isActive } from '../../../content/write-gate/rollout.rules';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import { pendingRestartsFeature } from '../../instances/instance';
 import { follows, ProcessRegistry } from '../../instances/process-registry';
-import type { Follower } from '../../instances/process-registry';
+import type { Follower, KnownProcess } from '../../instances/process-registry';
 import type { WatchStream } from '../../read/watch/watch-stream';
 import type { HealthEventDto } from '../../read/watch/watch-events.dto';
 import { appsOf } from '../../rollouts/rule/progress.rules';
@@ -25,7 +25,7 @@ interface Offer {
   readonly startedAt: number;
   readonly change: NotedChange;
   readonly keys: readonly string[];
-  /** The keys that have changed since the project's previous offer. */
+  /** The keys that have changed or been added since the project's previous offer. */
   readonly newKeys: readonly string[];
 }
 
@@ -64,7 +64,9 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   ) {}
 
   onModuleInit(): void {
-    this.registry.onStream((follower, stream) => (follower.supportsHealth ? this.#add(follower, stream) : undefined));
+    this.registry.onStream((follower, stream, process) =>
+      follower.supportsHealth ? this.#add(follower, stream, process) : undefined,
+    );
     // Streams must not be written to while an entry is being applied.
     this.events.on(windowRecorded, () => {
       this.#earlyRefresh ??= setImmediate(() => this.#refresh());
@@ -99,9 +101,17 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     return selectReporters(streams, this.registry.now - this.#ageOf(startedAt), this.#limits);
   }
 
-  #add(follower: Follower, connection: WatchStream): () => void {
+  #add(follower: Follower, connection: WatchStream, process: KnownProcess): () => void {
     const { grant, openedAt } = follower;
-    const stream: HealthStream = { follower, grant, openedAt, placedAt: null };
+    const stream: HealthStream = {
+      follower,
+      grant,
+      openedAt,
+      placedAt: null,
+      get isPending() {
+        return Boolean(process.unreadKeys?.length);
+      },
+    };
     const audience: Audience = this.#audiences.get(grant.projectId) ?? { streams: new Map() };
     this.#audiences.set(grant.projectId, audience);
     audience.streams.set(stream, connection);
@@ -155,10 +165,11 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   #select(projectId: string, audience: Audience): readonly HealthStream[] {
     const previous = audience.offer;
     const offer = this.#offerIn(projectId, previous);
-    if (offer?.id !== previous?.id || offer?.change.index !== previous?.change.index) audience.offer = offer;
+    const hasMoreKeys = offer !== undefined && addedKeysOf(offer.keys, previous).length > 0;
+    if (hasMoreKeys || offer?.id !== previous?.id || offer?.change.index !== previous?.change.index)
+      audience.offer = offer;
     if (!offer) return [];
-    const previousKeys = new Set(previous?.keys);
-    if (!audience.selected || offer.keys.some((key) => !previousKeys.has(key))) {
+    if (!audience.selected || hasMoreKeys) {
       const followers = [...audience.streams.keys()].filter(({ follower }) => follows(follower, offer.keys));
       audience.selected = this.#selectReporters(followers, offer);
     }
@@ -169,12 +180,14 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     const window = this.windows.openIn(projectId);
     if (!window) return undefined;
     const changes = changesOf(window, this.changes.of(projectId));
+    const keys = this.changes.keysOf(projectId);
+    const newChanges = changes.filter(({ index }) => index > (previous?.change.index ?? -Infinity));
     return {
       id: window.id,
       startedAt: window.startedAt,
       change: changes.at(-1) ?? window.lastChange,
-      keys: this.changes.keysOf(projectId),
-      newKeys: offeredKeysOf(changes.filter(({ index }) => index > (previous?.change.index ?? -Infinity))),
+      keys,
+      newKeys: [...offeredKeysOf(newChanges), ...addedKeysOf(keys, previous)],
     };
   }
 
@@ -203,6 +216,12 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
       ...features,
     };
   }
+}
+
+/** A restart adds configs to a window without a new change. */
+function addedKeysOf(keys: readonly string[], previous: Offer | undefined): readonly string[] {
+  const known = new Set(previous?.keys);
+  return keys.filter((key) => !known.has(key));
 }
 
 /** A reporter needs no event for the changes of configs that it does not follow. */

@@ -37,7 +37,12 @@ export function openApp(app: string, processes: readonly WatchedProcess[], { sta
 }
 
 /** A failure is announced in one window only. */
-const withoutSuspects = (failure: Failure): Failure => ({ ...failure, suspects: [] });
+const withoutSuspects = (failure: Failure): Failure => ({
+  ...failure,
+  suspects: [],
+  lessLikely: undefined,
+  afterRestart: undefined,
+});
 
 /** Returns the apps that keep their baseline in the next window, because a new one would include a failure. */
 export function carryOver(previous: HealthWindow, startedAt: number): readonly WatchedApp[] {
@@ -51,11 +56,24 @@ export function carryOver(previous: HealthWindow, startedAt: number): readonly W
   });
 }
 
+/** The processes that a restart has replaced left their counts with their last applied report. */
+function earlierCountsOf(
+  { report, baseline, startedAt }: WatchedProcess,
+  { window, restarts }: AppContext,
+): readonly Counters[] {
+  if (baseline && restarts.some(({ change }) => startedAt < change.at)) return [baseline];
+  return report?.window === window.id && report.counters ? [report.counters.before] : [];
+}
+
 /** Takes each signal's baseline once, from the first reports that have one. */
-export function withBaseline({ app, window, processes }: AppContext): WatchedApp {
+export function withBaseline(context: AppContext): WatchedApp {
+  const { app, window, processes, restarts } = context;
   const reported = processes.flatMap(({ report }) => (report?.window === window.id ? (report.counters ?? []) : []));
-  const earlier = reported.map(({ before }) => before).filter(({ seconds }) => seconds > 0);
-  const known = Object.keys(app.before ?? {});
+  const earlier = processes
+    .flatMap((process) => earlierCountsOf(process, context))
+    .filter(({ seconds }) => seconds > 0);
+  // An app that had just started at the change may have a usable baseline by the time of its restart.
+  const known = Object.keys((restarts.length > 0 ? app.earlierRates : app.before) ?? {});
   const missing = signalsIn(earlier, known).filter((signal) => !known.includes(signal));
   if (missing.length === 0) return app;
 
@@ -73,12 +91,16 @@ export function withBaseline({ app, window, processes }: AppContext): WatchedApp
   return lowerBaseline({ ...app, before, earlierShares, earlierRates }, recent, minSampleSize);
 }
 
-/** Removes an outage that has ended from the baseline. */
+/** Removes an outage that has ended from the baseline. Messages then show the newer counts, as the verdict uses them. */
 export function lowerBaseline(app: WatchedApp, newer: readonly Counters[], minCount: number): WatchedApp {
+  const before = { ...app.before };
   const earlierShares = { ...app.earlierShares };
   for (const [signal, share = 0] of Object.entries(earlierShares)) {
     const { all, bad } = sumWork(signal, newer);
-    if (isFailureSignal(signal) && all >= minCount) earlierShares[signal] = Math.min(share, bad / all + maxStaleShare);
+    const newerShare = bad / all + maxStaleShare;
+    if (!isFailureSignal(signal) || all < minCount || newerShare >= share) continue;
+    earlierShares[signal] = newerShare;
+    before[signal] = { all, bad };
   }
-  return { ...app, earlierShares };
+  return { ...app, before: app.before && before, earlierShares };
 }

@@ -1,4 +1,5 @@
 // Finds the failures that no counter shows: processes that crash, hang or exit, and values that they could not apply.
+import { restartedGroup } from '../../rollouts/rule/comparison.rules';
 import type { Finding } from '../../rollouts/rule/comparison.rules';
 import { groupBy, heardAtOf, instancesOf, isLive, isSilent, silentAfterMs } from '../../rollouts/rule/evidence.rules';
 import type { ObservedProcess } from '../../rollouts/rule/evidence.rules';
@@ -7,7 +8,7 @@ import { earlyMs, findLosses, judgeLosses, replacementMs } from '../../rollouts/
 import type { AppView, Loss } from '../../rollouts/rule/losses.rules';
 import { clockToleranceMs, followsAny } from './evidence.rules';
 import type { ReportedFailure, WatchedProcess } from './evidence.rules';
-import { workedUntil } from './stage.rules';
+import { withRestartChanges, workedUntil } from './stage.rules';
 import type { AppContext, Symptom } from './stage.rules';
 import { reportMs } from './window.rules';
 import type { Failure, NotedChange } from './window.rules';
@@ -22,6 +23,9 @@ const minUnhealthyShare = 0.2;
 /** An agent knows that its service fails, but not on which config, so it names all that have changed recently. */
 export const isServiceFailure = ({ signal }: Pick<Failure, 'signal'>): boolean =>
   signal === 'reload' || signal === 'crash';
+
+export const hasEndedProcesses = ({ signal }: Pick<Failure, 'signal'>): boolean =>
+  signal === 'losses' || signal === 'exits';
 
 export const isServiceOutage = (failure: Failure): boolean =>
   isServiceFailure(failure) && failure.after.bad >= minUnhealthyShare * failure.after.all;
@@ -56,7 +60,9 @@ function toSymptom(
     .map((process) => workedUntil(process, context.window));
   const live = holdersOf(view).filter((holder) => isLive(holder, view.now));
   const after = { all: instancesOf([...ended, ...live]).length, bad: instancesOf(ended).length };
-  return { failure: { signal, onsetAt: Math.min(...endTimes), after }, changes: withUnreportedChanges(context) };
+  const restarts = ended.some(({ group }) => group === restartedGroup) ? context.restarts : [];
+  const changes = withRestartChanges(withUnreportedChanges(context), restarts);
+  return { failure: { signal, onsetAt: Math.min(...endTimes), after }, changes };
 }
 
 /** Returns the processes of the latest series of losses. A stray loss long before must not date the failure. */
@@ -142,7 +148,8 @@ export const provesFailure = (reports: readonly FailureReport[], running: readon
 
 /** A report names the config, whose last change is the suspect. */
 export function findReportedFailures(context: AppContext): readonly Symptom[] {
-  const { window, changes } = context;
+  const { window } = context;
+  const changes = withRestartChanges(context.changes, context.restarts);
   const running = runningOf(context);
   const reported = failureReportsOf(running).toSorted((a, b) => a.at - b.at);
   const reportsByKey = groupBy(reported, ({ key }) => key);

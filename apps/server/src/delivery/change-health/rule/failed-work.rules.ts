@@ -2,7 +2,7 @@
 // that may have caused a failure from those that were made during it. A scorecard's episode cannot serve as the onset,
 // because a debt takes minutes to repay.
 import { minSampleSize } from '../../rollouts/rule/baseline.rules';
-import { wholeApp } from '../../rollouts/rule/comparison.rules';
+import { restartedGroup, wholeApp } from '../../rollouts/rule/comparison.rules';
 import type { Count } from '../../instances/counters.rules';
 import { scoreSamples } from '../../rollouts/rule/debt.rules';
 import { isSuspicious, judgeFailedWork, newLeaderWatchMs } from '../../rollouts/rule/failures.rules';
@@ -13,7 +13,7 @@ import { isFailureSignal } from '../../rollouts/rule/signals.rules';
 import { signalsIn, sumWork } from '../../rollouts/rule/work.rules';
 import { samplesIn } from './samples.rules';
 import type { StepWork } from './samples.rules';
-import { isInRollout } from './stage.rules';
+import { isInRollout, withRestartChanges } from './stage.rules';
 import type { AppContext, Symptom } from './stage.rules';
 import { counterPeriods, reportMs } from './window.rules';
 import type { NotedChange } from './window.rules';
@@ -165,7 +165,7 @@ export const isDeteriorating = ({ scorecard, onset }: Track): boolean =>
 
 export function findFailedWork(
   tracks: readonly Track[],
-  { app, readChanges: changes, now }: AppContext,
+  { app, readChanges, restarts, now }: AppContext,
   view: AppView,
   { priorFailures }: TrackStep,
 ): readonly Symptom[] {
@@ -177,6 +177,10 @@ export function findFailedWork(
     const ofApp = tracks.find((track) => track.scorecard.signal === signal && track.scorecard.group === wholeApp);
     const onsetAt = Math.min(onset.at, ofApp?.onset?.at ?? Infinity);
     const failure = { signal, group, onsetAt, before: app.before?.[signal] };
+    const haveRestartedFailed = tracks.some(
+      (track) => track.onset && track.scorecard.signal === signal && track.scorecard.group === restartedGroup,
+    );
+    const changes = withRestartChanges(readChanges, haveRestartedFailed ? restarts : []);
     // The waits protect changes from blame, so a failure that precedes them all needs none.
     const prior = priorFailures.find((it) => it.signal === signal);
     if (prior && changes.every(({ at }) => at > onsetAt))

@@ -1,5 +1,5 @@
 // The log has only codes and numbers. These sentences say "after", because timing does not prove a cause.
-import { describeScope, wholeApp } from '../../rollouts/rule/comparison.rules';
+import { describeScope, restartedGroup, wholeApp } from '../../rollouts/rule/comparison.rules';
 import { noCount } from '../../instances/counters.rules';
 import { describeCounts, kindOf } from '../../rollouts/rule/signals.rules';
 import type { Failure } from './window.rules';
@@ -28,8 +28,21 @@ function describeEvidence({ signal, key, before = noCount, after }: Failure, cir
 }
 
 /** Returns a sentence such as "web: 98 of 98 responses failed after the change, 0 of 3,260 before." */
-export const describeFailure = (app: string, failure: Failure): string =>
-  `${describeScope(app, failure.group ?? wholeApp)}: ${describeEvidence(failure, 'after the change')}.`;
+export function describeFailure(app: string, failure: Failure, suspect: number | undefined): string {
+  const isAfterRestart = failure.afterRestart?.some((index) => index === suspect);
+  if (!isAfterRestart)
+    return `${describeScope(app, failure.group ?? wholeApp)}: ${describeEvidence(failure, 'after the change')}.`;
+  // New code may have arrived with the restart.
+  const scope = describeScope(app, failure.group === restartedGroup ? wholeApp : (failure.group ?? wholeApp));
+  return `${scope} is worse after the restart that first used this change: ${describeEvidence(failure, 'since then')}.`;
+}
+
+/** A process that is killed by its SIGTERM looks the same as one that crashes. */
+export const adviseOn = ({ signal }: Failure): string =>
+  signal === 'losses' ? ' A process that is stopped counts too, unless it handles SIGTERM and exits normally.' : '';
+
+export const describeLessLikely = (app: string): string =>
+  `${app} worked well after this change, and began to fail right after a later one. This change is a less likely cause.`;
 
 export const describePriorFailure = (app: string, failure: Failure): string =>
   `${app} was already failing: ${describeEvidence({ ...failure, before: undefined }, 'at the time')}.`;

@@ -11,6 +11,7 @@ import { lowerBaseline } from './baseline.rules';
 import {
   failureReportsOf,
   findMissing,
+  hasEndedProcesses,
   holdersOf,
   isServiceFailure,
   latestLostOf,
@@ -20,8 +21,9 @@ import {
 import { priorFailureShare } from './failed-work.rules';
 import { samplesIn } from './samples.rules';
 import type { StepWork } from './samples.rules';
+import { withRestartChanges } from './stage.rules';
 import type { AppContext } from './stage.rules';
-import { isBlamed, isOngoing, reportMs, watchMs } from './window.rules';
+import { isBlamed, isOngoing, reportMs, wasFailingAt, watchMs } from './window.rules';
 import type { Failure, WatchedApp } from './window.rules';
 
 /** The good work of a failed signal, summed over the app. */
@@ -36,9 +38,6 @@ export type Streaks = ReadonlyMap<string, AppStreak>;
 
 /** A busy app has enough events within one report, which may be a mere pause in the failure. */
 const minStreakMs = 1.5 * reportMs;
-
-export const hasEndedProcesses = ({ signal }: Pick<Failure, 'signal'>): boolean =>
-  signal === 'losses' || signal === 'exits';
 
 export function stepStreaks(previous: Streaks, app: WatchedApp, view: AppView, work: StepWork): Streaks {
   const streaks = new Map<string, AppStreak>();
@@ -112,7 +111,11 @@ export function withRecoveries(context: AppContext, view: AppView, streaks: Stre
   const { app, now } = context;
   const failures = app.failures.map((failure) => {
     const recoveredAt = isOngoing(failure) ? findRecoveryTime(failure, context, view, streaks) : undefined;
-    return recoveredAt === undefined ? failure : { ...failure, recoveredAt };
+    if (recoveredAt === undefined) return failure;
+    const recovered = { ...failure, recoveredAt };
+    const changes = withRestartChanges(context.readChanges, context.restarts);
+    const fix = changes.findLast(({ at, index }) => wasFailingAt(recovered, at) && !failure.suspects.includes(index));
+    return { ...recovered, recoveredAfter: fix?.index };
   });
   const recovered = failures.filter((failure) => !app.failures.includes(failure));
   if (recovered.length === 0) return app;

@@ -1,28 +1,29 @@
-// Turns an app's cumulative reports into the work of one step, and records when the app has worked.
+// Turns an app's cumulative reports into the work of one step.
 import { noCounters, subtract } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
 import type { Sample } from '../../rollouts/rule/debt.rules';
 import { isResponsesOrOutcomes } from '../../rollouts/rule/signals.rules';
-import type { WindowReport } from './evidence.rules';
+import type { WatchedProcess, WindowReport } from './evidence.rules';
+import { pendingByInstance } from './pending.rules';
 import { isInRollout } from './stage.rules';
 import type { AppContext } from './stage.rules';
 import { reportMs } from './window.rules';
-import type { WorkPeriod } from './window.rules';
+import type { HealthWindow, WorkPeriod } from './window.rules';
 
 export type LastReports = ReadonlyMap<string, WindowReport>;
+
+/** The requests and jobs that one process has handled in a step, without refusals. */
+interface GoodWork extends Pick<WorkPeriod, 'count' | 'unreadKeys'> {
+  readonly at: number;
+}
 
 export interface StepWork {
   readonly samples: readonly Sample[];
   /** The time of the newest report. The samples have no later work. */
   readonly until: number;
-  /** The time of the newest report that added requests or jobs. */
-  readonly busyUntil: number;
+  readonly goodWork: readonly GoodWork[];
   readonly lastReports: LastReports;
 }
-
-/** A longer time without work ends a period. */
-const maxPauseMs = 60_000;
-const maxWorkPeriods = 40;
 
 const countRequestsAndJobs = ({ counts }: Counters): number =>
   Object.keys(counts)
@@ -33,8 +34,9 @@ export function takeSamples({ window, processes, now }: AppContext, previousRepo
   const maxNewMs = now - window.observedUntil + 2 * reportMs;
   const lastReports = new Map<string, WindowReport>();
   const samples: Sample[] = [];
+  const goodWork: GoodWork[] = [];
+  const pending = pendingByInstance(processes.filter(({ isConnected }) => isConnected));
   let until = window.startedAt;
-  let busyUntil = window.startedAt;
   for (const process of processes) {
     const { instance, client, group, report } = process;
     const key = `${window.id} ${client} ${instance}`;
@@ -53,28 +55,24 @@ export function takeSamples({ window, processes, now }: AppContext, previousRepo
     // The process's own earlier counts may include an outage, so only the app's baseline applies.
     samples.push({ instance, group, isHolder: true, before: noCounters, work });
     until = Math.max(until, report.at);
-    if (countRequestsAndJobs(work) > 0) busyUntil = Math.max(busyUntil, report.at);
+    const count = countRequestsAndJobs(work) - (work.counts.refusals?.bad ?? 0);
+    if (count > 0) goodWork.push({ at: report.at, count, unreadKeys: unreadKeysOf(process, pending, window) });
   }
-  return { samples, until, busyUntil, lastReports };
+  return { samples, until, goodWork, lastReports };
+}
+
+/** A job that runs beside a pending process does not vouch for their instance, whereas a new worker does. */
+function unreadKeysOf(
+  { instance, pool, report, unreadKeys = [] }: WatchedProcess,
+  pending: ReadonlyMap<string, readonly string[]>,
+  window: HealthWindow,
+): readonly string[] | undefined {
+  const ofInstance = pool ? [] : (pending.get(instance) ?? []);
+  const unread = new Set([...(report?.unreadKeys ?? []), ...unreadKeys, ...ofInstance]);
+  if (unread.size === 0) return undefined;
+  const changed = window.keys.flatMap(({ key }) => (unread.has(key) ? key : []));
+  return changed.length > 0 ? changed.sort() : undefined;
 }
 
 export const samplesIn = (samples: readonly Sample[], group: string | undefined): readonly Sample[] =>
   group ? samples.filter((sample) => sample.group === group) : samples;
-
-/** Adds a step in which the app worked well to its periods. */
-export function recordWork(
-  { app, window, watchedSince }: AppContext,
-  { samples, busyUntil }: StepWork,
-): readonly WorkPeriod[] {
-  const count = samples.reduce((sum, { work }) => sum + countRequestsAndJobs(work), 0);
-  if (count === 0) return app.work;
-
-  // A period spans neither a failure nor the time that a new leader has missed.
-  const resumedAt = watchedSince > window.openedAt ? watchedSince : window.startedAt;
-  const earliest = Math.max(resumedAt, app.clearedAt ?? -Infinity);
-  const last = app.work.at(-1);
-  const to = Math.max(busyUntil, earliest, last?.to ?? -Infinity);
-  if (last && last.from >= earliest && to - last.to <= maxPauseMs)
-    return app.work.with(-1, { from: last.from, to, count: last.count + count });
-  return [...app.work, { from: Math.max(earliest, to - 2 * reportMs), to, count }].slice(-maxWorkPeriods);
-}

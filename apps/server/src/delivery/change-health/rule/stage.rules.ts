@@ -8,7 +8,7 @@ import type { Progress } from '../../rollouts/rule/progress.rules';
 import { clockToleranceMs, followsAny } from './evidence.rules';
 import type { WatchedProcess } from './evidence.rules';
 import { reportMs, watchMs } from './window.rules';
-import type { Failure, HealthWindow, NotedChange, WatchedApp } from './window.rules';
+import type { Failure, HealthWindow, NotedChange, Restart, WatchedApp } from './window.rules';
 
 /** One app in one step. */
 export interface AppContext {
@@ -19,6 +19,8 @@ export interface AppContext {
   readonly changes: readonly NotedChange[];
   /** The changes of the configs that the app uses. */
   readonly readChanges: readonly NotedChange[];
+  /** The app's restarts whose changes have not been tried yet. */
+  readonly restarts: readonly Restart[];
   /** When this leader began to watch the project. */
   readonly watchedSince: number;
   readonly now: number;
@@ -30,6 +32,18 @@ export interface Symptom {
   readonly isConclusive: boolean;
   /** The changes that can have reached the failing processes, oldest first. */
   readonly changes: readonly NotedChange[];
+}
+
+/** Adds the changes of restarts, dated at the first and the last start. Returns all by time. */
+export function withRestartChanges(
+  changes: readonly NotedChange[],
+  restarts: readonly Restart[],
+): readonly NotedChange[] {
+  if (restarts.length === 0) return changes;
+  const dated = restarts.flatMap(({ change, at: firstAt, lastAt }) =>
+    [firstAt, lastAt].map((at): NotedChange => ({ ...change, at, isRestart: true })),
+  );
+  return [...changes, ...dated].sort((a, b) => a.at - b.at || a.index - b.index);
 }
 
 /** A request that hangs counts as failed after 30 s, and so may outlast the candidate that it began with. */

@@ -3,13 +3,8 @@
 import { isSuspicious } from '../../rollouts/rule/failures.rules';
 import { findOutlier } from '../../rollouts/rule/outlier.rules';
 import { withBaseline } from './baseline.rules';
-import {
-  affectsWholeApp,
-  findEndedProcesses,
-  findReportedFailures,
-  isServiceFailure,
-  isServiceOutage,
-} from './failed-processes.rules';
+import { recordWork } from './counted-work.rules';
+import { affectsWholeApp, findEndedProcesses, findReportedFailures, hasEndedProcesses } from './failed-processes.rules';
 import {
   findFailedWork,
   findPriorFailures,
@@ -18,14 +13,17 @@ import {
   stepTracks,
 } from './failed-work.rules';
 import type { Track } from './failed-work.rules';
-import { hasEndedProcesses, stepStreaks, withRecoveries } from './recovery.rules';
+import { withoutRestartedAway } from './pending.rules';
+import { stepStreaks, withRecoveries } from './recovery.rules';
 import type { Streaks } from './recovery.rules';
-import { recordWork, takeSamples } from './samples.rules';
+import { groupRestarted } from './restarts.rules';
+import { takeSamples } from './samples.rules';
 import type { LastReports } from './samples.rules';
 import { toAppView, updatePoolStarts } from './stage.rules';
 import type { AppContext, PoolStarts, Symptom } from './stage.rules';
-import { isBlamed, isOngoing, maxSuspects, wasFailingAt, watchMs } from './window.rules';
-import type { Failure, WatchedApp } from './window.rules';
+import { covers, findSuspects, indexesOf, isSameKind, toFailure } from './suspects.rules';
+import { isOngoing, watchMs } from './window.rules';
+import type { WatchedApp } from './window.rules';
 
 export interface AppLedger {
   readonly lastReports: LastReports;
@@ -46,9 +44,9 @@ export const newAppLedger: AppLedger = {
 const maxFailures = 10;
 
 export function judgeApp(input: AppContext, previous: AppLedger): { app: WatchedApp; ledger: AppLedger } {
-  const context = { ...input, app: withBaseline(input) };
-  const poolStarts = updatePoolStarts(previous.poolStarts, context.processes);
-  const view = toAppView(context, poolStarts);
+  const poolStarts = updatePoolStarts(previous.poolStarts, input.processes);
+  const context = { ...input, app: withBaseline(input), processes: groupRestarted(input, poolStarts) };
+  const view = toAppView({ ...context, processes: withoutRestartedAway(context) }, poolStarts);
   const readIndex = context.readChanges.at(-1)?.index ?? previous.readIndex;
   const step = {
     ...takeSamples(context, previous.lastReports),
@@ -97,39 +95,15 @@ function summarizeSuspicions(
   const ofLosses = suspicions.find(({ failure }) => hasEndedProcesses(failure));
   return {
     suspectedSince: Math.min(...suspicions.map(({ failure }) => failure.onsetAt)),
-    unreported: ofLosses && findSuspects(ofLosses, context.app),
+    unreported: ofLosses && indexesOf(findSuspects(ofLosses, context.app)),
   };
-}
-
-const isSameKind = (known: Failure, { failure }: Symptom): boolean =>
-  known.key === failure.key && (known.key !== undefined || known.signal === failure.signal);
-
-/** An outage shows in many signals, whereas one failing job must not hide a change that breaks every response. */
-function covers(known: Failure, symptom: Symptom): boolean {
-  const isOutage = known.signal === 'responses' || hasEndedProcesses(known);
-  if (isServiceFailure(symptom.failure)) return isOutage || isServiceOutage(known);
-  return symptom.failure.key === undefined && (isOutage || isSameKind(known, symptom));
-}
-
-/** Returns the changes in the ten minutes before the onset, the last one first. */
-function findSuspects(symptom: Symptom, { failures }: WatchedApp): readonly number[] {
-  const { onsetAt } = symptom.failure;
-  const related = failures.filter((known) => covers(known, symptom));
-  const possible = symptom.changes
-    .filter(({ at }) => at <= onsetAt && onsetAt - at <= watchMs)
-    .filter(({ at }) => !related.some((known) => wasFailingAt(known, at)));
-  // The changes before a recovery are suspects only of a relapse that no newer change explains.
-  const recoveredAt = Math.max(...failures.filter(isBlamed).map((known) => known.recoveredAt ?? -Infinity));
-  const newer = possible.filter(({ at }) => at > recoveredAt);
-  const suspects = (newer.length > 0 ? newer : possible).slice(-maxSuspects);
-  return suspects.map(({ index }) => index).reverse();
 }
 
 /** Returns whether a symptom is part of an ongoing failure, which is announced only once. */
 function isExplained(symptom: Symptom, app: WatchedApp): boolean {
   const ongoing = app.failures.filter(isOngoing);
   if (ongoing.length === 0) return false;
-  const [suspect] = findSuspects(symptom, app);
+  const [suspect] = indexesOf(findSuspects(symptom, app));
   return ongoing.some(
     (known) =>
       isSameKind(known, symptom) || (suspect === undefined ? covers(known, symptom) : known.suspects.includes(suspect)),
@@ -138,7 +112,7 @@ function isExplained(symptom: Symptom, app: WatchedApp): boolean {
 
 function addFailure(app: WatchedApp, symptom: Symptom): WatchedApp {
   if (isExplained(symptom, app)) return app;
-  const failures = [...app.failures, { ...symptom.failure, suspects: findSuspects(symptom, app) }];
+  const failures = [...app.failures, toFailure(symptom, app)];
   if (failures.length <= maxFailures) return { ...app, failures };
   const oldest = failures.find((failure) => !isOngoing(failure));
   if (!oldest) return app;

@@ -1,6 +1,6 @@
 import { WatchedProject } from '../../../../../../test/support/change-health/watched-project';
 import { maxNotedChanges } from './noted-changes';
-import { closeWindow, failingAppsOf, openSuspectsOf } from './window.rules';
+import { closeWindow, failingAppsOf, openSuspectsOf, workingAppsOf } from './window.rules';
 
 let project: WatchedProject;
 beforeEach(() => {
@@ -25,7 +25,7 @@ describe('lost processes', () => {
     expect(project.healthOf(bad)).toMatchObject({
       state: 'worse',
       suspects: [bad],
-      message: 'web: 2 of 2 instances crashed or went silent after the change.',
+      message: expect.stringMatching(/^web: 2 of 2 instances crashed or went silent after the change. .*SIGTERM/),
     });
     project.run(3_600);
     expect(openSuspectsOf(project.window)).toEqual([bad]);
@@ -153,11 +153,60 @@ describe('failed work', () => {
   });
 
   it('lists ten suspects, the last one before the onset first', () => {
-    const earlier = Array.from({ length: 12 }, () => publishWithErrors(0, 10));
+    const earlier = Array.from({ length: 12 }, () => publishWithErrors(0, 5));
     const culprit = publishWithErrors(0.4, 15);
     const later = publishWithErrors(0.4, 600);
     expect(project.healthOf(culprit)?.suspects).toEqual([culprit, ...earlier.slice(-9).reverse()]);
     expect(statesOf(earlier[0]!, later)).toEqual(['unknown', 'failing-before']);
+  });
+
+  it.each([
+    [84, 0, 'unknown'],
+    [40, 0, 'worse'],
+    [84, 30, 'worse'],
+  ])(
+    'calls a change with %d s of good work, if the next one is %d s before the onset, %s',
+    (goodSeconds, delay, state) => {
+      const harmless = publishWithErrors(0, goodSeconds);
+      const bad = publishWithErrors(0, delay);
+      project.errorShare = 1;
+      project.run(60);
+      expect(statesOf(harmless, bad)).toEqual([state, 'worse']);
+      const lists =
+        state === 'worse' ? { suspects: [bad, harmless], lessLikely: [] } : { suspects: [bad], lessLikely: [harmless] };
+      expect([project.healthOf(bad), project.healthOf(harmless)]).toMatchObject([lists, lists]);
+    },
+  );
+
+  it('tells the change that ended a failure from a wrong fix', () => {
+    publishWithErrors(1, 30);
+    const wrongFix = publishWithErrors(1, 30);
+    const undo = publishWithErrors(0, 30);
+    expect(project.healthOf(wrongFix)).toMatchObject({ state: 'failing-before', endedFailure: undefined });
+    expect(project.healthOf(undo)).toMatchObject({ state: 'failing-before', endedFailure: true });
+  });
+
+  it('compares a failure with the good work after an earlier outage, as the verdict does', () => {
+    project.errorShare = 1;
+    project.run(600);
+    publishWithErrors(0, 90);
+    expect(project.healthOf(publishWithErrors(1, 30))?.message).toMatch(/after the change, 0 of \d+ before/);
+  });
+
+  it('counts no refusal as good work', () => {
+    for (const process of project.processes) process.shares = { refusals: 1 };
+    project.run(700);
+    const index = publishWithErrors(0, 610);
+    expect(project.healthOf(index)).toMatchObject({ state: 'unknown', reason: 'too-little-work', healthyMs: 0 });
+  });
+
+  it('lists an app as working only while its work goes well', () => {
+    project.start('w', { app: 'worker', isIdle: true });
+    publishWithErrors(0, 30);
+    expect(workingAppsOf(project.ledger!.window, project.now)).toEqual(['web']);
+    project.errorShare = 1;
+    project.run(15);
+    expect(workingAppsOf(project.ledger!.window, project.now)).toEqual([]);
   });
 
   it('does not date a failure by a blip before the change', () => {

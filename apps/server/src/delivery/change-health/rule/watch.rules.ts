@@ -6,10 +6,21 @@ import { carryOver, openApp } from './baseline.rules';
 import { clockToleranceMs, followedUntil, followsAny } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';
 import { changesOf, exceedsOffer, offeredKeysOf } from './noted-changes';
+import { selectUntried, withRestarts, withTriedRestarts } from './restarts.rules';
 import { judgeApp, newAppLedger, signsSinceOf } from './verdict.rules';
 import type { AppLedger } from './verdict.rules';
-import { closeWindow, maxApps, maxOvertimeMs, reportMs, transitionsOf, watchMs, worseAppsOf } from './window.rules';
-import type { HealthWindow, NotedChange, Period, Transition, WatchedKey } from './window.rules';
+import { stepKey, toKeyUse } from './watched-keys.rules';
+import {
+  closeWindow,
+  maxApps,
+  maxOpeningDelayMs,
+  maxOvertimeMs,
+  reportMs,
+  transitionsOf,
+  watchMs,
+  worseAppsOf,
+} from './window.rules';
+import type { HealthWindow, NotedChange, Period, Restart, Transition, WatchedKey } from './window.rules';
 
 export interface WindowLedger {
   /** The current state, which is newer than the logged one. */
@@ -24,6 +35,10 @@ export interface WatchInput {
   /** Undefined on a new leader. */
   readonly ledger: WindowLedger | undefined;
   readonly changes: readonly NotedChange[];
+  /** The recent starts of apps with pending changes. */
+  readonly restarts: readonly Restart[];
+  /** The index of the last log entry. It identifies a window that begins without a change. */
+  readonly appliedIndex: number;
   readonly evidence: WindowEvidence;
 }
 
@@ -35,8 +50,6 @@ export interface WatchStep {
   readonly transitions: readonly Transition[];
 }
 
-/** An older change opens no window, because the watch has missed its beginning. */
-export const maxOpeningDelayMs = 90_000;
 const rollOverMs = 1_800_000;
 const maxOpenMs = 86_400_000;
 const checkpointMs = 120_000;
@@ -47,21 +60,22 @@ const maxKeys = 500;
 
 export const isStepDue = ({ window }: WindowLedger, now: number): boolean => now - window.observedUntil >= reportMs;
 
-export function stepWatch({ window: logged, ledger: known, changes, evidence }: WatchInput): WatchStep {
+export function stepWatch(input: WatchInput): WatchStep {
+  const { window: logged, ledger: known, changes, restarts, evidence } = input;
   const { now } = evidence;
-  if (logged?.closedAt !== null) return openIfFollowed(logged, changes, evidence);
+  if (logged?.closedAt !== null) return openIfFollowed(input);
   const ledger = known?.window.id === logged.id ? known : undefined;
   if (evidence.hasGap || (ledger && !isStepDue(ledger, now))) return { ledger, writes: [], transitions: [] };
   if (!ledger) return { ledger: openLedger(observeUntil(logged, now)), writes: [], transitions: [] };
 
-  const next = stepLedger(ledger, changes, evidence);
+  const next = stepLedger({ ...ledger, window: withRestarts(ledger.window, restarts) }, changes, evidence);
   const { window } = next;
   const transitions = transitionsOf(logged, window);
   switch (decideEnd(next)) {
     case 'close':
       return { ledger: undefined, writes: [closeWindow(window, now)], transitions };
     case 'roll-over': {
-      const successor = rollOver(window, changes, evidence);
+      const successor = rollOver(window, input);
       return { ledger: { ...next, window: successor }, writes: [closeWindow(window, now), successor], transitions };
     }
     case 'continue': {
@@ -71,10 +85,13 @@ export function stepWatch({ window: logged, ledger: known, changes, evidence }: 
   }
 }
 
-function verdictsOf({ apps, keys }: HealthWindow): string {
+function verdictsOf({ apps, keys, restarts = [] }: HealthWindow): string {
   const failureTimes = apps.flatMap(({ failures }) => failures.flatMap((it) => [it.onsetAt, it.recoveredAt]));
-  const replacedKeys = keys.flatMap(({ key, replacedDuringSigns }) => (replacedDuringSigns ? key : []));
-  return [...failureTimes, ...replacedKeys.sort()].join();
+  const replacedKeys = keys.flatMap(({ key, replacedDuringSigns, replacedUntried }) =>
+    replacedDuringSigns || replacedUntried ? key : [],
+  );
+  const restartStates = restarts.map(({ isTried }) => (isTried ? 'tried' : 'untried'));
+  return [...failureTimes, ...replacedKeys.sort(), ...restartStates].join();
 }
 
 const openLedger = (window: HealthWindow): WindowLedger => ({
@@ -89,15 +106,18 @@ const hasReceived = (process: WatchedProcess, { at, keys }: NotedChange): boolea
   at <= followedUntil(process) + clockToleranceMs &&
   followsAny(process, keys);
 
-function openIfFollowed(
-  previous: HealthWindow | undefined,
-  changes: readonly NotedChange[],
-  { processes, now }: WindowEvidence,
-): WatchStep {
+/** Clients split their history at a change. The window's processes must have started after it. */
+function placeholderFor(restarts: readonly Restart[], index: number): NotedChange | undefined {
+  if (restarts.length === 0) return undefined;
+  return { index, at: Math.min(...restarts.map(({ at }) => at)) - clockToleranceMs, keys: [] };
+}
+
+function openIfFollowed({ window: previous, changes, restarts, appliedIndex, evidence }: WatchInput): WatchStep {
+  const { processes, now } = evidence;
   const followed = changes
     .filter(({ index, at }) => index > (previous?.lastChange.index ?? -Infinity) && now - at <= maxOpeningDelayMs)
     .filter((change) => processes.some((process) => hasReceived(process, change)));
-  const [first] = followed;
+  const first = followed[0] ?? placeholderFor(selectUntried(restarts, previous), appliedIndex);
   if (!first) return { ledger: undefined, writes: [], transitions: [] };
   const empty: HealthWindow = {
     id: first.index,
@@ -110,16 +130,19 @@ function openIfFollowed(
     keys: [],
     apps: previous ? carryOver(previous, first.at) : [],
     gaps: [],
+    restartMarks: previous?.restartMarks,
   };
-  const window = withFollowers(empty, followed, processes);
+  const window = withFollowers(withRestarts(empty, restarts), followed, processes);
   return { ledger: openLedger(window), writes: [window], transitions: [] };
 }
 
 /** The successor takes new baselines. It keeps the ledger, and the changes whose ten minutes are still running. */
-function rollOver(window: HealthWindow, noted: readonly NotedChange[], evidence: WindowEvidence): HealthWindow {
+function rollOver(window: HealthWindow, { changes: noted, appliedIndex, evidence }: WatchInput): HealthWindow {
   const { processes, now } = evidence;
   const apps = carryOver(window, now);
-  const empty = { ...window, id: window.lastChange.index, startedAt: now, openedAt: now, keys: [], apps, gaps: [] };
+  const restarts = window.restarts?.filter(({ lastAt }) => now - lastAt < watchMs);
+  const id = window.lastChange.index > window.id ? window.lastChange.index : appliedIndex;
+  const empty = { ...window, id, startedAt: now, openedAt: now, keys: [], apps, gaps: [], restarts };
   return withFollowers(empty, changesOf(window, noted), processes);
 }
 
@@ -129,7 +152,8 @@ function withFollowers(
   changes: readonly NotedChange[],
   processes: readonly WatchedProcess[],
 ): HealthWindow {
-  const offered = offeredKeysOf(changes);
+  const { restarts = [] } = window;
+  const offered = offeredKeysOf([...restarts.map(({ change }) => change), ...changes]);
   const processesByApp = groupBy(processes, ({ app }) => app);
   const added = [...processesByApp]
     .filter(([name]) => !window.apps.some(({ app }) => app === name))
@@ -137,7 +161,10 @@ function withFollowers(
     .map(([name, own]) => openApp(name, own, window));
   const apps = [...window.apps, ...added].slice(0, maxApps);
 
-  const usedByApp = apps.map(({ app }) => new Set(processesByApp.get(app)?.flatMap(usedKeysOf)));
+  const usedByApp = apps.map(({ app }) => {
+    const restartKeys = restarts.flatMap((restart) => (restart.app === app ? restart.change.keys : []));
+    return new Set([...(processesByApp.get(app)?.flatMap(usedKeysOf) ?? []), ...restartKeys]);
+  });
   const knownKeys = new Map(window.keys.map((watched) => [watched.key, watched]));
   const followed = new Set(
     offered.filter((key) => knownKeys.has(key) || processes.some((it) => followsAny(it, [key]))),
@@ -152,7 +179,8 @@ function withFollowers(
   return { ...window, apps, keys, lastChange };
 }
 
-const usedKeysOf = ({ report, failures }: WatchedProcess): readonly string[] => [
+const usedKeysOf = ({ report, failures, unreadKeys = [] }: WatchedProcess): readonly string[] => [
+  ...unreadKeys,
   ...(report?.used ?? []),
   ...failures.map(({ key }) => key),
 ];
@@ -171,30 +199,31 @@ function stepLedger(ledger: WindowLedger, noted: readonly NotedChange[], evidenc
     const readChanges = changes.filter(
       ({ keys }) => keys.some((key) => used.has(key)) || (followsAll && exceedsOffer(keys)),
     );
-    const context = { window, app, processes, changes, readChanges, watchedSince, now };
+    const restarts = window.restarts?.filter((restart) => restart.app === app.app && !restart.isTried) ?? [];
+    const context = { window, app, processes, changes, readChanges, restarts, watchedSince, now };
     const result = judgeApp(context, ledger.apps.get(app.app) ?? newAppLedger);
     // An undo can end a suspicion between two steps.
     const signsSince = Math.min(app.suspectedSince ?? Infinity, signsSinceOf(result.app, result.ledger));
-    return { ...result, signsSince };
+    return { ...result, use: toKeyUse(processes, signsSince) };
   });
-  const keys = window.keys.map((watched) => {
-    const signsSince = Math.min(...watched.readers.map((position) => judged[position]?.signsSince ?? Infinity));
-    return noteReplacement(watched, changes, signsSince);
-  });
+  const uses = judged.map(({ use }) => use);
+  const allChanges = withEarlierChanges(changes, window);
+  const keys = window.keys.map((watched) => stepKey(watched, uses, allChanges, now));
   return {
-    window: { ...observeUntil(window, now), keys, apps: judged.map(({ app }) => app) },
+    window: withTriedRestarts({ ...observeUntil(window, now), keys, apps: judged.map(({ app }) => app) }),
     watchedSince,
     apps: new Map(judged.map((result) => [result.app.app, result.ledger])),
   };
 }
 
-/** The signs can have begun up to one report before `signsSince`. */
-function noteReplacement(watched: WatchedKey, changes: readonly NotedChange[], signsSince: number): WatchedKey {
-  if (signsSince === Infinity) return watched;
-  const replacements = changes.filter(({ keys }) => keys.includes(watched.key)).slice(1);
-  const replacedAt = replacements.at(-1)?.at ?? -Infinity;
-  if (replacedAt <= signsSince - reportMs) return watched;
-  return { ...watched, replacedDuringSigns: { from: watched.replacedDuringSigns?.from ?? replacedAt, to: replacedAt } };
+/** Adds the changes from before the window that its restarts have first used. */
+function withEarlierChanges(changes: readonly NotedChange[], { restarts }: HealthWindow): readonly NotedChange[] {
+  if (!restarts) return changes;
+  const published = changes.filter(({ keys }) => keys.length > 0);
+  const byIndex = new Map(
+    [...restarts.map(({ change }) => change), ...published].map((change) => [change.index, change]),
+  );
+  return [...byIndex.values()].sort((a, b) => a.index - b.index);
 }
 
 function observeUntil(window: HealthWindow, now: number): HealthWindow {
@@ -209,12 +238,12 @@ function addGap(gaps: readonly Period[], gap: Period): readonly Period[] {
 }
 
 function decideEnd({ window, watchedSince }: WindowLedger): 'continue' | 'roll-over' | 'close' {
-  const { observedUntil: now, startedAt, lastChange, apps } = window;
+  const { observedUntil: now, startedAt, lastChange, apps, restarts = [] } = window;
   const awaitsRecovery = worseAppsOf(window).length > 0 && now - startedAt < maxOpenMs;
   if (awaitsRecovery || now - watchedSince < newLeaderWatchMs) return 'continue';
 
   const suspectedSince = Math.min(...apps.map((app) => app.suspectedSince ?? Infinity));
-  const closesAt = lastChange.at + watchMs;
+  const closesAt = Math.max(lastChange.at, ...restarts.map(({ lastAt }) => lastAt)) + watchMs;
   if (now >= closesAt) return suspectedSince <= closesAt && now < closesAt + maxOvertimeMs ? 'continue' : 'close';
   // The successor would not count the losses that a suspicion rests on.
   const rollsOverAt = startedAt + rollOverMs + (suspectedSince === Infinity ? 0 : maxOvertimeMs);

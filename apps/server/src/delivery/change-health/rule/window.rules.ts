@@ -2,6 +2,7 @@
 // It describes the apps over time instead of each change, so its size does not depend on the number of changes.
 // Times are in milliseconds since the epoch.
 import type { Count } from '../../instances/counters.rules';
+import { minSampleSize } from '../../rollouts/rule/baseline.rules';
 import type { AppProgress } from '../../rollouts/rule/progress.rules';
 import { counterPeriodsOf, reportIntervalOf } from '../../rollouts/rule/report-periods.rules';
 
@@ -9,8 +10,14 @@ import { counterPeriodsOf, reportIntervalOf } from '../../rollouts/rule/report-p
 export const watchMs = 600_000;
 /** A failure that begins at the end of that time may need this much longer for its verdict. */
 export const maxOvertimeMs = 720_000;
+/** A change is harmless after this much good work. */
+export const minHealthyMs = watchMs / 2;
+/** An older change or start opens no window, because the watch has missed its beginning. */
+export const maxOpeningDelayMs = 90_000;
 export const reportMs = reportIntervalOf({ stageMs: watchMs });
 export const counterPeriods = { ...counterPeriodsOf({ stageMs: watchMs }), recentMs: 20_000 } as const;
+/** A longer time without work ends a period of work. */
+export const maxPauseMs = 60_000;
 export const maxApps = 100;
 export const maxSuspects = 10;
 
@@ -18,6 +25,27 @@ export interface NotedChange {
   readonly index: number;
   readonly at: number;
   readonly keys: readonly string[];
+  /** Set if `at` is the time of a restart that first used the change. */
+  readonly isRestart?: true;
+}
+
+/** The starts of an app in which a change was pending. */
+export interface Restart {
+  readonly app: string;
+  /** Has the time of the publication, and only the configs that were pending. */
+  readonly change: NotedChange;
+  /** The first and the last start. */
+  readonly at: number;
+  readonly lastAt: number;
+  /** Set once the restarted processes have worked well for long enough. The change is then no longer a suspect. */
+  readonly isTried?: true | undefined;
+}
+
+/** The record of a restart that outlives its window. */
+export interface RestartMark extends Pick<Restart, 'app' | 'isTried'> {
+  readonly index: number;
+  /** The window in which its latest watch began. */
+  readonly windowId: number;
 }
 
 export interface Period {
@@ -25,9 +53,11 @@ export interface Period {
   readonly to: number;
 }
 
-/** A period in which an app handled `count` requests or jobs without a long pause. */
+/** A period in which an app handled `count` requests or jobs, not counting refusals, without a long pause. */
 export interface WorkPeriod extends Period {
   readonly count: number;
+  /** The changed configs that were pending in the processes that did this work. */
+  readonly unreadKeys?: readonly string[] | undefined;
 }
 
 export interface Failure {
@@ -40,11 +70,17 @@ export interface Failure {
   readonly onsetAt: number;
   /** The indexes of up to ten changes, the most likely first. Empty if no change explains the failure. */
   readonly suspects: readonly number[];
+  /** Older changes that would be suspects, had the app not worked well after them. */
+  readonly lessLikely?: readonly number[] | undefined;
+  /** The suspects that a restart first used. */
+  readonly afterRestart?: readonly number[] | undefined;
   /** Only signals have earlier counts. */
   readonly before?: Count | undefined;
   /** The events of a signal, or else the instances. */
   readonly after: Count;
   readonly recoveredAt?: number | undefined;
+  /** The index of the last change that the app began to use during the failure. */
+  readonly recoveredAfter?: number | undefined;
 }
 
 type Past = Pick<AppProgress, 'earlierShares' | 'earlierRates' | 'earlierLossRate' | 'isShortLived' | 'outlier'>;
@@ -71,12 +107,18 @@ export interface WatchedKey {
   readonly readers: readonly number[];
   /** The first and the last time that its value was replaced while a reader showed signs of a failure. */
   readonly replacedDuringSigns?: Period | undefined;
+  /** Set if an app does its work with the value that it read at startup. */
+  readonly isReadAtStartup?: true | undefined;
+  /** When the value of such a config was first replaced. Work cannot be attributed to any but its newest change. */
+  readonly replacedUntried?: { readonly from: number; readonly belowIndex: number } | undefined;
+  /** When apps waited for a restart to use the config, and the positions of those that did at the end. */
+  readonly waiting?: (Period & { readonly apps: readonly number[] }) | undefined;
 }
 
 export interface HealthWindow {
-  /** The index of a change. It is unique within the project, and grows from window to window. */
+  /** A log index, normally that of a change. It is unique within the project, and grows from window to window. */
   readonly id: number;
-  /** Clients split their history here: at the first change, or at the roll-over. */
+  /** Clients split their history here: at the first change or restart, or at the roll-over. */
   readonly startedAt: number;
   readonly openedAt: number;
   /** The index of the first change. A roll-over keeps it, because earlier changes are still being watched. */
@@ -84,7 +126,7 @@ export interface HealthWindow {
   /** The time of the last step. */
   readonly observedUntil: number;
   readonly closedAt: number | null;
-  /** The newest change as of the last step. */
+  /** The newest change as of the last step. A restart that opens a window leaves a placeholder without keys here. */
   readonly lastChange: NotedChange;
   /** The changed configs that some instance follows. */
   readonly keys: readonly WatchedKey[];
@@ -92,6 +134,9 @@ export interface HealthWindow {
   readonly apps: readonly WatchedApp[];
   /** The periods in which no leader had complete reports. */
   readonly gaps: readonly Period[];
+  readonly restarts?: readonly Restart[] | undefined;
+  /** Each window passes these on to the next, oldest first. */
+  readonly restartMarks?: readonly RestartMark[] | undefined;
 }
 
 export interface Transition {
@@ -111,6 +156,13 @@ const currentAppsOf = ({ closedAt, apps }: HealthWindow): readonly WatchedApp[] 
 /** Returns the apps that are failing now, whether or not a change is blamed. */
 export const failingAppsOf = (window: HealthWindow): readonly string[] =>
   currentAppsOf(window).flatMap(({ app, failures }) => (failures.some(isOngoing) ? app : []));
+
+/** Returns the apps that have just done good work, and show no sign of a failure. */
+export const workingAppsOf = (window: HealthWindow, now: number): readonly string[] =>
+  currentAppsOf(window).flatMap(({ app, work, failures, suspectedSince }) => {
+    const hasJustWorked = work.some(({ to, count }) => now - to <= maxPauseMs && count >= minSampleSize);
+    return hasJustWorked && suspectedSince === undefined && !failures.some(isOngoing) ? app : [];
+  });
 
 /** Returns the apps that are failing now after a change. */
 export const worseAppsOf = (window: HealthWindow): readonly string[] =>

@@ -18,13 +18,16 @@ export const excessOf = (count: number, expected: number): number =>
 export const scaleToStage = (ms: number, { stageMs }: Pick<Progress, 'stageMs'>): number =>
   Math.round(ms * Math.min(1, Math.max(1 / 12, stageMs / 600_000)));
 
-/** Returns the members of an app's largest groups. A group needs at least two instances. */
+/** Change health gives this label to the processes that have restarted with a pending change. */
+export const restartedGroup = 'restarted instances';
+
+/** Returns the members of an app's largest groups. A group needs at least two instances, unless it is the restarted. */
 export function groupsOf<Member extends { readonly group: string; readonly instance: string }>(
   members: readonly Member[],
 ): readonly (readonly [group: string, members: readonly Member[]])[] {
   const labeled = members.filter(({ group }) => group !== '');
   return [...groupBy(labeled, ({ group }) => group)]
-    .filter(([, group]) => group.some(({ instance }) => instance !== group[0].instance))
+    .filter(([name, group]) => name === restartedGroup || group.some(({ instance }) => instance !== group[0].instance))
     .sort(([, a], [, b]) => b.length - a.length)
     .slice(0, maxGroups);
 }

@@ -1,0 +1,117 @@
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit } from '@nestjs/common';
+import { PinoLogger } from 'nestjs-pino';
+import { Deadline } from '../../../common/deadline';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { History } from '../../../storage/consensus/history';
+import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
+import { projects } from '../../../access/projects/projects.table';
+import { pendingRestartsFeature } from '../../instances/instance';
+import { ProcessRegistry } from '../../instances/process-registry';
+import { RolloutSurvey } from '../../rollouts/conductor/rollout-survey';
+import { groupBy } from '../../rollouts/rule/evidence.rules';
+import type { WindowEvidence } from '../rule/evidence.rules';
+import { maxOfferedKeys } from '../rule/noted-changes';
+import { findPendingApps, toRestarts } from '../rule/restarts.rules';
+import { maxOpeningDelayMs, maxSuspects, reportMs } from '../rule/window.rules';
+import type { NotedChange, Restart } from '../rule/window.rules';
+import { LoggedWindows } from '../log/logged-windows';
+import { toNotedChange } from './recent-changes';
+import type { StoredChange } from './recent-changes';
+
+/** One node's view of a project. Sent between nodes. */
+interface ProjectStarts {
+  readonly projectId: string;
+  readonly hasRecentStart: boolean;
+  readonly unreadKeys: readonly string[];
+}
+
+const startsMethod = 'change-health/starts';
+const historyTimeoutMs = 2_000;
+
+const lastChangesSql = `SELECT mod_index AS index, min(created_at) AS "createdAt", array_agg(pending.key) AS keys
+  FROM unnest($2::text[]) AS pending(key), LATERAL (
+    SELECT mod_index, created_at FROM config_revisions
+    WHERE project_id = $1 AND key = pending.key COLLATE "C" AND mod_index <= $3
+    ORDER BY version DESC LIMIT ${maxSuspects}
+  ) AS latest
+  GROUP BY mod_index ORDER BY mod_index`;
+
+/** Finds the starts of apps that have pending configs. An old process and its successor may use different nodes. */
+@Injectable()
+export class RestartSurvey implements OnModuleInit {
+  #pendingKeys: ReadonlyMap<string, readonly string[]> = new Map();
+  #surveyedAt = -Infinity;
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+    private readonly network: PeerNetwork,
+    private readonly nodes: RolloutSurvey,
+    private readonly registry: ProcessRegistry,
+    private readonly windows: LoggedWindows,
+    private readonly logger: PinoLogger,
+  ) {}
+
+  onModuleInit(): void {
+    this.network.on(startsMethod, () => this.#localStarts());
+  }
+
+  /** Returns the projects that have both a pending config and a recent start, at most once per report interval. */
+  async findProjects(): Promise<readonly string[]> {
+    const { state } = this.consensus;
+    const isSupported = this.windows.isEnabled && state.clusterVersion >= pendingRestartsFeature.since;
+    if (!isSupported || this.registry.now - this.#surveyedAt < reportMs) return [];
+    this.#surveyedAt = this.registry.now;
+    const { responses } = await this.nodes.askPeers<readonly ProjectStarts[]>(startsMethod, {});
+    const views = [...this.#localStarts(), ...responses.flatMap(([, response]) => response)];
+    const pendingKeys = new Map<string, readonly string[]>();
+    for (const [projectId, own] of groupBy(views, (view) => view.projectId)) {
+      const keys = distinctUnreadKeysOf(own);
+      const hasRecentStart = own.some((view) => view.hasRecentStart);
+      if (keys.length > 0 && hasRecentStart && state.of(projects).get(projectId)) pendingKeys.set(projectId, keys);
+    }
+    this.#pendingKeys = pendingKeys;
+    return [...pendingKeys.keys()];
+  }
+
+  /** Returns the pending configs of a project that `findProjects` has returned. */
+  keysOf(projectId: string): readonly string[] {
+    return this.#pendingKeys.get(projectId) ?? [];
+  }
+
+  /** An unavailable history must not stop the watch. A later step finds the same starts. */
+  async findRestarts(projectId: string, evidence: WindowEvidence): Promise<readonly Restart[]> {
+    const apps = findPendingApps(evidence);
+    if (apps.length === 0) return [];
+    const keys = new Set(apps.flatMap(({ readAt }) => [...readAt.keys()]));
+    try {
+      const changes = await this.#loadLastChanges(projectId, [...keys].slice(0, maxOfferedKeys));
+      return apps.flatMap((app) => toRestarts(app, changes));
+    } catch (error) {
+      this.logger.warn({ err: error, project: projectId }, 'failed to load the pending changes; will retry');
+      return [];
+    }
+  }
+
+  async #loadLastChanges(projectId: string, keys: readonly string[]): Promise<readonly NotedChange[]> {
+    const { appliedIndex } = this.consensus;
+    const stored = await this.history.at(appliedIndex, Deadline.after(historyTimeoutMs), (transaction) =>
+      transaction.query<StoredChange[]>(lastChangesSql, [projectId, keys, appliedIndex]),
+    );
+    return stored.map(toNotedChange);
+  }
+
+  #localStarts(): readonly ProjectStarts[] {
+    const { now, projectIds } = this.registry;
+    return projectIds.flatMap((projectId) => {
+      const processes = this.registry.list(projectId);
+      const hasRecentStart = processes.some(({ startedAt }) => now - startedAt <= maxOpeningDelayMs);
+      const unreadKeys = distinctUnreadKeysOf(processes);
+      return hasRecentStart || unreadKeys.length > 0 ? { projectId, hasRecentStart, unreadKeys } : [];
+    });
+  }
+}
+
+const distinctUnreadKeysOf = (sources: readonly { readonly unreadKeys?: readonly string[] | undefined }[]): string[] =>
+  [...new Set(sources.flatMap(({ unreadKeys = [] }) => unreadKeys))].slice(0, maxOfferedKeys);

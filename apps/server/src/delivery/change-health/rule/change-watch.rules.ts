@@ -1,0 +1,112 @@
+// Finds the windows that cover the ten minutes after a change, or after the restart that first used it, and what they
+// have missed.
+import { overlapOf } from './counted-work.rules';
+import { exceedsOffer } from './noted-changes';
+import { maxApps, maxOvertimeMs, reportMs, watchMs } from './window.rules';
+import type { HealthWindow, NotedChange, Restart, WatchedKey } from './window.rules';
+
+export interface WindowHistory {
+  /** The logged windows that overlap the ten minutes after the change or one of its restarts, oldest first. */
+  readonly windows: readonly HealthWindow[];
+  /** The leader's state of the open window, unless it is unavailable or reports may be missing. */
+  readonly live?: HealthWindow | undefined;
+}
+
+/** One change in one project or environment. For a restart, `at` is the time of the start. */
+export interface Watch extends NotedChange {
+  readonly until: number;
+  /** Whether a window may still add evidence. */
+  readonly isOpen: boolean;
+  /** Whether the ten minutes are still being watched. */
+  readonly isRunning: boolean;
+  /** Whether the leader's current state is missing from a running watch. */
+  readonly isStale: boolean;
+  readonly windows: readonly HealthWindow[];
+}
+
+/** Says why a change is not `no-harm-seen`. */
+export interface Doubt {
+  readonly reason: 'not-read' | 'too-little-work' | 'gap' | 'replaced' | 'inconclusive';
+  readonly message: string;
+}
+
+export const maxLiveAgeMs = 3 * reportMs;
+
+function newestWindowsOf({ windows, live }: WindowHistory): readonly HealthWindow[] {
+  return windows.map((window) => {
+    const isLiveNewer = window.closedAt === null && live?.id === window.id && live.observedUntil > window.observedUntil;
+    return isLiveNewer ? live : window;
+  });
+}
+
+function toWatch(change: NotedChange, until: number, { windows, live }: WindowHistory, now: number): Watch {
+  const last = windows.at(-1);
+  const isOpen = last?.closedAt === null && now < until + maxOvertimeMs;
+  const isRunning = isOpen && last.observedUntil < until;
+  const isStale = isRunning && (!live || now - last.observedUntil > maxLiveAgeMs);
+  return { ...change, until, isOpen, isRunning, isStale, windows };
+}
+
+export function watchPublication(change: NotedChange, history: WindowHistory, now: number): Watch {
+  const until = change.at + watchMs;
+  const windows = newestWindowsOf(history).filter(
+    ({ watchesFrom, startedAt, closedAt }) =>
+      watchesFrom <= change.index && startedAt <= until && change.at <= (closedAt ?? Infinity),
+  );
+  return toWatch(change, until, { ...history, windows }, now);
+}
+
+/** Returns the watch of each app's latest restart with the change. */
+export function watchRestarts(change: NotedChange, history: WindowHistory, now: number): ReadonlyMap<string, Watch> {
+  const all = newestWindowsOf(history);
+  const restartsIn = ({ restarts = [] }: HealthWindow): readonly Restart[] =>
+    restarts.filter(
+      ({ change: { index, keys } }) => index === change.index && keys.some((key) => change.keys.includes(key)),
+    );
+  const latest = new Map(all.flatMap(restartsIn).map((restart) => [restart.app, restart]));
+  return new Map(
+    Array.from(latest, ([app, { at, lastAt }]) => {
+      const windows = all.filter((window) => restartsIn(window).some((it) => it.app === app && it.at === at));
+      return [app, toWatch({ ...change, at, isRestart: true }, lastAt + watchMs, { ...history, windows }, now)];
+    }),
+  );
+}
+
+/** Returns whether the leader has yet to take its first step after the change. */
+export function isAwaited({ windows, isOpen, at }: Watch, now: number): boolean {
+  const last = windows.at(-1);
+  return last ? isOpen && last.observedUntil < at + reportMs : now - at < maxLiveAgeMs;
+}
+
+export const watchedKeysOf = (window: HealthWindow, { keys }: Watch): readonly WatchedKey[] =>
+  window.keys.filter(({ key }) => keys.includes(key));
+
+const gap = (message: string): Doubt => ({ reason: 'gap', message });
+
+export function findBlindSpot(watch: Watch): Doubt | undefined {
+  const { windows, keys, at, until, isStale } = watch;
+  if (isStale) return gap('Reports may be missing, because a node is unavailable or the leader is new.');
+  if (exceedsOffer(keys)) return gap('This change has too many configs to watch them all. Publish fewer at a time.');
+  const hasEndedEarly = !watch.isRunning && windows.every(({ observedUntil }) => observedUntil < until);
+  const hasGap = windows.some(({ gaps }) => gaps.some((period) => overlapOf(period, { from: at, to: until }) > 0));
+  if (hasEndedEarly || hasGap) return gap('The cluster could not watch all ten minutes after this change.');
+  const isFull = windows.some(({ apps }) => apps.length >= maxApps);
+  return (
+    findReplacement(watch) ?? (isFull ? gap(`Only the first ${maxApps} apps of a project are watched.`) : undefined)
+  );
+}
+
+/** The good work that follows a quick undo says nothing about the change that it replaced. */
+function findReplacement(watch: Watch): Doubt | undefined {
+  const { index, at, until, windows } = watch;
+  const watchedKeys = windows.flatMap((window) => watchedKeysOf(window, watch));
+  if (watchedKeys.some(({ replacedDuringSigns: times }) => times && at < times.to && times.from <= until))
+    return { reason: 'replaced', message: 'A later change replaced this one while an app showed signs of a failure.' };
+  if (
+    watchedKeys.some(
+      ({ replacedUntried: replaced }) => replaced && index < replaced.belowIndex && replaced.from <= until,
+    )
+  )
+    return { reason: 'replaced', message: 'A later change replaced this one, and an app reads it only at startup.' };
+  return undefined;
+}

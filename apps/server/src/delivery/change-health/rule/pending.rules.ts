@@ -1,0 +1,53 @@
+// A config is pending in a process that read it only at startup, and has not read its current value. The work of such a
+// process says nothing about the config's changes.
+import { hasWork, pendingKeysOf } from '../../instances/pending-restarts.rules';
+import { groupBy } from '../../rollouts/rule/evidence.rules';
+import { earlyMs } from '../../rollouts/rule/losses.rules';
+import { clockToleranceMs, followsAny } from './evidence.rules';
+import type { WatchedProcess } from './evidence.rules';
+import type { AppContext } from './stage.rules';
+
+const startupMs = 60_000;
+
+export const doesWork = ({ baseline, report }: WatchedProcess): boolean =>
+  [baseline, report?.counters?.since].some((counters) => counters && hasWork(counters));
+
+export const isPendingIn = ({ unreadKeys }: WatchedProcess, keys: readonly string[]): boolean =>
+  unreadKeys?.some((key) => keys.includes(key)) ?? false;
+
+/** Takes the processes of one app. Returns the pending configs by instance, for the instances that have any. */
+export function pendingByInstance(processes: readonly WatchedProcess[]): ReadonlyMap<string, readonly string[]> {
+  const pending = new Map<string, readonly string[]>();
+  if (!processes.some(({ unreadKeys }) => unreadKeys?.length)) return pending;
+  for (const [instance, own] of groupBy(processes, (process) => process.instance)) {
+    const keys = pendingKeysOf(
+      own.map((process) => ({
+        unreadKeys: process.unreadKeys,
+        doesWork: doesWork(process),
+        isLongRunning: Boolean(process.pool) || process.lastSeenAt - process.startedAt >= startupMs,
+        watched: { has: (key) => followsAny(process, [key]) },
+      })),
+    );
+    if (keys.length > 0) pending.set(instance, keys);
+  }
+  return pending;
+}
+
+/** Returns the configs that wait for a restart in an app. One that has stopped waits until it starts again. */
+export function waitingKeysOf(processes: readonly WatchedProcess[]): ReadonlySet<string> {
+  const running = processes.filter(({ isConnected }) => isConnected);
+  return new Set([...pendingByInstance(running.length > 0 ? running : processes).values()].flat());
+}
+
+/** Many processes say no goodbye when they are restarted. That is no evidence against a change that they never read. */
+export function withoutRestartedAway({ processes, changes, window }: AppContext): readonly WatchedProcess[] {
+  const lastStartAt = Math.max(...processes.map(({ startedAt }) => startedAt));
+  return processes.filter((process) => {
+    const { isConnected, startedAt, lastSeenAt, unreadKeys = [] } = process;
+    const hasSuccessor = lastStartAt > Math.max(startedAt, window.startedAt);
+    if (isConnected || unreadKeys.length === 0 || !hasSuccessor) return true;
+    return changes
+      .filter(({ at }) => lastSeenAt - earlyMs < at && at <= lastSeenAt + clockToleranceMs)
+      .some(({ keys }) => keys.some((key) => followsAny(process, [key]) && !unreadKeys.includes(key)));
+  });
+}

@@ -1,0 +1,146 @@
+// An app that reads its configs at startup first uses a change when it restarts, which can be days later. Such a start is
+// noted in the window, and watched as if the change had been published then.
+import { minSampleSize } from '../../rollouts/rule/baseline.rules';
+import { restartedGroup } from '../../rollouts/rule/comparison.rules';
+import { groupBy } from '../../rollouts/rule/evidence.rules';
+import { sumCountedWork } from './counted-work.rules';
+import type { WatchedProcess, WindowEvidence } from './evidence.rules';
+import { isPendingIn, pendingByInstance } from './pending.rules';
+import { isInRollout } from './stage.rules';
+import type { AppContext, PoolStarts } from './stage.rules';
+import { isOngoing, maxOpeningDelayMs, maxSuspects, minHealthyMs, reportMs } from './window.rules';
+import type { HealthWindow, NotedChange, Restart, RestartMark, WatchedApp } from './window.rules';
+
+/** The recent starts of an app that has pending configs. */
+export interface PendingApp {
+  readonly app: string;
+  readonly starts: readonly WatchedProcess[];
+  /** When the oldest process started in which each config is pending. */
+  readonly readAt: ReadonlyMap<string, number>;
+}
+
+const maxRestartKeys = 500;
+const maxMarks = 200;
+
+/** A cron job, for example, runs beside an older process of its instance. So does a new worker, but that is a start. */
+const isBesideOlder = (process: WatchedProcess, siblings: readonly WatchedProcess[]): boolean =>
+  !process.pool &&
+  siblings.some(({ startedAt, lastSeenAt }) => startedAt < process.startedAt && lastSeenAt >= process.lastSeenAt);
+
+function findStarts(processes: readonly WatchedProcess[], now: number): readonly WatchedProcess[] {
+  const byInstance = groupBy(processes, ({ instance }) => instance);
+  return processes.filter((process) => {
+    const ageMs = now - process.startedAt;
+    // A forked worker, or a process that has moved from another node, needs a moment to report its pending configs.
+    const hasReported = !process.isConnected || ageMs >= reportMs;
+    if (!hasReported || ageMs > maxOpeningDelayMs || isInRollout(process, now)) return false;
+    return !isBesideOlder(process, byInstance.get(process.instance) ?? []);
+  });
+}
+
+/** Takes the processes of one instance. Those that have replaced a pending one must not hide that it was pending. */
+function withoutSuccessors(processes: readonly WatchedProcess[]): readonly WatchedProcess[] {
+  const replaced = processes.filter(({ isConnected, unreadKeys }) => !isConnected && unreadKeys?.length);
+  const firstStartAt = Math.min(...replaced.map(({ startedAt }) => startedAt));
+  return processes.filter(({ startedAt, unreadKeys }) => unreadKeys?.length || startedAt <= firstStartAt);
+}
+
+function findReadTimes(processes: readonly WatchedProcess[]): PendingApp['readAt'] {
+  const known = [...groupBy(processes, ({ instance }) => instance).values()].flatMap(withoutSuccessors);
+  const pending = pendingByInstance(known);
+  const readAt = new Map<string, number>();
+  for (const process of known)
+    for (const key of pending.get(process.instance) ?? [])
+      if (isPendingIn(process, [key])) readAt.set(key, Math.min(process.startedAt, readAt.get(key) ?? Infinity));
+  return readAt;
+}
+
+/** Returns the apps that have just started a process, and have a pending config or had one in the last ten minutes. */
+export function findPendingApps({ processes, now }: WindowEvidence): readonly PendingApp[] {
+  return [...groupBy(processes, ({ app }) => app)].flatMap(([app, own]) => {
+    if (!own.some(({ unreadKeys }) => unreadKeys?.length)) return [];
+    const starts = findStarts(own, now);
+    const readAt = starts.length > 0 ? findReadTimes(own) : undefined;
+    return readAt?.size ? { app, starts, readAt } : [];
+  });
+}
+
+/** `history` has the changes of the pending configs, oldest first. A start first uses all that followed the old read. */
+export function toRestarts({ app, starts, readAt }: PendingApp, history: readonly NotedChange[]): readonly Restart[] {
+  const restarts = history.flatMap((change) => {
+    const keys = change.keys.filter((key) => (readAt.get(key) ?? Infinity) < change.at);
+    const times = starts
+      .filter((start) => start.startedAt > change.at && !isPendingIn(start, keys))
+      .map(({ startedAt }) => startedAt);
+    if (keys.length === 0 || times.length === 0) return [];
+    return { app, change: { ...change, keys }, at: Math.min(...times), lastAt: Math.max(...times) };
+  });
+  return restarts.slice(-maxSuspects);
+}
+
+const isMarkOf = ({ app, index }: RestartMark, restart: Restart): boolean =>
+  app === restart.app && index === restart.change.index;
+
+const isSame = (a: Restart, b: Restart): boolean => a.app === b.app && a.change.index === b.change.index;
+
+/** Leaves out the restarts whose change has been tried in that app. */
+export const selectUntried = (restarts: readonly Restart[], window: HealthWindow | undefined): readonly Restart[] =>
+  restarts.filter((restart) => !window?.restartMarks?.some((mark) => mark.isTried && isMarkOf(mark, restart)));
+
+/** A further start of the same app extends the watch. A full window takes no more restarts. */
+export function withRestarts(window: HealthWindow, found: readonly Restart[]): HealthWindow {
+  const untried = selectUntried(found, window);
+  if (untried.length === 0) return window;
+  const restarts = [...(window.restarts ?? [])];
+  for (const restart of untried) {
+    const position = restarts.findIndex((known) => isSame(known, restart));
+    const known = restarts[position];
+    const keyCount = [...restarts, restart].reduce((count, { change }) => count + change.keys.length, 0);
+    if (known) restarts[position] = { ...known, lastAt: Math.max(known.lastAt, restart.lastAt) };
+    else if (keyCount <= maxRestartKeys) restarts.push(restart);
+  }
+  return withMarks({ ...window, restarts });
+}
+
+/** Ends the suspicion of each change that has had five minutes of good work since its restart. */
+export function withTriedRestarts(window: HealthWindow): HealthWindow {
+  if (!window.restarts) return window;
+  const restarts = window.restarts.map((restart): Restart => {
+    const app = window.apps.find((watched) => watched.app === restart.app);
+    return app && hasTried(app, restart) ? { ...restart, isTried: true } : restart;
+  });
+  return withMarks({ ...window, restarts });
+}
+
+function hasTried({ work, failures, suspectedSince }: WatchedApp, { at, change }: Restart): boolean {
+  if (suspectedSince !== undefined || failures.some(isOngoing)) return false;
+  const { count, healthyMs } = sumCountedWork(work, change.keys, { from: at, to: Infinity });
+  return count >= minSampleSize && healthyMs >= minHealthyMs;
+}
+
+function withMarks(window: HealthWindow): HealthWindow {
+  const { id: windowId, restarts = [], restartMarks = [] } = window;
+  const earlier = restartMarks.filter((mark) => !restarts.some((restart) => isMarkOf(mark, restart)));
+  const own = restarts.map((restart) => {
+    const { app, change, at, isTried } = restart;
+    // A watch that continues through a roll-over needs the earlier window too.
+    const isInherited = at < window.startedAt;
+    const known = isInherited ? restartMarks.find((mark) => isMarkOf(mark, restart)) : undefined;
+    return { app, index: change.index, windowId: known?.windowId ?? windowId, isTried };
+  });
+  return { ...window, restartMarks: [...earlier, ...own].slice(-maxMarks) };
+}
+
+/** Puts the processes that use a pending change into one group, so that the others do not dilute their failures. */
+export function groupRestarted({ processes, restarts }: AppContext, poolStarts: PoolStarts): readonly WatchedProcess[] {
+  if (restarts.length === 0) return processes;
+  return processes.map((process) => {
+    const { pool, startedAt } = process;
+    const usesChange = ({ change }: Restart): boolean => {
+      // A worker inherits what its supervisor has read.
+      const isInherited = pool !== undefined && isPendingIn(process, change.keys);
+      return (isInherited ? (poolStarts.get(pool) ?? startedAt) : startedAt) > change.at;
+    };
+    return restarts.some(usesChange) ? { ...process, group: restartedGroup } : process;
+  });
+}
