@@ -26,7 +26,7 @@ class CacheFile:
         self._api_key = settings.api_key
         self._store = store
         self._clock = clock
-        self._job = Job("cache", clock, self._write)
+        self._job = Job("cache", clock, self.write)
         self._lock = threading.Lock()
         self._is_failing = False
 
@@ -42,9 +42,24 @@ class CacheFile:
     def schedule_write(self) -> None:
         self._job.schedule(WRITE_DELAY)
 
+    def write(self) -> None:
+        with self._lock:
+            published = self._store.published
+            # The next start would mistake defaults or a partial state for the project's values.
+            if published.project != self._api_key.project or published.unavailable or published.source != "live":
+                return
+            try:
+                self._replace_file(self._serialize(published))
+                self._is_failing = False
+            except OSError as error:
+                self._job.schedule(RETRY_DELAY)
+                if not self._is_failing:
+                    log.warning("Cannot write the cache file %s: %s", self._path, error)
+                self._is_failing = True
+
     def close(self) -> None:
         self._job.stop()
-        self._write()
+        self.write()
 
     def _parse(self, text: str) -> Snapshot:
         first_line, _, body = text.partition("\n")
@@ -65,21 +80,6 @@ class CacheFile:
         snapshot = parse_snapshot(body, age, self._api_key.project)
         configs = {key: config for key, config in snapshot.configs.items() if not self._keys or key in self._keys}
         return snapshot._replace(configs=configs)
-
-    def _write(self) -> None:
-        with self._lock:
-            published = self._store.published
-            # The next start would mistake defaults or a partial state for the project's values.
-            if published.project != self._api_key.project or published.unavailable or published.source != "live":
-                return
-            try:
-                self._replace_file(self._serialize(published))
-                self._is_failing = False
-            except OSError as error:
-                self._job.schedule(RETRY_DELAY)
-                if not self._is_failing:
-                    log.warning("Cannot write the cache file %s: %s", self._path, error)
-                self._is_failing = True
 
     def _serialize(self, published: Published) -> bytes:
         items = ",".join(

@@ -2,6 +2,7 @@
 
 import inspect
 import json
+import sys
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar
@@ -18,7 +19,7 @@ from ._session import Session
 from ._settings import FilePath, invalid_option
 from ._store import Slot, Source, Store
 from ._wire import Config
-from ._workers import find_pool
+from ._workers import find_pool, is_child, is_server_worker
 
 T = TypeVar("T")
 
@@ -135,7 +136,7 @@ class Client:
 
     def record(self, name: str, ok: bool) -> None:
         """Counts the result of other work, under at most 10 names. Record successes too. It never raises."""
-        self._lifecycle.ensure_running()
+        self._lifecycle.ensure_running(counts_work=True)
         self._lifecycle.signals.record(name, ok)
 
     def close(self) -> None:
@@ -148,6 +149,13 @@ class Client:
 
 class SettableClient(Client):
     """Configs whose values a test can set."""
+
+    def track(self, session: T) -> T:
+        """Returns the session unchanged."""
+        return session
+
+    def track_celery(self) -> None:
+        """Does nothing."""
 
     def set(self, key: str, value: object) -> None:
         """Changes one config. Listeners are called before this returns."""
@@ -187,7 +195,6 @@ def connect(
     cert_key: FilePath | None = None,
     proxy: str | None = None,
     rollouts: bool = True,
-    _clock: Clock | None = None,
 ) -> Client:
     """Loads a project's configs, and keeps them up to date in the background.
 
@@ -233,9 +240,10 @@ def connect(
     store = Store(options.serialize_values("defaults", defaults or {}))
     if settings.keys and (unlisted := [key for key in store.defaults if key not in settings.keys]):
         log.warning("These configs will keep their defaults, because they are not in keys: %s", ", ".join(unlisted))
-    clock = _clock or Clock()
+    _check_uwsgi()
+    clock = Clock()
     deadline = clock.now() + wait
-    session = Session(settings, store, clock, find_pool(clock))
+    session = Session(settings, store, clock, find_pool(clock), takes_part=is_server_worker() or not is_child())
     is_confirmed = session.load(deadline)
     if patches:
         patches.check(store.view.texts)
@@ -244,9 +252,17 @@ def connect(
             store.refresh()
     session.start()
     client = Client(store, session)
-    if is_confirmed and settings.rollouts:
+    if is_confirmed:
         session.wait_for_candidates(deadline)
     return client
+
+
+def _check_uwsgi() -> None:
+    uwsgi = sys.modules.get("uwsgi")
+    if uwsgi and not getattr(uwsgi, "has_threads", False):
+        log.error("uWSGI runs without threads, so configs are not updated. Start it with --enable-threads.")
+    if uwsgi and uwsgi.worker_id() == 0:
+        log.error("uWSGI loads the app before it forks, so its workers can hang. Start it with --lazy-apps.")
 
 
 def _require_plain_function(method: str, function: object) -> None:

@@ -10,6 +10,8 @@ from ._errors import log
 
 Action = Callable[[], object]
 
+FAILED_STARTS_BEFORE_ERROR = 3
+
 
 def start_thread(name: str, target: Action) -> threading.Thread:
     thread = threading.Thread(target=target, name=f"config-guardian-{name}", daemon=True)
@@ -111,6 +113,7 @@ class Job:
         self._lock = threading.RLock()
         self._due_at: float | None = None
         self._cancel_timer: Action = lambda: None
+        self._failed_starts = 0
         self._is_requested = False
         self._is_running = False
         self._is_stopped = False
@@ -142,9 +145,20 @@ class Job:
             try:
                 start_thread(self._name, self._run)
                 self._is_running = True
-            except RuntimeError:
-                # The process is at its limit of threads, or is exiting.
+                self._failed_starts = 0
+            except RuntimeError as error:
+                self._note_failed_start(error)
                 self.schedule(1)
+
+    def _note_failed_start(self, error: RuntimeError) -> None:
+        """The process is at its limit of threads, or its main thread has returned. One that exits is gone soon."""
+        self._failed_starts += 1
+        if self._failed_starts == FAILED_STARTS_BEFORE_ERROR:
+            log.error(
+                "Cannot start a thread (%s), so reports to the cluster have stopped. On Python 3.12.0 to 3.12.2, "
+                "join your threads before the main thread returns, or upgrade. Otherwise raise the limit on threads.",
+                error,
+            )
 
     def _run(self) -> None:
         while self._take_request():

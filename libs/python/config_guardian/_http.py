@@ -9,19 +9,21 @@ from base64 import b64encode
 from collections.abc import Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
 from http.client import HTTPConnection, HTTPException, HTTPResponse, HTTPSConnection
+from typing import Any
 from urllib.parse import unquote
 
-from ._clock import Clock
+from ._clock import Action, Clock
 from ._errors import log
 from ._proxies import port_of
 from ._settings import Node, Settings
+from ._version import __version__
 from ._wire import PARSE_ERRORS
 
-VERSION = "0.8.0"  # x-release-please-version
-USER_AGENT = f"config-guardian-client/{VERSION} python/{platform.python_version()}"
+USER_AGENT = f"config-guardian-client/{__version__} python/{platform.python_version()}"
 CONNECT_TIMEOUT = 3.0
 # Nodes send a heartbeat every ten seconds.
 IDLE_TIMEOUT = 15.0
+MAX_LISTENER_TIME = 30
 CHUNK_BYTES = 65_536
 NOT_A_NODE = "a proxy or another application responded, not a Config Guardian node. Check the URL and the proxy's rules"
 
@@ -40,9 +42,14 @@ class NodeError(Exception):
 
 
 def _interrupt(sock: socket.socket) -> None:
-    # SSLSocket.shutdown would also turn off encryption while another thread may still be writing.
+    """Uses the base class, because SSLSocket would also turn off encryption while another thread may be writing."""
+    bases: list[Any] = [base for base in type(sock).__mro__ if "shutdown" in vars(base)]
     with suppress(OSError):
-        socket.socket.shutdown(sock, socket.SHUT_RDWR)
+        if bases:
+            bases[-1].shutdown(sock, socket.SHUT_RDWR)
+        else:
+            # Eventlet's plain sockets have their methods only on the instance.
+            sock.shutdown(socket.SHUT_RDWR)
 
 
 class Response:
@@ -54,7 +61,6 @@ class Response:
     def __init__(self, sock: socket.socket, clock: Clock, timeout: float) -> None:
         self.raw = HTTPResponse(sock)
         self.has_timed_out = False
-        self._is_applying = False
         self._socket = sock
         self._clock = clock
         self._cancel_timer = clock.after(timeout, self._time_out)
@@ -63,12 +69,11 @@ class Response:
         return self.raw.getheader(name, "")
 
     def chunks(self) -> Iterator[bytes]:
-        self._restart_timer()
+        self._restart_timer(IDLE_TIMEOUT, self._time_out)
         while chunk := self.raw.read1(CHUNK_BYTES):
-            self._restart_timer()
-            self._is_applying = True
+            self._restart_timer(MAX_LISTENER_TIME, self._report_hang)
             yield chunk
-            self._is_applying = False
+            self._restart_timer(IDLE_TIMEOUT, self._time_out)
         if self.has_timed_out:
             raise TimeoutError
 
@@ -76,16 +81,18 @@ class Response:
         self._cancel_timer()
         self.raw.close()
 
-    def _restart_timer(self) -> None:
+    def _restart_timer(self, delay: float, action: Action) -> None:
         cancel_previous = self._cancel_timer
-        self._cancel_timer = self._clock.after(IDLE_TIMEOUT, self._time_out)
+        self._cancel_timer = self._clock.after(delay, action)
         cancel_previous()
 
     def _time_out(self) -> None:
         self.has_timed_out = True
         _interrupt(self._socket)
-        if self._is_applying:
-            log.error("A parser or listener has run for %d s. No config is updated until it returns.", IDLE_TIMEOUT)
+
+    def _report_hang(self) -> None:
+        self._time_out()
+        log.error("A parser or listener has run for %d s. No config is updated until it returns.", MAX_LISTENER_TIME)
 
 
 class Transport:

@@ -33,9 +33,13 @@ class _Call:
 
 
 def track_calls(session: Any, lifecycle: Lifecycle) -> None:
-    send = getattr(session, "send", None)
-    if not callable(send):
+    if not callable(getattr(session, "send", None)):
         raise invalid_option("track", "a requests.Session, an httpx.Client or an httpx.AsyncClient")
+    own_send = vars(session).get("send") if hasattr(type(session), "send") else session.send
+
+    def send(*args: object, **kwargs: object) -> Any:
+        """Mocks and tracers may patch the class at any time, so its method is looked up for each call."""
+        return (own_send or _bind_class_attribute(session, "send"))(*args, **kwargs)
 
     def send_sync(*args: object, **kwargs: object) -> object:
         with _count_call(lifecycle) as call:
@@ -49,7 +53,14 @@ def track_calls(session: Any, lifecycle: Lifecycle) -> None:
             call.note_status(response.status_code)
             return response
 
-    session.send = send_async if inspect.iscoroutinefunction(send) else send_sync
+    session.send = send_async if inspect.iscoroutinefunction(session.send) else send_sync
+
+
+def _bind_class_attribute(instance: object, name: str) -> Any:
+    """Returns the attribute as if the instance did not shadow it. A mock, unlike a function, is not bound."""
+    owner = type(instance)
+    attribute = next(vars(base)[name] for base in owner.__mro__ if name in vars(base))
+    return attribute.__get__(instance, owner) if hasattr(type(attribute), "__get__") else attribute
 
 
 @contextmanager
@@ -99,7 +110,7 @@ class CeleryTasks:
         signals.task_postrun.connect(lambda task_id, state, **_: self.end(task_id, state), **options)
 
     def begin(self, task_id: str, name: str) -> None:
-        self._lifecycle.ensure_running()
+        self._lifecycle.ensure_running(counts_work=True)
         # An eager retry runs inside the first attempt, with the same ID.
         if task_id not in self._running:
             can_stall = self._speeds[hash(name) % SPEED_TABLE_BYTES] == _Speed.QUICK

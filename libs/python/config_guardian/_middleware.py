@@ -4,7 +4,8 @@ from collections.abc import Awaitable, Callable, Iterable, Iterator, MutableMapp
 from contextlib import suppress
 from typing import Any
 
-from ._lifecycle import Lifecycle, is_crash
+from ._exits import is_crash
+from ._lifecycle import Lifecycle
 from ._signals import Work
 
 WsgiApp = Callable[[dict[str, Any], Any], Iterable[bytes]]
@@ -32,7 +33,7 @@ SCRAPER_AGENT = "Prometheus"
 
 def wrap_wsgi(app: WsgiApp, lifecycle: Lifecycle) -> WsgiApp:
     def middleware(environ: dict[str, Any], start_response: Callable[..., object]) -> Iterable[bytes]:
-        lifecycle.ensure_running()
+        lifecycle.ensure_running(counts_work=True)
         agent = environ.get("HTTP_USER_AGENT", "")
         # WebSocket libraries take over the socket, and may end with an exception instead of a response.
         if agent.startswith(SCRAPER_AGENT) or "HTTP_SEC_WEBSOCKET_KEY" in environ:

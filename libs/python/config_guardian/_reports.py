@@ -24,18 +24,20 @@ class Reporter:
     def __init__(self, settings: Settings, transport: Transport, clock: Clock, pool: Pool | None) -> None:
         self.client_id = os.urandom(8).hex()
         self.identity = {"app": settings.app, "instance": settings.instance, "client": self.client_id}
-        self._started_at = clock.now()
+        self.started_at = clock.now()
         # A worker that is recycled often would never finish a warm-up of its own.
-        self.warming_since = pool.started_at if pool else self._started_at
+        self.warming_since = pool.started_at if pool else self.started_at
         names = {**self.identity, "group": settings.group, "pool": pool.id if pool else None}
         self.headers = {f"X-Config-{name.title()}": encode_name(value) for name, value in names.items() if value}
+        if settings.rollouts:
+            self.headers |= {"X-Config-Rollouts": "1", "X-Config-Health": "1"}
         self._transport = transport
         self._clock = clock
         self._last_node: Node | None = None
 
     @property
     def uptime_ms(self) -> int:
-        return round((self._clock.now() - self._started_at) * 1000)
+        return round((self._clock.now() - self.started_at) * 1000)
 
     def send(self, route: str, report: Mapping[str, object], deadline: float | None = None) -> bool:
         """Returns whether any node accepted the report. The node that accepted the last one is tried first."""

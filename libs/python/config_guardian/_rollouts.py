@@ -107,12 +107,12 @@ class Rollouts:
         store.on_candidate_read = self._reports.schedule
         store.on_candidate_failed = self._reject
 
-    def inherit(self, parent: "Rollouts") -> None:
+    def inherit(self, parent: "Rollouts", keeps_candidates: bool) -> None:
         """Keeps the candidates of the parent process, so that a new worker's first requests use them too."""
         self._ended = parent._ended.copy()
         is_current = self._clock.now() - parent._confirmed_at < MAX_UNCONFIRMED_TIME / 2
         read_keys = self._store.candidates.keys() - self._store.unread_candidates
-        self.offer([trial.offer for trial in parent._trials.values() if is_current])
+        self.offer([trial.offer for trial in parent._trials.values() if keeps_candidates and is_current])
         self._store.unread_candidates -= read_keys
         self.confirm(parent._confirmed_at)
 

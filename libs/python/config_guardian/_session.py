@@ -29,7 +29,9 @@ CHECK_RETRY_DELAY = 30
 
 
 class Session:
-    def __init__(self, settings: Settings, store: Store, clock: Clock, pool: Pool | None) -> None:
+    def __init__(self, settings: Settings, store: Store, clock: Clock, pool: Pool | None, takes_part: bool) -> None:
+        """A session that does not take part follows the published values anonymously, so its end is never a loss."""
+        self.takes_part = takes_part
         self.signals = Signals(clock)
         self.transport = transport = Transport(settings, clock)
         self._settings = settings
@@ -42,11 +44,13 @@ class Session:
         self._rollouts = rollouts = Rollouts(store, self.signals, restarts, reporter, clock)
         self._health = health = ChangeHealth(store, self.signals, restarts, reporter, clock)
         self._settled = threading.Event()
-        stream = Stream(settings, store, transport, reporter, applied, rollouts, health, restarts, clock, self._settled)
+        headers = reporter.headers if takes_part else {}
+        stream = Stream(settings, store, transport, headers, applied, rollouts, health, restarts, clock, self._settled)
         self._connection = Connection(stream, self._on_key_accepted)
         self._cache = CacheFile(settings.cache_file, settings, store, clock) if settings.cache_file else None
         self._defaults_check = Job("defaults", clock, self._check_defaults)
         self._accepted_key: str | None = None
+        self._is_catching_up = False
         self._closing = threading.Lock()
         self._closed = threading.Event()
 
@@ -68,6 +72,9 @@ class Session:
 
     def start(self, previous: "Session | None" = None) -> None:
         self._store.on_applied = self._on_applied
+        self._store.on_changed = self._save_missed_changes
+        if not self.takes_part:
+            self._applied.stop()
         self.signals.start()
         self._restarts.start(previous._restarts if previous else None)
         if self._cache:
@@ -76,17 +83,18 @@ class Session:
 
     def wait_for_candidates(self, deadline: float) -> None:
         """A service that reads its configs only at startup must get the candidates too."""
-        self._clock.wait(self._settled, min(MAX_CANDIDATE_WAIT, deadline - self._clock.now()))
+        if self.takes_part and self._settings.rollouts:
+            self._clock.wait(self._settled, min(MAX_CANDIDATE_WAIT, deadline - self._clock.now()))
 
-    def create_successor(self, is_forked: bool) -> "Session":
+    def create_successor(self, is_forked: bool, takes_part: bool) -> "Session":
         pool = Pool(self._reporter.client_id, self._reporter.warming_since) if is_forked else self._pool
-        return Session(self._settings, self._store, Clock(), pool)
+        return Session(self._settings, self._store, Clock(), pool, takes_part)
 
     def resume(self, previous: "Session") -> None:
         """Continues with the values of the previous session, which may have been in the middle of an update."""
         with self._store.updating():
             self.start(previous)
-            self._rollouts.inherit(previous._rollouts)
+            self._rollouts.inherit(previous._rollouts, keeps_candidates=self.takes_part)
             self._store.refresh()
         # A worker may have been idle for hours since its fork.
         if self._clock.now() - self._store.published.confirmed_at > IDLE_TIMEOUT:
@@ -115,7 +123,7 @@ class Session:
             # A stream that opened after the goodbye would be listed as a lost instance.
             self._connection.stop()
             # Without a goodbye, the rollout sees a lost instance, which halts it as the rejection would have.
-            if says_goodbye and has_delivered_rejections:
+            if self.takes_part and says_goodbye and has_delivered_rejections:
                 self._applied.send_goodbye(deadline)
             self.signals.stop()
             # A closed client cannot learn of a halt.
@@ -138,6 +146,7 @@ class Session:
         if read.is_not_permitted:
             raise ConfigError("invalid-option", reasons)
         if self._store.published.source == "cache":
+            self._is_catching_up = True
             log.warning("Started with cached values, which may be stale: %s", reasons)
         elif read.partial:
             self._store.load(read.partial, self._clock.now())
@@ -149,7 +158,14 @@ class Session:
             problem = f"Cannot load the configs from any node, and there are no cached values and {missing}"
             raise ConfigError("no-values", f"{problem}: {reasons}")
 
+    def _save_missed_changes(self) -> None:
+        """A listener may end the process, and the next start must not deliver the same change to it again."""
+        if self._cache and self._is_catching_up:
+            self._cache.write()
+
     def _on_applied(self) -> None:
+        if self._store.published.confirmed_at >= self._reporter.started_at:
+            self._is_catching_up = False
         self._applied.schedule()
         if self._cache:
             self._cache.schedule_write()

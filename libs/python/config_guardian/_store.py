@@ -99,6 +99,8 @@ class Store:
         self._startup_reads: dict[str, Read] = {}
         self.on_candidate_read: Action = lambda: None
         self.on_candidate_failed: Callable[[str, str], object] = lambda key, reason: None
+        # The first is called before the listeners of an update, and the second after them.
+        self.on_changed: Action = lambda: None
         self.on_applied: Action = lambda: None
         self._notifications: deque[Action] = deque()
         self.renew_locks()
@@ -258,6 +260,7 @@ class Store:
             if not self._is_candidate(slot.key, bound[slot].text):
                 slot.last_good_published = bound[slot]
         self.view = View(texts, {**self.view.bound, **bound})
+        self._notifications.append(lambda: self.on_changed())
         for slot, before in old.bound.items():
             if bound[slot].text != before.text:
                 self._notifications.append(partial(self._call_listeners, slot, before, bound[slot]))

@@ -10,7 +10,7 @@ from ._clock import Action, Clock
 from ._http import IDLE_TIMEOUT, NodeError, Transport
 from ._pending_restarts import PendingRestarts
 from ._reads import with_query
-from ._reports import AppliedReports, Reporter
+from ._reports import AppliedReports
 from ._rollouts import Rollouts, parse_offers
 from ._settings import Node, Settings
 from ._store import Store
@@ -25,7 +25,7 @@ class Stream:
     settings: Settings
     store: Store
     transport: Transport
-    reporter: Reporter
+    headers: dict[str, str]
     applied: AppliedReports
     rollouts: Rollouts
     health: ChangeHealth
@@ -41,9 +41,7 @@ class Stream:
         is_same_project = published.project == api_key.project
         # Index 0 requests a snapshot.
         index = published.index if is_same_project and not published.unavailable else 0
-        headers = {"Last-Event-ID": str(index), **self.reporter.headers}
-        if self.settings.rollouts:
-            headers |= {"X-Config-Rollouts": "1", "X-Config-Health": "1"}
+        headers = {"Last-Event-ID": str(index), **self.headers}
         path = with_query("/v1/watch", self.settings.keys)
         response = None
         try:
@@ -90,7 +88,7 @@ class Stream:
                 self.store.apply(int(event_id), dict(map(parse_change, split_array(data))))
             case "resync":
                 self.store.load(parse_snapshot(data, 0, self.settings.api_key.project), self.clock.now())
-            case "candidates" if self.settings.rollouts:
+            case "candidates" if "X-Config-Rollouts" in self.headers:
                 offers = parse_offers(data, self.settings)
                 with self.store.updating():
                     if offers:
@@ -98,7 +96,7 @@ class Stream:
                     self.rollouts.offer(offers)
                     self.rollouts.confirm(self.clock.now())
                 self.settled.set()
-            case "health" if self.settings.rollouts:
+            case "health" if "X-Config-Health" in self.headers:
                 self._handle_health(json.loads(data))
         self._seen_events.add(event)
 

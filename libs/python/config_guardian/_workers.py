@@ -1,4 +1,4 @@
-"""Finds the supervisor of a worker process that connects after its fork or spawn."""
+"""Recognizes worker processes, and finds the supervisor of one that connects after its fork or spawn."""
 
 import os
 import signal
@@ -6,7 +6,7 @@ import sys
 import time
 from contextlib import suppress
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from ._clock import Clock
 from ._errors import log
@@ -21,25 +21,39 @@ class Pool(NamedTuple):
 
 
 def find_pool(clock: Clock) -> Pool | None:
-    if not _is_worker():
+    """Not every parent is a supervisor: the children of a shell or of systemd may be a cron job or a restart loop."""
+    if not is_child() and not is_server_worker():
         return None
     supervisor = os.getppid()
     start, age = _read_start(supervisor, clock)
     return Pool(sha256(f"{supervisor} {start}")[:16], clock.now() - max(0, age))
 
 
-def _is_worker() -> bool:
-    """Not every parent is a supervisor: the children of a shell or of systemd may be a cron job or a restart loop."""
-    for name in ("multiprocessing.process", "billiard.process"):
-        if (module := sys.modules.get(name)) and getattr(module.current_process(), "_parent_pid", None):
-            return True
+def is_child() -> bool:
+    """Recognizes the children of multiprocessing, even while they import the main module, and RQ's work horses."""
+    process = _find_current_process()
+    return bool(getattr(process, "_parent_pid", None)) or hasattr(process, "_inheriting") or "RQ_JOB_ID" in os.environ
+
+
+def is_server_worker() -> bool:
+    """These workers shut down in a way that the SDK notices. Other children are often terminated."""
     if uwsgi := sys.modules.get("uwsgi"):
         return bool(uwsgi.masterpid() == os.getppid())
-    if "gunicorn.arbiter" in sys.modules:
-        # This handler belongs to the worker, or still to the arbiter in a `post_fork` hook.
-        owner = getattr(signal.getsignal(signal.SIGUSR1), "__self__", None)
-        return os.getppid() in (getattr(owner, "ppid", None), getattr(owner, "pid", None))
-    return False
+    if gunicorn := find_gunicorn_process():
+        return os.getppid() == getattr(gunicorn, "ppid", getattr(gunicorn, "pid", None))
+    process = _find_current_process()
+    runner = getattr(getattr(process, "_target", None), "__module__", None)
+    return runner in ("billiard.pool", "uvicorn._subprocess") and process._parent_pid == os.getppid()
+
+
+def find_gunicorn_process() -> Any:
+    """Returns the worker, or else the arbiter, which still owns this handler in a `post_fork` hook."""
+    return getattr(signal.getsignal(signal.SIGUSR1), "__self__", None) if "gunicorn.arbiter" in sys.modules else None
+
+
+def _find_current_process() -> Any:
+    module = sys.modules.get("multiprocessing.process")
+    return module.current_process() if module else None
 
 
 def _read_start(pid: int, clock: Clock) -> tuple[str, float]:

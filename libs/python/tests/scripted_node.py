@@ -28,6 +28,7 @@ class ScriptedNode(ThreadingHTTPServer):
         self.url = f"http://127.0.0.1:{self.server_port}"
         self.has_rollout = False
         self.ends_streams = False
+        self.fails_reads = False
         self.stream_headers: list[dict[str, str]] = []
         self.open_streams: set[socket.socket] = set()
         self.reports: list[dict[str, Any]] = []
@@ -36,6 +37,12 @@ class ScriptedNode(ThreadingHTTPServer):
     @property
     def goodbyes(self) -> list[str]:
         return [report["client"] for report in self.reports if report.get("leaving")]
+
+    @property
+    def participants(self) -> list[str]:
+        """The clients that have identified themselves in a stream or a report."""
+        streams = [headers["X-Config-Client"] for headers in self.stream_headers if "X-Config-Client" in headers]
+        return list(dict.fromkeys(streams + [report["client"] for report in self.reports]))
 
     def publish(self, banner: str) -> None:
         data = json.dumps({"key": "banner", "version": 2, "content": banner})
@@ -56,7 +63,7 @@ class Handler(BaseHTTPRequestHandler):
             super().handle()
 
     def do_GET(self) -> None:
-        self.send_response(200)
+        self.send_response(503 if self.server.fails_reads and self.path != "/v1/watch" else 200)
         self.send_header("X-Config-Index", "1")
         self.end_headers()
         if self.path == "/v1/watch":

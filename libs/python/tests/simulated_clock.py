@@ -1,6 +1,9 @@
 """A clock for the unit tests and the conformance driver."""
 
 import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
+from unittest.mock import patch
 
 from config_guardian._clock import Action, Clock
 
@@ -11,6 +14,12 @@ class SimulatedClock(Clock):
     def __init__(self) -> None:
         super().__init__()
         self._now_ms = 0.0
+
+    @contextmanager
+    def installed(self) -> Iterator[None]:
+        """Makes `connect` use this clock."""
+        with patch("config_guardian._client.Clock", return_value=self):
+            yield
 
     def now(self) -> float:
         return self._now_ms / 1000

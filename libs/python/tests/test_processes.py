@@ -1,59 +1,24 @@
 import os
 import signal
-import subprocess
-import sys
 import threading
-import unittest
-from pathlib import Path
-from textwrap import dedent
+from unittest.mock import patch
 
 from config_guardian import connect
+from config_guardian._clock import Job
 
-from .scripted_node import TIMEOUT, ScriptedNode, until
+from .process_case import EXIT_ON_SIGTERM, ProcessCase
+from .scripted_node import TIMEOUT, until
 from .simulated_clock import SimulatedClock
 
-PRELUDE = """
-import multiprocessing, os, signal, sys, time
-from config_guardian import connect, _session
-from tests.scripted_node import until
-# A busy machine must not cut the start or the goodbye short.
-_session.MAX_CANDIDATE_WAIT = _session.CLOSE_TIMEOUT = sys.modules["config_guardian._lifecycle"].CLOSE_TIMEOUT = 30
-Process = multiprocessing.get_context("fork").Process
-"""
 
-
-class ProcessTest(unittest.TestCase):
-    def setUp(self) -> None:
-        self.node = ScriptedNode()
-        self.addCleanup(self.node.stop)
-
-    def start(self, script: str) -> "subprocess.Popen[str]":
-        process = subprocess.Popen(
-            [sys.executable, "-c", PRELUDE + dedent(script)],
-            cwd=Path(__file__).parents[1],
-            env={**os.environ, "CG_URL": self.node.url, "CG_API_KEY": "cfg_test", "CG_APP": "shop"},
-            stdin=subprocess.PIPE,
-            stdout=subprocess.PIPE,
-            stderr=subprocess.PIPE,
-            text=True,
-        )
-        self.addCleanup(process.kill)
-        return process
-
-    def wait_for_line(self, process: "subprocess.Popen[str]") -> None:
-        assert process.stdout
-        self.assertTrue(process.stdout.readline(), "The process ended early.")
-
-    def finish(self, process: "subprocess.Popen[str]", code: int = 0) -> None:
-        _, errors = process.communicate(timeout=TIMEOUT)
-        self.assertEqual(process.returncode, code, errors)
-
-
-class ForkTest(ProcessTest):
+class ForkTest(ProcessCase):
     def test_parent_and_workers_all_follow_changes_as_separate_clients(self) -> None:
         process = self.start("""
-            banner = connect().bind("banner", str)
-            def work(): until(lambda: banner.get() == "second")
+            config = connect()
+            banner = config.bind("banner", str)
+            def work():
+                config.record("jobs", True)
+                until(lambda: banner.get() == "second")
             workers = [Process(target=work) for _ in range(2)]
             for worker in workers: worker.start()
             work()
@@ -71,7 +36,10 @@ class ForkTest(ProcessTest):
         script = """
             config = connect()
             config.record("jobs", False)
-            worker = Process(target=lambda: config.record("jobs", config.get("banner") == "candidate"))
+            def work():
+                config.record("starts", True)
+                config.record("jobs", config.get("banner") == "candidate")
+            worker = Process(target=work)
             worker.start()
             worker.join()
         """
@@ -79,7 +47,7 @@ class ForkTest(ProcessTest):
         reports = [report for report in self.node.reports if report["client"] == self.node.goodbyes[0]]
         goodbye = next(position for position, report in enumerate(reports) if "leaving" in report)
         outcomes = [report["counters"]["since"]["outcomes"] for report in reports[:goodbye] if "counters" in report]
-        self.assertIn({"jobs": {"all": 1, "bad": 0}}, outcomes)
+        self.assertIn({"starts": {"all": 1, "bad": 0}, "jobs": {"all": 1, "bad": 0}}, outcomes)
 
     def test_an_idle_child_neither_holds_the_stream_of_a_dead_parent_nor_says_its_goodbye(self) -> None:
         process = self.start("""
@@ -93,9 +61,17 @@ class ForkTest(ProcessTest):
         self.assertEqual(self.node.goodbyes, [])
 
     def test_workers_that_connect_by_themselves_share_a_pool_until_the_supervisor_restarts(self) -> None:
+        script = """
+            def work():
+                config = connect()
+                config.record("jobs", True)
+                until(config._lifecycle._session._settled.is_set)
+            for _ in range(2): Process(target=work).start()
+        """
         for _ in range(2):
-            self.finish(self.start("for _ in range(2): Process(target=connect).start()"))
-        first, sibling, after_restart, _last = (headers["X-Config-Pool"] for headers in self.node.stream_headers)
+            self.finish(self.start(script))
+        pools = [headers["X-Config-Pool"] for headers in self.node.stream_headers if "X-Config-Pool" in headers]
+        first, sibling, after_restart, _last = pools
         self.assertEqual(first, sibling)
         self.assertNotEqual(first, after_restart)
 
@@ -124,7 +100,59 @@ class ForkTest(ProcessTest):
         self.finish(self.start(script))
 
 
-class InheritedReadsTest(ProcessTest):
+class ChildTest(ProcessCase):
+    """With spawn and forkserver, each child imports the script again, and so connects by itself."""
+
+    def run_children(self, work: str) -> list[tuple[int, int]]:
+        """Returns the numbers of the child's identities and goodbyes, for each start method."""
+        results = []
+        for method in ("fork", "spawn", "forkserver"):
+            script = f"""
+                config = connect()
+                def work():
+                    assert config.get("banner") == "first"
+                    {work}
+                if __name__ == "__main__":
+                    child = multiprocessing.get_context("{method}").Process(target=work)
+                    child.start()
+                    child.join()
+            """
+            self.node.stream_headers.clear()
+            self.node.reports.clear()
+            self.assertNotIn("AssertionError", self.finish(self.start(script)))
+            results.append((len(self.node.participants) - 1, len(self.node.goodbyes) - 1))
+        return results
+
+    def test_a_child_that_only_reads_is_never_lost_because_it_takes_no_part(self) -> None:
+        work = "until(config._lifecycle._session._settled.is_set); os._exit(0)"
+        self.assertEqual(self.run_children(work), [(0, 0)] * 3)
+
+    def test_a_child_that_counts_work_says_goodbye(self) -> None:
+        self.assertEqual(self.run_children("config.record('jobs', True)"), [(1, 1)] * 3)
+
+    def test_a_child_that_counts_work_and_raises_has_crashed(self) -> None:
+        work = "config.record('jobs', True); until(config._lifecycle._session._settled.is_set); 1 / 0"
+        self.assertEqual(self.run_children(work), [(1, 0)] * 3)
+
+    def test_a_child_that_takes_no_part_follows_the_published_values_instead_of_a_candidate(self) -> None:
+        self.node.has_rollout = True
+        process = self.start("""
+            config = connect()
+            assert config.get("banner") == "candidate"
+            def work():
+                assert config.get("banner") == "first"
+                until(lambda: config.get("banner") == "second")
+            child = Process(target=work)
+            child.start()
+            child.join()
+            sys.exit(child.exitcode)
+        """)
+        until(lambda: len(self.node.stream_headers) == 2)
+        self.node.publish("second")
+        self.finish(process)
+
+
+class InheritedReadsTest(ProcessCase):
     """The supervisor reads the config while it loads the app, as gunicorn does with --preload."""
 
     def find_unread_keys_of_worker(self, before_fork: str, in_worker: str) -> object:
@@ -157,7 +185,7 @@ class InheritedReadsTest(ProcessTest):
         self.assertIsNone(self.find_unread_keys_of_worker(before_fork, in_worker))
 
 
-class ExitTest(ProcessTest):
+class ExitTest(ProcessCase):
     def count_goodbyes(self, script: str, code: int = 0) -> int:
         self.finish(self.start(script), code)
         return len(self.node.goodbyes)
@@ -168,12 +196,22 @@ class ExitTest(ProcessTest):
     def test_an_uncaught_exception_is_a_crash(self) -> None:
         self.assertEqual(self.count_goodbyes("connect(); 1 / 0", 1), 0)
 
-    def test_an_exception_in_a_multiprocessing_child_is_a_crash(self) -> None:
-        self.assertEqual(self.count_goodbyes("Process(target=lambda: (connect(), 1 / 0)).start()"), 0)
-        self.assertEqual(len(self.node.stream_headers), 1)
+    def test_an_app_whose_import_fails_has_crashed_even_if_its_server_catches_the_error(self) -> None:
+        self.write_module("settings", "connect()")
+        self.write_module("app", "import settings; 1 / 0")
+        script = """
+            try: import app
+            except ZeroDivisionError: sys.exit(3)
+        """
+        self.assertEqual(self.count_goodbyes(script, 3), 0)
 
-    def test_sigterm_says_goodbye_and_still_ends_the_process(self) -> None:
-        self.assertEqual(self.count_goodbyes("connect(); signal.raise_signal(signal.SIGTERM)", -signal.SIGTERM), 1)
+    def test_a_service_that_has_run_for_long_inside_an_import_says_goodbye(self) -> None:
+        self.write_module("app", "connect(); sys.modules['config_guardian._exits'].STARTUP_TIME = 0; sys.exit()")
+        self.assertEqual(self.count_goodbyes("import app"), 1)
+
+    def test_sigterm_says_goodbye_only_with_the_line_from_the_guide(self) -> None:
+        self.assertEqual(self.count_goodbyes("connect(); signal.raise_signal(signal.SIGTERM)", -signal.SIGTERM), 0)
+        self.assertEqual(self.count_goodbyes(f"{EXIT_ON_SIGTERM}; connect(); signal.raise_signal(signal.SIGTERM)"), 1)
 
     def test_the_sigterm_handler_of_the_service_stays(self) -> None:
         script = """
@@ -202,11 +240,12 @@ class ExitTest(ProcessTest):
         self.assertEqual(self.count_goodbyes(script), 2)
 
 
-class FrozenValuesTest(ProcessTest):
+class FrozenValuesTest(ProcessCase):
     def setUp(self) -> None:
         super().setUp()
         self.clock = SimulatedClock()
-        self.config = connect(app="shop", urls=self.node.url, api_key="cfg_test", _clock=self.clock)
+        with self.clock.installed():
+            self.config = connect(app="shop", urls=self.node.url, api_key="cfg_test")
         self.addCleanup(self.config.close)
 
     def test_a_hung_listener_is_logged_and_costs_the_stream_but_blocks_no_reader(self) -> None:
@@ -221,9 +260,18 @@ class FrozenValuesTest(ProcessTest):
         self.node.publish("second")
         until(entered.is_set)
         self.assertEqual(self.config.bind("banner", str).get(), "second")
+        with self.assertNoLogs("config_guardian", "ERROR"):
+            self.clock.advance(29)
         with self.assertLogs("config_guardian", "ERROR"):
-            self.clock.advance(15)
+            self.clock.advance(1)
         until(lambda: not self.node.open_streams)
+
+    def test_a_process_that_cannot_start_threads_logs_the_fix_once(self) -> None:
+        clock = SimulatedClock()
+        with patch("threading.Thread.start", side_effect=RuntimeError), self.assertLogs("config_guardian") as logs:
+            Job("test", clock, lambda: None).schedule()
+            clock.advance(10)
+        self.assertEqual(["main thread" in line for line in logs.output], [True])
 
     def test_a_process_that_outlives_its_lifespan_connects_again(self) -> None:
         self.config._lifecycle.suspend()
@@ -234,7 +282,24 @@ class FrozenValuesTest(ProcessTest):
         until(lambda: len(self.node.stream_headers) == 2)
 
 
-class LeakTest(ProcessTest):
+class CacheTest(ProcessCase):
+    def test_a_change_that_a_start_from_the_cache_missed_is_saved_before_a_listener_can_end_the_process(self) -> None:
+        self.finish(self.start("connect(cache_file='cache.json')"))
+        self.node.fails_reads = True
+        process = self.start("""
+            connect(cache_file="cache.json", wait=0.1).bind("banner", str).on_change(lambda *_: os._exit(7))
+            print(flush=True)
+            sys.stdin.read()
+        """)
+        self.wait_for_line(process)
+        until(lambda: len(self.node.stream_headers) == 2)
+        self.node.publish("second")
+        process.wait(TIMEOUT)
+        self.finish(process, 7)
+        self.assertIn("second", (self.directory / "cache.json").read_text())
+
+
+class LeakTest(ProcessCase):
     def test_a_thousand_reconnects_leak_no_thread_socket_or_timer(self) -> None:
         class ImpatientClock(SimulatedClock):
             def uniform(self, low: float, high: float) -> float:
@@ -246,7 +311,8 @@ class LeakTest(ProcessTest):
         threads, files = threading.active_count(), len(os.listdir("/dev/fd"))
         self.node.ends_streams = True
         clock = ImpatientClock()
-        config = connect(app="shop", urls=self.node.url, api_key="cfg_test", _clock=clock)
+        with clock.installed():
+            config = connect(app="shop", urls=self.node.url, api_key="cfg_test")
         self.addCleanup(config.close)
         until(lambda: len(self.node.stream_headers) > 1000)
         self.node.ends_streams = False

@@ -4,19 +4,21 @@ import unittest
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from typing import Any
-from unittest.mock import AsyncMock, Mock
+from unittest.mock import AsyncMock, Mock, patch
 from wsgiref.util import FileWrapper
 
 import httpx
 import requests
+import requests_mock
 from fastapi import FastAPI, Request
 from fastapi.responses import PlainTextResponse
 from fastapi.testclient import TestClient
 
-from config_guardian import from_values
+from config_guardian import Client, from_values
 from config_guardian._integrations import CeleryTasks
 from config_guardian._middleware import AsgiApp, Message, Receive, Send, WsgiApp
 from config_guardian._signals import Signals, count_between
+from config_guardian._store import Store
 
 from .simulated_clock import SimulatedClock
 
@@ -24,7 +26,7 @@ from .simulated_clock import SimulatedClock
 class SignalsTest(unittest.TestCase):
     def setUp(self) -> None:
         self.clock = SimulatedClock()
-        self.config = from_values({})
+        self.config = Client(Store({}), None)
         self.signals = self.config._lifecycle.signals = Signals(self.clock)
         self.signals.start()
         self.first_sample = self.signals.sample()
@@ -221,6 +223,25 @@ class CallsTest(SignalsTest):
             self.assertEqual(session.get("http://localhost").status_code, status)
         self.assertRaises(requests.TooManyRedirects, session.get, "http://localhost")
         self.assertEqual(self.count("calls"), {"all": 3, "bad": 2})
+
+    def test_a_mock_that_is_installed_later_gets_the_calls_of_a_tracked_session(self) -> None:
+        session = self.config.track(requests.Session())
+        session.mount("http://", adapter := Mock())
+        with requests_mock.Mocker() as mocker:
+            mocker.post("http://localhost/orders", status_code=201)
+            self.assertEqual(session.post("http://localhost/orders").status_code, 201)
+        adapter.send.assert_not_called()
+        self.assertEqual(self.count("calls"), {"all": 1, "bad": 0})
+
+    def test_a_mock_of_the_send_method_gets_the_same_arguments_as_without_tracking(self) -> None:
+        client = self.config.track(httpx.Client())
+        request = httpx.Request("GET", "http://localhost")
+        with patch.object(httpx.Client, "send", return_value=httpx.Response(200)) as send:
+            client.send(request)
+        send.assert_called_once_with(request)
+
+    def test_a_client_for_tests_leaves_the_session_alone(self) -> None:
+        self.assertNotIn("send", vars(from_values({}).track(requests.Session())))
 
     def test_a_canceled_call_fails_only_if_it_has_waited_for_a_second(self) -> None:
         async def cancel_after(seconds: float) -> None:

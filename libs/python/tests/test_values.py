@@ -129,7 +129,8 @@ class PydanticTest(unittest.TestCase):
         node = ScriptedNode()
         self.addCleanup(node.stop)
         node.has_rollout = True
-        config = connect(app="shop", urls=node.url, api_key="cfg_test", _clock=SimulatedClock())
+        with SimulatedClock().installed():
+            config = connect(app="shop", urls=node.url, api_key="cfg_test")
         self.addCleanup(config.close)
         with self.assertLogs("config_guardian") as logs:
             self.assertEqual(config.bind("banner", parse).get().port, 1)

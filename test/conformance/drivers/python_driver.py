@@ -56,7 +56,8 @@ class Driver:
         os.environ.update(self._env)
         if "waitMs" in options:
             options["wait"] = options.pop("waitMs") / 1000
-        self._client = connect(**to_arguments(options), _clock=self._clock)
+        with self._clock.installed():
+            self._client = connect(**to_arguments(options))
 
     def close(self) -> None:
         if hasattr(self, "_client"):
