@@ -5,10 +5,11 @@ from dataclasses import dataclass
 from typing import Any
 
 from ._clock import Clock, Job
+from ._counts import Counters
+from ._history import Comparison, History
 from ._pending_restarts import PendingRestarts
 from ._reports import Reporter
 from ._rollouts import MAX_UNCONFIRMED_TIME
-from ._signals import Comparison, Counters, Signals
 from ._store import Store
 
 
@@ -24,10 +25,10 @@ class Window:
 
 class ChangeHealth:
     def __init__(
-        self, store: Store, signals: Signals, restarts: PendingRestarts, reporter: Reporter, clock: Clock
+        self, store: Store, history: History, restarts: PendingRestarts, reporter: Reporter, clock: Clock
     ) -> None:
         self._store = store
-        self._signals = signals
+        self._history = history
         self._restarts = restarts
         self._reporter = reporter
         self._clock = clock
@@ -48,14 +49,14 @@ class ChangeHealth:
         if known:
             comparison = known.comparison
         else:
-            split = self._signals.last_sample_until(now - offered["ageMs"] / 1000)
+            split = self._history.last_sample_until(now - offered["ageMs"] / 1000)
             warm_at = self._reporter.warming_since + periods["warmUpMs"] / 1000
-            comparison = Comparison(self._signals, split, warm_at, periods["beforeMs"] / 1000)
+            comparison = Comparison(self._history, split, warm_at, periods["beforeMs"] / 1000)
         if known and known.change_index == change["index"]:
             recent = known.recent
         else:
-            at_change = self._signals.last_sample_until(now - change["ageMs"] / 1000)
-            recent = self._signals.count_until(at_change.at - periods["recentMs"] / 1000, at_change)
+            at_change = self._history.last_sample_until(now - change["ageMs"] / 1000)
+            recent = self._history.count_until(at_change.at - periods["recentMs"] / 1000, at_change)
         interval = offered["reportMs"] / 1000
         self._window = Window(offered["id"], change["index"], offered["keys"], interval, comparison, recent)
         self._is_offered = True

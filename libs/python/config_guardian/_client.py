@@ -137,7 +137,7 @@ class Client:
     def record(self, name: str, ok: bool) -> None:
         """Counts the result of other work, under at most 10 names. Record successes too. It never raises."""
         self._lifecycle.ensure_running(counts_work=True)
-        self._lifecycle.signals.record(name, ok)
+        self._lifecycle.signals.counts.add_outcome(name, ok)
 
     def close(self) -> None:
         """Reports a clean shutdown and disconnects, within two seconds. The published values stay readable.

@@ -12,7 +12,8 @@ from typing import Any
 
 from ._lifecycle import Lifecycle
 from ._settings import invalid_option
-from ._signals import STALL_TIME, Work
+from ._signals import Work
+from ._stalls import STALL_TIME
 
 # asyncio implements timeouts as cancellations. Only the wait tells one from a hedged or superseded call.
 MIN_TIMEOUT = 1
@@ -84,7 +85,7 @@ def _count_call(lifecycle: Lifecycle) -> Iterator[_Call]:
     finally:
         _is_sending.reset(token)
         if call.has_failed is not None and not _is_sending.get():
-            signals.count_call(call.has_failed)
+            signals.counts.add_signal("calls", call.has_failed)
 
 
 class _Speed(IntEnum):

@@ -112,11 +112,11 @@ class AsgiMiddleware:
         if self._factory:
             self._move_to_front(scope.get("app"))
         self._lifecycle.resume()
-        signals = self._lifecycle.signals
-        if signals.loop is None or not signals.loop.is_running():
+        monitor = self._lifecycle.signals.loop_monitor
+        if monitor.loop is None or not monitor.loop.is_running():
             # There is no asyncio loop under Trio.
             with suppress(RuntimeError):
-                signals.loop = self._get_running_loop()
+                monitor.loop = self._get_running_loop()
         if scope["type"] == "lifespan":
             return await self._run_lifespan(scope, receive, send)
         agent = _find_user_agent(scope)

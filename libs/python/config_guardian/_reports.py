@@ -4,10 +4,10 @@ import os
 from collections.abc import Mapping
 
 from ._clock import Clock, Job
+from ._history import History
 from ._http import NodeError, Transport
 from ._pending_restarts import PendingRestarts
 from ._settings import Node, Settings, encode_name
-from ._signals import Signals
 from ._store import Store
 from ._workers import Pool
 
@@ -61,7 +61,7 @@ class AppliedReports:
     def __init__(
         self,
         store: Store,
-        signals: Signals,
+        history: History,
         restarts: PendingRestarts,
         reporter: Reporter,
         transport: Transport,
@@ -70,7 +70,7 @@ class AppliedReports:
         # Older nodes reject the field `failures`.
         self.node_accepts_failures = False
         self._store = store
-        self._signals = signals
+        self._history = history
         self._restarts = restarts
         self._reporter = reporter
         self._transport = transport
@@ -104,5 +104,5 @@ class AppliedReports:
             report["failures"] = failures[-MAX_FAILURES:]
         if unread := self._restarts.describe_overdue():
             # The process that replaces this one has no work from before the change to be compared with.
-            report |= unread | self._signals.describe_baseline(self._reporter.warming_since + WARM_UP, BASELINE_LENGTH)
+            report |= unread | self._history.describe_baseline(self._reporter.warming_since + WARM_UP, BASELINE_LENGTH)
         return report

@@ -17,6 +17,7 @@ from ._settings import Settings
 from ._signals import Signals
 from ._store import Store
 from ._stream import Stream
+from ._trial_reports import TrialReports
 from ._workers import Pool
 
 # A proxy that buffers streams delays the start by this much.
@@ -39,10 +40,12 @@ class Session:
         self._clock = clock
         self._pool = pool
         self._reporter = reporter = Reporter(settings, transport, clock, pool)
+        history = self.signals.history
         self._restarts = restarts = PendingRestarts(store, clock)
-        self._applied = applied = AppliedReports(store, self.signals, restarts, reporter, transport, clock)
-        self._rollouts = rollouts = Rollouts(store, self.signals, restarts, reporter, clock)
-        self._health = health = ChangeHealth(store, self.signals, restarts, reporter, clock)
+        self._applied = applied = AppliedReports(store, history, restarts, reporter, transport, clock)
+        self._trial_reports = TrialReports(store, restarts, reporter, clock)
+        self._rollouts = rollouts = Rollouts(store, history, self._trial_reports, clock, reporter.warming_since)
+        self._health = health = ChangeHealth(store, history, restarts, reporter, clock)
         self._settled = threading.Event()
         headers = reporter.headers if takes_part else {}
         stream = Stream(settings, store, transport, headers, applied, rollouts, health, restarts, clock, self._settled)
@@ -75,7 +78,7 @@ class Session:
         self._store.on_changed = self._save_missed_changes
         if not self.takes_part:
             self._applied.stop()
-        self.signals.start()
+        self.signals.ticker.start()
         self._restarts.start(previous._restarts if previous else None)
         if self._cache:
             self._cache.schedule_write()
@@ -118,14 +121,14 @@ class Session:
             for part in (self._rollouts, self._health, self._restarts, self._applied, self._defaults_check):
                 part.stop()
             reports_deadline = deadline - CLOSE_TIMEOUT / 2
-            has_delivered_rejections = self._rollouts.send_last_reports(reports_deadline)
+            has_delivered_rejections = self._trial_reports.send_last(reports_deadline)
             self._health.send(reports_deadline)
             # A stream that opened after the goodbye would be listed as a lost instance.
             self._connection.stop()
             # Without a goodbye, the rollout sees a lost instance, which halts it as the rejection would have.
             if self.takes_part and says_goodbye and has_delivered_rejections:
                 self._applied.send_goodbye(deadline)
-            self.signals.stop()
+            self.signals.ticker.stop()
             # A closed client cannot learn of a halt.
             self._rollouts.offer([])
         finally:

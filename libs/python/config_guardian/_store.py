@@ -170,6 +170,9 @@ class Store:
         config = self.published.configs.get(key)
         return config.text if config else self.defaults.get(key)
 
+    def are_published(self, candidates: Mapping[str, str]) -> bool:
+        return all(text == self.published_text(key) for key, text in candidates.items())
+
     def has_listener(self, key: str) -> bool:
         return any(slot.key == key and slot.listeners for slot in self.view.bound)
 

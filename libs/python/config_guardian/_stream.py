@@ -8,10 +8,11 @@ from typing import Any
 from ._change_health import ChangeHealth
 from ._clock import Action, Clock
 from ._http import IDLE_TIMEOUT, NodeError, Transport
+from ._offers import parse_offers
 from ._pending_restarts import PendingRestarts
 from ._reads import with_query
 from ._reports import AppliedReports
-from ._rollouts import Rollouts, parse_offers
+from ._rollouts import Rollouts
 from ._settings import Node, Settings
 from ._store import Store
 from ._wire import parse_change, parse_events, parse_snapshot, split_array, split_object

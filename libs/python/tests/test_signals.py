@@ -15,9 +15,10 @@ from fastapi.responses import PlainTextResponse
 from fastapi.testclient import TestClient
 
 from config_guardian import Client, from_values
+from config_guardian._counts import count_between
 from config_guardian._integrations import CeleryTasks
 from config_guardian._middleware import AsgiApp, Message, Receive, Send, WsgiApp
-from config_guardian._signals import Signals, count_between
+from config_guardian._signals import Signals
 from config_guardian._store import Store
 
 from .simulated_clock import SimulatedClock
@@ -28,11 +29,11 @@ class SignalsTest(unittest.TestCase):
         self.clock = SimulatedClock()
         self.config = Client(Store({}), None)
         self.signals = self.config._lifecycle.signals = Signals(self.clock)
-        self.signals.start()
-        self.first_sample = self.signals.sample()
+        self.signals.ticker.start()
+        self.first_sample = self.signals.history.sample()
 
     def count(self, signal: str) -> Any:
-        return count_between(self.first_sample, self.signals.sample()).get(signal)
+        return count_between(self.first_sample, self.signals.history.sample()).get(signal)
 
 
 class WsgiTest(SignalsTest):
@@ -184,7 +185,7 @@ class FastApiTest(SignalsTest):
     def test_nothing_is_measured_until_the_first_request(self) -> None:
         with TestClient(self.app):
             self.clock.advance(60)
-            self.assertEqual(count_between(self.first_sample, self.signals.sample()), {"seconds": 60})
+            self.assertEqual(count_between(self.first_sample, self.signals.history.sample()), {"seconds": 60})
 
 
 class TaskTest(SignalsTest):

@@ -1,0 +1,54 @@
+"""Notices that a process has stopped making progress."""
+
+import re
+from contextlib import suppress
+from typing import TYPE_CHECKING, Literal
+
+if TYPE_CHECKING:
+    from asyncio import AbstractEventLoop
+
+STALL_TIME = 10
+MAX_LONG_POLLS = 1000
+
+
+class LongPolls:
+    """A route that has succeeded after a long wait is a long poll, so waiting on it is no stall."""
+
+    def __init__(self) -> None:
+        self._routes: set[str] = set()
+
+    def includes(self, path: str) -> bool:
+        return bool(self._routes) and _route_of(path) in self._routes
+
+    def add(self, path: str) -> None:
+        if len(self._routes) < MAX_LONG_POLLS:
+            self._routes.add(_route_of(path))
+
+
+class LoopMonitor:
+    """Pings the event loop from another thread."""
+
+    def __init__(self) -> None:
+        self.loop: AbstractEventLoop | None = None
+        self._last_ping: Literal["pending", "answered"] = "answered"
+
+    def ping(self) -> bool:
+        """Returns whether the loop has been blocked since the previous ping."""
+        loop = self.loop
+        if loop is None or not loop.is_running():
+            self._answer()
+            return False
+        is_blocked = self._last_ping == "pending"
+        self._last_ping = "pending"
+        # The loop may have closed in the meantime.
+        with suppress(RuntimeError):
+            loop.call_soon_threadsafe(self._answer)
+        return is_blocked
+
+    def _answer(self) -> None:
+        self._last_ping = "answered"
+
+
+def _route_of(path: str) -> str:
+    """Treats each segment that has a digit as an ID."""
+    return re.sub(r"/[^/\d]*\d[^/]*", "/*", path)

@@ -1,0 +1,73 @@
+"""Reports this process's health in each rollout: at its interval, and immediately if there is news."""
+
+from ._clock import Clock, Job
+from ._pending_restarts import PendingRestarts
+from ._reports import Reporter
+from ._store import Store
+from ._trial import Ended, Healthy, Summary, Trial
+
+RETRY_DELAY = 1
+MAX_REASON_BYTES = 2000
+
+
+class TrialReports:
+    def __init__(self, store: Store, restarts: PendingRestarts, reporter: Reporter, clock: Clock) -> None:
+        self.trials: list[Trial] = []
+        self.job = Job("rollouts", clock, self._send_due)
+        self._store = store
+        self._restarts = restarts
+        self._reporter = reporter
+        self._clock = clock
+
+    def send_last(self, deadline: float) -> bool:
+        """Returns False if a rejection is still undelivered."""
+        undelivered = [trial for trial in self.trials if trial.needs_reports and not self._send(trial, deadline)]
+        return all(trial.state.status != "rejected" for trial in undelivered)
+
+    def _send_due(self) -> None:
+        for trial in self.trials:
+            if not trial.needs_reports:
+                continue
+            now = self._clock.now()
+            is_due = now >= trial.next_report_at
+            has_news = trial.delivered != Summary(trial.state.status, self._is_used(trial))
+            if (is_due or has_news) and not self._send(trial):
+                self.job.schedule(RETRY_DELAY)
+            elif trial.offer.is_reporter:
+                if is_due:
+                    trial.next_report_at = now + trial.offer.report_interval
+                self.job.schedule(trial.next_report_at - self._clock.now())
+
+    def _send(self, trial: Trial, deadline: float | None = None) -> bool:
+        offer, state = trial.offer, trial.state
+        is_used = self._is_used(trial)
+        healthy_time = self._clock.now() - state.since if isinstance(state, Healthy) else 0
+        report = {
+            "rollout": offer.attempt.rollout,
+            "attempt": offer.attempt.number,
+            "status": state.status,
+            "used": is_used,
+            "uptimeMs": self._reporter.uptime_ms,
+            "healthyMs": round(healthy_time * 1000),
+            **(trial.comparison.describe() if trial.comparison else {}),
+            **self._restarts.describe_pending(None if offer.role == "former-holder" else offer.candidates),
+        }
+        if isinstance(state, Ended):
+            report["reason"] = _fit_reason(state.reason)
+        if not self._reporter.send("health", report, deadline):
+            return False
+        trial.delivered = Summary(state.status, is_used)
+        return True
+
+    def _is_used(self, trial: Trial) -> bool:
+        candidates = trial.offer.candidates
+        # If the candidates equal the published values, there is nothing new to read.
+        if candidates and self._store.are_published(candidates):
+            return True
+        return any(key not in self._store.unread_candidates or self._store.has_listener(key) for key in candidates)
+
+
+def _fit_reason(reason: str) -> str:
+    """Nodes accept neither NUL nor lone surrogates."""
+    encoded = reason.replace("\0", "?").encode(errors="replace")
+    return encoded[:MAX_REASON_BYTES].decode(errors="ignore")
