@@ -30,6 +30,8 @@ type cacheFile struct {
 	job       job
 	mu        sync.Mutex // Serializes writes.
 	isFailing bool
+	// expectsReplay is set if the client started without confirmed values, so the stream may repeat old changes.
+	expectsReplay bool
 }
 
 func (c *Client) loadCache() {
@@ -82,6 +84,14 @@ func (h cacheHeader) includes(keys []string) bool {
 // maintainCache writes changes that follow each other quickly together.
 func (c *Client) maintainCache(ctx context.Context) {
 	c.cache.job.serve(ctx, c.clock, func() time.Duration { return time.Second }, c.saveCache)
+}
+
+// saveCacheBeforeReplay runs before listeners. One of them may end the process, and the next start would then get the
+// same change again.
+func (c *Client) saveCacheBeforeReplay() {
+	if c.cache.expectsReplay {
+		_ = c.saveCache() // It logs its failures, and maintainCache retries.
+	}
 }
 
 func (c *Client) saveCache() error {

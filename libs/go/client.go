@@ -54,12 +54,14 @@ type Client struct {
 	cancel    context.CancelFunc
 	stopped   job // Requested when the watcher has ended.
 	closeOnce sync.Once
+	isClosed  atomic.Bool
 
-	state     atomic.Pointer[state]
-	updateMu  sync.Mutex // Serializes updates. Readers never take it.
-	listeners queue
-	usages    usages
-	warned    sync.Map
+	state        atomic.Pointer[state]
+	updateMu     sync.Mutex // Serializes updates. Readers never take it.
+	listeners    queue
+	usages       usages
+	warned       sync.Map
+	checkedTexts sync.Map // The last text of each typedKey whose fields were checked.
 
 	applied appliedReports
 	cache   cacheFile

@@ -24,7 +24,7 @@ const (
 func (c *Client) Close() {
 	isCrash := isPanicking()
 	c.closeOnce.Do(func() {
-		c.listeners.isClosed.Store(true)
+		c.isClosed.Store(true)
 		if c.nodes == nil {
 			return
 		}

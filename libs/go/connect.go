@@ -49,6 +49,7 @@ func Connect(ctx context.Context, options Options) (*Client, error) {
 	}
 	// A Go program has no exit hook, so a short one would otherwise never write its cache.
 	c.cache.job = newJob()
+	c.cache.expectsReplay = first.confirmed == nil
 	if c.saveCache() != nil {
 		c.cache.job.request()
 	}

@@ -141,7 +141,7 @@ func (c *Client) bind(next *state, b binding) (slot int, err error) {
 
 // refreshBindings updates the bound values, and returns their changes.
 func (c *Client) refreshBindings(old, next *state) (changes []change) {
-	for i, before := range old.bindings {
+	for i := range old.bindings {
 		b := &next.bindings[i]
 		err := b.refresh(next)
 		if len(b.listeners) > 0 {
@@ -153,7 +153,7 @@ func (c *Client) refreshBindings(old, next *state) (changes []change) {
 		if err != nil {
 			c.warn("Keeping the last good value of a config", "key", b.key, "error", err)
 		}
-		changes = append(changes, change{binding: *b, old: before.current, isInvalid: err != nil})
+		changes = append(changes, describeChange(&old.bindings[i], b))
 	}
 	return changes
 }
