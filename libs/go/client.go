@@ -98,8 +98,8 @@ func (c *Client) Get(key string, target any) error {
 	if text == "" {
 		return s.missing(key)
 	}
-	if err := decode(text, target); err != nil {
-		return fmt.Errorf("guardian: cannot decode %s: %w", key, err)
+	if err := c.decodeConfig(key, text, target); err != nil {
+		return fmt.Errorf("guardian: cannot decode %s: %w", key, decodeError{err})
 	}
 	return nil
 }

@@ -1,12 +1,10 @@
 package guardian
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"reflect"
 	"slices"
-	"strings"
 )
 
 // Value is a config that is decoded into T once for each change.
@@ -18,14 +16,30 @@ type Value[T any] struct {
 // Bind decodes a config as [Client.Get] does, and keeps the result up to date. If T or *T has the method
 // Validate() error, each value must pass it. Validate must be quick, and must not call Bind or OnChange.
 //
+// A field of the config that T has no place for is logged once.
+//
 // Bind fails if the config is missing or invalid now. Later, an invalid candidate halts its rollout, and the last good
 // value stays if the published one is invalid or deleted.
 func Bind[T any](c *Client, key string) (*Value[T], error) {
+	decode := func(text string, target any) error { return c.decodeConfig(key, text, target) }
+	return newValue[T](c, binding{key: key}, decode)
+}
+
+// BindWith is like [Bind], but decodes with unmarshal, which gets the JSON text and a *T. As JSON is also YAML, a YAML
+// library's Unmarshal function fits. Each call adds a binding for the life of the client, so keep the result.
+func BindWith[T any](c *Client, key string, unmarshal func(data []byte, target any) error) (*Value[T], error) {
+	decode := func(text string, target any) error { return unmarshal([]byte(text), target) }
+	return newValue[T](c, binding{key: key, hasOwnDecoder: true}, decode)
+}
+
+func newValue[T any](c *Client, b binding, decode func(text string, target any) error) (*Value[T], error) {
+	b.valueType = reflect.TypeFor[T]()
+	b.parse = func(text string) (any, error) { return parse[T](text, decode) }
 	v := &Value[T]{client: c}
 	var err error
 	c.update(func(next *state) {
-		c.usages.add(key, next.config(key).text != "")
-		v.slot, err = c.bind(next, binding{key: key, valueType: reflect.TypeFor[T](), parse: parse[T]})
+		c.usages.add(b.key, next.config(b.key).text != "")
+		v.slot, err = c.bind(next, b)
 	})
 	if err != nil {
 		return nil, err
@@ -71,10 +85,11 @@ func (v *Value[T]) OnChange(listen func(old, next T) error) (remove func()) {
 
 // binding is the state behind all Values of one key and type. Its values are pointers to that type.
 type binding struct {
-	key       string
-	valueType reflect.Type
-	parse     func(text string) (any, error)
-	listeners []*listener
+	key           string
+	valueType     reflect.Type
+	parse         func(text string) (any, error)
+	listeners     []*listener
+	hasOwnDecoder bool
 
 	published, candidate parsed
 	lastGood             any // The last valid published value, to which a halt returns.
@@ -121,7 +136,7 @@ func (b *binding) refresh(s *state) error {
 // bind reuses an existing binding, so that repeated calls of Bind do not leak.
 func (c *Client) bind(next *state, b binding) (slot int, err error) {
 	for i, other := range next.bindings {
-		if other.key == b.key && other.valueType == b.valueType {
+		if other.key == b.key && other.valueType == b.valueType && !other.hasOwnDecoder && !b.hasOwnDecoder {
 			return i, nil
 		}
 	}
@@ -158,7 +173,7 @@ func (c *Client) refreshBindings(old, next *state) (changes []change) {
 	return changes
 }
 
-func parse[T any](text string) (result any, err error) {
+func parse[T any](text string, decode func(text string, target any) error) (result any, err error) {
 	defer recoverInto(&err)
 	value := new(T)
 	// encoding/json ignores null for other kinds, which would pass off the zero value as the config.
@@ -167,7 +182,7 @@ func parse[T any](text string) (result any, err error) {
 		return nil, errors.New("the value is null")
 	}
 	if err := decode(text, value); err != nil {
-		return nil, err
+		return nil, decodeError{err}
 	}
 	for _, receiver := range []any{value, *value} {
 		if validator, ok := receiver.(interface{ Validate() error }); ok {
@@ -175,35 +190,6 @@ func parse[T any](text string) (result any, err error) {
 		}
 	}
 	return value, nil
-}
-
-func decode(text string, target any) error {
-	decoder := json.NewDecoder(strings.NewReader(text))
-	decoder.UseNumber()
-	if err := decoder.Decode(target); err != nil {
-		return decodeError{err}
-	}
-	return nil
-}
-
-// decodeError gives only the location and type, because decoders quote their input, which may be a password.
-type decodeError struct{ cause error }
-
-func (e decodeError) Unwrap() error { return e.cause }
-
-func (e decodeError) Error() string {
-	switch cause := e.cause.(type) {
-	case *json.InvalidUnmarshalError:
-		return cause.Error()
-	case *json.UnmarshalTypeError:
-		kind, _, _ := strings.Cut(cause.Value, " ")
-		if cause.Field == "" {
-			return fmt.Sprintf("expected %v, got a JSON %s", cause.Type, kind)
-		}
-		return fmt.Sprintf("expected %v in the field %s, got a JSON %s", cause.Type, cause.Field, kind)
-	default:
-		return fmt.Sprintf("a custom unmarshaler failed with %T", cause)
-	}
 }
 
 // recoverInto keeps a panic in the service's callback from crashing the process. It must be deferred.
