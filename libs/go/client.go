@@ -149,9 +149,10 @@ func (c *Client) Handler(next http.Handler) http.Handler {
 }
 
 // Transport counts the calls sent through base, or through [http.DefaultTransport] if base is nil.
+// That variable is read for each call, so a mock or a tracer may replace it later.
 func (c *Client) Transport(base http.RoundTripper) http.RoundTripper {
 	if base == nil {
-		base = http.DefaultTransport
+		return c.meter.DefaultTransport()
 	}
 	return c.meter.Transport(base)
 }

@@ -136,8 +136,14 @@ func (n *nodes) send(ctx context.Context, r request) (*http.Response, error) {
 	return response, nil
 }
 
-// roundTrip uses a new connection, with the current TLS files. Requests are too rare to need a pool.
+// roundTrip uses the service's transport, or else a new connection with the current TLS files. Requests are too rare
+// to need a pool.
 func (n *nodes) roundTrip(outgoing *http.Request, timeout time.Duration) (*http.Response, error) {
+	if n.options.Transport != nil {
+		// A proxy that compresses the stream would hold its events back.
+		outgoing.Header.Set("Accept-Encoding", "identity")
+		return n.sendThrough(n.options.Transport, outgoing, timeout)
+	}
 	tlsConfig, err := loadTLS(n.options)
 	if err != nil {
 		return nil, err
@@ -151,6 +157,10 @@ func (n *nodes) roundTrip(outgoing *http.Request, timeout time.Duration) (*http.
 		DisableCompression:  true,
 	}
 	defer transport.CloseIdleConnections() // Also cancels a dial that has outlived its request.
+	return n.sendThrough(transport, outgoing, timeout)
+}
+
+func (n *nodes) sendThrough(transport http.RoundTripper, outgoing *http.Request, timeout time.Duration) (*http.Response, error) {
 	ctx, cancel := context.WithCancelCause(outgoing.Context())
 	stop := n.clock.AfterFunc(timeout, func() { cancel(fmt.Errorf("no response within %v", timeout.Round(time.Millisecond))) })
 	defer stop()
@@ -159,7 +169,7 @@ func (n *nodes) roundTrip(outgoing *http.Request, timeout time.Duration) (*http.
 		cancel(nil)
 		return nil, err
 	}
-	response.Body = &timedBody{ReadCloser: response.Body, clock: n.clock, cancel: cancel}
+	response.Body = &timedBody{ReadCloser: response.Body, clock: n.clock, ctx: ctx, cancel: cancel}
 	return response, nil
 }
 
@@ -167,13 +177,19 @@ func (n *nodes) roundTrip(outgoing *http.Request, timeout time.Duration) (*http.
 type timedBody struct {
 	io.ReadCloser
 	clock  clock.Clock
+	ctx    context.Context
 	cancel context.CancelCauseFunc
 }
 
 func (b *timedBody) Read(data []byte) (int, error) {
 	stop := b.clock.AfterFunc(idleTimeout, func() { b.cancel(errSilent) })
 	defer stop()
-	return b.ReadCloser.Read(data)
+	size, err := b.ReadCloser.Read(data)
+	// Not every transport returns the cause of a cancellation.
+	if err != nil && context.Cause(b.ctx) == errSilent {
+		return size, errSilent
+	}
+	return size, err
 }
 
 func (b *timedBody) Close() error {

@@ -50,6 +50,9 @@ type Options struct {
 	CAFile, CertFile, CertKeyFile string
 	// Proxy is used as in [http.Transport]. The default is [http.ProxyFromEnvironment].
 	Proxy func(*http.Request) (*url.URL, error)
+	// Transport sends the requests to the nodes, and replaces Proxy and the TLS files. It must not buffer or limit
+	// responses, because one of them streams the changes. For an [http.Client], pass its Transport.
+	Transport http.RoundTripper
 	// Logger receives warnings. The default is [slog.Default].
 	Logger *slog.Logger
 }
@@ -72,6 +75,9 @@ var (
 )
 
 func parseOptions(input Options) (s settings, err error) {
+	if input.Transport != nil && (input.Proxy != nil || cmp.Or(input.CAFile, input.CertFile, input.CertKeyFile) != "") {
+		return s, errors.New("Transport replaces Proxy, CAFile, CertFile and CertKeyFile. Configure these in the transport")
+	}
 	o := input.withFallbacks()
 	if err := o.validate(); err != nil {
 		return s, err
@@ -103,9 +109,11 @@ func (o Options) withFallbacks() Options {
 	o.Instance = cmp.Or(o.Instance, os.Getenv("CG_INSTANCE"), defaultInstance())
 	o.Group = cmp.Or(o.Group, os.Getenv("CG_GROUP"))
 	o.OverridesFile = cmp.Or(o.OverridesFile, os.Getenv("CG_OVERRIDES"))
-	o.CAFile = cmp.Or(o.CAFile, os.Getenv("CG_CA"))
-	o.CertFile = cmp.Or(o.CertFile, os.Getenv("CG_CERT"))
-	o.CertKeyFile = cmp.Or(o.CertKeyFile, os.Getenv("CG_CERT_KEY"), o.CertFile)
+	if o.Transport == nil {
+		o.CAFile = cmp.Or(o.CAFile, os.Getenv("CG_CA"))
+		o.CertFile = cmp.Or(o.CertFile, os.Getenv("CG_CERT"))
+		o.CertKeyFile = cmp.Or(o.CertKeyFile, os.Getenv("CG_CERT_KEY"), o.CertFile)
+	}
 	o.Keys = slices.Compact(slices.Sorted(slices.Values(o.Keys)))
 	o.Wait = cmp.Or(o.Wait, 5*time.Second)
 	o.DisableRollouts = o.DisableRollouts || o.OverridesFile != ""

@@ -329,3 +329,36 @@ func TestTransportCountsTimeoutsButNotHedgedCalls(t *testing.T) {
 		})
 	}
 }
+
+type roundTripFunc func(*http.Request) (*http.Response, error)
+
+func (f roundTripFunc) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
+
+// mockDefaultTransport responds with a text until the test ends.
+func mockDefaultTransport(t *testing.T, body string) {
+	previous := http.DefaultTransport
+	t.Cleanup(func() { http.DefaultTransport = previous })
+	http.DefaultTransport = roundTripFunc(func(*http.Request) (*http.Response, error) {
+		return &http.Response{StatusCode: http.StatusOK, Body: io.NopCloser(strings.NewReader(body))}, nil
+	})
+}
+
+func TestTransportUsesAMockThatIsInstalledLater(t *testing.T) {
+	c, _, counts := measuredClient(t)
+	mockDefaultTransport(t, "real")
+	client := &http.Client{Transport: c.Transport(nil)}
+	expectEqual(t, must(fetch(client, "http://127.0.0.1")), "real")
+	mockDefaultTransport(t, "mock")
+	expectEqual(t, must(fetch(client, "http://127.0.0.1")), "mock")
+	expectEqual(t, counts().Calls, signals.Count{All: 2})
+}
+
+func TestTransportMayBecomePartOfTheDefaultTransport(t *testing.T) {
+	c, _, counts := measuredClient(t)
+	mockDefaultTransport(t, "real")
+	http.DefaultTransport = roundTripFunc(c.Transport(nil).RoundTrip)
+	for range 2 {
+		expectEqual(t, must(fetch(http.DefaultClient, "http://127.0.0.1")), "real")
+	}
+	expectEqual(t, counts().Calls, signals.Count{All: 2})
+}
