@@ -11,7 +11,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const dist = join(root, 'dist');
 const downloads = join(dist, 'downloads');
 const npmFile = /(\.js|\.d\.ts|^package\.json|^README\.md|^LICENSE|^LICENSES\.txt)$/;
-const goFile = /((?<!_test)\.go|^go\.mod|^README\.md)$/;
+const goFile = /^(?!testdata\b).*((?<!_test)\.go|^go\.mod|^README\.md)$/;
 
 export async function packClients() {
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));

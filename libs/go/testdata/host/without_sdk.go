@@ -1,0 +1,5 @@
+//go:build !sdk
+
+package main
+
+func useSDK() (closeSDK func()) { return func() {} }
