@@ -1,6 +1,7 @@
 import { HistoryPruner } from '../../../apps/server/src/changes/retention/history-pruner';
 import { WindowConductor } from '../../../apps/server/src/delivery/change-health/observation/window-conductor';
 import { WatchedProcesses } from '../../../apps/server/src/delivery/change-health/observation/watched-processes';
+import { WindowSurvey } from '../../../apps/server/src/delivery/change-health/observation/window-survey';
 import { RolloutConductor } from '../../../apps/server/src/delivery/rollouts/conductor/rollout-conductor';
 import { eventually } from '../../support/common/eventually';
 import { skipSeconds } from '../../support/common/frozen-clock';
@@ -86,11 +87,23 @@ it('sees a recovery behind a restarted agent only once it has applied its values
   expect(await suite.healthOf(index)).toMatchObject({ state: 'recovered' });
 });
 
+it('does not take a reporter for silent after a step of the wall clock', async () => {
+  await suite.connect({ instance: 'a' });
+  await suite.publish(2);
+  await suite.run(5, 'good');
+  suite.stepWallClock(120);
+  const { now, processes } = await suite.world.app.get(WindowSurvey).collect(suite.fixture.project.id);
+  expect(processes).toMatchObject([{ lastSeenAt: now, report: { at: now } }]);
+});
+
 it('remembers the pending configs and the baseline of a process that has ended, without secrets', async () => {
   const { world, fixture } = suite;
-  await world.asAdmin('put', fixture.path('secrets/db')).send({ value: 'hunter2' }).expect(200);
+  const putSecret = (value: string) => world.asAdmin('put', fixture.path('secrets/db')).send({ value }).expect(200);
   const reporter = await suite.connect({ instance: 'a' });
   const baseline = { seconds: 600, outcomes: { 'login hunter2': { all: 5, bad: 0 } } };
+  await putSecret('before the rotation');
+  await reporter.post('applied', { index: 0, unreadKeys: ['menu'], baseline });
+  await putSecret('hunter2');
   await reporter.post('applied', { index: 0, leaving: true, unreadKeys: ['menu'], baseline });
   await suite.crash([reporter]);
   skipSeconds(590);

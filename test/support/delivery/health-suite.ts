@@ -15,14 +15,15 @@ export class HealthSuite {
   world: World;
   fixture: WatchFixture;
   readonly #reporters = new Set<HealthReporter>();
+  /** The log time at which the monotonic clock of the process registry reads 0. */
+  #epochMs = Date.now();
 
   constructor() {
     freezeLogClock();
     beforeAll(async () => {
       this.world = await aWorld({ ACCESS_TOKEN_TTL: '24h', WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' });
-      const epoch = Date.now();
       const registry = this.world.app.get(ProcessRegistry);
-      jest.spyOn(registry, 'now', 'get').mockImplementation(() => Date.parse(inSeconds(0)) - epoch);
+      jest.spyOn(registry, 'now', 'get').mockImplementation(() => Date.parse(inSeconds(0)) - this.#epochMs);
     });
     afterAll(() => this.world.close());
     beforeEach(async () => {
@@ -51,6 +52,12 @@ export class HealthSuite {
       this.#reporters.delete(reporter);
     }
     await eventually(() => this.fixture.watchers.counts.stream === this.#reporters.size);
+  }
+
+  /** Steps the wall clock forward, while no time passes. */
+  stepWallClock(seconds: number): void {
+    skipSeconds(seconds);
+    this.#epochMs += seconds * 1_000;
   }
 
   /** Changes `menu`, and returns the log index once an instance is asked to report. */

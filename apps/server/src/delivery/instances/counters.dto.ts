@@ -3,7 +3,7 @@ import { ApiProperty, ApiPropertyOptional, getSchemaPath } from '@nestjs/swagger
 import type { Count, Counters, ReportedCounters } from './counters.rules';
 import { builtInSignals, maxOutcomes, outcomePrefix } from './counters.rules';
 
-const maxOutcomeNameLength = 64;
+export const maxOutcomeNameLength = 64;
 
 export const CountProperty = (example: number, description: string): PropertyDecorator =>
   ApiProperty({ type: 'integer', minimum: 0, example, description });

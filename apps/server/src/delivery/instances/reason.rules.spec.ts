@@ -1,4 +1,4 @@
-import { quotesSecret, toBoundedText } from './reason.rules';
+import { createShortTextCheck, quotesSecret, toBoundedText } from './reason.rules';
 
 describe("an instance's reason", () => {
   const secret = 'p@ss "word"\nsecond line';
@@ -20,6 +20,14 @@ describe("an instance's reason", () => {
 
   it.each(['huntea hunter', 'a second line!'])('does not confirm a guess at a part of a secret in "%s"', (reason) => {
     expect(quotesSecret(reason, ['hunter2', secret])).toBe(false);
+  });
+
+  it('gets the same result from the check for short texts', () => {
+    const secrets = [secret, 'hunter2', 'token\n', '\n', 'x'.repeat(64), 'y'.repeat(65)];
+    const quoting = ['hunter2', 'a hunter2', 'token!', encodeURIComponent(secret), 'x'.repeat(64)];
+    const harmless = ['', 'hunter', 'second line', 'y'.repeat(64)];
+    expect([...quoting, ...harmless].filter(createShortTextCheck(secrets, 64))).toEqual(quoting);
+    expect([...quoting, ...harmless].filter((text) => quotesSecret(text, secrets))).toEqual(quoting);
   });
 
   it('is bounded plain text', () => {

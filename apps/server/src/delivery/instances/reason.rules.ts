@@ -19,6 +19,19 @@ export const quotesSecret = (text: string, secretValues: readonly string[]): boo
     .flatMap(formsOf)
     .some((form) => text.includes(form));
 
+/** Like `quotesSecret`, for many short texts. The cost of a check does not depend on the number of secrets. */
+export function createShortTextCheck(secretValues: readonly string[], maxLength: number): (text: string) => boolean {
+  const shortValues = secretValues.filter((value) => value.trim().length <= maxLength);
+  const forms = new Set(shortValues.flatMap(formsOf).filter((form) => form.length <= maxLength));
+  const lengths = new Set(Array.from(forms, (form) => form.length));
+  return (text) => {
+    for (const length of lengths)
+      for (let start = 0; start + length <= text.length; start++)
+        if (forms.has(text.slice(start, start + length))) return true;
+    return false;
+  };
+}
+
 /** Makes an instance's untrusted text safe to store and show. */
 export const toBoundedText = (text: string): string =>
   toPlainText(text.length > maxReasonLength ? `${text.slice(0, maxReasonLength - 1)}…` : text).trim();

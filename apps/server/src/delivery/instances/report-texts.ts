@@ -3,17 +3,26 @@ import { LRUCache } from 'lru-cache';
 import type { ApiKeyGrant, PermittedConfigs } from '../../access/projects/api-key-grant';
 import { Deadline } from '../../common/deadline';
 import { configs, configTombstones } from '../../content/configs/tables/configs.table';
+import type { EncryptedSecret } from '../../content/secret-values/encrypted-secrets';
 import { SecretValues } from '../../content/secret-values/secret-values';
 import { hasSecrets, secretNamesOf } from '../../content/secret-values/secret.rules';
 import { keptSecrets, secrets, pendingSecrets } from '../../content/secret-values/secrets.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
-import { quotesSecret, toBoundedText } from './reason.rules';
+import { maxOutcomeNameLength } from './counters.dto';
+import { createShortTextCheck, quotesSecret, toBoundedText } from './reason.rules';
 
 const withheldText = "See the instance's log. The reason is not shown here, because it may quote a secret.";
 const withheldName = '***';
 const maxCacheEntries = 1_000;
 const historyTimeoutMs = 1_000;
+
+/** The check of a project's outcome names, and the secrets that the project had at `appliedIndex`. */
+interface NameCheck {
+  readonly appliedIndex: number;
+  readonly rows: readonly EncryptedSecret[];
+  readonly quotesSecret: (name: string) => boolean;
+}
 
 /** Matches a reference to a secret, one in a template, and pruned or erased content. A false match only withholds a text. */
 const mayUseSecretSql = `(content LIKE '%"$secret"%' OR content LIKE '%"$template"%secret%' OR content_removed IS NOT NULL)`;
@@ -42,6 +51,7 @@ export class ReportTexts {
   // used after a change.
   readonly #quotations = new LRUCache<string, boolean>({ max: maxCacheEntries });
   readonly #pastUses = new LRUCache<string, Promise<boolean>>({ max: maxCacheEntries });
+  readonly #nameChecks = new LRUCache<string, NameCheck>({ max: maxCacheEntries });
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -62,7 +72,20 @@ export class ReportTexts {
   }
 
   sanitizeOutcomeName(name: string, projectId: string): string {
-    return this.#quotesSecret(name, projectId) ? withheldName : toBoundedText(name);
+    return this.#nameCheckOf(projectId).quotesSecret(name) ? withheldName : toBoundedText(name);
+  }
+
+  /** Rows are immutable, so a write that leaves the secrets alone costs only one comparison of their rows. */
+  #nameCheckOf(projectId: string): NameCheck {
+    const { appliedIndex } = this.consensus;
+    const cached = this.#nameChecks.get(projectId);
+    if (cached?.appliedIndex === appliedIndex) return cached;
+    const rows = this.#listSecrets(projectId);
+    const isCurrent = cached?.rows.length === rows.length && rows.every((row, n) => row === cached.rows[n]);
+    const check = isCurrent ? cached.quotesSecret : createShortTextCheck(this.#decrypt(rows), maxOutcomeNameLength);
+    const nameCheck = { appliedIndex, rows, quotesSecret: check };
+    this.#nameChecks.set(projectId, nameCheck);
+    return nameCheck;
   }
 
   /** To be safe, this returns true if the history cannot be read. */
@@ -94,7 +117,7 @@ export class ReportTexts {
 
   #quotesSecret(text: string, projectId: string): boolean {
     const cacheKey = `${this.consensus.appliedIndex} ${projectId} ${text}`;
-    const isQuoted = this.#quotations.get(cacheKey) ?? quotesSecret(text, this.#listSecretValues(projectId));
+    const isQuoted = this.#quotations.get(cacheKey) ?? quotesSecret(text, this.#decrypt(this.#listSecrets(projectId)));
     this.#quotations.set(cacheKey, isQuoted);
     return isQuoted;
   }
@@ -102,14 +125,17 @@ export class ReportTexts {
   /**
    * Returns the current values, the previous ones that are kept for an undo, and those that wait in change requests.
    */
-  #listSecretValues(projectId: string): readonly string[] {
+  #listSecrets(projectId: string): readonly EncryptedSecret[] {
     const { state } = this.consensus;
     const rows = [
       ...state.of(secrets).list('byProject', [projectId]),
       ...state.of(keptSecrets).list('byProject', [projectId]),
       ...state.of(pendingSecrets).list('byProject', [projectId]),
     ];
-    const rowsWithValue = rows.filter(({ sealed: encryptedValue }) => encryptedValue !== null);
-    return rowsWithValue.flatMap((row) => this.secretValues.tryDecrypt(row) ?? []);
+    return rows.filter(({ sealed: encryptedValue }) => encryptedValue !== null);
+  }
+
+  #decrypt(rows: readonly EncryptedSecret[]): readonly string[] {
+    return rows.flatMap((row) => this.secretValues.tryDecrypt(row) ?? []);
   }
 }
