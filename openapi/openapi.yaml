@@ -2967,7 +2967,7 @@ paths:
         - Retention
   /v1/watch/counters:
     post:
-      description: Records how an instance fares after a published change. SDKs call this while a `health` event asks for it. It does not count against the rate limit. Send the API key in the X-API-Key header.
+      description: Records how an instance fares after a published change. SDKs call this while a `health` event asks for it. The body can have 32 KiB. It does not count against the rate limit. Send the API key in the X-API-Key header.
       operationId: reportCounters
       parameters: []
       requestBody:
@@ -3019,7 +3019,7 @@ paths:
         - Read
   /v1/watch/health:
     post:
-      description: Records how an instance fares with the candidates of a rollout. SDKs call this every few seconds while they hold one or serve as a control. It does not count against the rate limit. Send the API key in the X-API-Key header.
+      description: Records how an instance fares with the candidates of a rollout. SDKs call this every few seconds while they hold one or serve as a control. The body can have 16 KiB. It does not count against the rate limit. Send the API key in the X-API-Key header.
       operationId: reportHealth
       parameters: []
       requestBody:
@@ -8904,7 +8904,7 @@ paths:
         - Projects
   /v1/activity/{index}/undo:
     post:
-      description: Returns the changes that would undo this one, without applying them. Submit them, with `reverts`, as a changeset or a change request. Values that were modified later stay as they are, and are listed in `leftAlone`. Requires a role in an affected project.
+      description: "Returns the changes that would undo this one, without applying them. Submit them, with `reverts`, as a changeset or a change request. Values that were modified later stay as they are, and are listed in `leftAlone`. Returns 409 if the config that `after` names is no longer part of the undo: start again at the first page. Requires a role in an affected project."
       operationId: proposeUndo
       parameters:
         - name: index
@@ -8947,6 +8947,8 @@ paths:
           $ref: "#/components/responses/forbidden"
         "404":
           $ref: "#/components/responses/changeset-not-found"
+        "409":
+          $ref: "#/components/responses/version-conflict-28677"
         "410":
           $ref: "#/components/responses/version-gone"
         "429":
@@ -9029,7 +9031,7 @@ paths:
         - Changesets
   /v1/watch/applied:
     post:
-      description: Records the log index that an instance has applied, for the instance list. SDKs call this after each change. Send the API key in the X-API-Key header.
+      description: Records the log index that an instance has applied, for the instance list. SDKs call this after each change. The body can have 16 KiB. A goodbye, or a report with `unreadKeys`, does not count against the rate limit. Send the API key in the X-API-Key header.
       operationId: reportApplied
       parameters: []
       requestBody:

@@ -90,6 +90,29 @@ describe('GET /v1/projects/{id}/instances', () => {
     await send({ ...report, app: '' }).expect(400);
   });
 
+  it.each([
+    ['a NUL', 'nul\0x', false],
+    ['a line break', 'a\nb', true],
+    ['64 characters of four bytes', '😀'.repeat(64), true],
+    ['65 characters', 'é'.repeat(65), false],
+  ])('treats a name with %s alike in a stream and in a report', async (_case, app, isValid) => {
+    const { apiKey } = fixture.project;
+    const headers = { 'X-API-Key': apiKey, 'X-Config-App': encodeURIComponent(app), 'X-Config-Instance': 'one' };
+    const stream = await EventStream.open(`${world.url}/v1/watch`, { headers });
+    try {
+      expect((await listInstances()).items).toMatchObject(isValid ? [{ app }] : []);
+      const goodbye = { app, instance: 'one', index: 0, leaving: true };
+      await world
+        .http('post', '/v1/watch/applied')
+        .set('X-API-Key', apiKey)
+        .send(goodbye)
+        .expect(isValid ? 204 : 400);
+      expect((await listInstances()).items).toEqual([]);
+    } finally {
+      stream.close();
+    }
+  });
+
   it('shows which instances wait for a restart, for the configs that exist and that their API key permits', async () => {
     for (const key of ['db', 'mail', 'menu']) await fixture.create(key, 1);
     const limitedKey = await world.anApiKey(fixture.project, 'db', ['db*']);

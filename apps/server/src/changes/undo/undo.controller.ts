@@ -43,9 +43,12 @@ export class UndoController {
     description:
       'Returns the changes that would undo this one, without applying them. Submit them, with `reverts`, as a ' +
       'changeset or a change request. Values that were modified later stay as they are, and are listed in ' +
-      '`leftAlone`. Requires a role in an affected project.',
+      '`leftAlone`. Returns 409 if the config that `after` names is no longer part of the undo: start again at the ' +
+      'first page. Requires a role in an affected project.',
   })
-  @Reads(ProposedUndoDto, { problems: ['changeset-not-found', 'version-gone', 'cluster-upgrading'] })
+  @Reads(ProposedUndoDto, {
+    problems: ['changeset-not-found', 'version-gone', 'version-conflict', 'cluster-upgrading'],
+  })
   async proposeUndo(
     @Param('index', LogIndexPipe) index: number,
     @OptionalBody(ProposeUndoDto) dto: object,

@@ -107,7 +107,7 @@ export function Reads(
       description: 'OK',
       headers: { ...indexHeader, ...ageHeader, ...(tagged && etagHeader) },
     }),
-    Problems(...commonProblems, ...authProblems, ...readProblems, ...codes),
+    describeProblems([...commonProblems, ...authProblems, ...readProblems, ...codes], false),
   );
 }
 

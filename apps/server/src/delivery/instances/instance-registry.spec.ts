@@ -133,6 +133,7 @@ it.each([
   [{ 'x-config-app': 'shop' }, undefined],
   [{ 'x-config-app': '%', 'x-config-instance': 'a' }, undefined],
   [{ 'x-config-app': 'x'.repeat(65), 'x-config-instance': 'a' }, undefined],
+  [{ 'x-config-app': 'shop', 'x-config-instance': 'a', 'x-config-client': '%00' }, undefined],
 ])('parses the instance identity from the headers %j', (headers, identity) =>
   expect(identityOf(headers)).toEqual(identity),
 );

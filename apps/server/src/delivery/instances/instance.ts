@@ -54,23 +54,28 @@ export interface SeenInstance extends InstanceIdentity {
   readonly ignoresKey?: true;
 }
 
-export const maxNameBytes = 64;
+export const maxNameLength = 64;
 const maxSdkLength = 100;
 
 export const sdkOf = ({ 'user-agent': sdk = '' }: IncomingHttpHeaders): string => sdk.slice(0, maxSdkLength);
 
-/** Parses the identity from a stream's request headers. Returns undefined if it is missing or malformed. */
+/**
+ * Parses the identity from a stream's request headers. Returns undefined if it is missing, or if a report could not
+ * repeat it, because a process that cannot say goodbye would look crashed.
+ */
 export function identityOf(headers: IncomingHttpHeaders): InstanceIdentity | undefined {
-  const [app, instance, client = ''] = ['app', 'instance', 'client'].map((name) =>
-    parseName(headers[`x-config-${name}`]),
+  const [app, instance, client] = ['app', 'instance', 'client'].map((name) =>
+    parseName(headers[`x-config-${name}`] ?? ''),
   );
-  return app && instance ? { app, instance, client } : undefined;
+  return app && instance && client !== undefined ? { app, instance, client } : undefined;
 }
 
+/** Accepts the same names as the reports do. */
 export function parseName(header: string | readonly string[] | undefined): string | undefined {
-  if (typeof header !== 'string' || header.length > maxNameBytes) return undefined;
+  if (typeof header !== 'string') return undefined;
   try {
-    return decodeURIComponent(header);
+    const name = decodeURIComponent(header);
+    return Array.from(name).length <= maxNameLength && !name.includes('\0') ? name : undefined;
   } catch {
     return undefined;
   }

@@ -14,13 +14,13 @@ import {
 } from 'class-validator';
 import { ApiKeyDto } from '../../access/projects/projects.dto';
 import { CountersDto, findPeriodProblem } from './counters.dto';
-import { failureKinds, maxNameBytes } from './instance';
+import { failureKinds, maxNameLength } from './instance';
 import type { ValueFailure } from './instance';
 
 const maxProblemLength = 200;
 const maxFailures = 20;
 const maxReportedKeys = 200;
-const nameLength = { minLength: 1, maxLength: maxNameBytes };
+const nameLength = { minLength: 1, maxLength: maxNameLength };
 
 const FailingAppsProperty = (): PropertyDecorator =>
   ApiProperty({
@@ -68,7 +68,7 @@ const isFailureList = (value: unknown): boolean =>
 export class AppliedDto {
   @ApiProperty({ ...nameLength, example: 'checkout' })
   @IsString()
-  @Length(1, maxNameBytes)
+  @Length(1, maxNameLength)
   readonly app: string;
 
   @ApiProperty({
@@ -77,17 +77,17 @@ export class AppliedDto {
     description: 'Identifies this instance among the instances of the service.',
   })
   @IsString()
-  @Length(1, maxNameBytes)
+  @Length(1, maxNameLength)
   readonly instance: string;
 
   @ApiPropertyOptional({
-    maxLength: maxNameBytes,
+    maxLength: maxNameLength,
     description:
       "A random value that distinguishes instances with the same name. Must match the stream's X-Config-Client header.",
   })
   @IsOptional()
   @IsString()
-  @Length(0, maxNameBytes)
+  @Length(0, maxNameLength)
   readonly client?: string;
 
   @ApiProperty({

@@ -36,7 +36,7 @@ export class CounterReportsController {
     summary: 'Report counts after a change',
     description:
       'Records how an instance fares after a published change. SDKs call this while a `health` event asks for it. ' +
-      'It does not count against the rate limit. Send the API key in the X-API-Key header.',
+      'The body can have 32 KiB. It does not count against the rate limit. Send the API key in the X-API-Key header.',
     security: [{ apiKey: [] }],
   })
   @ApiResponse({ status: 204, description: 'Recorded, or the window has closed' })

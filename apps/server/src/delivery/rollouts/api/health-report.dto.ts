@@ -1,6 +1,6 @@
 import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
 import { IsBoolean, IsIn, IsInt, IsOptional, IsString, Length, Max, MaxLength, Min, ValidateBy } from 'class-validator';
-import { maxNameBytes } from '../../instances/instance';
+import { maxNameLength } from '../../instances/instance';
 import { AppliedDto, ReportedKeysProperty } from '../../instances/instances.dto';
 import { healthStatuses } from '../rule/evidence.rules';
 import type { HealthStatus } from '../rule/evidence.rules';
@@ -49,12 +49,12 @@ const isCounts = (value: unknown): boolean =>
 
 export class HealthReportDto extends PickType(AppliedDto, ['app', 'instance']) {
   @ApiProperty({
-    maxLength: maxNameBytes,
+    maxLength: maxNameLength,
     example: '9f3c2a1b7d4e6f80',
     description: "The stream's X-Config-Client header.",
   })
   @IsString()
-  @Length(0, maxNameBytes)
+  @Length(0, maxNameLength)
   readonly client: string;
 
   @ApiProperty({
