@@ -18,23 +18,75 @@ export interface HealthListener {
   onUnhealthy(reason: string): void;
 }
 
+/** The state of the service, as far as the agent's own actions and the probes show it. Times are `performance.now()`. */
+type ServiceState =
+  /** It has yet to pass a probe after a start or restart. */
+  | { readonly kind: 'starting'; readonly since: number }
+  /** It has passed a probe since its last start or reload. */
+  | { readonly kind: 'up' }
+  /** It was up, and has not passed a probe since its port was closed. */
+  | { readonly kind: 'interrupted' }
+  /** It has refused connections for long enough to be unhealthy, but may be shutting down. */
+  | { readonly kind: 'draining' }
+  /** A restart is running, or a reload command that turned out to be one. */
+  | { readonly kind: 'restarting' }
+  /** A reload command is running, and the port has stayed open. */
+  | { readonly kind: 'reloading' }
+  /** The port has stayed open during a reload, but no probe has passed since. */
+  | { readonly kind: 'reloaded'; readonly since: number; readonly errorResponses: number };
+
+const hasStayedUp = ({ kind }: ServiceState): boolean => kind === 'up' || kind === 'reloading' || kind === 'reloaded';
+
+const showsEffectOf = (changedAt: number, probeStartedAt: number): boolean => probeStartedAt >= changedAt + settleMs;
+
+function afterGoodProbe(state: ServiceState, startedAt: number): ServiceState {
+  switch (state.kind) {
+    case 'starting':
+    case 'reloaded':
+      return showsEffectOf(state.since, startedAt) ? { kind: 'up' } : state;
+    case 'up':
+    case 'interrupted':
+    case 'draining':
+      return { kind: 'up' };
+    case 'restarting':
+    case 'reloading':
+      return state;
+  }
+}
+
+/** A timeout does not suggest a restart, because a server such as gunicorn keeps its port open while new workers start. */
+function afterFailedProbe(state: ServiceState, startedAt: number, error: string): ServiceState {
+  const isPortClosed = closedPortErrors.includes(error);
+  switch (state.kind) {
+    case 'up':
+      return isPortClosed ? { kind: 'interrupted' } : state;
+    case 'draining':
+      return { kind: 'interrupted' };
+    case 'reloading':
+      return isPortClosed ? { kind: 'restarting' } : state;
+    case 'reloaded': {
+      if (isPortClosed) return { kind: 'starting', since: state.since };
+      const isErrorResponse = error.startsWith('HTTP ') && startedAt >= state.since;
+      return isErrorResponse ? { ...state, errorResponses: state.errorResponses + 1 } : state;
+    }
+    case 'starting':
+    case 'interrupted':
+    case 'restarting':
+      return state;
+  }
+}
+
 /**
  * Probes the URL of `--health`. The service is unhealthy if three probes in a row fail after a good one, or if none is
  * good within the timeout of a start or restart. A closed port gets the drain timeout, because a pod stops listening
  * before its sidecar gets SIGTERM.
  */
 export class HealthCheck {
-  #goodProbeStartedAt = -Infinity;
-  /** When the service last started, or Infinity during a restart. */
-  #startedAt = performance.now();
-  #failures = 0;
-  /** Whether the service would be unhealthy, if it could not be shutting down. */
-  #mayBeDraining = false;
+  #state: ServiceState = { kind: 'starting', since: performance.now() };
+  #goodProbeStartedAt: number | undefined;
+  #consecutiveFailures = 0;
   /** When a service that was up began to fail. Restarts do not reset it, or frequent reloads would hide the failure. */
-  #failingSince = Infinity;
-  /** Whether the service was healthy, and nothing suggests that it has restarted since. */
-  #hasStayedUp = false;
-  #errorResponsesSinceReload = 0;
+  #failingSince: number | undefined;
 
   constructor(
     private readonly settings: HealthSettings,
@@ -47,45 +99,38 @@ export class HealthCheck {
 
   /** Whether the service has yet to pass a probe after a start or restart. */
   get isStarting(): boolean {
-    return !this.#hasStayedUp && !this.wasGoodAfter(this.#startedAt);
+    return this.#state.kind === 'starting' || this.#state.kind === 'restarting';
   }
 
   get wasEverGood(): boolean {
-    return this.#goodProbeStartedAt > -Infinity;
+    return this.#goodProbeStartedAt !== undefined;
   }
 
   /** Whether a probe has succeeded that shows the effect of a change made at this `performance.now()` time. */
   wasGoodAfter(time: number): boolean {
-    return this.#goodProbeStartedAt >= time + settleMs;
+    return this.#goodProbeStartedAt !== undefined && showsEffectOf(time, this.#goodProbeStartedAt);
   }
 
   /** Gives the service the whole timeout to become healthy. */
   expectStart(): void {
-    this.#hasStayedUp = false;
-    this.#startedAt = performance.now();
+    this.#state = { kind: 'starting', since: performance.now() };
   }
 
   /** A failing service gets the whole timeout too, because the change may be the fix. */
   expectChange(): void {
-    this.#failingSince = Infinity;
-    if (this.#failures > 0 && this.#startedAt < Infinity) this.expectStart();
+    this.#failingSince = undefined;
+    const isActionRunning = this.#state.kind === 'restarting' || this.#state.kind === 'reloading';
+    if (this.#consecutiveFailures > 0 && !isActionRunning) this.expectStart();
   }
 
   /** Runs an action that restarts the service. Failed probes do not count meanwhile. */
   duringRestart<T>(action: () => Promise<T>): Promise<T> {
-    this.#hasStayedUp = false;
-    return this.duringReload(action);
+    return this.#runAction('restarting', action);
   }
 
   /** Runs a reload command. It counts as a restart if a probe then finds the port closed. */
-  async duringReload<T>(action: () => Promise<T>): Promise<T> {
-    this.#startedAt = Infinity;
-    try {
-      return await action();
-    } finally {
-      this.#startedAt = performance.now();
-      this.#errorResponsesSinceReload = 0;
-    }
+  duringReload<T>(action: () => Promise<T>): Promise<T> {
+    return this.#runAction(hasStayedUp(this.#state) ? 'reloading' : 'restarting', action);
   }
 
   async run(signal: AbortSignal): Promise<void> {
@@ -99,35 +144,61 @@ export class HealthCheck {
 
   /** Records the result of a probe that began at this `performance.now()` time. */
   record(startedAt: number, error: string | undefined): void {
-    // This precedes `onProbe`, which would vouch for the candidates.
-    if (this.#mayBeDraining && error === undefined && this.wasGoodAfter(this.#startedAt))
-      this.listener.onUnhealthy('The service closed its port and opened it again, so it has probably crashed.');
-    this.#mayBeDraining = false;
-    this.#failures = error === undefined ? 0 : this.#failures + 1;
-    if (error === undefined) [this.#goodProbeStartedAt, this.#failingSince] = [startedAt, Infinity];
-    this.#trackReload(startedAt, error);
-    this.listener.onProbe(error);
-    if (error === undefined) return;
-    const { timeoutMs, drainTimeoutMs } = this.settings;
-    if (this.wasGoodAfter(this.#startedAt)) {
-      this.#failingSince = Math.min(this.#failingSince, startedAt);
-      if (this.#failures < maxFailures) return;
-      if (error !== 'ECONNREFUSED')
-        this.listener.onUnhealthy(`The health check failed ${maxFailures} times in a row: ${error}.`);
-      else if (startedAt - this.#failingSince >= drainTimeoutMs)
-        this.listener.onUnhealthy(`The service has refused connections for ${formatSeconds(drainTimeoutMs)}.`);
-      else this.#mayBeDraining = true;
-    } else if (this.#hasStayedUp && this.#errorResponsesSinceReload >= maxFailures && startedAt >= this.#startedAt)
-      this.listener.onUnhealthy(`The health check failed ${maxFailures} times after the reload: ${error}.`);
-    else if (startedAt - Math.min(this.#startedAt, this.#failingSince) >= timeoutMs)
-      this.listener.onUnhealthy(`The service was not healthy within ${formatSeconds(timeoutMs)}: ${error}.`);
+    if (error === undefined) this.#recordGoodProbe(startedAt);
+    else this.#recordFailedProbe(startedAt, error);
   }
 
-  /** A timeout proves nothing, because a server such as gunicorn keeps its port open while new workers start. */
-  #trackReload(startedAt: number, error: string | undefined): void {
-    if (error === undefined) this.#hasStayedUp ||= this.wasGoodAfter(this.#startedAt);
-    else if (closedPortErrors.includes(error)) this.#hasStayedUp = false;
-    else if (error.startsWith('HTTP ') && startedAt >= this.#startedAt) this.#errorResponsesSinceReload += 1;
+  async #runAction<T>(kind: 'restarting' | 'reloading', action: () => Promise<T>): Promise<T> {
+    this.#state = { kind };
+    try {
+      return await action();
+    } finally {
+      if (hasStayedUp(this.#state)) this.#state = { kind: 'reloaded', since: performance.now(), errorResponses: 0 };
+      else this.expectStart();
+    }
+  }
+
+  #recordGoodProbe(startedAt: number): void {
+    // This precedes `onProbe`, which would vouch for the candidates.
+    if (this.#state.kind === 'draining')
+      this.listener.onUnhealthy('The service closed its port and opened it again, so it has probably crashed.');
+    this.#state = afterGoodProbe(this.#state, startedAt);
+    this.#goodProbeStartedAt = startedAt;
+    this.#consecutiveFailures = 0;
+    this.#failingSince = undefined;
+    this.listener.onProbe(undefined);
+  }
+
+  #recordFailedProbe(startedAt: number, error: string): void {
+    this.#state = afterFailedProbe(this.#state, startedAt, error);
+    this.#consecutiveFailures += 1;
+    this.listener.onProbe(error);
+    if (this.#state.kind === 'up' || this.#state.kind === 'interrupted') this.#judgeRunningService(startedAt, error);
+    else this.#judgeLoadingService(startedAt, error);
+  }
+
+  #judgeRunningService(startedAt: number, error: string): void {
+    const { drainTimeoutMs } = this.settings;
+    this.#failingSince ??= startedAt;
+    if (this.#consecutiveFailures < maxFailures) return;
+
+    if (error !== 'ECONNREFUSED')
+      this.listener.onUnhealthy(`The health check failed ${maxFailures} times in a row: ${error}.`);
+    else if (startedAt - this.#failingSince >= drainTimeoutMs)
+      this.listener.onUnhealthy(`The service has refused connections for ${formatSeconds(drainTimeoutMs)}.`);
+    else this.#state = { kind: 'draining' };
+  }
+
+  #judgeLoadingService(startedAt: number, error: string): void {
+    const state = this.#state;
+    if (state.kind === 'reloaded' && state.errorResponses >= maxFailures)
+      return this.listener.onUnhealthy(`The health check failed ${maxFailures} times after the reload: ${error}.`);
+
+    const { timeoutMs } = this.settings;
+    const loadedAt = 'since' in state ? state.since : undefined;
+    const hasTimedOut = (since: number | undefined): boolean => since !== undefined && startedAt - since >= timeoutMs;
+    if (hasTimedOut(loadedAt) || hasTimedOut(this.#failingSince))
+      this.listener.onUnhealthy(`The service was not healthy within ${formatSeconds(timeoutMs)}: ${error}.`);
   }
 }
 
