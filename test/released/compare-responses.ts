@@ -29,6 +29,7 @@ const ignoredFields: readonly {
     fields: /^(waitingFor|(untried|assessments|recovery|warnings)\.message)$/,
     reason: 'it is human-readable text',
   },
+  { path: /^\/v1\/activity/, fields: /^items\.health\.(apps\.)?message$/, reason: 'it is human-readable text' },
   { path: /\/promotions$/, fields: /^changesets\.items\.errors\.message$/, reason: 'it is human-readable text' },
   {
     path: /\/last-changes/,

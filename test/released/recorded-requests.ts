@@ -68,7 +68,7 @@ export function* requestsFor(scenario: Scenario, until: string): Generator<Recor
 }
 
 function* requestsForEveryUser(scenario: Scenario, until: string): Generator<RecordedRequest> {
-  const { users, projects, schemas, changesets, webhooks, changeRequests, rollouts } = scenario;
+  const { users, projects, schemas, changesets, webhooks, changeRequests, rollouts, watchedChanges } = scenario;
   const get = function* (base: string, suffixes: readonly string[]): Generator<RecordedRequest> {
     for (const suffix of suffixes) yield { path: `${base}${suffix}` };
   };
@@ -105,6 +105,7 @@ function* requestsForEveryUser(scenario: Scenario, until: string): Generator<Rec
   for (const id of rollouts) yield* get(`/v1/rollouts/${id}`, ['', '?series=true']);
   yield* get('/v1', ['/overview?limit=200', `/deleted-users?ids=${users.join(',')}`, '/activity?key=prices']);
   yield* get('/v1', ['/activity?limit=200', `/people?ids=${users.join(',')}`]);
+  yield* get('/v1/activity', ['?worse=true', ...watchedChanges.map((index) => `?index=${index}`)]);
   yield* get('/v1/changesets', ['?limit=200', ...changesets.map((id) => `/${id}`)]);
   yield* get('/v1/configs', ['?q=443&limit=200', '?q=e&in=key&limit=200']);
   yield { path: `/v1/configs/last-changes?projectIds=${projects.map(({ id }) => id).join(',')}` };

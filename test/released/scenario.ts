@@ -5,6 +5,8 @@ import { newestClusterVersion } from '../../apps/server/src/common/release';
 import type { ApiClient } from '../support/http/api-client';
 import { SsoSetup } from '../support/access/sso-setup';
 import { eventually } from '../support/common/eventually';
+import { seedAcknowledgements } from './scenario/acknowledgements';
+import { seedChangeHealth } from './scenario/change-health';
 import type { PendingChange } from './scenario/change-requests';
 import { requestsInEveryState, seedChangeRequests, seedEarlierChangeRequests } from './scenario/change-requests';
 import { seedChangesets } from './scenario/changesets';
@@ -60,6 +62,8 @@ export interface Scenario {
   readonly springApiKey: string;
   /** The log indexes of the latest config changes. */
   readonly activity: readonly number[];
+  /** The log indexes of changes with a verdict on their health. */
+  readonly watchedChanges: readonly number[];
   readonly pendingChanges: readonly PendingChange[];
   readonly pendingRotation: PendingRotation;
   readonly sso: SsoCredentials;
@@ -98,6 +102,7 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
     await restoreOwnBackup(earlySeeder.admin);
     await earlySeeder.admin.logIn();
     await untilNewestVersion(earlySeeder.admin);
+    const health = await seedChangeHealth(earlySeeder, receivers);
     const expired = await seedOneDayToken(earlySeeder);
     const failingWebhook = await seedFailingWebhook(earlySeeder, receivers);
     const earlyMs = Date.now() - 2 * 24 * 3_600_000;
@@ -107,6 +112,7 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
 
     const seeder = await seederAt(0);
     const basics = await seedBasics(seeder);
+    await seeder.grant(health.projectId, basics.olga, 'viewer');
     const changesets = await seedChangesets(seeder, basics);
     const tea = await seedEnvironments(seeder, basics);
     const garden = await seedImports(seeder);
@@ -115,6 +121,7 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
     const secrets = await seedSecrets(seeder, basics);
     const dueAt = new Date(Date.now() + 12 * 3_600_000).toISOString();
     const requests = await seedChangeRequests(seeder, basics, earlierRequests, dueAt);
+    const acknowledgements = await seedAcknowledgements(seeder, basics);
     const rollouts = await seedRollouts(seeder, basics);
     const rotations = await seedRotations(seeder, basics);
     const evidence = await seedRolloutEvidence(seeder, basics);
@@ -131,6 +138,7 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
       await seedChatWebhook(seeder, tea.project, receivers, 'slack'),
       await seedChatWebhook(seeder, rotations.projectId, receivers, 'teams'),
       await seedThrottledWebhook(seeder, garden.project, receivers),
+      health.webhook,
     ];
 
     const activity = await seeder.admin.call<{ items: readonly { index: number }[] }>('GET', '/v1/activity?limit=30');
@@ -142,6 +150,7 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
       garden.project,
       ...secrets.projects,
       ...requests.projects,
+      ...acknowledgements.projects,
       ...values.projects,
       ...promotions.projects,
       ...[signedIn, restored, retention, rollouts, rotations, evidence, namedKeys, ...webhooks].map(
@@ -174,6 +183,7 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
       rollouts: [...rollouts.rollouts, ...rotations.rollouts, ...evidence.rollouts],
       springApiKey: values.apiKeys[0]?.apiKey ?? '',
       activity: activity.items.map(({ index }) => index),
+      watchedChanges: health.changes,
       pendingChanges: [...requests.pending, ...values.pending, promotions.pending],
       pendingRotation: rotations.pending,
       sso: signedIn.credentials,

@@ -11,6 +11,7 @@ export const releasedBuilds = {
   '0.4.0': { commit: 'd0421f13', clusterVersion: 4 },
   '0.5.0': { commit: '46b5894d', clusterVersion: 5 },
   '0.6.0': { commit: '2bb64696', clusterVersion: 6 },
+  '0.7.0': { commit: 'dc0586c1', clusterVersion: 7 },
 } as const;
 export type ReleasedBuild = keyof typeof releasedBuilds;
 
