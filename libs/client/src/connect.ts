@@ -125,7 +125,7 @@ class Session implements ConfigSession {
     const identity = { app: settings.app, instance: settings.instance, client: reports.clientId };
     const { listeners } = values;
     const sender = new ReportSender(identity, requests, nodes, apiKey);
-    this.#health = new HealthReports({ trials, listeners, applied, restarts, sender, clock });
+    this.#health = new HealthReports(trials, { listeners, applied, restarts, sender, clock });
     const isUsed = (key: string): boolean => values.isUsed(key) && (runtime.service?.hasReceived(key) ?? true);
     this.windows = new WindowReports(isUsed, restarts, sender, clock, this.#shutdown.signal);
     trials.onChange(() => this.#health.update());

@@ -1,0 +1,165 @@
+import type { AppliedIndex } from '../values/applied-index';
+import type { Clock } from '../common/clock';
+import type { Listeners } from '../values/listeners';
+import type { PendingRestarts } from '../restarts/pending-restarts';
+import type { ReportSender } from '../http/report-sender';
+import { toReportText } from '../common/report-text';
+import { sleep } from '../common/sleep';
+import type { TrialCounters } from './trial-counters';
+import type { Trial } from './trials';
+
+export interface TrialReporterDependencies {
+  readonly listeners: Listeners;
+  readonly applied: AppliedIndex;
+  readonly restarts: PendingRestarts;
+  readonly sender: ReportSender;
+  readonly clock: Clock;
+  readonly clientStartedAt: number;
+  /** Aborted when the client has closed. */
+  readonly signal: AbortSignal;
+}
+
+interface Health {
+  readonly status: 'starting' | 'healthy' | 'rejected' | 'dropped';
+  readonly used: boolean;
+}
+
+/** Whether the service has taken up the candidates. The end of a trial takes precedence over this. */
+type Readiness = { readonly status: 'starting' } | { readonly status: 'healthy'; readonly since: number };
+
+type Delivery =
+  /** No node has accepted a report in the current interval. */
+  | { readonly state: 'due' }
+  /** Until the next interval, only a different health needs a report. */
+  | { readonly state: 'delivered'; readonly health: Health };
+
+type Activity =
+  | { readonly state: 'idle' }
+  | { readonly state: 'sending'; readonly done: Promise<void> }
+  /** A job may end right after its rejection, so a timer keeps the process alive until `allowExit` is called. */
+  | { readonly state: 'sending-rejection'; readonly done: Promise<void>; readonly allowExit: () => void };
+
+/** How long an undelivered rejection delays the end of the client or of its process. */
+export const rejectionTimeoutMs = 3_000;
+const retryDelayMs = 1_000;
+const maxReasonLength = 2_000;
+
+export const isRejected = (trial: Trial): boolean => trial.end?.status === 'rejected';
+
+/** Reports the health of one trial: when it changes, and at the interval of its offer. It sends one report at a time. */
+export class TrialReporter {
+  #readiness: Readiness = { status: 'starting' };
+  #delivery: Delivery = { state: 'due' };
+  #activity: Activity = { state: 'idle' };
+  #isWithdrawn = false;
+  #cancelInterval: (() => void) | undefined;
+
+  constructor(
+    private readonly trial: Trial,
+    readonly counters: TrialCounters | undefined,
+    private readonly deps: TrialReporterDependencies,
+  ) {}
+
+  get hasDeliveredRejection(): boolean {
+    return this.#delivery.state === 'delivered' && this.#delivery.health.status === 'rejected';
+  }
+
+  /** Sends a report if one is needed. */
+  update(): void {
+    this.#readiness = this.#nextReadiness();
+    if (this.#activity.state === 'idle' && this.#needsReport())
+      this.#activity = { state: 'sending', done: this.#sendUntilDelivered() };
+    if (this.#activity.state === 'sending' && isRejected(this.trial)) {
+      const allowExit = this.deps.clock.after(rejectionTimeoutMs, () => undefined, 'keep-process-alive');
+      this.#activity = { state: 'sending-rejection', done: this.#activity.done, allowExit };
+    }
+    this.#startInterval();
+  }
+
+  /** Call this when the trial is no longer offered. A report that is in flight is not repeated. */
+  withdraw(): void {
+    this.#isWithdrawn = true;
+    this.#cancelInterval?.();
+  }
+
+  /** Stops the periodic reports. Resolves once a rejection is delivered, or the client's signal is aborted. */
+  async finish(): Promise<void> {
+    this.#cancelInterval?.();
+    if (this.#activity.state === 'sending-rejection') await this.#activity.done;
+  }
+
+  #nextReadiness(): Readiness {
+    if (this.deps.applied.problem !== undefined) return { status: 'starting' };
+    if (this.#readiness.status === 'starting' && this.#hasAppliedCandidates())
+      return { status: 'healthy', since: this.deps.clock.now() };
+    return this.#readiness;
+  }
+
+  /** With `reportsApplied`, a service that was notified of the candidates must confirm them. */
+  #hasAppliedCandidates(): boolean {
+    const { applied, listeners } = this.deps;
+    const { candidates, index, isUnchanged } = this.trial;
+    if (candidates.size === 0 || !applied.hasConfirmed(0)) return false;
+    if (isUnchanged) return true;
+    return applied.hasConfirmed(index) || ![...candidates.keys()].some((key) => listeners.isNotifiedOf(key));
+  }
+
+  #health(): Health {
+    const { end, isRead, candidates } = this.trial;
+    return {
+      status: end?.status ?? this.#readiness.status,
+      used: isRead || [...candidates.keys()].some((key) => this.deps.listeners.uses(key)),
+    };
+  }
+
+  #needsReport(): boolean {
+    if (this.deps.signal.aborted || this.#isWithdrawn) return false;
+    // The server judges a sample of a large app. Thousands of other holders would all report at the start of a stage.
+    if (this.trial.offer.reportMs === null && !isRejected(this.trial)) return false;
+    if (this.#delivery.state === 'due') return true;
+    const delivered = this.#delivery.health;
+    const current = this.#health();
+    if (current.status !== delivered.status) return true;
+    return !this.trial.end && current.used !== delivered.used;
+  }
+
+  #startInterval(): void {
+    const { reportMs } = this.trial.offer;
+    if (this.#cancelInterval || reportMs === null || this.trial.end) return;
+    this.#cancelInterval = this.deps.clock.after(reportMs, () => {
+      this.#cancelInterval = undefined;
+      if (!this.trial.end) this.#delivery = { state: 'due' };
+      this.update();
+    });
+  }
+
+  async #sendUntilDelivered(): Promise<void> {
+    const { sender, clock, signal } = this.deps;
+    const buildReport = () => ({ fields: this.#toReport(), keepsProcessAlive: isRejected(this.trial) });
+    do {
+      const health = await sender.send('/v1/watch/health', buildReport, signal);
+      if (health) this.#delivery = { state: 'delivered', health };
+      else await sleep(clock, retryDelayMs, signal);
+    } while (this.#needsReport());
+    if (this.#activity.state === 'sending-rejection') this.#activity.allowExit();
+    this.#activity = { state: 'idle' };
+  }
+
+  #toReport(): Health & Readonly<Record<string, unknown>> {
+    const { clock, clientStartedAt, restarts } = this.deps;
+    const { offer, end } = this.trial;
+    const now = clock.now();
+    const readiness = this.#readiness;
+    return {
+      rollout: offer.id,
+      attempt: offer.attempt,
+      ...this.#health(),
+      uptimeMs: Math.floor(now - clientStartedAt),
+      healthyMs: !end && readiness.status === 'healthy' ? Math.floor(now - readiness.since) : 0,
+      ...(end && { reason: toReportText(end.reason, maxReasonLength) }),
+      ...this.counters?.describe(offer),
+      // The offer of a halted rollout has no candidates, so it does not say which configs matter.
+      ...restarts.forRolloutReport((key) => offer.isHalted || offer.texts.has(key)),
+    };
+  }
+}
