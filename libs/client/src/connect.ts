@@ -19,7 +19,7 @@ import type { ConfigSession } from './live-configs';
 import { LiveValues } from './values/live-values';
 import { NodeRequests } from './http/node-requests';
 import { Nodes } from './http/nodes';
-import { onNormalExit } from './connection/normal-exit';
+import { hasJustCrashed, onNormalExit } from './connection/normal-exit';
 import type { AnyConfigs, ConnectOptions, Settings } from './options/options';
 import { parseOptions } from './options/options';
 import { PendingRestarts } from './restarts/pending-restarts';
@@ -222,7 +222,7 @@ class Session implements ConfigSession {
     const healthClosed = this.#health.close();
     this.#candidates?.close();
     await healthClosed;
-    if (!this.#health.hasUndeliveredRejection) await this.#reports.reportLeaving();
+    if (!this.#hasFailed()) await this.#reports.reportLeaving();
     // The handlers stay until now, because a service may exit without waiting for `close`.
     this.#removeExitHandlers();
     await this.#cache?.close(this.values);
@@ -267,7 +267,12 @@ class Session implements ConfigSession {
   /** Without a goodbye, a rollout would count a finished job or a redeployment as a crash. */
   #needsGoodbyeAtExit(): boolean {
     const isExpected = this.settings.rollouts || this.#closing !== undefined;
-    return isExpected && !this.#health.hasUndeliveredRejection;
+    return isExpected && !this.#hasFailed();
+  }
+
+  /** A process that ends after a failure says no goodbye, so that the nodes count it as lost. */
+  #hasFailed(): boolean {
+    return this.#health.hasUndeliveredRejection || hasJustCrashed();
   }
 
   #countSignals(): void {

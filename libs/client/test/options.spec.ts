@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { connect } from '../src';
 import { defaultInstanceName, parseOptions } from '../src/options/options';
@@ -50,6 +51,32 @@ describe('options', () => {
     expect(defaultInstanceName('localhost')).toMatch(/^localhost-[0-9a-f]{8}$/);
     expect(defaultInstanceName('localhost')).toBe(defaultInstanceName('localhost'));
     expect(defaultInstanceName('web-1')).toBe('web-1');
+  });
+
+  describe('the TLS variables', () => {
+    const secure = { ...valid, urls: 'https://127.0.0.1:1' };
+    const setVariables = (variables: NodeJS.ProcessEnv): unknown => jest.replaceProperty(process, 'env', variables);
+    afterEach(() => jest.restoreAllMocks());
+
+    it('are ignored with the tls option, and without an HTTPS node', () => {
+      setVariables({ CG_CA: '/missing.pem', CG_CERT: '/missing.pem' });
+      expect(parseOptions({ ...secure, tls: { ca: 'mine' } }).tls()).toEqual({ ca: 'mine' });
+      expect(parseOptions(valid).tls()).toEqual({});
+    });
+
+    it.each([
+      ['/missing.pem', 'Cannot read the file that CG_CA names (ENOENT)'],
+      ['/dev/null', 'The file that CG_CA names is empty'],
+    ])('never fall back to the default CAs for %s', (path, message) => {
+      setVariables({ CG_CA: path });
+      expect(parseOptions(secure).tls).toThrow(new Error(message));
+    });
+
+    it('take the key from the file of the certificate by default', () => {
+      setVariables({ CG_CERT: __filename });
+      const text = readFileSync(__filename, 'utf8');
+      expect(parseOptions(secure).tls()).toEqual({ cert: text, key: text });
+    });
   });
 
   it('trims the trailing line break of a key read from a file', async () => {

@@ -70,6 +70,8 @@ describe('the goodbye', () => {
     ['exit', 143, 1],
     ['exit', 1, 0],
     ['throw', 1, 0],
+    ['throwAndLog', 0, 0],
+    ['throwAndClose', 1, 0],
     ['closeAndExit', 0, 1],
     ['awaitCloseAndExit', 0, 1],
     ['rejectAndExit', 0, 0],

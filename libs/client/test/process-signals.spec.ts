@@ -83,10 +83,52 @@ describe('incoming requests', () => {
   it.each([1_000, 60_000])('that stream for %i ms until the caller leaves are good, without latency', async (ms) => {
     const { caller, response, closed } = await open();
     response.write('event');
+    await once(caller, 'response');
     clock.advance(ms);
     caller.destroy();
     await closed;
     expect(signals.read()).toMatchObject({ responses: { all: 1, bad: 0 }, latency: { all: 0 } });
+  });
+
+  it.each<[string, (response: ServerResponse) => unknown]>([
+    ['a timeout', (response) => response.setTimeout(1)],
+    ['an error handler', (response) => response.socket?.destroy()],
+    ['a failed upstream', (response) => response.destroy(Object.assign(new Error('reset'), { code: 'ECONNRESET' }))],
+  ])('fail if %s breaks off the body', async (_, breakOff) => {
+    const { caller, response, closed } = await open();
+    response.write('part');
+    await once(caller, 'response');
+    breakOff(response);
+    await closed;
+    expect(signals.read().responses).toEqual({ all: 1, bad: 1 });
+  });
+
+  it('are good if the caller resets the connection during the body', async () => {
+    const { caller, response, closed } = await open();
+    response.write('event');
+    await once(caller, 'response');
+    caller.socket?.resetAndDestroy();
+    await closed;
+    expect(signals.read().responses).toEqual({ all: 1, bad: 0 });
+  });
+
+  it('are good if a server that shuts down ends their stream', async () => {
+    const draining = createServer();
+    const caller = get(await listen(draining), { agent: false }).on('error', ignore);
+    const [, response] = (await once(draining, 'request')) as [unknown, ServerResponse];
+    response.write('event');
+    await once(caller, 'response');
+    draining.close().closeAllConnections();
+    await once(response, 'close');
+    expect(signals.read().responses).toEqual({ all: 1, bad: 0 });
+  });
+
+  it('fail if the handler hangs after writeHead, which sends nothing', async () => {
+    const { caller, response, closed } = await open();
+    response.writeHead(200);
+    caller.destroy();
+    await closed;
+    expect(signals.read().responses).toEqual({ all: 1, bad: 1 });
   });
 
   it('count separately in a pipeline', async () => {
@@ -164,6 +206,20 @@ describe('incoming requests', () => {
       latency: { all: 2 },
       probes: { all: 1, bad: 1 },
     });
+  });
+
+  itUnless(withoutChannels, 'fail if an error breaks off the body of an HTTP/2 response', async () => {
+    const http2Server = createHttp2Server();
+    const session = connect(await listen(http2Server));
+    const call = session.request().on('error', ignore);
+    const [stream] = (await once(http2Server, 'stream')) as [ServerHttp2Stream];
+    stream.on('error', ignore).respond();
+    await once(call, 'response');
+    stream.destroy(new Error('The database is down.'));
+    await new Promise((resolve) => stream.once('close', resolve));
+    session.close();
+    http2Server.close();
+    expect(signals.read().responses).toEqual({ all: 1, bad: 1 });
   });
 
   itUnless(withoutChannels, 'fail after gRPC metadata only if the caller cancels at its deadline', async () => {

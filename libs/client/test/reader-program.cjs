@@ -16,6 +16,14 @@ const endings = {
   throw() {
     throw new Error('crashed');
   },
+  throwAndLog() {
+    process.on('uncaughtException', console.error);
+    setImmediate(endings.throw);
+  },
+  throwAndClose(config, code) {
+    process.on('uncaughtException', () => void config.close().then(() => process.exit(code)));
+    setImmediate(endings.throw);
+  },
   closeAndExit(config) {
     void config.close();
     process.exit(0);

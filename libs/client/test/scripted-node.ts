@@ -3,6 +3,7 @@ import { createServer } from 'node:http';
 import type { ServerOptions } from 'node:https';
 import { createServer as createSecureServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
+import { eventually } from '../../../test/support/common/eventually';
 import type { GatewayResponse } from '../../../test/support/http/gateway';
 
 export type NodeMode =
@@ -65,6 +66,7 @@ export class ScriptedNode {
   readonly streams = new Set<ServerResponse>();
   readonly #log: { readonly index: number; readonly frame: string }[] = [];
   #onStream: (() => void) | undefined;
+  #lastWindowId = 0;
 
   private constructor(
     private readonly server: Server,
@@ -129,6 +131,18 @@ export class ScriptedNode {
   offerWindow(offered: object | null): void {
     this.health = { window: offered };
     this.send(this.#health());
+  }
+
+  /** Opens a new window for these configs, and resolves with the first report for it. */
+  askForCounters(keys: readonly string[]): Promise<Readonly<Record<string, unknown>>> {
+    const id = ++this.#lastWindowId;
+    const counters = { warmUpMs: 0, beforeMs: 10_000, recentMs: 2_000 };
+    this.offerWindow({ id, ageMs: 0, change: { index: this.index, ageMs: 0 }, keys, reportMs: 5_000, counters });
+    return eventually(`a report for window ${id}`, () =>
+      this.requestsTo('/v1/watch/counters')
+        .map(({ body }) => JSON.parse(body) as Record<string, unknown>)
+        .find((report) => report['window'] === id),
+    );
   }
 
   sendHeartbeat(): void {

@@ -103,6 +103,21 @@ describe('startup', () => {
       ['app', 'same'],
     ]);
   });
+
+  it('replays nothing if the cache file cannot be replaced, because every start would repeat it', async () => {
+    // The name of the temporary file is too long for the file system.
+    const cacheFile = join(dirname(newCachePath()), 'x'.repeat(250));
+    mkdirSync(dirname(cacheFile), { recursive: true });
+    writeFileSync(cacheFile, readFileSync(await writeCacheFile(2, 20)));
+    const node = await fixture.startNode({ app: { port: 3 } });
+    node.index = 25;
+    const config = await fixture.connect({ cacheFile });
+    const listener = jest.fn();
+    config.on('app', listener);
+    await config.confirm('app');
+    expect(fixture.warnings).toEqual([expect.stringMatching(/^Cannot write the cache file/)]);
+    expect(listener).not.toHaveBeenCalled();
+  });
 });
 
 describe('cache file', () => {

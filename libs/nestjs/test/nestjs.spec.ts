@@ -56,6 +56,20 @@ afterEach(async () => {
 });
 
 describe('ConfigGuardianModule', () => {
+  it('counts a config as read when its value is, not when its handle is injected', async () => {
+    const { config } = app.get(Checkout);
+    const pendingAfterChange = async (port: number): Promise<unknown> => {
+      node.change({ checkout: { port } });
+      return (await node.askForCounters(['checkout']))['unreadKeys'];
+    };
+    node.acceptsUnreadKeys = true;
+    expect(await pendingAfterChange(81)).toBeUndefined();
+    expect(config.value.port).toBe(81);
+    expect(await pendingAfterChange(82)).toEqual(['checkout']);
+    config.onChange(() => undefined);
+    expect(await pendingAfterChange(83)).toBeUndefined();
+  });
+
   it('injects handles that stay up to date', async () => {
     const { config } = app.get(Checkout);
     expect(config.value).toEqual({ port: 80 });

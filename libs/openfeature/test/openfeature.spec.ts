@@ -44,6 +44,27 @@ describe('ConfigGuardianProvider with the OpenFeature SDK', () => {
     expect(await client.getNumberValue('a/b', 0)).toBe(1);
   });
 
+  it('leaves a changed or new flag pending until it is evaluated again', async () => {
+    const node = await ScriptedNode.start(values);
+    node.acceptsUnreadKeys = true;
+    const pendingKeys = async (): Promise<unknown> =>
+      (await node.askForCounters(['banner', 'limit', 'new']))['unreadKeys'];
+    try {
+      const options = { urls: node.url, apiKey: 'cfg_test', app: 'flags', waitMs: 60_000 };
+      await OpenFeature.setProviderAndWait('test', new ConfigGuardianProvider(options));
+      const client = OpenFeature.getClient('test');
+      const evaluate = () => Promise.all([client.getNumberValue('limit', 0), client.getNumberValue('new', 0)]);
+      await evaluate();
+      node.change({ banner: {}, limit: 11, new: 1 });
+      expect(await pendingKeys()).toEqual(['limit', 'new']);
+      await evaluate();
+      expect(await pendingKeys()).toBeUndefined();
+    } finally {
+      await OpenFeature.clearProviders();
+      await node.close();
+    }
+  });
+
   it('ignores the evaluation context', async () => {
     const client = await createClient(fromValues(values));
     for (const targetingKey of ['ada', 'grace'])

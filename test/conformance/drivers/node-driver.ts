@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { ConfigError } from '../../../libs/client/src';
 import type { ConnectOptions, LiveConfigs } from '../../../libs/client/src';
@@ -24,14 +23,7 @@ async function connect(options: Options, env: Variables): Promise<void> {
   for (const name of Object.keys(variables)) delete process.env[name];
   variables = env;
   Object.assign(process.env, env);
-  const readFileIn = (name: string): Buffer | undefined => (env[name] ? readFileSync(env[name]) : undefined);
-  const allOptions = {
-    instance: env.CG_INSTANCE,
-    group: env.CG_GROUP,
-    tls: () => ({ ca: readFileIn('CG_CA'), cert: readFileIn('CG_CERT'), key: readFileIn('CG_CERT_KEY') }),
-    warn: (message: string) => void warnings.push(message),
-    ...options,
-  };
+  const allOptions = { ...options, warn: (message: string) => void warnings.push(message) };
   client = await connectWithRuntime(allOptions as ConnectOptions, { clock, random: () => 0 });
 }
 

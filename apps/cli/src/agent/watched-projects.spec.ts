@@ -72,6 +72,34 @@ it.each([
   expect(shutdown.signal.reason).toMatch(cacheDir ? /Retrying in [^A-Z]*$/ : /Retrying in .*add --cache-dir/);
 });
 
+it("reports no pending restarts, and ignores the variables of its service's SDK", async () => {
+  const apiKeyFile = join(folder, 'key');
+  writeFileSync(apiKeyFile, 'cfg_any');
+  const node = await ScriptedNode.start({ app: 1 });
+  node.acceptsUnreadKeys = true;
+  node.offerWindow(null);
+  const env = jest.replaceProperty(process, 'env', { CG_INSTANCE: 'of-the-service', CG_GROUP: 'eu' });
+  const settings = { app: 'shop', instance: undefined, cacheDir: undefined, tls: {}, once: false, waitMs: 1 };
+  const projects = new WatchedProjects(
+    { ...settings, health: {} as never, projects: [{ urls: [node.url], apiKeyFile, keys: undefined }] },
+    new AgentLog('text', jest.fn()),
+    jest.fn(),
+  );
+  try {
+    await projects.connect(new AbortController().signal);
+    projects.get('app');
+    node.change({ app: 2 });
+    expect(await node.askForCounters(['app'])).toEqual(expect.not.objectContaining({ unreadKeys: expect.anything() }));
+    const { headers } = node.requestsTo('/v1/watch')[0] ?? {};
+    expect(headers?.['x-config-instance']).not.toBe('of-the-service');
+    expect(headers).not.toHaveProperty('x-config-group');
+  } finally {
+    env.restore();
+    await projects.close();
+    await node.close();
+  }
+});
+
 it('applies one overrides file across its projects, and stays out of rollouts', async () => {
   const [apiKeyFile, overridesFile] = [join(folder, 'key'), join(folder, 'local.json')];
   writeFileSync(apiKeyFile, 'cfg_any');

@@ -3,9 +3,11 @@ import type { ConnectOptions, LiveConfigs, Status } from '@config-guardian/clien
 import { resourceKey, type SpringRequest } from '@config-guardian/protocols';
 import { createHash } from 'node:crypto';
 import { copyFile, readFile, stat } from 'node:fs/promises';
+import { hostname } from 'node:os';
 import { basename, join } from 'node:path';
 import { Backoff, formatCount } from '@config-guardian/values';
 import { connectWithRuntime, systemRuntime } from '../../../../libs/client/src/connect';
+import { defaultInstanceName } from '../../../../libs/client/src/options/options';
 import { Overrides } from '../../../../libs/client/src/options/overrides';
 import type { SignalSource } from '../../../../libs/client/src/signals/signal-source';
 import { isKey } from '../api/config-path';
@@ -272,8 +274,9 @@ export class WatchedProjects implements AgentValues {
       // The agent applies the overrides itself, across all projects.
       overrides: null,
       warn: (message) => this.log.warn(message),
-      ...(instance !== undefined && { instance }),
-      ...(group !== undefined && { group }),
+      // CG_INSTANCE and CG_GROUP belong to the service's own SDK.
+      instance: instance ?? defaultInstanceName(hostname()),
+      group: group ?? null,
       ...(keys !== undefined && { keys }),
       ...(cacheDir !== undefined && { cacheFile: join(cacheDir, cacheFileName(apiKeyFile, keys)) }),
     };

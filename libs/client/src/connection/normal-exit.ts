@@ -11,7 +11,19 @@ interface ExitHandlers {
 /** By convention, a program that has handled SIGINT or SIGTERM exits with 128 plus the signal's number. */
 const normalExitCodes: readonly number[] = [0, 130, 143];
 
+/** A crash handler may drain the service for this long before it ends the process. */
+const maxCrashHandlingMs = 10_000;
+
 const clients = new Set<ExitHandlers>();
+let lastUncaughtExceptionAt = -Infinity;
+
+/** A handler for uncaught exceptions may close the client, or let the process exit with 0. That is still a crash. */
+export const hasJustCrashed = (): boolean => performance.now() - lastUncaughtExceptionAt < maxCrashHandlingMs;
+
+/** Unlike a listener for `uncaughtException`, a monitor does not change how the process ends. */
+function monitorUncaughtException(): void {
+  lastUncaughtExceptionAt = performance.now();
+}
 
 function onBeforeExit(): void {
   for (const client of clients) client.onIdle();
@@ -29,8 +41,13 @@ function onExit(code: number | string): void {
 
 /** Returns a function that unregisters the handlers. Clients share the listeners, because Node warns about eleven. */
 export function onNormalExit(handlers: ExitHandlers): () => void {
-  if (clients.add(handlers).size === 1) process.on('beforeExit', onBeforeExit).on('exit', onExit);
+  if (clients.add(handlers).size === 1)
+    process.on('beforeExit', onBeforeExit).on('exit', onExit).on('uncaughtExceptionMonitor', monitorUncaughtException);
   return () => {
-    if (clients.delete(handlers) && clients.size === 0) process.off('beforeExit', onBeforeExit).off('exit', onExit);
+    if (!clients.delete(handlers) || clients.size > 0) return;
+    process
+      .off('beforeExit', onBeforeExit)
+      .off('exit', onExit)
+      .off('uncaughtExceptionMonitor', monitorUncaughtException);
   };
 }

@@ -3,7 +3,7 @@ import { hostname } from 'node:os';
 import type { SecureContextOptions } from 'node:tls';
 import { ConfigError } from '../common/config-error';
 import { ConfigValue } from '../common/config-value';
-import { apiKeyFromEnvironment, readVariable, urlsFromEnvironment } from './environment';
+import { apiKeyFromEnvironment, readVariable, tlsFromEnvironment, urlsFromEnvironment } from './environment';
 import { Overrides } from './overrides';
 import { findProxy, parseProxy } from './proxies';
 
@@ -22,10 +22,16 @@ export interface ConnectOptions<Configs extends object = AnyConfigs> {
   readonly apiKey?: string | (() => string | Promise<string>);
   /** The service name in the instance list, at most 64 bytes when percent-encoded. Defaults to `CG_APP`. */
   readonly app?: string;
-  /** Identifies this instance of the service. Defaults to the host name, with a random suffix for `localhost`. */
+  /**
+   * Identifies this instance of the service. Defaults to `CG_INSTANCE`, or else to the host name, with a random suffix
+   * for `localhost`.
+   */
   readonly instance?: string;
-  /** A label such as a zone or build. A rollout tries each group in its first stage, and judges it separately. */
-  readonly group?: string;
+  /**
+   * A label such as a zone or build, or null for none. A rollout tries each group in its first stage, and judges it
+   * separately. Defaults to `CG_GROUP`.
+   */
+  readonly group?: string | null;
   /** The configs to load, at most 200. Defaults to the whole project. */
   readonly keys?: readonly (keyof Configs & string)[];
   /** A file in which to cache the values, so that the service can start while no node is reachable. */
@@ -38,7 +44,7 @@ export interface ConnectOptions<Configs extends object = AnyConfigs> {
   readonly overrides?: string | null;
   /**
    * TLS options, for nodes that use a private CA or require a client certificate. A function is called for each new
-   * connection, so it can reread rotated files.
+   * connection, so it can reread rotated files. Defaults to the PEM files in `CG_CA`, `CG_CERT` and `CG_CERT_KEY`.
    */
   readonly tls?: TlsOptions | (() => TlsOptions);
   /**
@@ -124,12 +130,13 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
     urls: urlTexts = urlsFromEnvironment() ?? rejectMissing('urls', 'CG_URL'),
     apiKey = apiKeyFromEnvironment() ?? rejectMissing('apiKey', 'CG_API_KEY or CG_API_KEY_FILE'),
     app = readVariable('CG_APP') ?? rejectMissing('app', 'CG_APP'),
-    instance = defaultInstanceName(hostname()),
+    instance = readVariable('CG_INSTANCE') ?? defaultInstanceName(hostname()),
+    group = readVariable('CG_GROUP') ?? null,
     cacheFile = null,
     waitMs = 5_000,
     defaults,
     overrides = readVariable('CG_OVERRIDES') ?? null,
-    tls = {},
+    tls,
     proxy,
     saysApplied = false,
     reportsApplied = saysApplied,
@@ -159,11 +166,11 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
     apiKey: async () => parseApiKey(typeof apiKey === 'function' ? await apiKey() : apiKey),
     app: parseName('app', app),
     instance: parseName('instance', instance),
-    group: options.group === undefined ? null : parseName('group', options.group),
+    group: group === null ? null : parseName('group', group),
     keys,
     cacheFile,
     waitMs,
-    tls: typeof tls === 'function' ? tls : () => tls,
+    tls: resolveTls(tls, urls),
     defaults: defaultValues,
     overrides: overrides === null ? undefined : new Overrides(overrides, warn),
     reportsApplied,
@@ -196,6 +203,12 @@ function parseUrls(urls: unknown): readonly URL[] {
       return rejectOption('urls', text, 'URLs such as https://cg-1.example.com:8080');
     return url;
   });
+}
+
+function resolveTls(tls: ConnectOptions['tls'], urls: readonly URL[]): () => TlsOptions {
+  if (tls !== undefined) return typeof tls === 'function' ? tls : () => tls;
+  // The variables may be meant for `cg`, and name files that a service without HTTPS cannot read.
+  return urls.some(({ protocol }) => protocol === 'https:') ? tlsFromEnvironment() : () => ({});
 }
 
 function resolveProxies(

@@ -1,7 +1,7 @@
 import type { EventEmitter } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
-import type { Socket } from 'node:net';
+import type { Server, Socket } from 'node:net';
 import type { Clock } from '../common/clock';
 import type { Subscribers } from './channels';
 import { ProbeSeconds } from './probe-seconds';
@@ -15,6 +15,7 @@ interface HttpMessage {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
   readonly socket: Socket;
+  readonly server: Server;
 }
 
 interface OpenRequest {
@@ -61,10 +62,10 @@ export class IncomingRequests {
 
   /** The listeners for `node:diagnostics_channel`, by channel name. */
   readonly subscribers: Subscribers = {
-    'http.server.request.start': ({ request, response, socket }: HttpMessage) => {
+    'http.server.request.start': ({ request, response, socket, server }: HttpMessage) => {
       const asksForUpgrade = findHeader(request, 'Upgrade', 'upgrade') !== undefined;
       const bytesBeforeUpgrade = asksForUpgrade ? socket.bytesWritten : undefined;
-      const exchange: Exchange = { protocol: 'http1', response, socket, bytesBeforeUpgrade };
+      const exchange: Exchange = { protocol: 'http1', response, socket, server, bytesBeforeUpgrade };
       this.#start(socket, exchange, findHeader(request, 'User-Agent', 'user-agent'));
     },
     'http.server.response.finish': ({ response, socket }: HttpMessage) => {

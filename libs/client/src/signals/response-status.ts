@@ -1,12 +1,13 @@
 import type { ServerResponse } from 'node:http';
 import type { IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
-import type { Socket } from 'node:net';
+import type { Server, Socket } from 'node:net';
 
 interface Http1Exchange {
   readonly protocol: 'http1';
   /** Another library may publish a message without a response. That must not crash the service. */
   readonly response: ServerResponse | undefined;
   readonly socket: Socket;
+  readonly server: Server | undefined;
   /** The socket's `bytesWritten` when a request with an Upgrade header arrived. */
   readonly bytesBeforeUpgrade: number | undefined;
 }
@@ -23,6 +24,10 @@ export type Exchange = Http1Exchange | Http2Exchange;
 
 /** A request that gets no response counts like the error that a proxy would return for it. */
 const unansweredStatus = 504;
+/** The caller cannot use a response that the service broke off, whatever its status was. */
+const brokenStatus = 500;
+/** `NGHTTP2_INTERNAL_ERROR`, with which Node resets a stream that is destroyed with an error. */
+const http2InternalError = 2;
 /** UNKNOWN, DEADLINE_EXCEEDED, UNIMPLEMENTED, INTERNAL, UNAVAILABLE and DATA_LOSS. */
 const grpcServerErrors: ReadonlySet<number> = new Set([2, 4, 12, 13, 14, 15]);
 const grpcUnitsMs: Readonly<Record<string, number>> = { H: 3_600_000, M: 60_000, S: 1_000, m: 1, u: 1e-3, n: 1e-6 };
@@ -41,10 +46,26 @@ export function statusOf(exchange: Exchange, elapsedMs: number): number {
 }
 
 /** WebSocket libraries and Node's parser write their responses directly to the socket. */
-function http1StatusOf({ response, socket, bytesBeforeUpgrade }: Http1Exchange): number {
-  if (response?.headersSent) return response.statusCode;
+function http1StatusOf(exchange: Http1Exchange): number {
+  const { response, socket, bytesBeforeUpgrade } = exchange;
+  if (response && hasWrittenHeaders(response)) return isBrokenOff(exchange) ? brokenStatus : response.statusCode;
   if (bytesBeforeUpgrade !== undefined && socket.bytesWritten > bytesBeforeUpgrade) return 101;
   return isMalformedRequest(socket.errored) ? 400 : unansweredStatus;
+}
+
+/** `headersSent` is true after `writeHead`, although Node keeps the headers until the first write. */
+function hasWrittenHeaders(response: ServerResponse): boolean {
+  const { _headerSent: isFlushed = true } = response as { readonly _headerSent?: boolean };
+  return response.headersSent && (isFlushed || response.writableEnded);
+}
+
+/** Whether the service, and not the caller, closed the connection during the body, as after a timeout or an error. */
+function isBrokenOff({ response, socket, server }: Http1Exchange): boolean {
+  if (!socket.destroyed || response?.writableEnded) return false;
+  // A server that shuts down has to end its event streams.
+  if (server?.listening === false) return false;
+  const hasCallerLeft = socket.readableEnded || (socket.errored !== null && !response?.errored);
+  return !hasCallerLeft;
 }
 
 /** A body that merely ends early is excluded, because its sender may have given up on a handler that hangs. */
@@ -55,6 +76,7 @@ function isMalformedRequest(error: NodeJS.ErrnoException | null): boolean {
 
 function http2StatusOf({ response, timeoutMs }: Http2Exchange, elapsedMs: number): number {
   if (!response.headersSent) return unansweredStatus;
+  if (response.rstCode === http2InternalError) return brokenStatus;
   const { sentHeaders, sentTrailers, closed } = response as Partial<ServerHttp2Stream>;
   // The HTTP status of a gRPC response is 200 even if the call fails.
   const sentGrpcStatus = (sentTrailers ?? sentHeaders)?.['grpc-status'];
