@@ -8,7 +8,10 @@ import (
 )
 
 // Value is a config that is decoded into T once for each change.
-type Value[T any] struct {
+type Value[T any] struct{ valueRef }
+
+// valueRef is the part of a Value that does not depend on its type.
+type valueRef struct {
 	client *Client
 	slot   int // The index in state.bindings and state.values.
 }
@@ -35,7 +38,7 @@ func BindWith[T any](c *Client, key string, unmarshal func(data []byte, target a
 func newValue[T any](c *Client, b binding, decode func(text string, target any) error) (*Value[T], error) {
 	b.valueType = reflect.TypeFor[T]()
 	b.parse = func(text string) (any, error) { return parse[T](text, decode) }
-	v := &Value[T]{client: c}
+	v := &Value[T]{valueRef{client: c}}
 	var err error
 	c.update(func(next *state) {
 		c.usages.add(b.key, next.config(b.key).text != "")
@@ -50,17 +53,22 @@ func newValue[T any](c *Client, b binding, decode func(text string, target any) 
 // Get returns a copy of the current value, without allocating or waiting for an update. Call it on every use.
 // Maps, slices and pointers inside it are shared with other callers, so do not modify what they refer to.
 func (v *Value[T]) Get() T {
-	s := v.client.state.Load()
-	value := &s.values[v.slot]
-	if !value.isRead.Load() {
-		v.client.noteBoundRead(s, v.slot)
-	}
-	return *value.current.(*T)
+	return *v.load(loadAndNote).(*T)
 }
 
-func (c *Client) noteBoundRead(s *state, slot int) {
-	c.noteRead(s, s.bindings[slot].key)
-	s.values[slot].isRead.Store(true)
+// load takes its slow path as a parameter, because the compiler then still inlines Get, which nearly halves its time.
+func (v *valueRef) load(slowPath func(*valueRef) any) any {
+	if value := &v.client.state.Load().values[v.slot]; value.isRead.Load() {
+		return value.current
+	}
+	return slowPath(v)
+}
+
+func loadAndNote(v *valueRef) any {
+	s := v.client.state.Load()
+	v.client.noteRead(s, s.bindings[v.slot].key)
+	s.values[v.slot].isRead.Store(true)
+	return s.values[v.slot].current
 }
 
 // OnChange calls listen after each change, and returns a function that removes it. The listeners of a client run one

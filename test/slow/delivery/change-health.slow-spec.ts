@@ -92,7 +92,7 @@ it('does not take a reporter for silent after a step of the wall clock', async (
   await suite.publish(2);
   await suite.run(5, 'good');
   suite.stepWallClock(120);
-  const { now, processes } = await suite.world.app.get(WindowSurvey).collect(suite.fixture.project.id);
+  const { now, processes } = await suite.world.app.get(WindowSurvey).collect(suite.fixture.project.id, []);
   expect(processes).toMatchObject([{ lastSeenAt: now, report: { at: now } }]);
 });
 
