@@ -1,4 +1,5 @@
 import { eventually } from '../support/common/eventually';
+import { skipSeconds } from '../support/common/frozen-clock';
 import { HealthSuite } from '../support/delivery/health-suite';
 
 const suite = new HealthSuite();
@@ -31,6 +32,40 @@ it('names the change after which an app got worse, and shows the recovery after 
   expect(await suite.healthOf(fix)).toMatchObject({ state: 'failing-before', suspects: [] });
   expect(await readAlarms()).toEqual({ suspects: [], failingApps: [], metric: '0' });
   expect(olderClient.events.map(({ event }) => event)).toEqual(['change', 'change']);
+});
+
+it('gives a pending change no verdict until a restart, and then finds it long after its own window', async () => {
+  const { world, fixture } = suite;
+  const get = async (path: string) => (await world.asAdmin('get', path).expect(200)).body;
+  const old = await suite.connect({ instance: 'a' });
+  old.uptimeMs = 0;
+  skipSeconds(1);
+  const index = await suite.publish('bad');
+  expect(await old.post('applied', { index, unreadKeys: ['menu'] })).toBe(204);
+  await suite.run(620, 'good', 20);
+  expect(await suite.healthOf(index)).toMatchObject({ state: 'unknown', reason: 'not-read', healthyMs: 0 });
+  // These windows come between the change and its restart.
+  await fixture.create('other');
+  for (const content of [1, 2, 3]) {
+    await suite.publish(content, 'other');
+    await suite.run(660, 'good', 110);
+  }
+
+  await suite.crash([old]);
+  const restarted = await suite.connect({ instance: 'a' });
+  restarted.uptimeMs = 0;
+  await suite.run(10, 'bad');
+  await eventually(() => restarted.window ?? undefined);
+  await suite.run(40, 'bad');
+  const { items } = await get('/v1/activity?worse=true');
+  expect(items).toMatchObject([{ index, health: { state: 'worse', apps: [{ restartedAt: expect.any(String) }] } }]);
+  expect(await get(fixture.path('instances'))).toMatchObject({ failingApps: ['web'], workingApps: [] });
+
+  await suite.run(60, 'good');
+  expect(await get(fixture.path('instances'))).toMatchObject({ failingApps: [], workingApps: ['web'] });
+  await suite.run(660, 'good', 110);
+  expect(restarted.window).toBeNull();
+  expect(await suite.healthOf(index)).toMatchObject({ state: 'recovered' });
 });
 
 it('keeps a limited API key from learning of other configs, and from blaming them', async () => {

@@ -11,6 +11,7 @@ export interface ReporterOptions {
 export class HealthReporter {
   /** Defaults to all configs of the window. */
   usedKeys: readonly string[] | undefined;
+  uptimeMs = 3_600_000;
   readonly #since = { seconds: 0, all: 0, bad: 0 };
 
   private constructor(
@@ -55,7 +56,7 @@ export class HealthReporter {
       window: this.window?.id,
       change: this.window?.change.index,
       used: this.usedKeys ?? this.window?.keys,
-      uptimeMs: 3_600_000,
+      uptimeMs: this.uptimeMs,
       counters: {
         before: { seconds: 600, outcomes: { invoices: { all: 6_000, bad: 0 } } },
         recent: { seconds: 20, outcomes: { invoices: { all: 200, bad: 0 } } },

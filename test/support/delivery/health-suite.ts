@@ -60,9 +60,9 @@ export class HealthSuite {
     this.#epochMs += seconds * 1_000;
   }
 
-  /** Changes `menu`, and returns the log index once an instance is asked to report. */
-  async publish(content: unknown): Promise<number> {
-    const { modIndex } = await this.fixture.update('menu', content);
+  /** Changes a config, and returns the log index once an instance is asked to report. */
+  async publish(content: unknown, key = 'menu'): Promise<number> {
+    const { modIndex } = await this.fixture.update(key, content);
     await this.#judge();
     await eventually(() => [...this.#reporters].some(({ window }) => window?.change.index === modIndex));
     return modIndex;

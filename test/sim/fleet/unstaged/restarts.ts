@@ -1,5 +1,6 @@
 // Publishes a change to an app that reads it only at startup, and restarts that app some time later.
 import { healthOf } from '../../../../apps/server/src/delivery/change-health/rule/health.rules';
+import type { ChangeHealth } from '../../../../apps/server/src/delivery/change-health/rule/health.rules';
 import { findPendingApps, toRestarts } from '../../../../apps/server/src/delivery/change-health/rule/restarts.rules';
 import { stepWatch } from '../../../../apps/server/src/delivery/change-health/rule/watch.rules';
 import type { WindowLedger } from '../../../../apps/server/src/delivery/change-health/rule/watch.rules';
@@ -29,7 +30,7 @@ interface RestartResult {
   readonly scenario: RestartScenario;
   /** Whether the change was `no-harm-seen`, or had a minute of healthy time, before the first app had tried it. */
   readonly wasGreenUntried: boolean;
-  readonly state: string;
+  readonly health: ChangeHealth | undefined;
   /** The time from the first use of the change to the alarm that names it, if there was one. */
   readonly alarmMs: number | undefined;
 }
@@ -46,7 +47,9 @@ export function drawRestart(seed: number): RestartScenario {
   const restartAt = change.at + Math.round(logUniform(random, 15_000, 40 * minute));
   // A later deployment must not raise the suspicion again.
   const later: AppEvent = { kind: 'redeploy', at: restartAt + 15 * minute, durationMs: minute, startsFirst: true };
-  const events = [...app.events, drawStart(restartAt, app.size, random), later];
+  // A pool needs no restart, because each new worker reads the config.
+  const starts = app.workerLifeMs ? [] : [drawStart(restartAt, app.size, random)];
+  const events = [...app.events, ...starts, later];
   const apps = fleet.apps.with(0, { ...app, events });
   return {
     ...fleet,
@@ -109,15 +112,15 @@ function simulateRestart(scenario: RestartScenario): RestartResult {
     window = step.writes.at(-1) ?? window;
 
     const scope = { projectId: '', keys, windows: [...windows.values()], live: ledger?.window, isFollowed: false };
-    const { state = 'unwatched', healthyMs = 0 } = healthOf(change, [scope], now) ?? {};
+    const health = healthOf(change, [scope], now);
     const servers = fleet.pods.filter(({ seen, slot }) => seen.app === 'app-0' && !slot.isCronJob);
     triedAt = Math.min(triedAt, ...servers.map(({ tookAt }) => tookAt));
-    wasGreenUntried ||= now < triedAt && (state === 'no-harm-seen' || healthyMs >= minute);
+    wasGreenUntried ||= now < triedAt && (health?.state === 'no-harm-seen' || (health?.healthyMs ?? 0) >= minute);
     // Other apps read on every request, and the other kinds count their false alarms.
     const hasAlarm = step.transitions.some(({ app }) => app === 'app-0');
     const isOver = damage ? now - triedAt > aftermathMs / 2 : now > restartAt + aftermathMs;
     if (hasAlarm || isOver || now > restartAt + 2 * aftermathMs)
-      return { scenario, wasGreenUntried, state, alarmMs: hasAlarm ? now - triedAt : undefined };
+      return { scenario, wasGreenUntried, health, alarmMs: hasAlarm ? now - triedAt : undefined };
   }
 }
 
@@ -141,7 +144,7 @@ const goals: readonly Goal<RestartResult>[] = [
     name: 'startup, good and busy: not no-harm-seen',
     selects: (scenario) => isGood(scenario) && scenario.apps.length === 1 && scenario.apps[0]!.responsesPerSecond >= 1,
     maxPercent: 10,
-    isWrong: ({ state }) => state !== 'no-harm-seen',
+    isWrong: ({ health }) => health?.state !== 'no-harm-seen',
   },
 ];
 

@@ -6,6 +6,7 @@ import type { Doubt, Watch } from './change-watch.rules';
 import { sumCountedWork } from './counted-work.rules';
 import { affectsWholeApp } from './failed-processes.rules';
 import { adviseOn, describeFailure, describeLessLikely, describePriorFailure } from './messages.rules';
+import { startupMs } from './pending.rules';
 import { isOngoing, minHealthyMs, wasFailingAt, watchMs } from './window.rules';
 import type { Failure, WatchedApp } from './window.rules';
 
@@ -74,8 +75,9 @@ export function assessApp(history: AppHistory, watch: Watch): Assessment {
   const prior = failures.findLast((known) => wasFailingAt(known, at));
   if (prior) {
     const healthyMs = isOngoing(prior) || isSuspected || hasFailedLater ? 0 : measured.healthyMs;
-    const endedFailure = prior.recoveredAfter === index || undefined;
-    const waiting = measured.reason === 'not-read' ? ` ${measured.message}` : '';
+    const isUnread = measured.reason === 'not-read';
+    const endedFailure = (prior.recoveredAfter === index && !isUnread) || undefined;
+    const waiting = isUnread ? ` ${measured.message}` : '';
     const recovery = endedFailure ? ' It recovered after this change.' : describeRecovery(prior);
     const message = describePriorFailure(app, prior) + recovery + waiting;
     return { state: 'failing-before', message, healthyMs, failure: prior, endedFailure };
@@ -96,10 +98,9 @@ const describeRecovery = (failure: Failure): string => (isOngoing(failure) ? '' 
 function isWaiting(app: string, watch: Watch): boolean {
   const window = watch.windows.at(-1);
   if (!window) return false;
-  const endedAt = Math.min(watch.until, window.observedUntil);
   return watchedKeysOf(window, watch).some(({ waiting }) => {
-    const isApp = waiting?.apps.some((position) => window.apps[position]?.app === app);
-    return waiting && isApp && waiting.from <= endedAt && endedAt <= waiting.to;
+    if (!waiting?.apps.some((position) => window.apps[position]?.app === app)) return false;
+    return waiting.from <= watch.until && watch.until <= (waiting.endedAt ?? Infinity);
   });
 }
 
@@ -114,7 +115,9 @@ function assessWork(history: AppHistory, watch: Watch): Assessment {
     return cannotTell(isRunning, { reason: 'not-read', message });
   }
 
-  const isOptional = (earlierRates?.responses ?? 0) < busyRate;
+  // Even an idle app must outlive its start.
+  const isStarting = watch.isRestart && (watch.windows.at(-1)?.observedUntil ?? at) - at < startupMs;
+  const isOptional = !isStarting && (earlierRates?.responses ?? 0) < busyRate;
   const tooLittleWork = (message: string): Assessment => ({
     ...cannotTell(isRunning, { reason: 'too-little-work', message }),
     isOptional,

@@ -2,12 +2,13 @@
 // process says nothing about the config's changes.
 import { hasWork, pendingKeysOf } from '../../instances/pending-restarts.rules';
 import { groupBy } from '../../rollouts/rule/evidence.rules';
-import { earlyMs } from '../../rollouts/rule/losses.rules';
+import { earlyMs, replacementMs } from '../../rollouts/rule/losses.rules';
 import { clockToleranceMs, followsAny } from './evidence.rules';
 import type { WatchedProcess } from './evidence.rules';
 import type { AppContext } from './stage.rules';
+import { reportMs } from './window.rules';
 
-const startupMs = 60_000;
+export const startupMs = 60_000;
 
 export const doesWork = ({ baseline, report }: WatchedProcess): boolean =>
   [baseline, report?.counters?.since].some((counters) => counters && hasWork(counters));
@@ -33,19 +34,25 @@ export function pendingByInstance(processes: readonly WatchedProcess[]): Readonl
   return pending;
 }
 
-/** Returns the configs that wait for a restart in an app. One that has stopped waits until it starts again. */
+/** Returns the configs that wait for a restart in an app. One that has stopped waits until its start is watched. */
 export function waitingKeysOf(processes: readonly WatchedProcess[]): ReadonlySet<string> {
-  const running = processes.filter(({ isConnected }) => isConnected);
-  return new Set([...pendingByInstance(running.length > 0 ? running : processes).values()].flat());
+  const running = processes.filter(
+    ({ isConnected, startedAt, lastSeenAt }) => isConnected && lastSeenAt - startedAt >= 2 * reportMs,
+  );
+  const waiting = running.length > 0 ? running : processes.filter(({ unreadKeys }) => unreadKeys?.length);
+  return new Set([...pendingByInstance(waiting).values()].flat());
 }
 
-/** Many processes say no goodbye when they are restarted. That is no evidence against a change that they never read. */
-export function withoutRestartedAway({ processes, changes, window }: AppContext): readonly WatchedProcess[] {
+/**
+ * Many processes say no goodbye when they are restarted. That is no evidence against a change that they never read,
+ * unless they stay away.
+ */
+export function withoutRestartedAway({ processes, changes, window, now }: AppContext): readonly WatchedProcess[] {
   const lastStartAt = Math.max(...processes.map(({ startedAt }) => startedAt));
   return processes.filter((process) => {
     const { isConnected, startedAt, lastSeenAt, unreadKeys = [] } = process;
-    const hasSuccessor = lastStartAt > Math.max(startedAt, window.startedAt);
-    if (isConnected || unreadKeys.length === 0 || !hasSuccessor) return true;
+    const hasStayedAway = lastStartAt <= Math.max(startedAt, window.startedAt) && now - lastSeenAt >= replacementMs;
+    if (isConnected || unreadKeys.length === 0 || hasStayedAway) return true;
     return changes
       .filter(({ at }) => lastSeenAt - earlyMs < at && at <= lastSeenAt + clockToleranceMs)
       .some(({ keys }) => keys.some((key) => followsAny(process, [key]) && !unreadKeys.includes(key)));

@@ -30,17 +30,22 @@ export function stepKey(
   const signsSince = Math.min(...readers.map((position) => uses[position]?.signsSince ?? Infinity));
   const isReadAtStartup = watched.isReadAtStartup ?? uses.some(({ startupKeys }) => startupKeys.has(key));
   const waitingApps = uses.flatMap(({ waitingKeys }, position) => (waitingKeys.has(key) ? position : []));
-  if (signsSince === Infinity && !isReadAtStartup && waitingApps.length === 0) return watched;
+  const waiting = stepWaiting(watched, waitingApps, now);
+  if (signsSince === Infinity && !isReadAtStartup) return { ...watched, waiting };
 
   const replacements = changes.filter(({ keys }) => keys.includes(key)).slice(1);
   return {
     ...watched,
     isReadAtStartup: isReadAtStartup || undefined,
-    waiting:
-      waitingApps.length > 0 ? { from: watched.waiting?.from ?? now, to: now, apps: waitingApps } : watched.waiting,
+    waiting,
     replacedDuringSigns: findReplacedDuringSigns(watched, replacements, signsSince),
     replacedUntried: isReadAtStartup ? findReplacedUntried(watched, replacements) : undefined,
   };
+}
+
+function stepWaiting({ waiting }: WatchedKey, apps: readonly number[], now: number): WatchedKey['waiting'] {
+  if (apps.length > 0) return { from: waiting?.from ?? now, apps };
+  return waiting && { endedAt: now, ...waiting };
 }
 
 /** The signs can have begun up to one report before `signsSince`. */

@@ -111,8 +111,8 @@ export interface WatchedKey {
   readonly isReadAtStartup?: true | undefined;
   /** When the value of such a config was first replaced. Work cannot be attributed to any but its newest change. */
   readonly replacedUntried?: { readonly from: number; readonly belowIndex: number } | undefined;
-  /** When apps waited for a restart to use the config, and the positions of those that did at the end. */
-  readonly waiting?: (Period & { readonly apps: readonly number[] }) | undefined;
+  /** When apps waited for a restart to use the config, and the positions of the last that did. */
+  readonly waiting?: { readonly from: number; readonly endedAt?: number; readonly apps: readonly number[] } | undefined;
 }
 
 export interface HealthWindow {
