@@ -46,13 +46,15 @@ def wrap_wsgi(app: WsgiApp, lifecycle: Lifecycle) -> WsgiApp:
 
 
 class _WsgiExchange:
-    __slots__ = ("_body", "_lifecycle", "_signals", "_start_response", "_work")
+    __slots__ = ("_body", "_lifecycle", "_signals", "_start_response", "_status", "_work")
 
     def __init__(self, lifecycle: Lifecycle, work: Work, start_response: Callable[..., object]) -> None:
         self._lifecycle = lifecycle
         self._signals = lifecycle.signals
         self._work = work
         self._start_response = start_response
+        # The server sends the status only with the first chunk, so the caller waits until then.
+        self._status: int | None = None
 
     def run(self, app: WsgiApp, environ: dict[str, Any]) -> Iterable[bytes]:
         try:
@@ -62,13 +64,14 @@ class _WsgiExchange:
             raise
         # Servers recognize these bodies to set Content-Length or to use `sendfile`. uWSGI's wrapper is the file itself.
         if type(body) in (list, tuple, environ.get("wsgi.file_wrapper")) or hasattr(body, "fileno"):
-            self._signals.end_request(self._work)
+            self._end()
             return body
         return self
 
     def __iter__(self) -> Iterator[bytes]:
         try:
-            for chunk in self._body:  # noqa: UP028 (`yield from` would close the body a second time)
+            for chunk in self._body:
+                self._work.status = self._status
                 yield chunk
         except GeneratorExit:
             raise
@@ -77,17 +80,21 @@ class _WsgiExchange:
             raise
 
     def close(self) -> None:
-        self._signals.end_request(self._work)
+        self._end()
         if hasattr(self._body, "close"):
             self._body.close()
 
     def _note_status(self, status: str, headers: object, exc_info: object = None) -> object:
-        self._work.status = int(status[:3])
+        self._status = int(status[:3])
         return self._start_response(status, headers, exc_info) if exc_info else self._start_response(status, headers)
 
-    def _fail(self, error: BaseException) -> None:
-        self._work.status = 500
+    def _end(self) -> None:
+        self._work.status = self._status
         self._signals.end_request(self._work)
+
+    def _fail(self, error: BaseException) -> None:
+        self._status = 500
+        self._end()
         # Gunicorn's timeout raises SystemExit(1) in the request, after which the worker exits as if all were well.
         if isinstance(error, SystemExit) and is_crash(error):
             self._lifecycle.has_crashed = True

@@ -106,8 +106,13 @@ class WsgiTest(SignalsTest):
         self.respond(after=25, PATH_INFO="/rooms/a3f/poll")
         self.assertEqual(self.count("stalls"), {"all": 50, "bad": 0})
 
+    def test_a_body_that_hangs_before_its_first_chunk_is_a_failure(self) -> None:
+        self.respond(body=iter([b"late"]))
+        self.clock.advance(30)
+        self.assertEqual(self.count("responses"), {"all": 1, "bad": 1})
+
     def test_an_open_stream_is_neither_a_stall_nor_a_failure(self) -> None:
-        self.respond(body=iter([b"event"]))
+        next(iter(self.respond(body=iter([b"event"]))))
         self.clock.advance(60)
         self.assertEqual(self.count("stalls"), {"all": 60, "bad": 0})
         self.assertEqual(self.count("responses"), {"all": 1, "bad": 0})
