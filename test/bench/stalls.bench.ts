@@ -4,17 +4,22 @@ import { JsonText, jsonText } from '@config-guardian/values';
 import { RawClient } from '../support/limits/raw-client';
 import { BenchCluster } from './bench-cluster';
 import { createBenchDirectory } from './bench-directory';
+import { checkedContents } from './checked-writes';
+import type { ContentAt } from './checked-writes';
 import { HealthProbe } from './health-probe';
 import { password } from './http-target';
-import { printTable } from './load-run';
+import { median, printTable } from './load-run';
 
 /**
  * Sends the most expensive writes that the limits allow to the leader of three nodes. Fails if they cause an election,
- * and reports the slowest linearizable read on any node. `npm run bench -- stalls [pattern of cases]`
+ * and reports the slowest linearizable read on any node. The cases named `checks` fail if a strict write or a dry run
+ * delays a read much more than the plain write. `npm run bench -- stalls [pattern of cases]`
  */
 const [filter = ''] = process.argv.slice(2);
 /** The probes share the CPUs with the nodes, so frequent ones would cause the delays that they measure. */
 const pauseMs = 25;
+const maxExtraDelayMs = 100;
+const roundsOfChecks = 3;
 
 interface Project {
   readonly client: RawClient;
@@ -149,7 +154,84 @@ const cases: Readonly<Record<string, Case>> = {
   'undo of 3 times 64,000 addresses': undoBelowTemporaryChanges(3, 64_000),
 };
 
-async function measure(cluster: BenchCluster, rows: string[][]): Promise<void> {
+interface Delays {
+  /** The slowest read on any node. */
+  readonly readMs: number;
+  /** The longest time in which the leader did not respond, without its waits for a CPU. */
+  readonly busyMs: number;
+}
+
+type Probe = (work: () => Promise<unknown>) => Promise<Delays>;
+
+const writeKinds = ['plain', 'strict', 'dry run'] as const;
+type WriteKind = (typeof writeKinds)[number];
+
+/** Creates the config `c0`. The result replaces its content. */
+async function prepareWriter(project: Project, content: unknown) {
+  const { client, projectId } = project;
+  await client.ok('PUT', `/v1/projects/${projectId}/secrets/s`, { value: 'value' });
+  await createConfigs(project, 1, content);
+  let expectedVersion = 1;
+  return async (kind: WriteKind, newContent: JsonText): Promise<void> => {
+    const items = [{ projectId, key: 'c0', operation: 'update', content: newContent, expectedVersion }];
+    const query = kind === 'strict' ? '?strict=true&accept=secret-replaced,config-emptied' : '';
+    const body = jsonText({ title: 'Edit', items, dryRun: kind === 'dry run' });
+    const { status, text } = await client.sendUntilServed({ method: 'POST', path: `/v1/changesets${query}`, body });
+    if (status >= 300) throw new Error(`${kind}: ${status} ${text.slice(0, 500)}`);
+    if (kind !== 'dry run') expectedVersion++;
+  };
+}
+
+/** Makes the same change in each way, and returns the medians of its delays. */
+async function compareChecks(project: Project, contentAt: ContentAt, probe: Probe): Promise<readonly string[]> {
+  const [before, after] = [new JsonText(jsonText(contentAt(0))), new JsonText(jsonText(contentAt(1)))];
+  const write = await prepareWriter(project, before);
+  const samples: Record<WriteKind, Delays[]> = { plain: [], strict: [], 'dry run': [] };
+  for (let round = 0; round < roundsOfChecks; round++)
+    for (const kind of writeKinds) {
+      samples[kind].push(await probe(() => write(kind, after)));
+      if (kind !== 'dry run') await probe(() => write('plain', before));
+    }
+  const mediansOf = (delay: keyof Delays): number[] =>
+    writeKinds.map((kind) => median(samples[kind].map((sample) => sample[delay])));
+  const [plainMs = 0, ...checkedMs] = mediansOf('readMs');
+  const extraMs = Math.max(...checkedMs) - plainMs;
+  if (extraMs > maxExtraDelayMs) process.exitCode = 1;
+  const format = (delay: keyof Delays): string => mediansOf(delay).map(Math.round).join(' / ');
+  return [format('readMs'), extraMs.toFixed(0), format('busyMs')];
+}
+
+const floodName = 'checks: strict writes during 8 dry runs of 900 kB';
+
+/** Fails if the dry runs of one project keep the strict writes of another from being checked. */
+async function checkDuringFlood(flooded: Project, other: Project): Promise<string> {
+  const listOf = (step: number) => new JsonText(jsonText({ N: times(450_000, () => step) }));
+  const contentOf = (step: number) => new JsonText(jsonText({ pin: { $secret: 's' }, step, text: 'x'.repeat(20_000) }));
+  const flood = await prepareWriter(flooded, listOf(0));
+  const write = await prepareWriter(other, contentOf(0));
+  const list = listOf(1);
+  const progress = { isFlooding: true };
+  const dryRuns = Promise.allSettled(times(8, () => flood('dry run', list))).finally(
+    () => (progress.isFlooding = false),
+  );
+  let [count, maxMs] = [0, 0];
+  while (progress.isFlooding) {
+    const startedAt = performance.now();
+    // The server refuses a strict write that it could not check, which throws.
+    await write('strict', contentOf(++count));
+    maxMs = Math.max(maxMs, performance.now() - startedAt);
+  }
+  const servedCount = (await dryRuns).filter(({ status }) => status === 'fulfilled').length;
+  return `${floodName} (${servedCount} served): all ${count} were checked, the slowest in ${maxMs.toFixed(0)} ms`;
+}
+
+interface Results {
+  readonly rows: string[][];
+  readonly checkRows: string[][];
+  readonly lines: string[];
+}
+
+async function measure(cluster: BenchCluster, { rows, checkRows, lines }: Results): Promise<void> {
   const clients = await Promise.all(cluster.urls.map((url) => RawClient.logIn(url, password)));
   const statuses = () =>
     Promise.all(clients.map((each) => each.ok<{ role: string; term: number }>('GET', '/v1/cluster')));
@@ -166,23 +248,34 @@ async function measure(cluster: BenchCluster, rows: string[][]): Promise<void> {
     HealthProbe.of(leader, { pauseMs }),
     ...cluster.nodes.map((node) => HealthProbe.of(node, { read, pauseMs })),
   ]);
+  const probe: Probe = async (work) => {
+    // The status is a linearizable read, so it returns once every node has applied the writes.
+    const applied = work().then(currentTerm);
+    const [busyMs = 0, ...readsMs] = await Promise.all(probes.map((each) => each.maxLatencyDuring(() => applied)));
+    return { readMs: Math.max(...readsMs), busyMs };
+  };
+  let projectCount = 0;
+  const createProject = async (): Promise<Project> => {
+    const { id: projectId } = await client.ok('POST', '/v1/projects', { name: `case-${projectCount++}` });
+    return { client, projectId, schemaId };
+  };
+  const isSelected = (name: string): boolean => new RegExp(filter).test(name);
   try {
     for (const [name, prepare] of Object.entries(cases)) {
-      if (!new RegExp(filter).test(name)) continue;
-      const { id: projectId } = await client.ok('POST', '/v1/projects', { name: `case-${rows.length}` });
+      if (!isSelected(name)) continue;
+      const project = await createProject();
       const termBefore = await currentTerm();
-      const writes = (await prepare({ client, projectId, schemaId }))();
-      // The status is a linearizable read, so it returns once every node has applied the writes.
-      const termAfter = writes.then(currentTerm);
-      const [busyMs = 0, ...readsMs] = await Promise.all(
-        probes.map((probe) => probe.maxLatencyDuring(() => termAfter)),
-      );
-      const [elections, readMs] = [(await termAfter) - termBefore, Math.max(...readsMs)];
+      const writes = (await prepare(project))();
+      const { readMs, busyMs } = await probe(() => writes);
+      const elections = (await currentTerm()) - termBefore;
       if (elections > 0) process.exitCode = 1;
       rows.push([name, await writes, `${elections}`, readMs.toFixed(0), busyMs.toFixed(0)]);
     }
+    for (const [name, contentAt] of checkedContents)
+      if (isSelected(name)) checkRows.push([name, ...(await compareChecks(await createProject(), contentAt, probe))]);
+    if (isSelected(floodName)) lines.push(await checkDuringFlood(await createProject(), await createProject()));
   } finally {
-    await Promise.all(probes.map((probe) => probe.close()));
+    await Promise.all(probes.map((each) => each.close()));
   }
 }
 
@@ -190,11 +283,21 @@ async function main(): Promise<void> {
   const directory = createBenchDirectory();
   chmodSync(directory, 0o711);
   const cluster = await BenchCluster.start(directory, { SECRETS_KEYS: `bench:${'k'.repeat(32)}` });
-  const rows: string[][] = [];
+  const results: Results = { rows: [], checkRows: [], lines: [] };
   try {
-    await measure(cluster, rows);
+    await measure(cluster, results);
   } finally {
-    printTable(['case', 'accepted writes', 'elections', 'longest read, ms', 'leader busy, ms'], rows);
+    const { rows, checkRows, lines } = results;
+    if (rows.length > 0)
+      printTable(['case', 'accepted writes', 'elections', 'longest read, ms', 'leader busy, ms'], rows);
+    const checkColumns = [
+      'plain / strict / dry run',
+      'longest read, ms',
+      `more, ms (max. ${maxExtraDelayMs})`,
+      'leader busy, ms',
+    ];
+    if (checkRows.length > 0) printTable(checkColumns, checkRows);
+    for (const line of lines) process.stdout.write(`${line}\n`);
     process.stdout.write(`Load average: ${loadavg()[0]?.toFixed(1)}\n`);
     await cluster.stop();
   }

@@ -120,6 +120,7 @@ export { createExpiryRisk, findEmptying, findReplacedSecrets, findSecretRisks } 
 export type { ContentWrite } from './warnings/content-risks';
 export { ignoresAnotherSignal, isRepeat } from './warnings/halted-repeats';
 export type { HaltedConfig } from './warnings/halted-repeats';
+export { looksLikePassword } from './warnings/password-patterns';
 export { findBlockedIncludes, findSkippedKeys, isMissingInBase } from './warnings/promotion-risks';
 export type { PromotionOmissions, SkipReason } from './warnings/promotion-risks';
 export { capWarnings, createWarning, formatConfigPath, maxWarningsPerCode, warningLevels } from './warnings/warning';

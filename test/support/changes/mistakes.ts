@@ -99,6 +99,7 @@ export const mistakes: readonly Mistake[] = [
   { code: 'field-misspelled', level: 'hint', content: changed({ timeuot: 6 }) },
   { code: 'placeholder-unresolved', level: 'hint', content: changed({ host: 'typed:{{secret db}}' }) },
   { code: 'cipher-unresolved', level: 'hint', content: changed({ host: '{cipher}typed' }) },
+  { code: 'plain-password', level: 'hint', content: changed({ apiToken: 'typed' }) },
   { code: 'spring-property-duplicated', level: 'hint', content: changed({ 'a.b': 'typed', a: { b: 1 } }) },
 ];
 

@@ -26,6 +26,21 @@ describe('describeDuplicateProperties', () => {
     expect(describeDuplicateProperties('web', { acme: 'DEBUG', 'acme.db': 'WARN', list: [1, 1] })).toEqual([]);
   });
 
+  it('finds duplicates however their names are split into fields', () => {
+    expect(describeDuplicateProperties('web', { 'a-b': { 'c[0]': 1 }, 'aB.c': [2] })).toHaveLength(1);
+    expect(describeDuplicateProperties('web', { '[a': { 'B]': 1 }, '[a.B]': 2, '[a.b]': 3 })).toEqual([
+      expect.stringContaining('/[a/B] and /[a.B] are'),
+    ]);
+  });
+
+  it('normalizes a long name once, and not for each value below it', () => {
+    const toLowerCase = jest.spyOn(String.prototype, 'toLowerCase');
+    describeDuplicateProperties('web', { ['a-'.repeat(4_000)]: Array.from({ length: 1_000 }, () => 1) });
+    const readLength = toLowerCase.mock.contexts.reduce<number>((sum, text) => sum + String(text).length, 0);
+    toLowerCase.mockRestore();
+    expect(readLength).toBe(8_000);
+  });
+
   it('limits its output, and ignores content that Spring clients cannot read', () => {
     const describeLists = (length: number) => {
       const list = Array.from({ length }, () => 1);

@@ -1,19 +1,19 @@
 import {
+  appendToken,
   isJsonArray,
+  isSecretOrTemplate,
   isJsonObject,
   isSameJsonValue,
   jsonText,
-  pointerOf,
-  referencedSecretName,
   shorten,
-  templateText,
 } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { relaxedName, visitProperties } from './flatten';
+import { relaxedName, rootNameOf, servedValueOf, suffixOfField } from './flatten';
 import { SizeBudget } from './size-budget';
 import { SpringError } from './spring-error';
 
 const maxListed = 10;
+const maxNamedFields = 10;
 
 interface Field {
   readonly name: string;
@@ -25,9 +25,12 @@ type Group = [Field, ...Field[]];
 
 /** `/a.b` and `/a/b` are different fields but one Spring property, and so are `/pool-size` and `/poolSize`. */
 export function describeDuplicateProperties(key: string, content: JsonValue): readonly string[] {
-  const duplicates = groupFields(asServed(content)).filter(hidesField);
+  const duplicates = groupFields(content).filter(hidesField);
   const lines = duplicates.slice(0, maxListed).map((fields) => {
-    const pointers = fields.map(({ pointer }) => pointer).join(' and ');
+    const pointers = fields
+      .slice(0, maxNamedFields)
+      .map(({ pointer }) => pointer)
+      .join(' and ');
     const winner = findWinner(fields);
     return (
       `In ${key}, ${shorten(pointers)} are the same Spring property, ${shorten((winner ?? fields[0]).name)}. ` +
@@ -50,26 +53,59 @@ function findWinner(fields: Group): Field | undefined {
   return canonical.length === 1 ? canonical[0] : undefined;
 }
 
-/** Services get a string in place of a reference or a template. */
-function asServed(value: JsonValue): JsonValue {
-  if (isJsonArray(value)) return value.map(asServed);
-  if (!isJsonObject(value)) return value;
-  if ((referencedSecretName(value) ?? templateText(value)) !== undefined) return jsonText(value);
-  return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, asServed(field)]));
+/** A property name as relaxed binding sees it. Each has one ID, whichever fields spell it. */
+interface RelaxedName {
+  readonly id: number;
+  /** Set if the name has a `[` without a `]`, so that the text that follows is exact too. */
+  readonly endsInBrackets: boolean;
+}
+
+/** Identifies names segment by segment. Reading the whole name of each value would cost its length for each of them. */
+class RelaxedNames {
+  static readonly empty: RelaxedName = { id: 0, endsInBrackets: false };
+  readonly #idsByParentAndSegment = new Map<string, number>();
+
+  append(parent: RelaxedName, suffix: string): RelaxedName {
+    const opening = parent.endsInBrackets ? '[' : '';
+    const text = relaxedName(opening + suffix);
+    let { id } = parent;
+    for (const segment of text.slice(opening.length).match(/[.[][^.[]*|[^.[]+/g) ?? []) id = this.#idOf(id, segment);
+    return { id, endsInBrackets: text.lastIndexOf('[') > text.lastIndexOf(']') };
+  }
+
+  #idOf(parentId: number, segment: string): number {
+    const key = `${parentId} ${segment}`;
+    const id = this.#idsByParentAndSegment.get(key) ?? this.#idsByParentAndSegment.size + 1;
+    this.#idsByParentAndSegment.set(key, id);
+    return id;
+  }
 }
 
 /** Groups the fields by property name. Returns none for content that is too large to be served to Spring clients. */
 function groupFields(content: JsonValue): readonly Group[] {
   const budget = new SizeBudget();
-  const groups = new Map<string, Group>();
+  const names = new RelaxedNames();
+  const groups = new Map<number, Group>();
+  const add = (field: Field, { id }: RelaxedName): void => {
+    budget.addProperty(field.name);
+    const group = groups.get(id);
+    if (group) group.push(field);
+    else groups.set(id, [field]);
+  };
+  const visit = ({ name, pointer, value }: Field, relaxed: RelaxedName): void => {
+    const visitChild = (token: string | number, suffix: string, child: JsonValue): void =>
+      visit({ name: name + suffix, pointer: appendToken(pointer, token), value: child }, names.append(relaxed, suffix));
+    // Services get a string in place of a reference or a template.
+    if (isSecretOrTemplate(value)) add({ name, pointer, value: jsonText(value) }, relaxed);
+    else if (isJsonObject(value))
+      for (const [field, child] of Object.entries(value)) visitChild(field, suffixOfField(name, field), child);
+    else if (isJsonArray(value) && value.length > 0)
+      for (const [index, item] of value.entries()) visitChild(index, `[${index}]`, item);
+    else add({ name, pointer, value: servedValueOf(value) }, relaxed);
+  };
   try {
-    visitProperties(content, (name, value, tokens) => {
-      budget.addProperty(name);
-      const [property, field] = [relaxedName(name), { name, pointer: pointerOf(tokens), value }];
-      const group = groups.get(property);
-      if (group) group.push(field);
-      else groups.set(property, [field]);
-    });
+    const name = rootNameOf(content);
+    visit({ name, pointer: '', value: content }, names.append(RelaxedNames.empty, name));
     return [...groups.values()];
   } catch (error) {
     if (error instanceof SpringError) return [];

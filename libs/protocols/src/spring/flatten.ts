@@ -30,24 +30,22 @@ export function mergeProperties(sources: readonly Iterable<readonly [string, Jso
   return properties;
 }
 
-/** `tokens` is valid only during the call. */
-export function visitProperties(
-  content: JsonValue,
-  onProperty: (name: string, value: JsonValue, tokens: readonly string[]) => void,
-): void {
-  const tokens: string[] = [];
-  const visitChild = (token: string, name: string, value: JsonValue): void => {
-    tokens.push(token);
-    visit(name, value);
-    tokens.pop();
-  };
+/** Returns the text that a field adds to the property name of its parent. */
+export const suffixOfField = (parentName: string, field: string): string =>
+  parentName === '' || field.startsWith('[') ? field : `.${field}`;
+
+export const rootNameOf = (content: JsonValue): string => (isJsonObject(content) ? '' : 'document');
+
+function visitProperties(content: JsonValue, onProperty: (name: string, value: JsonValue) => void): void {
   const visit = (name: string, value: JsonValue): void => {
     if (isJsonObject(value)) {
-      for (const [field, child] of Object.entries(value))
-        visitChild(field, name === '' || field.startsWith('[') ? name + field : `${name}.${field}`, child);
+      for (const [field, child] of Object.entries(value)) visit(name + suffixOfField(name, field), child);
     } else if (isJsonArray(value) && value.length > 0) {
-      for (const [index, item] of value.entries()) visitChild(String(index), `${name}[${index}]`, item);
-    } else onProperty(name, value === null || isJsonArray(value) ? '' : value, tokens);
+      for (const [index, item] of value.entries()) visit(`${name}[${index}]`, item);
+    } else onProperty(name, servedValueOf(value));
   };
-  visit(isJsonObject(content) ? '' : 'document', content);
+  visit(rootNameOf(content), content);
 }
+
+/** Takes a value without children. */
+export const servedValueOf = (value: JsonValue): JsonValue => (value === null || isJsonArray(value) ? '' : value);

@@ -58,28 +58,3 @@ export const findPlainReplacements = (before: JsonValue, after: JsonValue): read
     const value = valueAt(after, tokensOf(pointer) ?? []) ?? null;
     return value !== null && !isJsonObject(value) && !isJsonArray(value);
   });
-
-interface ValueChange {
-  readonly pointer: string;
-  readonly before?: JsonValue;
-  readonly after?: JsonValue;
-}
-
-/**
- * Finds the references that the changes remove while adding a plain value under another spelling of the same property,
- * such as `{"db.password": "x"}` for `{"db": {"password": ...}}`. Spring and .properties files treat both as one name.
- */
-export function findRespelledReplacements(changes: readonly ValueChange[]): readonly SecretReferenceSite[] {
-  const sites = changes.flatMap(({ pointer, before = null }) => [...findSecretReferences(before, pointer)]);
-  if (sites.length === 0) return [];
-  const plainPointers = new Map<string, string>();
-  const collect = (value: JsonValue, pointer: string): void => {
-    if (isJsonArray(value) || isJsonObject(value))
-      for (const [token, inner] of Object.entries(value)) collect(inner, appendToken(pointer, token));
-    else if (value !== null) plainPointers.set(propertyNameOf(pointer), pointer);
-  };
-  for (const { pointer, after = null } of changes) collect(after, pointer);
-  return sites.filter(({ pointer }) => (plainPointers.get(propertyNameOf(pointer)) ?? pointer) !== pointer);
-}
-
-const propertyNameOf = (pointer: string): string => pointer.replaceAll('/', '.').replaceAll(/\[(\d+)\]/g, '.$1');

@@ -1,6 +1,7 @@
+import { diffJson } from '../diff/json-diff';
 import type { JsonValue } from '../json/json-value';
 import type { MaybeJson } from '../merge/merge-documents';
-import { findEmptying, findSecretRisks } from './content-risks';
+import { findEmptying, findReplacedSecrets, findSecretRisks } from './content-risks';
 
 const secret = { $secret: 'db' };
 const extended = { ...secret, note: 1 };
@@ -29,4 +30,65 @@ it.each<[string, MaybeJson, JsonValue, readonly string[]]>([
   const write = { projectId: 'shop', key: 'app', before, after };
   const risks = [...findEmptying(write), ...findSecretRisks(write, new Set(['db']))];
   expect(risks.map(({ code, pointer }) => `${code} ${pointer}`)).toEqual(expected);
+});
+
+describe('a list whose entries move', () => {
+  const main = { name: 'main', password: secret };
+  const plainMain = { name: 'main', password: 'text' };
+  const cache = { name: 'cache' };
+  const nest = (entry: JsonValue): JsonValue => ({ connection: entry });
+  const risksOf = (before: JsonValue, after: JsonValue): readonly string[] =>
+    findSecretRisks({ projectId: 'shop', key: 'app', before, after }, new Set(['db'])).map(
+      (warning) => `${warning.code} ${warning.pointer} ${warning.secret}`,
+    );
+
+  it.each<[string, JsonValue, JsonValue, string]>([
+    ['follows a new entry', { dbs: [main] }, { dbs: [cache, plainMain] }, '/dbs/1/password'],
+    ['follows a removed entry', [cache, main], [plainMain], '/0/password'],
+    ['swaps places', [main, cache], [cache, plainMain], '/1/password'],
+    ['is renamed too', [main], [cache, { name: 'primary', password: 'text' }], '/0/password'],
+    ['leaves its secret to another entry', [main], [{ ...main, name: 'replica' }, plainMain], '/1/password'],
+    [
+      'has a nested name',
+      [nest(main)],
+      [nest({ ...main, name: 'replica' }), nest(plainMain)],
+      '/1/connection/password',
+    ],
+    ['moves to another list', { old: [main] }, { new: [plainMain] }, '/old/0/password'],
+    ['becomes a field', { dbs: [main] }, { dbs: { main: { password: 'text' } } }, '/dbs/0/password'],
+    ['is the reference itself', ['a', secret], ['text', 'b', 'a'], '/1'],
+  ])('reports plain text in an entry that %s', (_name, before, after, pointer) => {
+    expect(risksOf(before, after)).toEqual([`secret-replaced ${pointer} db`]);
+  });
+
+  it('reports it from a diff too', () => {
+    const { changes } = diffJson([main], [cache, plainMain], { maxBytes: Infinity });
+    const risks = findReplacedSecrets({ projectId: 'shop', key: 'app' }, changes, new Set(['db']));
+    expect(risks).toMatchObject([{ code: 'secret-replaced', secret: 'db' }]);
+  });
+
+  it('names the secret of a moved reference that gets another field', () => {
+    expect(risksOf([main], [cache, { ...main, password: extended }])).toEqual(['reference-unresolved /1/password db']);
+  });
+
+  const plainCache = { ...cache, password: 'old' };
+
+  it.each<[string, JsonValue, JsonValue]>([
+    ['a new order', [main, plainCache], [plainCache, main]],
+    ['a new entry with a plain value', [main], [plainCache, main]],
+    ['a removed secret beside an edited entry', [main, plainCache], [{ ...cache, password: 'new' }]],
+    ['a removed secret beside a renamed entry', [main, plainCache], [{ ...plainCache, name: 'redis' }]],
+    ['a renamed entry beside a new one', [main], [plainCache, { ...main, name: 'primary' }]],
+  ])('accepts %s', (_name, before, after) => {
+    expect(risksOf(before, after)).toEqual([]);
+  });
+});
+
+it('checks many references below a long name without reading each path', () => {
+  const contentOf = (entry: JsonValue): JsonValue => ({
+    ['n'.repeat(500_000)]: new Array<JsonValue>(20_000).fill(entry),
+  });
+  const write = { projectId: 'shop', key: 'app', before: contentOf(secret), after: contentOf('text') };
+  // The paths of all references add up to 10 GB.
+  expect(findSecretRisks(write, new Set(['db']))).toHaveLength(20);
 });

@@ -1,19 +1,12 @@
 // The risks that follow from a config's content before and after a write.
-import { diffJson } from '../diff/json-diff';
-import type { Change } from '../diff/json-patch';
-import { appendToken, tokensOf, valueAt } from '../json/json-pointer';
+import { appendToken } from '../json/json-pointer';
 import { getOwnField, isJsonArray, isJsonObject } from '../json/json-value';
 import type { JsonValue } from '../json/json-value';
-import {
-  findPlainReplacements,
-  findRespelledReplacements,
-  findSecretReferences,
-  placeholderNames,
-} from '../json/secret-references';
-import { isSameJsonValue } from '../json/json-equality';
 import { textOf, templateText } from '../json/templates';
 import type { MaybeJson } from '../merge/merge-documents';
-import { createWarning, formatConfigPath } from './warning';
+import { findReplacedReferences, unresolvedMarkerOf } from './replaced-references';
+import type { ChangedValue, ReplacedReference } from './replaced-references';
+import { createWarning, formatConfigPath, maxWarningsPerCode } from './warning';
 import type { Warning } from './warning';
 
 export interface ContentWrite {
@@ -47,93 +40,91 @@ export function createExpiryRisk(
   return createWarning('expiry-changed', subject, message);
 }
 
+type ConfigName = Pick<ContentWrite, 'projectId' | 'key'>;
+
 /** `usedSecrets` are the secrets that the config resolves now. Any other `$secret` in it is plain data. */
 export function findSecretRisks(write: ContentWrite, usedSecrets: ReadonlySet<string>): readonly Warning[] {
-  const { before = null, after } = write;
-  const changedSites = [...findSecretReferences(before)].filter(({ name, pointer }) => {
-    const tokens = tokensOf(pointer) ?? [];
-    return usedSecrets.has(name) && !isSameJsonValue(valueAt(before, tokens), valueAt(after, tokens));
-  });
-  // The diff is the costly part, and most writes leave every reference where it is.
-  const changes = changedSites.length === 0 ? [] : diffJson(before, after, { maxBytes: Infinity }).changes;
-  const secretsByPointer = new Map(changedSites.map(({ pointer, name }) => [pointer, name]));
-  return [
-    ...findReplacedSecrets(write, changes, usedSecrets),
-    ...findPlainTemplates(write, secretsByPointer),
-    ...findUnresolvedReferences(write, secretsByPointer),
-  ];
-}
-
-/** A template that has lost all its placeholders is plain text too. */
-function findPlainTemplates(write: ContentWrite, secretsByPointer: ReadonlyMap<string, string>): readonly Warning[] {
-  return [...secretsByPointer].flatMap(([pointer, name]) => {
-    const text = templateText(valueAt(write.after, tokensOf(pointer) ?? []));
-    if (text === undefined || placeholderNames(text).length > 0) return [];
-    const message = `The template ${formatConfigPath(write.key, pointer)} stops using the secret ${name}, so all of it is plain text that project members can read.`;
-    return createWarning('secret-replaced', { ...write, pointer }, message);
-  });
+  const { before, after } = write;
+  const replaced = findReplacedReferences([{ pointer: '', before, after }]).filter(({ secret }) =>
+    usedSecrets.has(secret),
+  );
+  return [...describeReplacements(write, replaced), ...findUnresolvedReferences(write, replaced)];
 }
 
 /** Finds the secrets that a diff replaces with plain values. */
 export function findReplacedSecrets(
-  { projectId, key }: Pick<ContentWrite, 'projectId' | 'key'>,
-  changes: readonly Change[],
+  config: ConfigName,
+  changes: readonly ChangedValue[],
   usedSecrets: ReadonlySet<string>,
 ): readonly Warning[] {
-  const sites = [
-    ...findRespelledReplacements(changes),
-    ...changes.flatMap(({ pointer, before = null, after = null }) =>
-      findPlainReplacements(before, after).map((site) => ({ name: site.name, pointer: pointer + site.pointer })),
-    ),
-  ];
-  const distinctSites = new Map(sites.map((site) => [`${site.name} ${site.pointer}`, site])).values();
-  return [...distinctSites]
-    .filter(({ name }) => usedSecrets.has(name))
-    .map(({ name, pointer }) =>
-      createWarning(
-        'secret-replaced',
-        { projectId, key, pointer, secret: name },
-        `This change replaces the secret ${name} in ${formatConfigPath(key, pointer)} with plain text, which all ` +
-          'project members can read and the history keeps. Rotating the secret will not update it.',
-      ),
-    );
+  const replaced = findReplacedReferences(changes).filter(({ secret }) => usedSecrets.has(secret));
+  return describeReplacements(config, replaced);
 }
 
-function findUnresolvedReferences(
-  write: ContentWrite,
-  secretsByPointer: ReadonlyMap<string, string>,
-): readonly Warning[] {
+function describeReplacements(config: ConfigName, replaced: readonly ReplacedReference[]): readonly Warning[] {
+  const byScalars = replaced.filter(({ successor }) => !isJsonObject(successor));
+  const byTemplates = replaced.filter(({ successor }) => templateText(successor) !== undefined);
+  return [
+    ...byScalars.slice(0, maxWarningsPerCode).map((each) => describePlainValue(config, each)),
+    ...byTemplates.slice(0, maxWarningsPerCode).map((each) => describePlainTemplate(config, each)),
+  ];
+}
+
+function describePlainValue({ projectId, key }: ConfigName, replaced: ReplacedReference): Warning {
+  const { pointer, secret, successorPointer = pointer } = replaced;
+  const [path, newPath] = [formatConfigPath(key, pointer), formatConfigPath(key, successorPointer)];
+  return createWarning(
+    'secret-replaced',
+    { projectId, key, pointer, secret },
+    `This change replaces the secret ${secret} in ${path} with plain text${newPath === path ? '' : ` in ${newPath}`}, ` +
+      'which all project members can read and the history keeps. Rotating the secret will not update it.',
+  );
+}
+
+/** A template that has lost all its placeholders is plain text too. */
+function describePlainTemplate({ projectId, key }: ConfigName, replaced: ReplacedReference): Warning {
+  const { secret, successorPointer: pointer = replaced.pointer } = replaced;
+  const message = `The template ${formatConfigPath(key, pointer)} stops using the secret ${secret}, so all of it is plain text that project members can read.`;
+  return createWarning('secret-replaced', { projectId, key, pointer }, message);
+}
+
+function findUnresolvedReferences(write: ContentWrite, replaced: readonly ReplacedReference[]): readonly Warning[] {
+  const secretsByObject = new Map(replaced.map(({ successor, secret }) => [successor, secret]));
   // Existing objects are recognized by their text, because an insertion into a list changes their paths.
-  const knownTexts = new Set(Array.from(findExtendedReferences(write.before), ({ text }) => text));
-  return [...findExtendedReferences(write.after)]
-    .filter(({ pointer, text }) => secretsByPointer.has(pointer) || !knownTexts.has(text))
-    .map(({ pointer, marker }) => {
-      const secret = secretsByPointer.get(pointer);
-      const path = formatConfigPath(write.key, pointer);
-      const problem =
-        secret === undefined
-          ? `${path} has a field beside ${marker}, so services get that object unresolved.`
-          : `This change adds a field to ${path}, so services get that object instead of the secret ${secret}.`;
-      const subject = { ...write, pointer, secret };
-      return createWarning('reference-unresolved', subject, `${problem} Put the field elsewhere.`);
-    });
+  const knownTexts = new Set(findExtendedReferences(write.before).map(({ text }) => text));
+  const references = findExtendedReferences(write.after);
+  const brokenReferences = references.filter(({ object }) => secretsByObject.has(object));
+  const newReferences = references.filter(({ object, text }) => !secretsByObject.has(object) && !knownTexts.has(text));
+  return [...brokenReferences, ...newReferences].slice(0, maxWarningsPerCode).map(({ object, pointer, marker }) => {
+    const secret = secretsByObject.get(object);
+    const path = formatConfigPath(write.key, pointer);
+    const problem =
+      secret === undefined
+        ? `${path} has a field beside ${marker}, so services get that object unresolved.`
+        : `This change adds a field to ${path}, so services get that object instead of the secret ${secret}.`;
+    const subject = { ...write, pointer, secret };
+    return createWarning('reference-unresolved', subject, `${problem} Put the field elsewhere.`);
+  });
 }
 
 /** An object that would be a reference or a template if `marker` were its only field. */
 interface ExtendedReference {
+  readonly object: JsonValue;
   readonly pointer: string;
   readonly marker: string;
-  readonly text: string;
+  readonly text: MaybeJson;
 }
 
-function* findExtendedReferences(value: MaybeJson, pointer = ''): Generator<ExtendedReference, void> {
-  if (!isJsonArray(value) && !isJsonObject(value)) return;
-  const children = Object.entries(value);
-  if (isJsonObject(value) && children.length > 1)
-    for (const marker of ['$secret', '$template']) {
-      const text = getOwnField(value, marker);
-      if (typeof text === 'string') yield { pointer, marker, text };
-    }
-  for (const [token, child] of children)
-    if (typeof child === 'object') yield* findExtendedReferences(child, appendToken(pointer, token));
+function findExtendedReferences(content: MaybeJson): readonly ExtendedReference[] {
+  const references: ExtendedReference[] = [];
+  const visit = (value: MaybeJson, pointer: string): void => {
+    if (!isJsonArray(value) && !isJsonObject(value)) return;
+    const marker = unresolvedMarkerOf(value);
+    if (marker !== undefined && isJsonObject(value))
+      references.push({ object: value, pointer, marker, text: getOwnField(value, marker) });
+    for (const [token, child] of Object.entries(value))
+      if (typeof child === 'object') visit(child, appendToken(pointer, token));
+  };
+  visit(content, '');
+  return references;
 }

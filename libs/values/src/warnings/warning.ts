@@ -21,6 +21,7 @@ export const warningLevels = {
   'field-misspelled': 'hint',
   'placeholder-unresolved': 'hint',
   'cipher-unresolved': 'hint',
+  'plain-password': 'hint',
   'spring-property-duplicated': 'hint',
 } as const;
 

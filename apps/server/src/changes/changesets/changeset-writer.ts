@@ -41,7 +41,7 @@ import { mapItems, asItemRejection } from './map-items';
 import { PatchQueue } from './patches/patch-queue';
 import { PendingChanges } from './warnings/pending-changes';
 import { WriteWarnings } from '../../content/write-gate/write-warnings';
-import { mayHaveDuplicateProperties, warningJobs } from '../../content/configs/warnings/warning-jobs';
+import { findSpringWarnings } from './warnings/spring-warnings';
 import type { CheckedWrite, Submission } from '../../content/write-gate/warning-source';
 
 export interface ChangesetInput extends ChangeIntent {
@@ -256,7 +256,7 @@ export class ChangesetWriter {
     try {
       const simulated = await (simulation ?? this.simulate(item, context));
       const { content, version, currentContent, bytes, newSchema } = simulated;
-      const changes = await diffContents(currentContent, content, budget.remaining);
+      const changes = await diffContents(currentContent, content, budget.remaining, context.deadline);
       // A valid item can still need a size confirmation or a change request. Those errors accompany its diff.
       const policyRejections = [simulated.sizeRejection, simulated.rejection].filter((each) => each !== undefined);
       const errors = policyRejections.flatMap((rejection) => errorsAt(pointer, rejection));
@@ -268,7 +268,7 @@ export class ChangesetWriter {
       if (isNoOp) return { bytes, write, item: result };
       const affectedRequests = await this.pending.affectedBy(item, currentContent, content, context);
       const expiryWarnings = await this.expiryWarnings.find(write, item.operation, context);
-      const springWarnings = await this.#findSpringWarnings(key, content, budget);
+      const springWarnings = await this.#findSpringWarnings(key, content, budget, context);
       return { bytes, write, item: { ...result, ...affectedRequests, ...expiryWarnings, ...springWarnings } };
     } catch (error) {
       const rejection = asItemRejection(error);
@@ -283,9 +283,9 @@ export class ChangesetWriter {
     key: string,
     content: string | null,
     budget: ResponseBudget,
+    context: RequestContext,
   ): Promise<Pick<DryRunItem, 'springWarnings'>> {
-    if (content === null || !mayHaveDuplicateProperties(content)) return {};
-    const warnings = await warningJobs.findSpringWarnings({ key, content });
+    const warnings = await findSpringWarnings(key, content, context);
     if (warnings.length === 0) return {};
     return { springWarnings: budget.trySpend(warnings) ? warnings : [`${key} has duplicate Spring properties.`] };
   }

@@ -58,7 +58,7 @@ export class MissingSchemas {
     for (const { name, content, source } of unstored) {
       try {
         requireUniqueUri(source, sourcesByUri);
-        const { sources: references } = await this.checks.requireStorable(content, null, sourcesByUri);
+        const { sources: references } = await this.checks.requireStorable(content, null, { candidates: sourcesByUri });
         inspected.push({ name, content, bundle: { root: source, references } });
       } catch (error) {
         if (!(error instanceof Rejected) || error.code === 'overloaded') throw error;

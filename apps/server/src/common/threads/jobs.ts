@@ -1,5 +1,6 @@
 import { parse } from 'node:path';
 import { workerData } from 'node:worker_threads';
+import type { Deadline } from '../deadline';
 import { handleJobs } from './thread-messages';
 import { workerEntry } from './worker-entry';
 import { WorkerPool } from './worker-pool';
@@ -13,11 +14,16 @@ export interface JobOptions {
   readonly maxWaiting?: number;
   /** Runs small inputs in the worker thread too. */
   readonly alwaysUsesThread?: boolean;
+  /** Picks the small inputs that need the thread nevertheless. */
+  readonly isCostly?: (input: never) => boolean;
 }
 
 type PureFunctions = Readonly<Record<string, (input: never) => unknown>>;
 type Jobs<Functions extends PureFunctions> = {
-  readonly [Name in keyof Functions]: (input: Parameters<Functions[Name]>[0]) => Promise<ReturnType<Functions[Name]>>;
+  readonly [Name in keyof Functions]: (
+    input: Parameters<Functions[Name]>[0],
+    deadline?: Deadline,
+  ) => Promise<ReturnType<Functions[Name]>>;
 };
 
 interface Job {
@@ -40,11 +46,12 @@ export const lengthOf = (input: unknown): number =>
  * once, at the top level of a file, with `__filename`. The thread loads that file, so it should import no services.
  *
  * Each file has its own thread and queue, so a flood of diffs cannot delay or reject the jobs of writes and expiries.
+ * A job that is still queued at its `deadline` is dropped.
  */
 export function defineJobs<Functions extends PureFunctions>(
   file: string,
   functions: Functions,
-  { cpuLimitMs = 5_000, wallLimitMs = 8_000, maxWaiting = 32, alwaysUsesThread = false }: JobOptions = {},
+  { cpuLimitMs = 5_000, wallLimitMs = 8_000, maxWaiting = 32, alwaysUsesThread = false, isCostly }: JobOptions = {},
 ): Jobs<Functions> {
   const compute = ({ name, input }: Job): unknown => functions[name]?.(input as never);
   const isOwnThread = workerData === file;
@@ -55,13 +62,17 @@ export function defineJobs<Functions extends PureFunctions>(
     const entry = workerEntry(dir, name);
     return new WorkerPool({ entry, workerData: file, size: 1, wallLimitMs, maxWaiting, maxHeapMb: 512 });
   };
-  const run = async (job: Job): Promise<unknown> => {
-    if (!alwaysUsesThread && lengthOf(job.input) <= maxInlineLength) return compute(job);
+  const run = async (job: Job, deadline?: Deadline): Promise<unknown> => {
+    const needsThread = alwaysUsesThread || lengthOf(job.input) > maxInlineLength || isCostly?.(job.input as never);
+    if (!needsThread) return compute(job);
     const pool = poolsByFile.get(file) ?? createPool();
     poolsByFile.set(file, pool);
-    return pool.run(job, [cpuLimitMs]);
+    return pool.run(job, [cpuLimitMs], { deadline });
   };
-  const jobs = Object.keys(functions).map((name) => [name, (input: unknown) => run({ name, input })]);
+  const jobs = Object.keys(functions).map((name) => [
+    name,
+    (input: unknown, deadline?: Deadline) => run({ name, input }, deadline),
+  ]);
   return Object.fromEntries(jobs) as Jobs<Functions>;
 }
 

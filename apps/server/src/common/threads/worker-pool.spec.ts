@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import threads from 'node:worker_threads';
 import { eventually } from '../../../../../test/support/common/eventually';
+import { Deadline } from '../deadline';
 import { workerEntry } from './worker-entry';
 import { JobLimitError, JobStarvedError, PoolOverloadedError, WorkerPool } from './worker-pool';
 
@@ -48,6 +49,38 @@ describe('WorkerPool', () => {
     await expect(strictPool.run([-60_000], [60_000])).rejects.toThrow(JobStarvedError);
     await expect(runShortJob(strictPool)).resolves.toBe(1);
     await strictPool.close();
+  });
+
+  it('drops a job whose deadline passes in the queue', async () => {
+    const runningJob = pool.run([-100], [60_000]);
+    const expiredJob = pool.run([Infinity], [60_000], { deadline: Deadline.after(1) });
+    const nextJob = pool.run([1], [60_000], { deadline: Deadline.after(280_000) });
+    await expect(expiredJob).rejects.toMatchObject({ code: 'timeout' });
+    await expect(Promise.all([runningJob, nextJob])).resolves.toEqual([1, 1]);
+  });
+
+  it('starts one thread ahead of its jobs, and no second one for the retry of an expired job', async () => {
+    const { Worker } = threads;
+    const createWorker = jest.spyOn(threads, 'Worker').mockImplementation((...args) => new Worker(...args));
+    const largerPool = new WorkerPool<Job, number>({
+      entry,
+      size: 2,
+      wallLimitMs: 280_000,
+      maxWaiting: 10,
+      maxHeapMb: 48,
+    });
+    try {
+      largerPool.warmUp();
+      expect(createWorker).toHaveBeenCalledTimes(1);
+      const firstAttempt = largerPool.run([1], [60_000], { deadline: Deadline.after(1) });
+      const retry = largerPool.run([1], [60_000]);
+      await expect(firstAttempt).rejects.toMatchObject({ code: 'timeout' });
+      await expect(retry).resolves.toBe(1);
+      expect(createWorker).toHaveBeenCalledTimes(1);
+    } finally {
+      createWorker.mockRestore();
+      await largerPool.close();
+    }
   });
 
   const initError = () => Object.assign(new Error('no room'), { code: 'ERR_WORKER_INIT_FAILED' });

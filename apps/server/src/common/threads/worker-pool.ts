@@ -1,4 +1,5 @@
 import { Worker } from 'node:worker_threads';
+import type { Deadline } from '../deadline';
 import { Rejected } from '../problems/rejected';
 import { ThreadClock } from './thread-clock';
 import type { ThreadMessage } from './thread-messages';
@@ -36,10 +37,15 @@ export class PoolOverloadedError extends Rejected {
 /** The machine was too busy to finish the job in time, and its thread was terminated. The result is unknown. */
 export class JobStarvedError extends PoolOverloadedError {}
 
-interface Job<Request, Reply> {
-  readonly request: Request;
+export interface RunOptions {
   /** Related jobs share a group. If one exceeds its limits, the whole group is throttled; see `throttledGroups`. */
-  readonly group: string | null;
+  readonly group?: string | null;
+  /** The caller stops waiting at this time, so a job that is still queued then is dropped, and rejects with `timeout`. */
+  readonly deadline?: Deadline | undefined;
+}
+
+interface Job<Request, Reply> extends RunOptions {
+  readonly request: Request;
   /** The CPU time limit for each phase of the job. */
   readonly limitsMs: readonly number[];
   readonly resolve: (reply: Reply) => void;
@@ -67,7 +73,7 @@ const minCheckIntervalMs = 10;
  */
 export class WorkerPool<Request, Reply> {
   private readonly threads = new Set<PoolThread<Request, Reply>>();
-  private readonly queue: Job<Request, Reply>[] = [];
+  private queue: Job<Request, Reply>[] = [];
   /**
    * The groups in which a job has exceeded its limits. In a pool of two or more threads, jobs of these groups may
    * occupy all threads but one, so that other jobs can still run.
@@ -78,14 +84,20 @@ export class WorkerPool<Request, Reply> {
   constructor(private readonly options: WorkerPoolOptions) {}
 
   /** `limitsMs` is the CPU time limit for each phase of the job. */
-  run(request: Request, limitsMs: readonly number[], group: string | null = null): Promise<Reply> {
+  run(request: Request, limitsMs: readonly number[], options: RunOptions = {}): Promise<Reply> {
     if (this.isClosed) return Promise.reject(stoppingError());
+    this.dropExpiredJobs();
     if (this.queue.length >= this.options.maxWaiting)
       return Promise.reject(new PoolOverloadedError('Too many tasks of this kind are queued.'));
     return new Promise((resolve, reject) => {
-      this.queue.push({ request, group, limitsMs, resolve, reject });
+      this.queue.push({ ...options, request, limitsMs, resolve, reject });
       this.dispatch();
     });
+  }
+
+  /** Starts the first thread ahead of the first job. */
+  warmUp(): void {
+    if (!this.isClosed && this.threads.size === 0) this.addThread();
   }
 
   async close(): Promise<void> {
@@ -97,15 +109,24 @@ export class WorkerPool<Request, Reply> {
     await Promise.all(threads.map(({ worker }) => worker.terminate()));
   }
 
+  private dropExpiredJobs(): void {
+    const expiredJobs = new Set(this.queue.filter(({ deadline }) => deadline?.isExpired));
+    if (expiredJobs.size === 0) return;
+    this.queue = this.queue.filter((job) => !expiredJobs.has(job));
+    for (const job of expiredJobs) job.reject(new Rejected('timeout'));
+  }
+
   private dispatch(): void {
+    this.dropExpiredJobs();
     for (const thread of this.threads) {
       if (!thread.clock || thread.job) continue;
       const job = this.takeNext();
       if (!job) return;
       this.start(thread, job);
     }
-    const startingCount = [...this.threads].filter(({ clock }) => !clock).length;
-    if (this.queue.length > startingCount && this.threads.size < this.options.size) this.addThread();
+    // Threads start one at a time. With little CPU time, two would both take twice as long to become ready.
+    const isStarting = [...this.threads].some(({ clock }) => !clock);
+    if (this.queue.length > 0 && !isStarting && this.threads.size < this.options.size) this.addThread();
   }
 
   private takeNext(): Job<Request, Reply> | undefined {
@@ -116,7 +137,7 @@ export class WorkerPool<Request, Reply> {
   }
 
   private isThrottled({ group }: Job<Request, Reply>): boolean {
-    return group !== null && this.throttledGroups.has(group);
+    return group != null && this.throttledGroups.has(group);
   }
 
   private start(thread: PoolThread<Request, Reply>, job: Job<Request, Reply>): void {

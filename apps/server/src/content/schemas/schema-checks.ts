@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import type { Deadline } from '../../common/deadline';
 import { createHash } from 'node:crypto';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
@@ -81,11 +82,11 @@ export class SchemaChecks {
   async requireStorable(
     content: JsonValue,
     replaced: SchemaEntity | null,
-    candidates?: SchemaCandidates,
+    { candidates, deadline }: { readonly candidates?: SchemaCandidates; readonly deadline?: Deadline } = {},
   ): Promise<InspectedSchema> {
     const { state } = this.consensus;
     let catalogue = new SchemaCatalogue(state, candidates);
-    let inspection = await this.inspect(content, catalogue);
+    let inspection = await this.inspect(content, catalogue, deadline);
     const { schemaUri } = inspection;
     requireUsableUri(schemaUri);
     requireFreeUri(state, schemaUri, replaced?.id);
@@ -99,7 +100,7 @@ export class SchemaChecks {
         state,
         candidatesOf([candidateOf(replaced.id, previousUri, canonicalText(content))]),
       );
-      inspection = await this.inspect(content, catalogue);
+      inspection = await this.inspect(content, catalogue, deadline);
     }
     const references = catalogue.idsOf(inspection.references.filter((uri) => uri !== schemaUri));
     const closure = catalogue.versionsOf(inspection.closure);
@@ -133,9 +134,9 @@ export class SchemaChecks {
     return closure;
   }
 
-  async inspect(content: JsonValue, catalogue: StoredSchemas): Promise<SchemaInspection> {
+  async inspect(content: JsonValue, catalogue: StoredSchemas, deadline?: Deadline): Promise<SchemaInspection> {
     try {
-      return await this.validator.inspect(content, catalogue);
+      return await this.validator.inspect(content, catalogue, deadline);
     } catch (error) {
       if (!(error instanceof Rejected) || error.detail.errors === undefined) throw error;
       throw new Rejected(error.code, { ...error.detail, errors: error.detail.errors.map(withContentPointer) });

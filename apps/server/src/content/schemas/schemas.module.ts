@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import type { OnModuleDestroy } from '@nestjs/common';
+import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
 import { SchemaHolds } from './schema-holds';
 import { SchemaChecks } from './schema-checks';
 import { SchemasController } from './schemas.controller';
@@ -16,8 +16,12 @@ import { SchemaValidator } from './validation/schema-validator';
   ],
   exports: [SchemaValidator, SchemaHolds, SchemaChecks, SchemasService],
 })
-export class SchemasModule implements OnModuleDestroy {
+export class SchemasModule implements OnApplicationBootstrap, OnModuleDestroy {
   constructor(private readonly validator: SchemaValidator) {}
+
+  onApplicationBootstrap(): void {
+    this.validator.warmUp();
+  }
 
   /** The validator's worker threads would otherwise keep the process alive. */
   async onModuleDestroy(): Promise<void> {

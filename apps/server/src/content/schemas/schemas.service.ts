@@ -109,6 +109,7 @@ export class SchemasService {
       const { draft, schemaUri, references, closure, ...inspected } = await this.checks.requireStorable(
         dto.content,
         null,
+        { deadline: context.deadline },
       );
       warnings = inspected.warnings;
       const identity = { schemaId, name, description, ...owner };
@@ -138,7 +139,9 @@ export class SchemasService {
         content,
         candidate: { schemaId, text },
       } of schemas) {
-        const { draft, schemaUri, references, closure } = await this.checks.requireStorable(content, null, candidates);
+        const { draft, schemaUri, references, closure } = await this.checks.requireStorable(content, null, {
+          candidates,
+        });
         inspected.push({ schemaId, name, description: null, content: text, draft, schemaUri, references, closure });
       }
       return { schemas: inspected, ...(projectId && { projectId }), ...noteOf({ note }) };

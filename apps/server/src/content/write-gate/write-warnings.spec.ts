@@ -34,3 +34,19 @@ describe.each<[string, () => Promise<never>]>([
     expect(await writeWith({ findInConfig }, { strict: true })).toEqual({ version: 2 });
   });
 });
+
+it('checks all configs for risks before a slow hint uses up the time', async () => {
+  const warnings = new WriteWarnings({ warn: () => undefined } as unknown as PinoLogger);
+  const calls: string[] = [];
+  const record = (level: string): ConfigWarningSource => ({
+    appliesTo: () => true,
+    findInConfig: ({ key }) => {
+      calls.push(`${level} ${key}`);
+      return [];
+    },
+  });
+  warnings.register(record('hint'));
+  warnings.register({ ...record('risk'), riskSubject: 'halts' });
+  await warnings.find(writes, { isDryRun: true }, aContext());
+  expect(calls).toEqual(['risk a', 'risk b', 'hint a', 'hint b']);
+});

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { LRUCache } from 'lru-cache';
 import { PinoLogger } from 'nestjs-pino';
+import { capWarnings } from '@config-guardian/values';
 import type { Warning } from '@config-guardian/values';
 import type { RequestContext } from '../../common/http/request-context';
 import { WarningReport } from '../../common/http/warning-report';
@@ -20,7 +21,9 @@ const maxRememberedWarnings = 5_000;
  */
 @Injectable()
 export class WriteWarnings {
-  readonly #sources: WarningSource[] = [];
+  readonly #riskSources: WarningSource[] = [];
+  /** These run last, because they share their deadline with the checks for risks. */
+  readonly #hintSources: WarningSource[] = [];
   /** Warnings are not in the log, so only the node that found them can repeat them for a retried request. */
   readonly #byCommandId = new LRUCache<string, readonly Warning[]>({
     maxSize: maxRememberedWarnings,
@@ -30,7 +33,8 @@ export class WriteWarnings {
   constructor(private readonly logger: PinoLogger) {}
 
   register(source: WarningSource): void {
-    this.#sources.push(source);
+    const sources = source.riskSubject === undefined ? this.#hintSources : this.#riskSources;
+    sources.push(source);
   }
 
   /** Runs a route's write, and adds its warnings to the response. */
@@ -64,7 +68,8 @@ export class WriteWarnings {
     const [write] = writes;
     if (!write || writes.length > 1 || submission.changeRequest) return true;
     const scope = { emergency: submission.emergency, includesHints: needsHints(submission, context) };
-    return this.#sources.some((source) => source.appliesTo(write, scope));
+    const applies = (source: WarningSource): boolean => source.appliesTo(write, scope);
+    return this.#riskSources.some(applies) || this.#hintSources.some(applies);
   }
 
   async find(
@@ -73,7 +78,18 @@ export class WriteWarnings {
     context: RequestContext,
   ): Promise<readonly Warning[]> {
     const scope = toScope(submission, context);
-    const inspection = this.#inspect(() => scope);
+    const risks = await this.#findWith(this.#riskSources, writes, submission, scope);
+    const hints = await this.#findWith(this.#hintSources, writes, submission, scope);
+    return capWarnings([...risks, ...hints]);
+  }
+
+  async #findWith(
+    sources: readonly WarningSource[],
+    writes: readonly CheckedWrite[],
+    submission: Submission,
+    scope: WarningScope,
+  ): Promise<readonly Warning[]> {
+    const inspection = this.#inspect(sources, () => scope);
     const slicer = new TimeSlicer();
     for (const write of writes) {
       const planned = submission.undoPlan?.find((item) => isSameConfig(item, write))?.planned;
@@ -85,12 +101,12 @@ export class WriteWarnings {
 
   /** For any number of writes, each of which gets its own deadline from `createContext`. */
   inspectSeries(submission: Submission, createContext: () => RequestContext): WriteInspection {
-    return this.#inspect(() => toScope(submission, createContext()));
+    return this.#inspect([...this.#riskSources, ...this.#hintSources], () => toScope(submission, createContext()));
   }
 
-  #inspect(createScope: () => WarningScope): WriteInspection {
+  #inspect(sources: readonly WarningSource[], createScope: () => WarningScope): WriteInspection {
     const logFailure = (err: unknown): void => this.logger.warn({ err }, 'could not check a write for warnings');
-    return new WriteInspection(this.#sources, createScope, logFailure);
+    return new WriteInspection(sources, createScope, logFailure);
   }
 }
 

@@ -100,7 +100,7 @@ export class ExpiryWarnings implements OnModuleInit {
       riskSubject: 'temporary values',
       appliesTo: (write) => temporaryValuesOf(this.consensus.state, write).length > 0,
       findInConfig: async (write, scope) =>
-        (await this.#findTakeovers(write))
+        (await this.#findTakeovers(write, scope.context))
           .filter(({ requestId }) => !this.#expiresBefore(requestId, scope.changeRequest?.publishAt))
           .flatMap((takeover) => describeTakeover(write, takeover, scope)),
     });
@@ -122,14 +122,14 @@ export class ExpiryWarnings implements OnModuleInit {
     operation: ItemOperation,
     context: RequestContext,
   ): Promise<{ readonly expiryWarnings?: readonly ExpiryWarningDto[] }> {
-    const expiryWarnings = await this.#findTakeovers(write);
+    const expiryWarnings = await this.#findTakeovers(write, context);
     // Only a write of a whole content is checked for revivals.
     if (operation !== 'patch' && this.#mayRevive(write))
       expiryWarnings.push(...(await this.#findRevivals(write, context)));
     return expiryWarnings.length === 0 ? {} : { expiryWarnings };
   }
 
-  async #findTakeovers(item: CheckedWrite): Promise<ExpiryWarningDto[]> {
+  async #findTakeovers(item: CheckedWrite, { deadline }: RequestContext): Promise<ExpiryWarningDto[]> {
     const { state } = this.consensus;
     const { before, after, writtenPaths } = item;
     const warnings: ExpiryWarningDto[] = [];
@@ -140,12 +140,12 @@ export class ExpiryWarnings implements OnModuleInit {
       const undoesThisChange = requestId === item.planned?.releases;
       if (undoesThisChange) continue;
       const write = { inverse, before, after, writtenPaths };
-      const path = await contentJobs.findTakenPath(write);
+      const path = await contentJobs.findTakenPath(write, deadline);
       // Promoting on top of a temporary promotion makes its values permanent, even without overwriting any of them.
       const replacesPromotion = isPromotion && promotedVersion !== null && promotedVersion === baseVersion;
       if (path === null && !replacesPromotion) continue;
       const change = describeChange(requestId, state.of(changeRequests).get(requestId)?.title ?? '');
-      const unsetPath = await contentJobs.findUntouchedPath(write);
+      const unsetPath = await contentJobs.findUntouchedPath(write, deadline);
       const warn = (message: string) =>
         warnings.push({ requestId, kind: 'takes-over', message, ...(unsetPath !== null && { unsetPath }) });
       if (after === null)

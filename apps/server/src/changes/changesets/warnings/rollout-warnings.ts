@@ -3,7 +3,7 @@ import type { OnModuleInit } from '@nestjs/common';
 import { createWarning, ignoresAnotherSignal } from '@config-guardian/values';
 import type { Warning } from '@config-guardian/values';
 import { configs } from '../../../content/configs/tables/configs.table';
-import { warningJobs } from '../../../content/configs/warnings/warning-jobs';
+import { riskJobs } from '../../../content/configs/warnings/risk-jobs';
 import { keysOf, rolloutOfConfig } from '../../../content/write-gate/rollout.rules';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
@@ -97,7 +97,7 @@ export class RolloutWarnings implements OnModuleInit {
       const { before, after } = writesByKey.get(key) ?? { before: current, after: current };
       return { original, candidate, before, after };
     });
-    if (!(await warningJobs.isRepeat(contents))) return [];
+    if (!(await riskJobs.isRepeat(contents, context.deadline))) return [];
     return [createWarning('halted-change-repeated', subject, `This repeats ${rollout}.`)];
   }
 

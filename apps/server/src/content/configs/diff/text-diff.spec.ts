@@ -1,6 +1,6 @@
 import { stopJobThreads } from '../../../common/threads/jobs';
 import { WorkerPool } from '../../../common/threads/worker-pool';
-import { serializeDiff } from './text-diff';
+import { diffContents, serializeDiff } from './text-diff';
 import type { JsonDiff } from '@config-guardian/values';
 
 const maxBytes = 8 * 1024 ** 2;
@@ -52,5 +52,17 @@ describe('serializeDiff', () => {
     run.mockRestore();
     expect(text.length).toBeLessThan(maxBytes);
     expect(patch.length).toBeLessThanOrEqual(10_000);
+  });
+
+  it.each([
+    [10, 0],
+    [2_000, 1],
+  ])('with a name of %i characters above 1,000 values, sends %i jobs to the thread', async (nameLength, jobCount) => {
+    const contentOf = (value: number) =>
+      JSON.stringify({ ['n'.repeat(nameLength)]: new Array<number>(1_000).fill(value) });
+    const run = jest.spyOn(WorkerPool.prototype, 'run').mockClear();
+    await diffContents(contentOf(0), contentOf(1), Infinity);
+    expect(run).toHaveBeenCalledTimes(jobCount);
+    run.mockRestore();
   });
 });

@@ -5,7 +5,8 @@ import { secretNamesOf, secretsEnabled } from '../../secret-values/secret.rules'
 import type { CheckedWrite } from '../../write-gate/warning-source';
 import { WriteWarnings } from '../../write-gate/write-warnings';
 import { configs } from '../tables/configs.table';
-import { warningJobs } from './warning-jobs';
+import { hintJobs } from './hint-jobs';
+import { riskJobs } from './risk-jobs';
 
 /** Matches the canonical JSON of every empty value, including strings of escaped whitespace, and of a few others. */
 const possiblyEmptyPattern = /^(?:null|\{\}|\[\]|(?:\{"\$template":)?"[\s\\fnrtu0b]*")/;
@@ -22,16 +23,17 @@ export class ContentWarnings implements OnModuleInit {
     this.warnings.register({
       riskSubject: 'empty content',
       appliesTo: ({ before, after }) => before !== null && after !== null && possiblyEmptyPattern.test(after),
-      findInConfig: warningJobs.findEmptying,
+      findInConfig: (write, { context }) => riskJobs.findEmptying(write, context.deadline),
     });
     this.warnings.register({
       riskSubject: 'replaced secrets',
       appliesTo: (write) => this.#involvesSecrets(write),
-      findInConfig: (write) => warningJobs.findSecretRisks({ ...write, usedSecrets: this.#usedSecrets(write) }),
+      findInConfig: (write, { context }) =>
+        riskJobs.findSecretRisks({ ...write, usedSecrets: this.#usedSecrets(write) }, context.deadline),
     });
     this.warnings.register({
       appliesTo: ({ before, after }, { includesHints }) => includesHints && after !== null && after !== before,
-      findInConfig: warningJobs.findHints,
+      findInConfig: (write, { context }) => hintJobs.findHints(write, context.deadline),
     });
   }
 

@@ -1,5 +1,6 @@
 import { canonicalText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
+import type { Deadline } from '../../../common/deadline';
 import { reject } from '../../../common/problems/rejected';
 import { workerEntry } from '../../../common/threads/worker-entry';
 import { JobLimitError, WorkerPool } from '../../../common/threads/worker-pool';
@@ -67,13 +68,13 @@ export class SchemaValidator {
    * its meta-schema, references an unknown schema, or cannot be compiled within the limits. Rejects with `overloaded`
    * if the machine is too busy to tell.
    */
-  async inspect(schema: JsonValue, stored: StoredSchemas): Promise<SchemaInspection> {
+  async inspect(schema: JsonValue, stored: StoredSchemas, deadline?: Deadline): Promise<SchemaInspection> {
     const text = canonicalText(schema);
     const sources = new Map<string, SchemaSource>();
     // The worker cannot access stored schemas, so it reports which schemas it lacks and receives them in the next
     // round.
     for (let round = 0; round < maxRounds; round++) {
-      const reply = await this.inspectOnce({ kind: 'inspect', text, sources: [...sources.values()] });
+      const reply = await this.inspectOnce({ kind: 'inspect', text, sources: [...sources.values()] }, deadline);
       if (reply.kind === 'inspected') {
         const { draft, schemaUri, references, closure, warnings } = reply;
         return { draft, schemaUri, references, closure, warnings };
@@ -124,14 +125,19 @@ export class SchemaValidator {
     return reply.kind === 'verdicts' ? reply.verdicts : rejectReply(reply);
   }
 
+  /** Starts one worker. With a fraction of a core, that takes longer than a request may wait. */
+  warmUp(): void {
+    this.pool.warmUp();
+  }
+
   /** Terminates the workers and rejects queued jobs with `not-ready`. */
   async close(): Promise<void> {
     await this.pool.close();
   }
 
-  private async inspectOnce(request: InspectRequest): Promise<ValidationReply> {
+  private async inspectOnce(request: InspectRequest, deadline: Deadline | undefined): Promise<ValidationReply> {
     try {
-      const reply = await this.pool.run(request, [this.options.compileLimitMs]);
+      const reply = await this.pool.run(request, [this.options.compileLimitMs], { deadline });
       if (reply.kind !== 'stack-exhausted') return reply;
     } catch (error) {
       if (!(error instanceof JobLimitError)) throw error;
@@ -154,7 +160,9 @@ export class SchemaValidator {
     // The last content of a batch may start just before the budget ends, and still gets the full time limit.
     const limitMs = request.kind === 'validate' ? checkLimitMs : request.budgetMs + checkLimitMs;
     try {
-      return await this.pool.run(request, request.bundle ? [compileLimitMs, limitMs] : [limitMs], request.key);
+      return await this.pool.run(request, request.bundle ? [compileLimitMs, limitMs] : [limitMs], {
+        group: request.key,
+      });
     } catch (error) {
       if (error instanceof JobLimitError) reject('validation-cut-off', `Validation was aborted: ${error.reason}.`);
       throw error;

@@ -31,7 +31,10 @@ const validatorCache = new LRUCache<string, Validate>({ max: 500 });
 const maxMissingUris = 1_000;
 const maxUriLength = 2_000;
 
-handleJobs(handleRequest);
+/** The first schema also compiles its meta-schema, which must not count towards the time limits of a job. */
+const warmUpSchema = '{"type":"object","properties":{"name":{"type":"string"}}}';
+
+void inspect({ kind: 'inspect', text: warmUpSchema, sources: [] }).then(() => handleJobs(handleRequest));
 
 async function handleRequest(request: ValidationRequest, nextPhase: () => void): Promise<ValidationReply> {
   resetStandIns();

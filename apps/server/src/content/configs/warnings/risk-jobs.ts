@@ -1,0 +1,26 @@
+import { capWarnings, findEmptying, findSecretRisks, isRepeat, parseContent } from '@config-guardian/values';
+import type { HaltedConfig } from '@config-guardian/values';
+import { defineJobs } from '../../../common/threads/jobs';
+import { parseWrite } from './write-texts';
+import type { WriteTexts } from './write-texts';
+
+export type HaltedTexts = Readonly<Record<keyof HaltedConfig, string | null>>;
+
+const parseHalted = ({ original, candidate, before, after }: HaltedTexts): HaltedConfig => ({
+  original: parseContent(original),
+  candidate: parseContent(candidate),
+  before: parseContent(before),
+  after: parseContent(after),
+});
+
+/** These checks have their own thread, so that they cannot delay the jobs that writes depend on. */
+export const riskJobs = defineJobs(
+  __filename,
+  {
+    findEmptying: (write: WriteTexts) => findEmptying(parseWrite(write)),
+    findSecretRisks: (write: WriteTexts & { readonly usedSecrets: readonly string[] }) =>
+      capWarnings(findSecretRisks(parseWrite(write), new Set(write.usedSecrets))),
+    isRepeat: (configs: readonly HaltedTexts[]) => isRepeat(configs.map(parseHalted)),
+  },
+  { maxWaiting: 64 },
+);
