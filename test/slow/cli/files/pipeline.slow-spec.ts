@@ -204,6 +204,16 @@ describe('apply --base, in a pipeline', () => {
     expect(await portOf('db')).toBe('5');
   });
 
+  it('fails the dry run of a new file, like the apply, if the token may not create its schema', async () => {
+    const flags = ['apply', 'configs', '--base', await commit(), '--infer-schema'];
+    shell.write('configs/db.json', '{"port": 5}');
+    const asEditor = { CG_TOKEN: await aToken('editor') };
+    const failure = { code: 2, err: like(/needs the role admin/) };
+    expect(await shell.with(asEditor, '', ...flags, '--dry-run')).toMatchObject(failure);
+    expect(await shell.with(asEditor, '', ...flags)).toMatchObject(failure);
+    expect(await shell.with({ CG_TOKEN: await aToken() }, '', ...flags, '--dry-run')).toMatchObject({ code: 0 });
+  });
+
   it('previews a pull request and applies the merge with the workflow of examples/gitops', async () => {
     const largeConfig = (value: number) =>
       JSON.stringify(Object.fromEntries(Array.from({ length: 2_000 }, (_, index) => [`member-${index}`, value])));
@@ -302,9 +312,9 @@ describe('apply --base, in a pipeline', () => {
   );
 
   /** Creates the token that the guide asks for: owned by a project admin, and limited to that project. */
-  const aToken = async (): Promise<string> => {
+  const aToken = async (role: 'admin' | 'editor' = 'admin'): Promise<string> => {
     const ada = await world.aMember(project, 'admin');
-    const request = { name: 'merges', projectId: project.id, role: 'admin' };
+    const request = { name: 'merges', projectId: project.id, role };
     const { body } = await world.as(ada, 'post', `/v1/users/${ada.userId}/tokens`).send(request).expect(201);
     expect(body.token).toMatch(/^cgt_/);
     return body.token;

@@ -5,7 +5,7 @@ import { defineCommand, noteOption, withContext } from '../shared/command';
 import type { Context } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import type { Examples } from '../../terminal/examples';
-import { type RiskOptions, yesOption } from '../shared/risky-changes';
+import { type RiskOptions, confirmRisks, yesOption } from '../shared/risky-changes';
 import { confirmRepeats } from './stages/halted-changes';
 import { confirmOption } from './stages/rollout-options';
 import { warnAboutRollout } from './stages/rollout-warnings';
@@ -169,7 +169,7 @@ export const rejectCommand = (): Command =>
 
 export const publishCommand = (): Command =>
   defineDecisionCommand('publish', 'Publish an approved change request', ['cg publish 3f2a9c1e'])
-    .option('--strict', 'Refuse to repeat a halted change (CG_STRICT)')
+    .option('--strict', 'Refuse a risky change, such as a repeat of a halted one (CG_STRICT)')
     .addOption(yesOption())
     .action(
       withContext(async (context, id: string, options: RiskOptions) => {
@@ -182,7 +182,7 @@ export const publishCommand = (): Command =>
               ? `To skip the remaining stages, run: cg rollout finish ${shortId(request)}${context.targetFlags}`
               : `To start its rollout, run: cg rollout start ${shortId(request)}${context.targetFlags}`,
           ]);
-        printHints(context, request.warnings ?? [], {});
+        await confirmRisks(printHints(context, request.warnings ?? [], {}), options);
         if (request.actions.includes('publish')) await warnAboutOtherRequests(context, request, options);
         const published = await decide(context, 'publish', request);
         showItems(context.out, published);

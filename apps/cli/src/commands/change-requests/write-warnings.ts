@@ -11,20 +11,47 @@ import { type PlannedWrite, confirmRepeats, findRepeats, isAboutRepeat } from '.
 
 type WarningContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
 
-/** How a command treats warnings. Its exit codes are frozen, so a risk that is new to it is only printed. */
+/** How a command treats warnings. */
 export interface WarningPolicy {
-  /** Whether the warning needs confirmation. A repeat of a halted change always does. */
+  /**
+   * Whether a risk of release 0.7.0 needs confirmation. A repeat of a halted change always does, and so does any later
+   * risk.
+   */
   readonly isRisk?: (warning: Warning) => boolean;
   /** Whether a flag already says that this is intended. */
   readonly isIntended?: (warning: Warning) => boolean;
   /** Says how this command stores a whole text as a template. */
   readonly templateAdvice?: string;
+  /** Says how this command stores fields as secrets. */
+  readonly secretsAdvice?: string | undefined;
 }
 
 export const hasCode =
   (...codes: readonly WarningCode[]) =>
   ({ code }: Warning): boolean =>
     codes.some((each) => each === code);
+
+/** The risks of release 0.7.0. Each command refuses only some of them, and its exit codes are frozen. Never add one. */
+const isReleasedRisk = hasCode(
+  'config-emptied',
+  'secret-replaced',
+  'reference-unresolved',
+  'halted-change-repeated',
+  'rotation-halted',
+  'rollout-interrupted',
+  'expiry-changed',
+  'temporary-value-restored',
+  'secret-rotated-since',
+  'rollback-reversed',
+  'undo-incomplete',
+  'promotion-incomplete',
+  'promotion-outdated',
+  'replaced-text-returns',
+  'not-checked',
+);
+
+/** Every other code follows the server's level, even if this build does not know it. */
+const isLaterRisk = (warning: Warning): boolean => warning.level === 'risk' && !isReleasedRisk(warning);
 
 /** Release 0.6.0 accepts the cases without `secret`: a new unresolved reference, and a template without placeholders. */
 export const losesSecret = (warning: Warning): boolean =>
@@ -70,7 +97,11 @@ export async function withLocalFallback(
 ): Promise<readonly Warning[]> {
   if (reported && !reported.some(hasCode('not-checked')))
     return reported.filter((warning) => !isReportedFromPreview(warning));
-  return [...(await findLocalWarnings(context.api, writes)), ...(await findRepeats(context, writes, options))];
+  const local = [...(await findLocalWarnings(context.api, writes)), ...(await findRepeats(context, writes, options))];
+  const laterRisks = (reported ?? [])
+    .filter(isLaterRisk)
+    .filter(({ code }) => !local.some((each) => each.code === code));
+  return [...local, ...laterRisks];
 }
 
 /** Returns undefined if the server does not judge the items. The write that follows reports any error in them. */
@@ -96,14 +127,17 @@ async function fetchWarnings(
 export function printHints(
   { out }: Pick<Context, 'out'>,
   warnings: readonly Warning[],
-  { isRisk = () => false, isIntended = () => false, templateAdvice }: WarningPolicy,
+  { isRisk = () => false, isIntended = () => false, templateAdvice, secretsAdvice }: WarningPolicy,
 ): readonly string[] {
   const shown = warnings.filter((warning) => !isAboutRepeat(warning) && !isIntended(warning));
-  const hints = shown.filter((warning) => !isRisk(warning));
+  const needsConfirmation = (warning: Warning): boolean => isRisk(warning) || isLaterRisk(warning);
+  const hints = shown.filter((warning) => !needsConfirmation(warning));
   out.message(hints.map(formatWarning));
   const isTextWithPlaceholder = hints.filter(hasCode('placeholder-unresolved')).some(({ pointer }) => pointer === '');
   if (templateAdvice && isTextWithPlaceholder) out.message(`To store a whole text as a template, ${templateAdvice}`);
-  return shown.filter(isRisk).map(formatWarning);
+  if (secretsAdvice && hints.some(hasCode('plain-password')))
+    out.message(`To store such fields as secrets, ${secretsAdvice}`);
+  return shown.filter(needsConfirmation).map(formatWarning);
 }
 
 export async function confirmWarnings(

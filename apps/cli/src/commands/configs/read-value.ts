@@ -25,6 +25,8 @@ interface ReadOptions {
   readonly template?: true | undefined;
   /** Turns off the fallback to release 0.3.0's parsing of invalid files, because that release lacks this flag. */
   readonly inferSchema?: true | undefined;
+  /** Set if the file has passwords. That also turns off the fallback. */
+  readonly secrets?: string | undefined;
   /** Whether the value replaces a multiline string. Called only for a file whose name implies no format. */
   readonly replacesText?: () => Promise<boolean>;
 }
@@ -57,14 +59,15 @@ function readArgument(text: string | undefined, format: FormatName | undefined):
   return parseFile('the value', Buffer.from(text), format);
 }
 
-async function readFile(file: string, { format, inferSchema, replacesText }: ReadOptions): Promise<InputValue> {
+async function readFile(file: string, options: ReadOptions): Promise<InputValue> {
+  const { format, replacesText } = options;
   const name = file === '-' ? 'standard input' : file;
   const bytes = await (file === '-' ? buffer(process.stdin) : readFileBytes(file)).catch((error: unknown) =>
     abortCommand('failed', `Cannot read ${name}: ${systemErrorReason(error as Error)}.`),
   );
   const hasUnknownFormat = file !== '-' && (format ?? formatOfFileName(file)) === undefined;
   const isText = hasUnknownFormat && !holdsEncodedText(name, bytes) && (await replacesText?.());
-  return parseFile(name, bytes, isText ? 'text' : format, inferSchema);
+  return parseFile(name, bytes, isText ? 'text' : format, options);
 }
 
 /** Whether the file holds a multiline text in JSON or YAML syntax, as the output of `cg get` does. */
@@ -77,7 +80,14 @@ function holdsEncodedText(name: string, bytes: Buffer): boolean {
   }
 }
 
-function parseFile(name: string, bytes: Buffer, requestedFormat: FormatName | undefined, isStrict = false): InputValue {
+function parseFile(
+  name: string,
+  bytes: Buffer,
+  requestedFormat: FormatName | undefined,
+  { inferSchema, secrets }: ReadOptions = {},
+): InputValue {
+  const hasPasswords = secrets !== undefined;
+  const isStrict = inferSchema === true || hasPasswords;
   const atLine = (line: number | undefined): string => (line ? `${name}, line ${line}` : name);
   try {
     const { value, isUntyped, legacy, format, warnings } = readConfigFile(name, bytes, requestedFormat, { isStrict });
@@ -88,11 +98,18 @@ function parseFile(name: string, bytes: Buffer, requestedFormat: FormatName | un
       atLine(fileFormats[format].lineOf(decodeConfigFile(format, bytes).text, tokens));
     const describeLostSyntax = (): readonly string[] => {
       const losses = findLostSyntax(format, decodeConfigFile(format, bytes).text).join(', and ');
-      return losses === '' ? [] : [`Warning: ${name} is read as ${format}, so ${losses}. ${textAdvice}`];
+      if (losses === '') return [];
+      return [`Warning: ${name} is read as ${format}, so ${losses}.${hasPasswords ? '' : ` ${textAdvice}`}`];
     };
     return { value, isUntyped, legacy, locate, describeLostSyntax };
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
+    // The errors of .env files quote only names, but those of other parsers may quote a value.
+    if (hasPasswords && (requestedFormat ?? formatOfFileName(name)) !== 'env')
+      abortCommand(
+        'differs',
+        `${atLine(error.line)}: Invalid syntax. With --secrets, cg hides the details, which may quote a password.`,
+      );
     const [first, ...rest] = toLines(error.lines);
     return abortCommand('differs', [`${atLine(error.line)}: ${first}`, ...rest]);
   }

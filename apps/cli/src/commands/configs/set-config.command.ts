@@ -36,6 +36,8 @@ import {
 import { requireSecret } from '../shared/missing-secrets';
 import { confirmRisks, refuseIfStrict, yesOption, formatWarning } from '../shared/risky-changes';
 import { hasUnresolvedReferences, requireReferencesKept, warnAboutExposedValues } from '../secrets/reference-changes';
+import { findSecretFields } from '../secrets/secret-fields';
+import { withSecretFields } from '../secrets/store-secret-fields';
 import { findInferredSchema, inferredSchemaOf, withInferredSchema } from './inferred-schema';
 import { chooseReading } from './choose-reading';
 import type { ConfigPath } from '../../api/config-path';
@@ -59,6 +61,7 @@ interface Options extends ChangeOptions {
   readonly schema?: string;
   readonly inferSchema?: true;
   readonly secret?: string;
+  readonly secrets?: string;
   readonly plain?: true;
   readonly parents?: true;
 }
@@ -72,6 +75,8 @@ export const setCommand = (): Command =>
       'cg set checkout -f checkout.yaml --schema service',
       '# Create a config and a schema for it',
       'cg set billing -f application.properties --infer-schema',
+      '# Store the passwords of a .env file as secrets',
+      "cg set shop -f .env --infer-schema --secrets '*_PASSWORD,JWT_SECRET'",
       '# Store any file byte for byte',
       'cg set nginx.conf -f sites-enabled/default --format text',
       '# Put a secret inside a string',
@@ -98,6 +103,12 @@ export const setCommand = (): Command =>
         '--secret <name>',
         'Set the value to a reference to this secret, which is only resolved for services',
       ).conflicts(['format', 'template']),
+    )
+    .addOption(
+      new Option(
+        '--secrets <patterns>',
+        "Store the file's fields with these comma-separated names as secrets. * matches any text",
+      ).conflicts(['secret', 'template']),
     )
     .addOption(
       new Option(
@@ -132,20 +143,41 @@ async function setValue(context: Context, target: string, text: string | undefin
   const input = isOnlyText ? { ...requested, value: templateSource } : requested;
   const options = isOnlyText ? { ...flags, template: undefined } : flags;
   const schemaId = options.schema === undefined ? undefined : await findSchema(api, options.schema);
-  if (!current) await createConfig(context, { project, configPath, input, schemaId }, options);
-  else {
+  if (!current) await requireCreatable(context, { project, configPath, input, schemaId }, options);
+  const write = async (written: InputValue): Promise<void> => {
+    if (!current) return createConfig(context, { project, configPath, input: written, schemaId }, options);
     if (options.inferSchema) out.message(`${current.key} already exists, so it keeps its schema.`);
-    const value = await chooseReading(context, schemaId ?? current.schemaId, input, toDestination(current, configPath));
-    const assignment = { project, current, target, configPath, value, schemaId, locate: locatorOf(input, configPath) };
+    const value = await chooseReading(
+      context,
+      schemaId ?? current.schemaId,
+      written,
+      toDestination(current, configPath),
+    );
+    const assignment = {
+      project,
+      current,
+      target,
+      configPath,
+      value,
+      schemaId,
+      locate: locatorOf(written, configPath),
+    };
     await updateConfig(context, await withTemporaryEntry(context, assignment, options), options);
-  }
+  };
+  if (options.secrets === undefined) return write(input);
+  const fields = findSecretFields(input.value, options.secrets, valueAt(current?.content, configPath.tokens));
+  // The reading of release 0.3.0 would still have the plain values.
+  await withSecretFields(context, { project, configPath, value: input.value, fields }, options, (value) =>
+    write({ ...input, value, legacy: undefined }),
+  );
 }
 
 const warningPolicyOf = ({ file, plain }: Options): WarningPolicy => ({
   // An empty value in an argument is intended.
   isRisk: file === undefined ? losesSecret : losesContent,
-  isIntended: plain && hasCode('secret-replaced', 'reference-unresolved', 'placeholder-unresolved'),
+  isIntended: plain && hasCode('secret-replaced', 'reference-unresolved', 'placeholder-unresolved', 'plain-password'),
   templateAdvice: 'add --template.',
+  secretsAdvice: file && 'name them with --secrets PATTERN,...',
 });
 
 interface Creation {
@@ -155,11 +187,9 @@ interface Creation {
   readonly schemaId: string | undefined;
 }
 
-async function createConfig(context: Context, creation: Creation, options: Options): Promise<void> {
-  const { api, out } = context;
-  const { project, configPath, input } = creation;
+async function requireCreatable({ api }: Context, creation: Creation, options: Options): Promise<void> {
+  const { project, configPath } = creation;
   const { key } = configPath;
-  const { note, emergency, confirm } = options;
   const isWholeConfig = configPath.tokens.length === 0;
   if (!isWholeConfig || !(creation.schemaId || options.inferSchema)) {
     const deletionHint = await describeDeletion(api, project, key);
@@ -171,6 +201,13 @@ async function createConfig(context: Context, creation: Creation, options: Optio
         `--infer-schema to create one from the content. ${await describeAvailableSchemas(api)}`,
     );
   }
+}
+
+async function createConfig(context: Context, creation: Creation, options: Options): Promise<void> {
+  const { api, out } = context;
+  const { project, configPath, input } = creation;
+  const { key } = configPath;
+  const { note, emergency, confirm } = options;
   const config = { projectId: project.id, key };
   const warningPolicy = warningPolicyOf(options);
   const submit = (schemaId: string, content: JsonValue): Promise<StoredConfig | undefined> => {
@@ -301,7 +338,10 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   const schemaLines = changesSchema ? [`schema changed to ${options.schema}`] : [];
   const lines = [
     ...schemaLines,
-    ...describeChanges(appliedChanges, { isPlainData: holdsPlainData(updatedConfig) }),
+    // A removed or moved field may have held one of the passwords, so --secrets shows no values.
+    ...(options.secrets === undefined
+      ? describeChanges(appliedChanges, { isPlainData: holdsPlainData(updatedConfig) })
+      : appliedChanges.map(({ pointer, kind }) => `${pointer} ${kind}`)),
   ].map((line) => `  ${line}`);
   out.object(updatedConfig, [`Updated ${key} to version ${updatedConfig.version}.`, ...lines]);
   requireActiveTemplate(updatedConfig, options);
@@ -368,7 +408,9 @@ function readInput(
   options: Options,
   replacesText: () => Promise<boolean>,
 ): Promise<InputValue> {
-  const { file, secret } = options;
+  const { file, secret, secrets } = options;
+  if (secrets !== undefined && file === undefined)
+    abortCommand('failed', '--secrets needs --file, because an argument would be saved in your shell history.');
   if (secret === undefined) return readValue(text, file, { ...options, replacesText });
   if (text !== undefined || file !== undefined) abortCommand('failed', 'Specify either a value or --secret, not both.');
   return Promise.resolve({ value: { $secret: secret }, isUntyped: false });

@@ -1,4 +1,4 @@
-import { diffJson, diffLines, jsonText, templateText, textOf } from '@config-guardian/values';
+import { diffJson, diffLines, jsonText, referencedSecretName, templateText, textOf } from '@config-guardian/values';
 import type { Change, JsonValue, LineHunk, MaybeJson } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { formatShortValue, formatShortValuePair } from './output';
@@ -11,7 +11,16 @@ export const describeChanges = (
   changes: readonly Change[],
   { isComplete = false, isPlainData = false } = {},
 ): readonly string[] =>
-  changes.flatMap((change) => describeTextChange(change, isPlainData) ?? describeInOneLine(change, isComplete));
+  changes.flatMap(
+    (change) =>
+      describeMoveToSecret(change) ?? describeTextChange(change, isPlainData) ?? describeInOneLine(change, isComplete),
+  );
+
+/** The old value is usually the password that the secret now holds, and the output may go to a CI log. */
+function describeMoveToSecret({ pointer, before, after }: Change): string | undefined {
+  if (typeof before !== 'string' || before === '' || referencedSecretName(after) === undefined) return undefined;
+  return `${pointer} (plain text) → ${jsonText(after ?? null)}`.trim();
+}
 
 /** Returns undefined unless the change is one of multiline text. */
 function describeTextChange(

@@ -64,6 +64,12 @@ export async function createProposedSchemas(
   });
   if (proposals.length === 0) return [];
   const missing = proposals.filter(({ existingId }) => existingId === undefined);
+  const [firstMissing] = missing;
+  if (isDryRun && firstMissing && !(await mayCreateSchemas(api, ownerProject)))
+    abortCommand(
+      'failed',
+      `The apply would fail, because ${describeMissingRole(firstMissing, ownerProject.name, schemas)}`,
+    );
   if (isDryRun && missing.length > 0 && !infersSchemas)
     abortCommand('failed', [
       `A dry run cannot validate these configs yet, because cg apply has to create ${formatCount(missing.length, 'schema')} first.`,
@@ -83,8 +89,7 @@ export async function createProposedSchemas(
     const created = await api.change<Schema>('POST', '/v1/schemas', body).catch((error: unknown) => {
       if (error instanceof ApiError)
         out.message(
-          `No config was changed, because the schema ${name} cannot be created from ${path}. That needs the role ` +
-            `admin in ${ownerProject.name}. To use another schema, add "${key}: NAME" to ${schemas.path}.`,
+          `No config was changed, because ${describeMissingRole({ name, key, path }, ownerProject.name, schemas)}`,
         );
       throw error;
     });
@@ -97,6 +102,26 @@ export async function createProposedSchemas(
   if (missing.length > 0)
     out.message(`Created ${formatCount(missing.length, 'schema')}, named ${ownerProject.name}.KEY.`);
   return [];
+}
+
+const describeMissingRole = (
+  { name, key, path }: Readonly<Record<'name' | 'key' | 'path', string>>,
+  ownerName: string,
+  schemas: SchemasFile,
+): string =>
+  `the schema ${name} cannot be created from ${path}. That needs the role admin in ${ownerName}. To use another ` +
+  `schema, add "${key}: NAME" to ${schemas.path}.`;
+
+/** The API has no dry run for creating a schema. */
+async function mayCreateSchemas(api: Context['api'], owner: Pick<Project, 'id'>): Promise<boolean> {
+  if ((await api.get<ApiSchemas['MeDto']>('/v1/auth/me')).isAdmin) return true;
+  try {
+    return (await api.get<Project>(`/v1/projects/${owner.id}`)).myRole === 'admin';
+  } catch (error) {
+    // A user with a role only in an environment cannot see its base project.
+    if (error instanceof ApiError && (error.code === 'project-not-found' || error.code === 'forbidden')) return false;
+    throw error;
+  }
 }
 
 /** Cleans up after a failed apply. The next attempt would otherwise reuse these schemas, even if their files changed. */

@@ -1,0 +1,29 @@
+import { pointerOf } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
+import { findSecretFields } from './secret-fields';
+
+const pointersOf = (input: JsonValue, patterns: string): readonly string[] =>
+  findSecretFields(input, patterns, undefined).map(({ path }) => pointerOf(path));
+
+it('selects the strings in and below the matching fields, in any case', () => {
+  const input = { DB_PASSWORD: 'a', dbs: [{ password: 'b', user: 'c' }], 'tls.keys': ['d'], tlsXkeys: 'e' };
+  expect(pointersOf(input, '*password, tls.keys')).toEqual(['/DB_PASSWORD', '/dbs/0/password', '/tls.keys/0']);
+});
+
+it('skips empty values, switches and references', () => {
+  expect(pointersOf({ a: '', b: null, c: true, d: { $secret: 'db' } }, '*')).toEqual([]);
+});
+
+it.each<[string, JsonValue, string, RegExp]>([
+  ['a pattern without a match', { password: 'a' }, 'password,pasword', /no field matches "pasword"/],
+  ['a number', { pin: 1234 }, 'pin', /^[^1]*\/pin is a number[^1]*$/],
+  ['a text', 'password=a', 'password', /needs a file with fields/],
+])('rejects %s', (_name, input, patterns, message) => {
+  expect(() => pointersOf(input, patterns)).toThrow(message);
+});
+
+it('keeps the reference of a field, but not that of a list entry, which may have moved', () => {
+  const [plain, stored] = [{ password: 'a' }, { password: { $secret: 'db' } }];
+  expect(findSecretFields(plain, 'password', stored)).toMatchObject([{ currentReference: stored.password }]);
+  expect(() => findSecretFields([plain], 'password', [stored])).toThrow(/already has secrets/);
+});

@@ -1,0 +1,102 @@
+// Decides which values of a file `cg set --secrets` stores as secrets. No message in this file may quote a value.
+import {
+  isJsonArray,
+  isJsonObject,
+  isSecretOrTemplate,
+  pointerOf,
+  findSecretReferences,
+  valueAt,
+} from '@config-guardian/values';
+import type { JsonValue, MaybeJson } from '@config-guardian/values';
+import { abortCommand } from '../../terminal/command-error';
+
+/** Numbers are list indexes. */
+type FieldPath = readonly (string | number)[];
+
+export interface SecretField {
+  readonly path: FieldPath;
+  readonly text: string;
+  /** The reference or template that the config already has in this field. */
+  readonly currentReference?: JsonValue;
+}
+
+/** In a pattern, `*` stands for any text, and case is ignored. */
+function toRegExp(pattern: string): RegExp {
+  const parts = pattern.split('*').map((part) => part.replace(/[\\^$.+?()[\]{}|]/g, '\\$&'));
+  return new RegExp(`^${parts.join('.*')}$`, 'is');
+}
+
+/**
+ * Returns the strings in the fields whose names match one of the comma-separated `patterns`, at any depth. `current` is
+ * the value that `input` replaces.
+ */
+export function findSecretFields(input: JsonValue, patterns: string, current: MaybeJson): readonly SecretField[] {
+  if (!isJsonObject(input) && !isJsonArray(input))
+    abortCommand('failed', '--secrets needs a file with fields. Name its format, such as with --format env.');
+  const matchers = patterns.split(',').map((each) => ({ pattern: each.trim(), regExp: toRegExp(each.trim()) }));
+  const unusedPatterns = new Set(matchers.map(({ pattern }) => pattern));
+  const fields: SecretField[] = [];
+  const visit = (value: JsonValue, path: FieldPath, isSelected: boolean): void => {
+    if (isSecretOrTemplate(value)) return;
+    if (isJsonArray(value)) for (const [index, entry] of value.entries()) visit(entry, [...path, index], isSelected);
+    else if (isJsonObject(value))
+      for (const [name, field] of Object.entries(value)) {
+        const matches = matchers.filter(({ regExp }) => regExp.test(name));
+        for (const { pattern } of matches) unusedPatterns.delete(pattern);
+        visit(field, [...path, name], isSelected || matches.length > 0);
+      }
+    else if (isSelected && holdsSecret(value)) fields.push(toField(value, path, current));
+  };
+  visit(input, [], false);
+  // A misspelled pattern would otherwise store its password as plain text.
+  if (unusedPatterns.size > 0)
+    abortCommand(
+      'failed',
+      `Nothing was changed: no field matches ${[...unusedPatterns].map((each) => `"${each}"`).join(' or ')} in --secrets.`,
+    );
+  return fields;
+}
+
+/** A secret cannot be empty, and a switch has nothing to hide. */
+const holdsSecret = (scalar: JsonValue): boolean => scalar !== '' && scalar !== null && typeof scalar !== 'boolean';
+
+function toField(value: JsonValue, path: FieldPath, current: MaybeJson): SecretField {
+  if (typeof value !== 'string')
+    return abortCommand(
+      'failed',
+      `Nothing was changed: ${pointerOf(path)} is a number, but services get a secret as a string. Put it in quotes.`,
+    );
+  const tokens = path.map(String);
+  const listDepth = path.findIndex((token) => typeof token === 'number');
+  if (listDepth < 0) {
+    const currentValue = valueAt(current, tokens) ?? null;
+    return {
+      path,
+      text: value,
+      ...(hasReferences(currentValue) && isSecretOrTemplate(currentValue) && { currentReference: currentValue }),
+    };
+  }
+  // Entries may have moved, so the secret at the same index may belong to another one.
+  if (hasReferences(valueAt(current, tokens.slice(0, listDepth)) ?? null))
+    abortCommand(
+      'failed',
+      `Nothing was changed: the list that contains ${pointerOf(path)} already has secrets. In the file, write ` +
+        '{"$secret": "NAME"} in place of each of them.',
+    );
+  return { path, text: value };
+}
+
+const hasReferences = (value: JsonValue): boolean => !findSecretReferences(value).next().done;
+
+/** Returns `value` with the replacements, which are listed by their JSON Pointers. */
+export function withReplacements(
+  value: JsonValue,
+  replacements: ReadonlyMap<string, JsonValue>,
+  path: FieldPath = [],
+): JsonValue {
+  if (isJsonArray(value)) return value.map((entry, index) => withReplacements(entry, replacements, [...path, index]));
+  if (!isJsonObject(value)) return replacements.get(pointerOf(path)) ?? value;
+  return Object.fromEntries(
+    Object.entries(value).map(([name, field]) => [name, withReplacements(field, replacements, [...path, name])]),
+  );
+}

@@ -1,0 +1,109 @@
+// Creates the secrets of `cg set --secrets`. It never rotates a secret, so services see nothing until the config is
+// written, and deleting the new secrets undoes a failed command completely.
+import { findSecretReferences, formatConfigPath, formatCount, pointerOf } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
+import { ApiError } from '../../api/api-error';
+import type { ConfigPath } from '../../api/config-path';
+import type { Project } from '../../api/find-project';
+import type { Context } from '../shared/command';
+import { confirmRisks } from '../shared/risky-changes';
+import type { RiskOptions } from '../shared/risky-changes';
+import { listSecrets, secretsPath } from '../shared/secrets';
+import type { Secret } from '../shared/secrets';
+import { describePendingUses } from './describe-secret';
+import { withReplacements } from './secret-fields';
+import type { SecretField } from './secret-fields';
+
+/** Leaves room for a number in the 255 characters of a secret's name. */
+const maxStemLength = 240;
+const maxNameAttempts = 20;
+
+export interface SecretFieldsWrite {
+  readonly project: Project;
+  readonly configPath: ConfigPath;
+  readonly value: JsonValue;
+  readonly fields: readonly SecretField[];
+}
+
+/** Stores the fields as secrets, and calls `writeConfig` with a value that references them. */
+export async function withSecretFields(
+  context: Context,
+  { project, configPath, value, fields }: SecretFieldsWrite,
+  options: RiskOptions,
+  writeConfig: (value: JsonValue) => Promise<void>,
+): Promise<void> {
+  await confirmRisks(
+    fields.flatMap((field) => describeKeptSecret(context, configPath, field)),
+    options,
+  );
+  const takenNames = new Set((await listSecrets(context.api, project)).map(({ name }) => name));
+  const created: Secret[] = [];
+  const references = new Map<string, JsonValue>();
+  try {
+    for (const { path, text, currentReference } of fields) {
+      if (currentReference !== undefined) {
+        references.set(pointerOf(path), currentReference);
+        continue;
+      }
+      const stem = [configPath.key, ...configPath.tokens, ...path].join('.').replace(/[^\w.-]+/g, '-');
+      const secret = await createSecret(context, project, { stem: stem.slice(0, maxStemLength), text }, takenNames);
+      created.push(secret);
+      references.set(pointerOf(path), { $secret: secret.name });
+      context.out.message(`Created secret ${secret.name}.`);
+    }
+    await writeConfig(withReplacements(value, references));
+  } catch (error) {
+    await deleteUnusedSecrets(context, project, created);
+    throw error;
+  }
+}
+
+/** Nobody can read a secret back, so it is unknown whether the file has a new value. */
+function describeKeptSecret({ targetFlags }: Context, { key, tokens }: ConfigPath, field: SecretField): string[] {
+  const [site] = findSecretReferences(field.currentReference ?? null);
+  if (!site) return [];
+  return [
+    `Warning: ${formatConfigPath(key, pointerOf([...tokens, ...field.path]))} keeps its secret, so the value in the ` +
+      `file is not stored. To rotate it, run: cg secret set ${site.name}${targetFlags}`,
+  ];
+}
+
+/** Uses the first free name of `stem`, `stem-2` and so on, and adds it to `takenNames`. */
+async function createSecret(
+  { api }: Context,
+  project: Project,
+  { stem, text }: Readonly<Record<'stem' | 'text', string>>,
+  takenNames: Set<string>,
+): Promise<Secret> {
+  for (let attempt = 1; ; attempt++) {
+    let name = stem;
+    for (let number = 2; takenNames.has(name); number++) name = `${stem}-${number}`;
+    takenNames.add(name);
+    try {
+      return await api.change<Secret>('PUT', `${secretsPath(project)}/${name}`, { value: text, expectedVersion: 0 });
+    } catch (error) {
+      // If secrets are protected, the name of a deleted one needs approval. The list does not show such names.
+      const isTaken = error instanceof ApiError && error.code === 'approval-required';
+      if (!isTaken || attempt === maxNameAttempts) throw error;
+    }
+  }
+}
+
+/** The config or its change request may exist although the command failed, for example after a halted rollout. */
+async function deleteUnusedSecrets(context: Context, project: Project, created: readonly Secret[]): Promise<void> {
+  const { api, out, targetFlags } = context;
+  let deletedCount = 0;
+  for (const [index, { name, version }] of created.entries()) {
+    try {
+      if ((await describePendingUses(context, project, name)).length > 0) continue;
+      await api.change('DELETE', `${secretsPath(project)}/${name}`, undefined, { expectedVersion: version });
+      deletedCount++;
+    } catch (error) {
+      if (error instanceof ApiError && error.code === 'secret-in-use') continue;
+      const names = created.slice(index).map((secret) => secret.name);
+      out.message(`Could not delete ${names.join(', ')}. For each, run: cg secret delete NAME${targetFlags}`);
+      break;
+    }
+  }
+  if (deletedCount > 0) out.message(`Deleted ${formatCount(deletedCount, 'new secret')} again.`);
+}
