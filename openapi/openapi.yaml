@@ -9670,7 +9670,7 @@ components:
         code:
           type: string
           example: secret-replaced
-          description: One of `config-emptied`, `secret-replaced`, `reference-unresolved`, `halted-change-repeated`, `rotation-halted`, `rollout-interrupted`, `expiry-changed`, `temporary-value-restored`, `secret-rotated-since`, `rollback-reversed`, `undo-incomplete`, `promotion-incomplete`, `promotion-outdated`, `replaced-text-returns`, `not-checked`, `expiry-ended`, `field-misspelled`, `placeholder-unresolved`, `cipher-unresolved`, `spring-property-duplicated`. Later releases may add codes.
+          description: One of `config-emptied`, `secret-replaced`, `reference-unresolved`, `halted-change-repeated`, `rotation-halted`, `rollout-interrupted`, `expiry-changed`, `temporary-value-restored`, `secret-rotated-since`, `rollback-reversed`, `undo-incomplete`, `promotion-incomplete`, `promotion-outdated`, `replaced-text-returns`, `not-checked`, `expiry-ended`, `field-misspelled`, `placeholder-unresolved`, `cipher-unresolved`, `plain-password`, `spring-property-duplicated`. Later releases may add codes.
         level:
           type: string
           enum:
@@ -12041,7 +12041,7 @@ components:
           type: array
           example:
             - config.changed
-          description: The event types to subscribe to. Defaults to config.changed, project.api-key-regenerated, webhook.disabled.
+          description: The event types to subscribe to. Defaults to config.changed, project.api-key-regenerated, webhook.disabled. For `slack` and `teams`, it defaults to config.changed, config.emergency, request.opened, request.approved, request.rejected, request.published, request.failed, request.ended, rollout.started, rollout.halted, rollout.finished, secret.rotated, health.worsened, health.recovered, project.api-key-regenerated, webhook.disabled.
           items:
             $ref: "#/components/schemas/WebhookEventType"
           x-nullable: true

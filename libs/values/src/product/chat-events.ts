@@ -1,4 +1,4 @@
-/** The events that the console and `cg` preselect for a chat webhook. */
+/** The default events of a webhook with a chat format. The console and `cg` preselect them too. */
 export const chatEventTypes = [
   'config.changed',
   'config.emergency',
@@ -14,6 +14,8 @@ export const chatEventTypes = [
   'secret.rotated',
   'health.worsened',
   'health.recovered',
+  'project.api-key-regenerated',
+  'webhook.disabled',
 ] as const;
 
 /** A webhook with such a format posts messages for people, and its URL is a credential. */

@@ -1,3 +1,4 @@
+import { chatEventTypes } from '@config-guardian/values';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from '../../../../libs/client/src';
@@ -231,7 +232,7 @@ it('user password revokes the old password and its sessions', async () => {
   expect(unknownUser).toMatchObject({ code: 2, err: like(/User nobody@example\.com was not found/) });
 });
 
-it('webhook create --chat includes environments, change requests and rollouts, unlike --format slack', async () => {
+it('webhook create --chat includes environments, and --format slack gets the same events from the server', async () => {
   const { id, name } = await world.aProject();
   await world.asAdmin('post', `/v1/projects/${id}/environments`).send({ name: 'live' }).expect(201);
   const create = async (...flags: string[]) =>
@@ -247,7 +248,7 @@ it('webhook create --chat includes environments, change requests and rollouts, u
   });
   expect(await create('--format', 'slack', '-p', name)).toMatchObject({
     includeEnvironments: false,
-    events: ['config.changed', 'project.api-key-regenerated', 'webhook.disabled'],
+    events: chatEventTypes,
   });
 });
 

@@ -37,10 +37,22 @@ export const eventName = (type: string): string => allEventLabels[type] ?? type;
 
 const orList = new Intl.ListFormat('en', { type: 'disjunction' });
 
+/** A chat webhook that the console created before 0.8.0 lacks these two default events. */
+const rareChatEvents = new Set(['project.api-key-regenerated', 'webhook.disabled']);
+
+function hasChatDefaults(types: readonly string[]): boolean {
+  const withoutRare = (all: readonly string[]): string =>
+    all
+      .filter((type) => !rareChatEvents.has(type))
+      .toSorted()
+      .join();
+  return withoutRare(types) === withoutRare(chatEventTypes);
+}
+
 /** For example, `when a config changes or the API key is rotated`. */
 export const describeTriggers = (types: readonly string[]): string =>
   types.length === Object.keys(eventLabels).length
     ? 'on every event'
-    : types.length === chatEventTypes.length && chatEventTypes.every((type) => types.includes(type))
+    : hasChatDefaults(types)
       ? 'on changes, emergencies, change requests, rollouts and health'
       : `when ${orList.format(types.map((type) => eventName(type).replace(/^[APT]/, (letter) => letter.toLowerCase())))}`;

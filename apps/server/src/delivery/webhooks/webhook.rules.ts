@@ -6,7 +6,7 @@ import type { WebhookDeliveryEntity } from './webhook-delivery.entity';
 import type { DisabledReason, WebhookEntity, WebhookFormat } from './webhook.entity';
 import { webhookDeliveries, webhookSenders, webhooks } from './webhooks.table';
 
-/** The default subscriptions. Receivers that predate change requests know only these events. */
+/** The default subscriptions of the standard format. Receivers that predate change requests know only these events. */
 export const defaultEventTypes = ['config.changed', 'project.api-key-regenerated', 'webhook.disabled'] as const;
 /** Sent only by nodes that support cluster version 4. */
 export const version4EventTypes = [

@@ -10,6 +10,7 @@ import {
   IsOptional,
   ValidateIf,
 } from 'class-validator';
+import { chatEventTypes } from '@config-guardian/values';
 import { RestorableDto, DeletedFlag } from '../../common/http/deleted-items';
 import { PageQuery } from '../../common/http/pagination/page';
 import { IsStringUpTo } from '../../common/http/validation/bounds';
@@ -76,7 +77,9 @@ export class CreateWebhookDto {
 
   @ApiPropertyOptional({
     ...eventsProperty,
-    description: `The event types to subscribe to. Defaults to ${defaultEventTypes.join(', ')}.`,
+    description:
+      `The event types to subscribe to. Defaults to ${defaultEventTypes.join(', ')}. ` +
+      `For \`slack\` and \`teams\`, it defaults to ${chatEventTypes.join(', ')}.`,
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsEventList()

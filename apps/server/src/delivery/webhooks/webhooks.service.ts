@@ -1,4 +1,4 @@
-import { isChatFormat } from '@config-guardian/values';
+import { chatEventTypes, isChatFormat } from '@config-guardian/values';
 import { Inject, Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
 import type { DeletionPreviewDto } from '../../common/http/deletion-preview';
@@ -74,7 +74,8 @@ export class WebhooksService {
 
   async create(projectId: string, dto: CreateWebhookDto, context: RequestContext): Promise<CreatedWebhookDto> {
     this.consensus.requireSupported(createWebhook);
-    const { events = defaultEventTypes, description = null, format, includeEnvironments } = dto;
+    const { description = null, format, includeEnvironments } = dto;
+    const events = dto.events ?? (isChatFormat(format) ? chatEventTypes : defaultEventTypes);
     const url = await this.#validateUrl(dto.url, context);
     this.#requireSupportedEvents(events);
     const [webhookId, secret] = [randomUUID(), generateSecret()];
