@@ -1,3 +1,4 @@
+import { indentJson } from '@config-guardian/values';
 import { placeholders } from '../../../apps/server/src/node/app/openapi-example-bodies';
 import { CommandLine } from '../../support/cli/command-line';
 import { eventually } from '../../support/common/eventually';
@@ -87,6 +88,22 @@ describeUnless(requiredInCi(withoutChromium), 'Swagger UI', () => {
     expect(preview).toMatchObject({ status: '200' });
     expect(await docs.execute('importConfigs', { parameters: { projectId } })).toMatchObject({ status: '200' });
     expect(docs.browserErrors).toEqual([]);
+  });
+
+  it('shows the exact text of numbers, so that a content can be copied into an update', async () => {
+    const project = await world.aProject();
+    const schema = await world.aSchema({});
+    const content = String.raw`{"channel":1253261109769874438,"ratio":1.10,"2":[],"1":{"text":"a, \"b\": [{ }]"}}`;
+    const path = `/v1/projects/${project.id}/configs`;
+    const body = `{"key":"bot","schemaId":"${schema.id}","content":${content}}`;
+    await world.asAdmin('post', path).type('json').send(body).expect(201);
+    const read = () => world.http('get', `/v1/read/${project.apiKey}/bot`).expect(200);
+    const { text: stored } = await read();
+
+    await docs.load();
+    const { text } = await docs.execute('readConfig', { parameters: { apiKey: project.apiKey, key: 'bot' } });
+    expect(text).toContain('\n    "channel": 1253261109769874438,\n    "ratio": 1.10\n');
+    expect(text).toBe(indentJson(stored));
   });
 
   it('shows a curl command and the event schemas for a watch, and no Execute button', async () => {

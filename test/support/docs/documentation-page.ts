@@ -82,7 +82,7 @@ export class DocumentationPage {
   async execute(
     operationId: string,
     { parameters = {}, example, replace = {} }: OperationInput = {},
-  ): Promise<{ status: string; body: Record<string, unknown> }> {
+  ): Promise<{ status: string; text: string; body: Record<string, unknown> }> {
     const operation = await this.expand(operationId);
     for (const [name, value] of Object.entries(parameters)) {
       await operation.locator(`tr[data-param-name="${name}"] input`).fill(value);
@@ -95,8 +95,8 @@ export class DocumentationPage {
     await operation.getByRole('button', { name: 'Execute' }).click();
     const response = operation.locator('.live-responses-table');
     const status = await firstLine(response.locator('tbody .response-col_status'));
-    const body = await response.locator('.highlight-code code').first().innerText();
-    return { status, body: JSON.parse(body) as Record<string, unknown> };
+    const text = await response.locator('.highlight-code code').first().innerText();
+    return { status, text, body: JSON.parse(text) as Record<string, unknown> };
   }
 
   /** Enters the token in the Authorize dialog. */

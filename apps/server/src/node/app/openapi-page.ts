@@ -36,6 +36,33 @@ const allowTryItOutFor = browserFunction(
   `return (state, path, method) => !state.hasIn(['json', 'paths', path, method, 'responses', '200', 'content', 'text/event-stream']);`,
 );
 
+/**
+ * Indents a JSON response without parsing it. Swagger UI would parse it and round large numbers, which a user then
+ * copies into an update.
+ */
+const responseBody = browserFunction(
+  'Original, { React, getComponent }',
+  String.raw`
+  const indent = (text) => {
+    let depth = 0;
+    const newLine = (change) => '\n' + '  '.repeat(Math.max(0, (depth += change)));
+    return text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[{}[\],:]|\s+/g, (token) => {
+      if (token === '{' || token === '[') return token + newLine(1);
+      if (token === '}' || token === ']') return newLine(-1) + token;
+      if (token === ',') return token + newLine(0);
+      return token === ':' ? ': ' : token.trim();
+    });
+  };
+  return (props) => {
+    const { content, contentType = '', headers = {} } = props;
+    const isShownAsJson = typeof content === 'string' && /json/.test(contentType) && !headers['content-disposition'];
+    if (!isShownAsJson) return React.createElement(Original, props);
+    const options = { language: 'json', canCopy: true, downloadable: true, fileName: 'response.json' };
+    const code = React.createElement(getComponent('HighlightCode', true), options, indent(content));
+    return React.createElement('div', null, React.createElement('h5', null, 'Response body'), code);
+  };`,
+);
+
 /** Sorts by position in `order`, with unlisted entries last. `nameExpression` gives the name of `entry`. */
 const sorter = (order: readonly string[], nameExpression: string): unknown =>
   browserFunction(
@@ -99,6 +126,7 @@ export function pageOptions(): Readonly<Record<string, unknown>> {
     plugins: [
       {
         fn: { opsFilter: findOperations },
+        wrapComponents: { responseBody },
         statePlugins: { spec: { wrapActions: { updateSpec }, wrapSelectors: { allowTryItOutFor } } },
       },
     ],
