@@ -83,7 +83,9 @@ async function expectHaltAfterOneCrash(staged: StagedProject, id: string, { frag
   expect({ state, stage, reason, crashes: crashed.length }).toEqual({
     state: 'halted',
     stage: 1,
-    reason: `fragile: 1 of 1 processes crashed or went silent with the change, 0 of 3 without: ${crashed[0]}.`,
+    reason: expect.stringContaining(
+      `fragile: 1 of 1 processes crashed or went silent with the change, 0 of 3 without: ${crashed[0]}.`,
+    ),
     crashes: 1,
   });
 }

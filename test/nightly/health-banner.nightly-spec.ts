@@ -50,7 +50,7 @@ describeConsole('the console while an app is worse', () => {
     await suite.run(70, 'bad');
 
     await user.open(`/projects/${projectId}/requests/${id}/rollout`);
-    const verdict = user.page.getByRole('status', { name: 'The change is published' });
+    const verdict = user.page.getByRole('status', { name: 'Published untested' });
     await verdict.getByText('Failing now:').waitFor();
     expect(await verdict.textContent()).toContain('Failing now: web');
   });

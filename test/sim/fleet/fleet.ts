@@ -6,6 +6,7 @@ import { holds, keyOf, reports } from '../../../apps/server/src/delivery/rollout
 import type { ObservedProcess } from '../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
 import { lossMemoryMs } from '../../../apps/server/src/delivery/rollouts/rule/losses.rules';
 import { splitByEnd } from '../../../apps/server/src/delivery/rollouts/rule/pools.rules';
+import { startupMs } from '../../../apps/server/src/delivery/rollouts/rule/restarts.rules';
 import type { Random } from '../random';
 import type { AppEvent, AppPlan, Damage, Scenario } from './scenario';
 import { Traffic } from './traffic';
@@ -295,7 +296,17 @@ export class Fleet {
     pod.seen.roleSince = this.now;
     if (!holds(role) || pod.tookAt <= this.now) return;
     if (pod.slot.plan.readsAtStartup && pod.seen.startedAt < this.now) pod.isPending = true;
+    else if (pod.slot.plan.readPeriodMs) this.#takeAtNextRead(pod, pod.slot.plan.readPeriodMs);
     else this.#take(pod);
+  }
+
+  /** Until its second read, such a process cannot be told from one that reads only at startup. */
+  #takeAtNextRead(pod: Pod, periodMs: number): void {
+    const ageMs = this.now - pod.seen.startedAt;
+    if (ageMs === 0) return this.#take(pod);
+    const ageAtLastReadMs = ageMs - (ageMs % periodMs);
+    pod.isPending = ageAtLastReadMs < startupMs;
+    this.#whileRunning(pod, ageAtLastReadMs + periodMs - ageMs, () => this.#take(pod));
   }
 
   #take(pod: Pod): void {
@@ -334,14 +345,15 @@ export class Fleet {
     traffic.countUntil(this.now, workload.ratesIn({ from, to: this.now, tookAt, damage }));
   }
 
-  #report({ seen, slot: { plan }, traffic, isPending }: Pod, at: number): void {
+  #report({ seen, slot: { plan }, traffic, tookAt, isPending }: Pod, at: number): void {
     const { role, roleSince } = seen;
     if (!reports(role)) return;
     const { counters, signals } = traffic.report(roleSince, plan);
     seen.report = {
       role,
       status: role === 'holder' ? 'healthy' : 'starting',
-      isUsed: role === 'holder' && plan.reads && !isPending,
+      isUsed: role === 'holder' && plan.reads && tookAt <= this.now,
+      unreadKeys: isPending ? ['config'] : undefined,
       reason: null,
       at,
       healthySince: roleSince,

@@ -47,6 +47,20 @@ const haltsInMedianOf = (change: Change, seconds: number): Goal => ({
   isWrong: (result) => !isCaught(result) || result.exposureMs > seconds * 1_000,
 });
 
+const finishes = (change: Change, maxPercent: number): Goal => ({
+  name: `${change}: not finished`,
+  selects: is(change),
+  maxPercent,
+  isWrong: ({ end }) => end !== 'finished',
+});
+
+const neverStalls = (change: Change): Goal => ({
+  name: `${change}: stuck`,
+  selects: is(change),
+  maxPercent: 0.5,
+  isWrong: ({ end }) => end === 'stuck',
+});
+
 /** A rare kind of app could be blamed every time without exceeding the overall limits. */
 const spares = (kind: string, maxPercent: number, matches: (app: AppPlan) => boolean, selects = is('good')): Goal => ({
   name: `good: blamed ${kind}`,
@@ -153,15 +167,29 @@ export const goals: readonly Goal[] = [
   ...workFaults.flatMap((fault) =>
     fault === 'jobs' ? [halts(fault, 3), haltsInFirstStage(fault, 10)] : [halts(fault, 1), haltsInFirstStage(fault, 5)],
   ),
-  {
-    name: 'pool-good: not finished',
-    selects: is('pool-good'),
-    maxPercent: 2,
-    isWrong: ({ end }) => end !== 'finished',
-  },
+  finishes('pool-good', 2),
   halts('pool-errors', 1),
   haltsInFirstStage('pool-errors', 5),
   halts('pool-crash', 1),
+  {
+    name: 'startup-bad: passed a stage untried',
+    selects: is('startup-bad'),
+    maxPercent: 0,
+    isWrong: ({ passedUntried }) => passedUntried,
+  },
+  halts('startup-bad', 1),
+  haltsInFirstStage('startup-bad', 2),
+  {
+    name: 'startup-bad: picked a second instance',
+    // A holder that is scaled in or reclaimed has to be replaced.
+    selects: ({ change, apps: [app] }) => change === 'startup-bad' && app!.events.length === 0 && !app!.spotLifeMs,
+    maxPercent: 0,
+    isWrong: ({ pickedOlderInstance }) => pickedOlderInstance,
+  },
+  ...(['startup-good', 'startup-pool', 'rare-reads'] as const).flatMap((change) => [
+    finishes(change, 3),
+    neverStalls(change),
+  ]),
   haltsInMedianOf('outage', 30),
   haltsInMedianOf('timeouts', 60),
 ];

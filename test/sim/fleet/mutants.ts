@@ -15,6 +15,8 @@ const withoutSignal = (signal: string, goal: string): FleetMutant =>
   without(`the signal ${signal}`, 'rule/failures.rules', 'rollout.ignore.some', `['${signal}'].some`, goal);
 
 const lateHalt = 'every-holder: not halted in stage 1';
+const lateStartupHalt = 'startup-bad: not halted in stage 1';
+const secondPick = 'startup-bad: picked a second instance';
 const falseHalt = 'good: halted';
 const falseSignal = 'good: halted for responses or stalls';
 const crashLoop = 'good: blamed an earlier crash loop';
@@ -82,6 +84,28 @@ export const fleetMutants: readonly FleetMutant[] = [
     'earlier.healthySince',
     'own.healthySince',
     'pool-good: not finished',
+  ),
+  without(
+    'pending holders',
+    'rule/verdict.rules',
+    'pendingHolders.length > 0',
+    'false',
+    'startup-bad: passed a stage untried',
+  ),
+  without(
+    'judging restarted holders alone',
+    'rule/scorecard.rules',
+    'isWorse ? restartedRating : rating',
+    'rating',
+    lateStartupHalt,
+  ),
+  without('the time to restart', 'rule/holders.rules', 'leaveGraceMs = 120_000', 'leaveGraceMs = 5_000', secondPick),
+  without(
+    'telling cron jobs from new instances',
+    'rule/holders.rules',
+    '!olderInstances.has(instance)',
+    'true',
+    secondPick,
   ),
   withoutSignal('responses', 'responses: not halted'),
   withoutSignal('stalls', 'stalls: not halted'),

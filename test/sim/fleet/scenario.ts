@@ -31,7 +31,8 @@ const mainChanges = [
 ] as const;
 const changes = [...mainChanges, ...mainChanges, ...workFaults] as const;
 const poolChanges = ['pool-good', 'pool-good', 'pool-errors', 'pool-crash'] as const;
-export type Change = (typeof changes | typeof poolChanges)[number];
+const startupChanges = ['startup-bad', 'startup-bad', 'startup-good', 'startup-pool', 'rare-reads'] as const;
+export type Change = (typeof changes | typeof poolChanges | typeof startupChanges)[number];
 
 export type AppEvent = { readonly at: number } & (
   | { readonly kind: 'redeploy'; readonly durationMs: number; readonly startsFirst: boolean }
@@ -68,6 +69,8 @@ export interface AppPlan {
   readonly workerLifeMs?: number | undefined;
   /** Set if a process reads the config only when it starts, and so keeps that value. */
   readonly readsAtStartup?: true;
+  /** Set if a process reads the config when it starts, and then only at this interval. */
+  readonly readPeriodMs?: number;
   /** A job that runs beside each instance, under its name. It reads the config, and the change does not harm it. */
   readonly cronJob?: { readonly periodMs: number; readonly lifeMs: number } | undefined;
   readonly events: AppEvent[];
@@ -97,6 +100,8 @@ export interface Scenario {
   readonly hasAmbiguousEvent: boolean;
   readonly leaderChangeAt: number;
   readonly nodeDownAt: number;
+  /** Set if an operator restarts one of the holders that the rollout names, after this time. */
+  readonly operatorDelayMs?: number | undefined;
 }
 
 const maxInstances = 2_000;
@@ -148,6 +153,43 @@ export function drawPool(seed: number, change: Change): Scenario {
     hasAmbiguousEvent: false,
     leaderChangeAt: random.happens(0.2) ? random.below(rolloutMs) : Infinity,
     nodeDownAt: Infinity,
+  };
+}
+
+/** Draws one app that does not read the config on every request. Its instances keep their names when they restart. */
+export function drawStartupScenario(seed: number): Scenario {
+  const change = startupChanges[seed % startupChanges.length]!;
+  const random = new Random(seed).fork();
+  const base = { ...drawApp('app-0', Math.round(logUniform(random, 1, 30)), random, 'sdk'), keepsNames: true };
+  const app = drawReads({ ...base, reads: true, responsesPerSecond: logUniform(random, 1, 500) }, change, random);
+  addEverydayEvents([app], random);
+  const needsOperator = app.readsAtStartup && app.workerLifeMs === undefined;
+  return {
+    seed,
+    change,
+    apps: [app],
+    damage: drawDamage(change, app, random),
+    noiseFactor: 1,
+    hasAmbiguousEvent: false,
+    leaderChangeAt: random.happens(0.2) ? random.below(rolloutMs) : Infinity,
+    nodeDownAt: Infinity,
+    operatorDelayMs: needsOperator ? logUniform(random, minute, 30 * minute) : undefined,
+  };
+}
+
+function drawReads(app: AppPlan, change: Change, random: Random): AppPlan {
+  if (change === 'rare-reads') {
+    // Only young processes look pending, so these fleets always get some.
+    const at = random.between(-5 * minute, rolloutMs);
+    const event: AppEvent = random.happens(0.5)
+      ? { kind: 'scale-out', at, count: random.between(1, 2 * app.size) }
+      : { kind: 'redeploy', at, durationMs: random.between(minute / 2, 5 * minute), startsFirst: false };
+    return { ...app, readPeriodMs: logUniform(random, minute, 15 * minute), events: [event] };
+  }
+  const hasPool = change === 'startup-pool' || (change === 'startup-bad' && random.happens(0.25));
+  return {
+    ...toStartupReader(app, random),
+    workerLifeMs: hasPool ? logUniform(random, minute, 20 * minute) : undefined,
   };
 }
 
@@ -282,7 +324,7 @@ function drawNeighbors(random: Random): readonly AppPlan[] {
   return neighbors;
 }
 
-function drawDamage(change: Change, { groups }: AppPlan, random: Random): Damage | undefined {
+function drawDamage(change: Change, app: AppPlan, random: Random): Damage | undefined {
   const effect = random.pick(['crash', 'crash', 'exit', 'hang', 'hang-until-killed'] as const)!;
   const delayMs = random.happens(0.5) ? 0 : logUniform(random, 1_000, 5 * minute);
   switch (change) {
@@ -290,14 +332,19 @@ function drawDamage(change: Change, { groups }: AppPlan, random: Random): Damage
     case 'long-noise':
     case 'ambiguous':
     case 'pool-good':
+    case 'startup-good':
+    case 'startup-pool':
+    case 'rare-reads':
       return undefined;
+    case 'startup-bad':
+      return drawDamage(random.pick(['outage', 'refusals', 'agent-errors', 'every-holder'] as const)!, app, random);
     case 'pool-errors':
       return { effect: 'agent-errors', delayMs: 0, hits: () => true };
     case 'pool-crash':
     case 'every-holder':
       return { effect, delayMs, hits: () => true };
     case 'group':
-      return { effect, delayMs, hits: (slot) => slot % groups === 0 };
+      return { effect, delayMs, hits: (slot) => slot % app.groups === 0 };
     case 'fifth':
       return { effect, delayMs, hits: (slot) => slot % 5 === 0 };
     case 'timeouts':

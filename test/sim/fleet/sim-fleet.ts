@@ -5,7 +5,7 @@ import { groupBy } from '../../../apps/server/src/delivery/rollouts/rule/evidenc
 import { goals, score } from './goals';
 import { fleetMutants } from './mutants';
 import type { FleetMutant } from './mutants';
-import { drawPoolScenario, drawScenario } from './scenario';
+import { drawPoolScenario, drawScenario, drawStartupScenario } from './scenario';
 import type { AppEvent, Scenario } from './scenario';
 import { simulate } from './simulation';
 import type { Result } from './simulation';
@@ -94,9 +94,12 @@ function main(): number {
   const seeds = Array.from({ length: count }, (_, n) => first + n);
   const isSelected = (name: string): boolean => values.changes?.split(',').includes(name) ?? true;
   const poolSeeds = seeds.slice(0, values.changes ? count : count / 50);
-  const scenarios = [...seeds.map(drawScenario), ...poolSeeds.map(drawPoolScenario)].filter(({ change }) =>
-    isSelected(change),
-  );
+  const startupSeeds = seeds.slice(0, values.changes ? count : count / 20);
+  const scenarios = [
+    ...seeds.map(drawScenario),
+    ...poolSeeds.map(drawPoolScenario),
+    ...startupSeeds.map(drawStartupScenario),
+  ].filter(({ change }) => isSelected(change));
   const unstaged = seeds
     .slice(0, values.unstaged ? count : count / 2)
     .map(drawUnstaged)

@@ -8,6 +8,7 @@ import type { AppProgress, Progress } from '../../../apps/server/src/delivery/ro
 import { UnreachableNodes } from '../../../apps/server/src/delivery/rollouts/conductor/unreachable-nodes';
 import { describeUntried } from '../../../apps/server/src/delivery/rollouts/rule/untried.rules';
 import { judge } from '../../../apps/server/src/delivery/rollouts/rule/verdict.rules';
+import type { Outcome } from '../../../apps/server/src/delivery/rollouts/rule/verdict.rules';
 import { Random } from '../random';
 import { Fleet } from './fleet';
 import type { Scenario } from './scenario';
@@ -28,6 +29,10 @@ export interface Result {
   /** Whether the rollout ever showed failed responses of the first app as evidence against the change. */
   readonly wasSuspected: boolean;
   readonly hidesLosses: boolean;
+  /** Whether a stage passed before a process that a bad change harms had used it. */
+  readonly passedUntried: boolean;
+  /** Whether stage 1 later picked an instance that had been running since before the rollout. */
+  readonly pickedOlderInstance: boolean;
 }
 
 /** A real leader judges twice a second, which would make a run 30 times as long. */
@@ -42,6 +47,9 @@ export function simulate(scenario: Scenario): Result {
   const size = firstApp().length;
   let grownShare: number | undefined;
   let wasSuspected = false;
+  let passedUntried = false;
+  let pickedOlderInstance = false;
+  const operate = operatorOf(scenario, fleet);
   let rollout = startStage(fleet, rolloutId, 1, []);
   let ledger = openLedger(rollout, 0);
 
@@ -67,6 +75,9 @@ export function simulate(scenario: Scenario): Result {
     const { outcome, apps } = judge(rollout, evidence, ledger.scorecards);
     wasSuspected ||= apps.some(({ app, failingSince }) => app === 'app-0' && failingSince?.responses !== undefined);
     const { stage } = rollout;
+    passedUntried ||= outcome.kind === 'pass' && fleet.damagedAt === Infinity;
+    pickedOlderInstance ||= stage === 1 && hasJustPickedOlderInstance(fleet, apps);
+    operate(outcome, apps);
     if (outcome.kind === 'wait') rollout = { ...rollout, apps };
     else if (outcome.kind === 'pass' && stage < defaultStages.length) {
       const instances = stage === 1 ? firstApp() : [];
@@ -89,9 +100,37 @@ export function simulate(scenario: Scenario): Result {
         grownShare,
         wasSuspected,
         hidesLosses,
+        passedUntried,
+        pickedOlderInstance,
       };
     }
   }
+}
+
+/** Returns a function that restarts one pending holder whenever the rollout has asked for that for long enough. */
+function operatorOf(
+  { operatorDelayMs = Infinity }: Scenario,
+  fleet: Fleet,
+): (outcome: Outcome, apps: readonly AppProgress[]) => void {
+  let restartAt: number | undefined;
+  return (outcome, [app]) => {
+    if (outcome.kind !== 'wait' || outcome.cause !== 'restart') return;
+    restartAt ??= fleet.now + operatorDelayMs;
+    if (fleet.now < restartAt) return;
+    const holder = fleet.pods.find(
+      ({ isRunning, isPending, seen }) => isRunning && isPending && app?.pendingHolders?.includes(seen.instance),
+    );
+    if (holder) fleet.restart(holder);
+    restartAt = undefined;
+  };
+}
+
+function hasJustPickedOlderInstance({ pods, now }: Fleet, [app]: readonly AppProgress[]): boolean {
+  const isOlder = (instance: string): boolean =>
+    pods.some(
+      ({ isRunning, seen }) => isRunning && seen.app === app?.app && seen.instance === instance && seen.startedAt < 0,
+    );
+  return app?.picked.some(({ instance, pickedAt }) => pickedAt === now && isOlder(instance)) ?? false;
 }
 
 function startStage(

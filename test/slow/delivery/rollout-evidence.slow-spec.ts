@@ -88,5 +88,9 @@ it('logs a halt without its reason, and watches only the former holder until the
   await withdraw(id);
   await eventually('the watch ends long before its two minutes are over', () => watched().length === 0, 60_000);
   await waitUntilStored(id);
-  expect((await rollouts.get(id)).recovery).toEqual(recovery);
+  expect((await rollouts.get(id)).recovery).toEqual({
+    ...recovery,
+    final: true,
+    message: expect.stringMatching(/^When the watch ended/),
+  });
 });

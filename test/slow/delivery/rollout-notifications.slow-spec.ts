@@ -93,9 +93,9 @@ describe('webhooks', () => {
     expect(typesAt('/hook?default')).toEqual(['config.changed']);
     const [start, halt, , finish] = receiver.received.flatMap(({ event }) => (event.data.rollout ? event.data : []));
     expect(start).toMatchObject({ actor: world.admin.userId, rollout: { id, reason: null } });
-    const { untried } = await rollouts.get(id);
+    const { untried, untested } = await rollouts.get(id);
     expect(untried).not.toEqual([]);
-    expect(finish).toMatchObject({ rollout: { untried } });
+    expect(finish).toMatchObject({ rollout: { untried, untested } });
     expect(halt).toEqual({
       projectId: shop.id,
       index: expect.any(Number),
@@ -155,7 +155,7 @@ describe('webhooks', () => {
     await rollouts.start(id);
     await rollouts.control(id, 'finish').expect(200);
     await rollouts.setSafeguards({ stages: longStages, sizeGuard: true }).expect(200);
-    await rollouts.setSafeguards({ checks: [] }).expect(200);
+    await rollouts.setSafeguards({ requireWork: true }).expect(200);
     const untried: readonly { message: string }[] = (await rollouts.get(id)).untried;
     const rollout = `the rollout “Edit” in ${shop.name}`;
     const reason = `shop/${holder?.identity.instance} rejected the change: ' *bad* &lt;!channel&gt; @\u200Bhere [fix]\u200B(x)`;
@@ -163,9 +163,9 @@ describe('webhooks', () => {
       `admin started ${rollout}, which changes \`menu\` in 2 stages.`,
       `Config Guardian halted ${rollout} at stage 1 of 2: \`${reason}\``,
       `admin started ${rollout}, which changes \`menu\` in 2 stages.`,
-      `Config Guardian finished ${rollout} and published \`menu\`: \`Finished manually. ${untried.map(({ message }) => message).join(' ')}\``,
+      `Published untested: Config Guardian finished ${rollout} and published \`menu\`: \`Finished manually. No app was seen to complete 20 requests or jobs with the change. ${untried.map(({ message }) => message).join(' ')}\``,
       `admin set the safeguards of ${shop.name}: stages required, 0 checks, size guard on.`,
-      `admin set the safeguards of ${shop.name}: stages optional, 0 checks, size guard off.`,
+      `admin set the safeguards of ${shop.name}: stages optional, 0 checks, size guard off, work required.`,
     ]);
   });
 });

@@ -71,9 +71,11 @@ describeConsole('rollouts in the console', () => {
     }
     await page.getByText('Ignored signals: none').click();
     await page.getByRole('checkbox', { name: 'latency' }).check();
+    await page.getByRole('checkbox', { name: 'Require work' }).check();
     await press('Start rollout');
     const id = await rolloutId();
     await see('1 of 4 picked');
+    await see('Each stage waits for 20 successful requests');
     await see('Ignored signals: latency (slower responses).');
     await see('Failed requests in shop would go unnoticed');
     await see('1 instance cannot take part');
@@ -93,6 +95,7 @@ describeConsole('rollouts in the console', () => {
     await page.getByRole('link', { name: 'Fix the change' }).press('Enter');
     await field(page, 'port').fill('8081');
     await page.getByRole('checkbox', { name: 'refusals' }).check();
+    await page.getByRole('checkbox', { name: 'Require work' }).uncheck();
     await press('Save');
     await see('Its last rollout was halted');
     await page.getByRole('list', { name: 'Timeline' }).getByText('Halted in stage 1').waitFor();
@@ -101,6 +104,7 @@ describeConsole('rollouts in the console', () => {
     for (const instance of rollouts.instances) instance.status = 'healthy';
     await press('Start rollout');
     await see('All stages passed.');
+    await see('Published untested');
     await see('Could not take part: 1 of billing.');
     expect((await published()).port).toBe(8081);
 

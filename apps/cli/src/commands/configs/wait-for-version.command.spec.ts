@@ -64,11 +64,11 @@ describe('describeFailures', () => {
 });
 
 describe('describeArrival', () => {
-  const haltOf = (instance: string, failing: readonly string[] = []) =>
+  const haltOf = (instance: string, failing: readonly string[] = [], final = false) =>
     ({
       requestId: '3f0b3c0e',
       apps: [{ app: 'shop', instances: [{ instance }] }],
-      recovery: { failing },
+      recovery: { failing, final },
     }) as unknown as Rollout;
 
   it('reports all instances once those of a halted rollout are back', () => {
@@ -85,6 +85,10 @@ describe('describeArrival', () => {
   it('names a rollout that is still in progress', () => {
     const lines = describeArrival('it', [createInstance('a')], [{ ...haltOf('b'), state: 'running' }]);
     expect(lines.slice(1)).toEqual([expect.stringContaining('rollout 3f0b3c0e has not finished')]);
+  });
+
+  it('does not call an instance failing once the watch after the halt has ended', () => {
+    expect(describeArrival('it', [createInstance('a')], [haltOf('a', ['shop/a'], true)])).toHaveLength(1);
   });
 
   it('names connected instances that have not recovered, or report a problem', () => {

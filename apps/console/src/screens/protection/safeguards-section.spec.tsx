@@ -1,11 +1,28 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { createMemoryHistory, createRootRoute, createRouter, RouterContextProvider } from '@tanstack/react-router';
-import { screen } from '@testing-library/react';
+import { screen, waitFor } from '@testing-library/react';
 import { mockApi, renderPage } from '../../../test/render-page';
 import { SafeguardsSection } from './safeguards-section';
 
 describe('SafeguardsSection', () => {
   afterEach(() => jest.restoreAllMocks());
+
+  it('turns required work off explicitly, because the server keeps an omitted value', async () => {
+    const saved = { stages: null, checks: [], requireWork: true, sizeGuard: false, defaultStages: [] };
+    const bodies: unknown[] = [];
+    mockApi({
+      'GET /v1/projects/p1/permissions': { role: 'admin', isAdmin: true, permissions: [] },
+      'GET /v1/projects/p1/safeguards': saved,
+      'PUT /v1/projects/p1/safeguards': (body: string) => {
+        bodies.push(JSON.parse(body));
+        return { ...saved, blockedSchedules: [] };
+      },
+    });
+    const { user } = renderPage(<SafeguardsSection projectId="p1" environments={[]} />);
+    await user.click(await screen.findByRole('checkbox', { name: /^Require work/, checked: true }));
+    await user.click(screen.getByRole('button', { name: 'Update safeguards' }));
+    await waitFor(() => expect(bodies).toMatchObject([{ requireWork: false }]));
+  });
 
   it('links to the scheduled changes that the new safeguards will reject', async () => {
     const defaultStages = [{ percent: 100, seconds: 60 }];

@@ -1,6 +1,7 @@
 // A process that reads a config only at startup keeps its old value when it becomes a holder. It is pending until it
 // restarts, and proves nothing about the change. A cron job of the same app does read the change, but runs other code.
 import { countersOf } from '../../instances/counters.rules';
+import { hasWork, pendingKeysOf } from '../../instances/pending-restarts.rules';
 import {
   groupBy,
   hasReadChange,
@@ -13,31 +14,23 @@ import {
 } from './evidence.rules';
 import type { ObservedProcess } from './evidence.rules';
 import type { AppView } from './losses.rules';
-import { isResponsesOrOutcomes } from './signals.rules';
 
 /** The reads in this time after a process's start count as reads at startup. */
 export const startupMs = 60_000;
 
-function doesWork(process: ObservedProcess): boolean {
-  const periods = Object.values(countersOf(reportOf(process)) ?? {});
-  return periods.some(({ counts }) =>
-    Object.entries(counts).some(([signal, count]) => isResponsesOrOutcomes(signal) && (count?.all ?? 0) > 0),
-  );
-}
+const doesWork = (process: ObservedProcess): boolean =>
+  Object.values(countersOf(reportOf(process)) ?? {}).some(hasWork);
 
-/**
- * An instance is pending if a process that does its work is. Without measured work, all its processes must be. A process
- * that has started beside a pending one may be a cron job, so it counts only once it has outlasted a stage.
- */
+/** A process that has started beside a pending one may be a cron job, so it is long-running only after a whole stage. */
 function isInstancePending(processes: readonly ObservedProcess[], { rollout, now }: AppView): boolean {
-  const pending = processes.filter(isPending);
-  if (pending.length === 0) return false;
-  const lastPendingStartAt = Math.max(...pending.map(({ startedAt }) => startedAt));
-  const longRunning = processes.filter(
-    ({ startedAt }) => startedAt <= lastPendingStartAt || now - startedAt >= Math.max(startupMs, rollout.stageMs),
-  );
-  const working = longRunning.filter(doesWork);
-  return working.length > 0 ? working.some(isPending) : longRunning.every(isPending);
+  const lastPendingStartAt = Math.max(...processes.filter(isPending).map(({ startedAt }) => startedAt));
+  const reporting = processes.map((process) => ({
+    unreadKeys: reportOf(process)?.unreadKeys,
+    doesWork: doesWork(process),
+    isLongRunning:
+      process.startedAt <= lastPendingStartAt || now - process.startedAt >= Math.max(startupMs, rollout.stageMs),
+  }));
+  return pendingKeysOf(reporting).length > 0;
 }
 
 /** Returns the names of the app's pending instances, in a stable order, because they are logged. */
