@@ -36,6 +36,48 @@ describeConsole('the console while an app is worse', () => {
     await banner.waitFor({ state: 'hidden' });
   });
 
+  it('restores the values after a wrong fix in a protected project, once that is approved', async () => {
+    const { world, fixture } = suite;
+    await suite.connect({ instance: 'a' });
+    await suite.publish('bad');
+    await suite.run(30, 'bad');
+    await suite.publish('wrong fix');
+    await suite.run(10, 'bad');
+    const reviewer = await world.aMember(fixture.project, 'editor');
+    await world.asAdmin('put', fixture.path('protection')).send({ approvals: 1 }).expect(200);
+    const readMenu = async (): Promise<unknown> =>
+      (await world.http('get', `/v1/read/${fixture.project.apiKey}/menu`).expect(200)).body.content;
+
+    await user.open('/');
+    const banner = user.page.getByRole('alert', { name: 'web is worse' });
+    await banner.getByRole('button', { name: 'Restore the values from before the failure' }).click();
+    await user.page.getByRole('dialog').getByRole('button', { name: 'Request approval' }).click();
+    await banner.getByText(reviewer.email).waitFor();
+    expect(await readMenu()).toBe('wrong fix');
+
+    const { items } = (await world.as(reviewer, 'get', `/v1/requests?projectId=${fixture.project.id}`).expect(200))
+      .body;
+    await world.as(reviewer, 'post', `/v1/requests/${items[0].id}/approve`).send({ hash: items[0].hash }).expect(200);
+    await banner.getByText('No recovery seen yet').waitFor();
+    expect(await readMenu()).toBe(1);
+    await suite.run(30, 'good');
+    await banner.waitFor({ state: 'hidden' });
+  });
+
+  it('shows a pending restart beside the config and in Activity, until the instance has read the value', async () => {
+    const { fixture } = suite;
+    const reporter = await suite.connect({ instance: 'a' });
+    const index = await suite.publish('untried');
+    expect(await reporter.post('applied', { index, unreadKeys: ['menu'] })).toBe(204);
+    const label = user.page.getByText('Waiting for a restart on 1 of 1 instance');
+    for (const screen of ['configs', 'configs/menu', 'activity']) {
+      await user.open(`/projects/${fixture.project.id}/${screen}`);
+      await label.waitFor();
+    }
+    await reporter.post('applied', { index });
+    await label.waitFor({ state: 'hidden' });
+  });
+
   it('names the failing app in the verdict of a finished rollout', async () => {
     const { world, fixture } = suite;
     const projectId = fixture.project.id;

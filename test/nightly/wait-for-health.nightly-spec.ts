@@ -59,6 +59,24 @@ describe('cg wait --healthy-for', () => {
     expect(await result).toMatchObject(failure(/Version 4 replaced it/));
   });
 
+  it('waits for the restart of an app that read the config at startup, and fails without one', async () => {
+    await suite.publish('untried');
+    web.pendingKeys = ['menu'];
+    await reportApplied({ unreadKeys: ['menu'] });
+    const restarts = /Waiting for a restart on 1 of 1 instance.*\s+web: a\n/;
+    expect(await shell.cg('wait', 'menu')).toMatchObject({ code: 0, err: like(restarts) });
+
+    await suite.run(60, 'good');
+    const child = shell.start(['wait', 'menu', '--healthy-for', '30s']);
+    const result = waitForExit(child);
+    let output = '';
+    child.stderr?.on('data', (text: string) => (output += text));
+    await eventually(() => output.includes('Waiting up to ten minutes for a restart'));
+    await suite.run(570, 'good', 10);
+    expect(await result).toMatchObject(failure(/Cannot tell[^]*Only a restart tries the value/));
+    expect((await shell.cg('activity')).out).toContain('health: unknown (not-read). ');
+  });
+
   it('does not count the work with another config in the same changeset', async () => {
     const { world, fixture } = suite;
     await fixture.create('unread');

@@ -12,6 +12,8 @@ export class HealthReporter {
   /** Defaults to all configs of the window. */
   usedKeys: readonly string[] | undefined;
   uptimeMs = 3_600_000;
+  /** The configs that it read only at startup, and whose value has changed since. */
+  pendingKeys: readonly string[] | undefined;
   readonly #since = { seconds: 0, all: 0, bad: 0 };
 
   private constructor(
@@ -57,6 +59,8 @@ export class HealthReporter {
       change: this.window?.change.index,
       used: this.usedKeys ?? this.window?.keys,
       uptimeMs: this.uptimeMs,
+      unreadKeys: this.pendingKeys,
+      startupKeys: this.pendingKeys,
       counters: {
         before: { seconds: 600, outcomes: { invoices: { all: 6_000, bad: 0 } } },
         recent: { seconds: 20, outcomes: { invoices: { all: 200, bad: 0 } } },

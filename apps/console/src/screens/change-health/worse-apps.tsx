@@ -49,10 +49,16 @@ export function WorseApps({ suspects }: { readonly suspects: readonly Activity[]
     (incident) => isRelevant(incident) && !dismissedIds.includes(incident.id),
   );
   const expanded = incidents.find(({ change }) => change.index === expandedIndex) ?? incidents[0];
+  const expand = ({ change }: Incident, button: HTMLElement): void => {
+    setExpandedIndex(change.index);
+    // The button disappears, so its banner takes the focus.
+    button.closest<HTMLElement>('.incident')?.focus();
+  };
   return incidents.map((incident) => (
     <Alert
       key={incident.change.index}
       className="incident"
+      tabIndex={-1}
       data-collapsed={incident !== expanded || undefined}
       color="red"
       icon={<Icon name="alert" />}
@@ -62,13 +68,13 @@ export function WorseApps({ suspects }: { readonly suspects: readonly Activity[]
       onClose={() => setDismissedIds([...dismissedIds, incident.id])}
     >
       {incident === expanded ? (
-        <IncidentDetails incident={incident} />
+        <IncidentDetails incident={incident} onUse={() => setExpandedIndex(incident.change.index)} />
       ) : (
         <button
           type="button"
           className="link"
           aria-expanded={false}
-          onClick={() => setExpandedIndex(incident.change.index)}
+          onClick={({ currentTarget }) => expand(incident, currentTarget)}
         >
           Show details
         </button>
@@ -94,7 +100,13 @@ function suspectConfigsOf({ change, otherSuspects, apps }: Incident): readonly C
   return [...new Map(configs.map((config) => [`${config.projectId} ${config.key}`, config])).values()];
 }
 
-function IncidentDetails({ incident }: { readonly incident: Incident }) {
+interface IncidentDetailsProps {
+  readonly incident: Incident;
+  /** Keeps it expanded, so that a more urgent incident does not close its dialogs. */
+  readonly onUse: () => void;
+}
+
+function IncidentDetails({ incident, onUse }: IncidentDetailsProps) {
   const { change, apps } = incident;
   const [firstApp] = apps;
   const where = apps.every(({ projectId }) => projectId === firstApp.projectId) ? firstApp.projectId : undefined;
@@ -116,7 +128,7 @@ function IncidentDetails({ incident }: { readonly incident: Incident }) {
         <PendingRestarts configs={configs} />
       </div>
       <WaitingFixes configs={configs} failedAt={firstApp.failedAt ?? change.at} />
-      <Group gap="sm">
+      <Group gap="sm" onClickCapture={onUse}>
         <Remedies incident={incident} />
         <InlineLink to="/activity" search={{ around: change.at, ...(where && { where }) }} c="inherit">
           View activity

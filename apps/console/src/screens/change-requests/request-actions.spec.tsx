@@ -32,12 +32,14 @@ const open = {
   approvalsNeeded: 1,
 };
 
-/** Each environment has two connected instances. */
+/** Each environment has two connected instances, one of them with two workers. */
+const processes = [{ instance: 'a' }, { instance: 'a' }, { instance: 'b' }, { instance: 'c', lost: true }];
+
 function show(items: readonly ReturnType<typeof item>[], responses: object = {}, actions = ['approve', 'reject']) {
   const projectIds = items.map(({ projectId }) => projectId);
   const routes = projectIds.flatMap((id): [string, object][] => [
     [`GET /v1/projects/${id}`, { id, name: id, environment: id, parentId: 'shop' }],
-    [`GET /v1/projects/${id}/instances`, { items: [{}, {}, { lost: true }], unreachableNodes: [] }],
+    [`GET /v1/projects/${id}/instances`, { items: processes, unreachableNodes: [] }],
   ]);
   mockApi({ ...Object.fromEntries(routes), ...responses });
   const request = { ...open, projectIds, items, actions } as unknown as ChangeRequestDetail;

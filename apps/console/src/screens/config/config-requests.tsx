@@ -27,10 +27,12 @@ export function ConfigRequests({ current }: { current: ApiSchemas['ConfigDto'] }
     <div className="config-requests" role="status">
       {restarts.length > 0 && (
         <div>
-          <RestartLabel restarts={restarts} />
+          <RestartLabel restarts={restarts}>
+            {' '}
+            of <UserText>{restarts.map(({ app }) => app).join(', ')}</UserText>.
+          </RestartLabel>
           <span className="grow">
-            <UserText>{restarts.map(({ app }) => app).join(', ')}</UserText> read this config only at startup, so these
-            instances still use an older value.{' '}
+            This config was read only at startup, so an older value is still in use.{' '}
             <InlineLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} search={{ tab: 'used-by' }}>
               View instances
             </InlineLink>
