@@ -47,7 +47,9 @@ export function ActivityRows({ entries, isStale, configKey, isSingleProject, has
   const restartCandidates = findRestartCandidates(changes, { isSingleProject });
   const restarts = usePendingRestarts([...restartCandidates.values()].flat(), changes[0]?.at);
   const lessLikelyFailures = new Map(
-    changes.flatMap((change) => (change.health?.lessLikely ?? []).map((index) => [index, findFailedApp(change)])),
+    changes
+      .filter(findFailedApp)
+      .flatMap((change) => (change.health?.lessLikely ?? []).map((index) => [index, findFailedApp(change)])),
   );
   const showsPlaces = !isSingleProject || hasEnvironments;
   return (
@@ -140,8 +142,7 @@ function describeSuspect({ change, lessLikelyFor }: HealthLineProps): string {
   const distance = failed && describeSuspectDistance(change, failed);
   if (distance === undefined) return '';
   const { suspects = [] } = change.health ?? {};
-  if (lessLikelyFor) return ` A less likely suspect, ${distance}.`;
-  if (suspects.length <= 1) return ` It was ${distance}.`;
+  if (lessLikelyFor || suspects.length <= 1) return ` It was ${distance}.`;
   return suspects[0] === change.index
     ? ` This is the most likely suspect, ${distance}.`
     : ` Another suspect is more likely. This one was ${distance}.`;
