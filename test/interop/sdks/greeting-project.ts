@@ -16,7 +16,7 @@ export class GreetingProject {
   private constructor(
     private readonly admin: Administrator,
     private readonly serviceName: string,
-    private readonly projectId: string,
+    readonly projectId: string,
     readonly apiKey: string,
   ) {}
 

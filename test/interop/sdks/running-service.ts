@@ -34,6 +34,8 @@ const workTimeoutMs = 120_000;
 /** A service that fails half of its work passes this many in a row about once in 30,000 tries. */
 const requiredResults = 15;
 
+const nameAt = (port: number): string => `pod-${port}`;
+
 async function getRoot({ port }: InstanceAddress, signal: AbortSignal): Promise<string | undefined> {
   // A new connection can reach any worker.
   const response = await fetch(`http://127.0.0.1:${port}/`, { signal, headers: { connection: 'close' } });
@@ -49,6 +51,7 @@ export class RunningService {
 
   private constructor(
     readonly program: Program,
+    readonly address: InstanceAddress,
     work: (signal: AbortSignal) => Promise<string | undefined>,
   ) {
     this.#traffic = setInterval(() => {
@@ -58,12 +61,28 @@ export class RunningService {
     }, workIntervalMs);
   }
 
-  static async start({ script, work = getRoot }: SdkService, { parent, env }: StartOptions): Promise<RunningService> {
+  static async start(
+    { script, work = getRoot }: Pick<SdkService, 'script' | 'work'>,
+    { parent, env }: StartOptions,
+  ): Promise<RunningService> {
     const port = await freePort();
     const cwd = mkdtempSync(join(parent, 'instance-'));
-    const variables = { ...env, PORT: String(port), CG_INSTANCE: `pod-${port}`, HOME: cwd, TMPDIR: cwd };
+    const variables = { ...env, PORT: String(port), CG_INSTANCE: nameAt(port), HOME: cwd, TMPDIR: cwd };
     const program = new Program('bash', ['-ec', script], { cwd, env: variables });
-    return new RunningService(program, (signal) => work({ cwd, port }, signal));
+    return new RunningService(program, { cwd, port }, (signal) => work({ cwd, port }, signal));
+  }
+
+  get name(): string {
+    return nameAt(this.address.port);
+  }
+
+  /** Waits for an unbroken run of new failures. */
+  async untilFails(): Promise<void> {
+    this.#results = [];
+    await this.program.until(
+      'it fails',
+      () => this.#results.slice(-requiredResults).filter((result) => result === undefined).length === requiredResults,
+    );
   }
 
   /** Waits for an unbroken run of new results with this text. */

@@ -1,0 +1,7 @@
+module greeter
+
+go 1.25
+
+require config-guardian.invalid/guardian v0.0.0
+
+replace config-guardian.invalid/guardian => ./third_party/guardian
