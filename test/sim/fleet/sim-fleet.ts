@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { groupBy } from '../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
+import { groupBy } from '../../../apps/server/src/common/group-by';
 import { goals, score } from './goals';
 import { fleetMutants } from './mutants';
 import type { FleetMutant } from './mutants';

@@ -1,3 +1,6 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { HealthCheck } from './health-check';
 
 let reasons: string[];
@@ -84,4 +87,19 @@ it.each([
   probe(106, 'HTTP 503');
   expect(reasons).toHaveLength(rejections);
   expect(health.isStarting).toBe(rejections === 0);
+});
+
+it('marks its requests as probes, so that an SDK in the service does not count them as work', async () => {
+  const userAgents: unknown[] = [];
+  const server = createServer((request, response) => {
+    userAgents.push(request.headers['user-agent']);
+    response.end();
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/health`;
+  const stop = new AbortController();
+  const listener = { onProbe: () => stop.abort(), onUnhealthy: () => undefined };
+  await new HealthCheck({ url, timeoutMs: 600_000, drainTimeoutMs: 30_000 }, listener).run(stop.signal);
+  server.close();
+  expect(userAgents).toEqual([expect.stringMatching(/^HealthCheck\//)]);
 });

@@ -202,12 +202,15 @@ export class HealthCheck {
   }
 }
 
+/** An SDK in the service would otherwise count the probes as requests that have tried a change. */
+const probeHeaders = { 'User-Agent': 'HealthCheck/1 (cg agent)' };
+
 /** Resolves with the reason for a failure. As in a Kubernetes probe, 200 to 399 is good. */
 function probe(url: string): Promise<string | undefined> {
   const get = new URL(url).protocol === 'https:' ? httpsGet : httpGet;
   const signal = AbortSignal.timeout(probeTimeoutMs);
   return new Promise((resolve) => {
-    get(url, { agent: false, signal }, (response) => {
+    get(url, { agent: false, headers: probeHeaders, signal }, (response) => {
       const { statusCode = 0 } = response.on('error', () => undefined).resume();
       resolve(statusCode >= 200 && statusCode < 400 ? undefined : `HTTP ${statusCode}`);
     }).on('error', ({ code }: NodeJS.ErrnoException) =>

@@ -38,9 +38,8 @@ export class PendingRestarts {
   /** Calls `requestReport` whenever an applied report is due. Until it is started, all fields are omitted. */
   start(requestReport: () => void, signal: AbortSignal): void {
     this.#isStarted = true;
-    const startupEndsInMs = this.#startedAt + startupMs - this.clock.now();
-    // If `connect` took longer than a minute, the service still needs time to read its configs.
-    const cancel = this.clock.after(startupEndsInMs > 0 ? startupEndsInMs : startupMs, () => this.reads.endStartup());
+    // The minute begins only now, because the service cannot read its configs while `connect` waits for a node.
+    const cancel = this.clock.after(startupMs, () => this.reads.endStartup());
     this.#check(requestReport);
     signal.addEventListener('abort', () => {
       cancel();

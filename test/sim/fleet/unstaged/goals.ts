@@ -1,4 +1,4 @@
-import { groupBy } from '../../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
+import { groupBy } from '../../../../apps/server/src/common/group-by';
 import { score } from '../goals';
 import type { Goal } from '../goals';
 import { faults } from './scenario';

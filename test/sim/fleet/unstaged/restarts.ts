@@ -1,4 +1,5 @@
 // Publishes a change to an app that reads it only at startup, and restarts that app some time later.
+import { groupBy } from '../../../../apps/server/src/common/group-by';
 import { healthOf } from '../../../../apps/server/src/delivery/change-health/rule/health.rules';
 import type { ChangeHealth } from '../../../../apps/server/src/delivery/change-health/rule/health.rules';
 import { findPendingApps, toRestarts } from '../../../../apps/server/src/delivery/change-health/rule/restarts.rules';
@@ -6,7 +7,6 @@ import { stepWatch } from '../../../../apps/server/src/delivery/change-health/ru
 import type { WindowLedger } from '../../../../apps/server/src/delivery/change-health/rule/watch.rules';
 import { reportMs } from '../../../../apps/server/src/delivery/change-health/rule/window.rules';
 import type { HealthWindow } from '../../../../apps/server/src/delivery/change-health/rule/window.rules';
-import { groupBy } from '../../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
 import { Random } from '../../random';
 import { Fleet } from '../fleet';
 import { score } from '../goals';

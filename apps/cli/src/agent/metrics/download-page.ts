@@ -6,7 +6,11 @@ const maxPageMb = 10;
 const maxLineLength = 100_000;
 const defaultTimeoutMs = 5_000;
 const newline = 0x0a;
-const headers = { Accept: 'text/plain;version=0.0.4,*/*;q=0.1' };
+const headers = {
+  Accept: 'text/plain;version=0.0.4,*/*;q=0.1',
+  // An SDK in the service does not count Prometheus's scrapes as work.
+  'User-Agent': 'Prometheus (cg agent)',
+};
 
 export class PageError extends Error {
   constructor(

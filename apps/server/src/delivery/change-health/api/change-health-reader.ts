@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
+import { groupBy } from '../../../common/group-by';
 import type { Deadline } from '../../../common/deadline';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { InstancesService } from '../../instances/instances.service';
-import { groupBy } from '../../rollouts/rule/evidence.rules';
 import { healthOf } from '../rule/health.rules';
 import { failingAppsOf, openSuspectsOf } from '../rule/window.rules';
 import type { HealthWindow } from '../rule/window.rules';

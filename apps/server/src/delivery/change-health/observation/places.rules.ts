@@ -1,8 +1,8 @@
 // Decides which streams report. Each node fills an equal share of the cluster's places with its own streams. A successor
 // therefore gets its place as it connects, and a leader change moves nobody.
+import { groupBy } from '../../../common/group-by';
 import type { ApiKeyGrant } from '../../../access/projects/api-key-grant';
 import type { Follower } from '../../instances/process-registry';
-import { groupBy } from '../../rollouts/rule/evidence.rules';
 
 const maxInstancesPerApp = 20;
 const maxPlacesPerWindow = 200;

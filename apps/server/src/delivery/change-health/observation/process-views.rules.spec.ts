@@ -48,3 +48,10 @@ it('keeps reporters, ended processes and failures in the sample of a large app',
   expect(sample).toHaveLength(22);
   expect(sample).toEqual(expect.arrayContaining(notable));
 });
+
+it('keeps a pending instance in the sample while many new processes start', () => {
+  const old = aView({ instance: 'old', unreadKeys: ['menu'] });
+  const started = Array.from({ length: 50 }, (_, n) => aView({ instance: `new-${n}`, startedAt: 5 }));
+  const sample = sampleProcesses([...started, old]);
+  expect([sample.includes(old), sample.length]).toEqual([true, 21]);
+});

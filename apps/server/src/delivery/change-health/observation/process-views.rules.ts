@@ -1,7 +1,8 @@
+import { groupBy } from '../../../common/group-by';
 import { mergeViews, shift } from '../../rollouts/conductor/rollout-survey';
-import { groupBy } from '../../rollouts/rule/evidence.rules';
 import { mergeWatched } from '../rule/evidence.rules';
 import type { WatchedProcess } from '../rule/evidence.rules';
+import { pendingByInstance } from '../rule/pending.rules';
 import { interleave } from './places.rules';
 
 /** One node's view of a process. Sent between nodes. */
@@ -19,8 +20,17 @@ export function sampleProcesses(views: readonly ProcessView[]): readonly Process
   const optional = views
     .filter(isOptional)
     .sort((a, b) => b.failures.length - a.failures.length || b.startedAt - a.startedAt);
-  const samples = Array.from(groupBy(optional, ({ app }) => app).values(), (own) => own.slice(0, maxUnplacedPerApp));
+  const samples = Array.from(groupBy(optional, ({ app }) => app).values(), (own) => [
+    ...new Set([...findPendingInstance(own), ...own.slice(0, maxUnplacedPerApp)]),
+  ]);
   return [...views.filter((view) => !isOptional(view)), ...interleave(samples).slice(0, maxUnplaced)];
+}
+
+/** Returns the processes of the oldest pending instance, without which a deployment would not look like a restart. */
+function findPendingInstance(newestFirst: readonly ProcessView[]): readonly ProcessView[] {
+  const pending = pendingByInstance(newestFirst);
+  const oldest = newestFirst.findLast(({ instance }) => pending.has(instance));
+  return newestFirst.filter(({ instance }) => instance === oldest?.instance).slice(-maxUnplacedPerApp);
 }
 
 /** Converts another node's times to this node's clock. */

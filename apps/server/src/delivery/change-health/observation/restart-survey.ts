@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
+import { groupBy } from '../../../common/group-by';
 import { Deadline } from '../../../common/deadline';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
@@ -9,7 +10,6 @@ import { projects } from '../../../access/projects/projects.table';
 import { pendingRestartsFeature } from '../../instances/instance';
 import { ProcessRegistry } from '../../instances/process-registry';
 import { RolloutSurvey } from '../../rollouts/conductor/rollout-survey';
-import { groupBy } from '../../rollouts/rule/evidence.rules';
 import type { WindowEvidence } from '../rule/evidence.rules';
 import { maxOfferedKeys } from '../rule/noted-changes';
 import { findPendingApps, toRestarts } from '../rule/restarts.rules';

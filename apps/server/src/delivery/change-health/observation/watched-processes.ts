@@ -4,6 +4,7 @@ import { follows, ProcessRegistry } from '../../instances/process-registry';
 import type { Follower, KnownProcess } from '../../instances/process-registry';
 import { HolderTracker } from '../../rollouts/conductor/holder-tracker';
 import { toProcess } from '../../rollouts/conductor/process-records';
+import { keyOf } from '../../rollouts/rule/evidence.rules';
 import { followedUntil } from '../rule/evidence.rules';
 import type { WindowReport } from '../rule/evidence.rules';
 import type { ProcessView } from './process-views.rules';
@@ -55,9 +56,14 @@ export class WatchedProcesses {
     const watched = this.registry.list(projectId).filter((process) => this.#isWatched(process, keys));
     const streaming = watched.filter(({ presence }) => presence === 'streaming');
     const ended = watched.filter((process) => process.presence !== 'streaming' && !isRecycledLongAgo(process, now));
-    // The next start may be the restart that these workers waited for. They come first, so they are dropped first.
-    const pendingWorkers = watched.filter((process) => process.unreadKeys && isRecycledLongAgo(process, now));
-    const absent = [...pendingWorkers, ...ended].slice(-maxAbsent);
+    // Earlier workers show whether their instance waited for a restart. They come first, so they are dropped first.
+    const pendingSupervisors = new Set(
+      ended.filter(({ unreadKeys, follower }) => unreadKeys && !follower?.pool).map(keyOf),
+    );
+    const earlierWorkers = watched.filter(
+      (process) => isRecycledLongAgo(process, now) && (process.unreadKeys ?? pendingSupervisors.has(keyOf(process))),
+    );
+    const absent = [...earlierWorkers, ...ended].slice(-maxAbsent);
     return [...streaming, ...absent].map((process) => this.#toView(process, keys, now));
   }
 

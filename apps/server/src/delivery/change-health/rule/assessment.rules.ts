@@ -1,6 +1,6 @@
 // Assesses one app over the ten minutes of a watch.
+import { groupBy } from '../../../common/group-by';
 import { minSampleSize } from '../../rollouts/rule/baseline.rules';
-import { groupBy } from '../../rollouts/rule/evidence.rules';
 import { maxLiveAgeMs, watchedKeysOf } from './change-watch.rules';
 import type { Doubt, Watch } from './change-watch.rules';
 import { sumCountedWork } from './counted-work.rules';

@@ -61,7 +61,7 @@ function earlierCountsOf(
   { report, baseline, startedAt }: WatchedProcess,
   { window, restarts }: AppContext,
 ): readonly Counters[] {
-  if (baseline && restarts.some(({ change }) => startedAt < change.at)) return [baseline];
+  if (baseline && restarts.some(({ at }) => startedAt < at)) return [baseline];
   return report?.window === window.id && report.counters ? [report.counters.before] : [];
 }
 

@@ -1,5 +1,5 @@
 // Records when an app has worked well, and adds up the part of that work which counts for a change.
-import { groupBy } from '../../rollouts/rule/evidence.rules';
+import { groupBy } from '../../../common/group-by';
 import type { StepWork } from './samples.rules';
 import type { AppContext } from './stage.rules';
 import { maxPauseMs, reportMs } from './window.rules';

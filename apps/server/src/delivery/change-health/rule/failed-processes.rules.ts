@@ -1,7 +1,8 @@
 // Finds the failures that no counter shows: processes that crash, hang or exit, and values that they could not apply.
+import { groupBy } from '../../../common/group-by';
 import { restartedGroup } from '../../rollouts/rule/comparison.rules';
 import type { Finding } from '../../rollouts/rule/comparison.rules';
-import { groupBy, heardAtOf, instancesOf, isLive, isSilent, silentAfterMs } from '../../rollouts/rule/evidence.rules';
+import { heardAtOf, instancesOf, isLive, isSilent, silentAfterMs } from '../../rollouts/rule/evidence.rules';
 import type { ObservedProcess } from '../../rollouts/rule/evidence.rules';
 import { judgeExits } from '../../rollouts/rule/exits.rules';
 import { earlyMs, findLosses, judgeLosses, replacementMs } from '../../rollouts/rule/losses.rules';

@@ -1,6 +1,7 @@
 // The log has only codes and numbers. These sentences say "after", because timing does not prove a cause.
 import { describeScope, restartedGroup, wholeApp } from '../../rollouts/rule/comparison.rules';
 import { noCount } from '../../instances/counters.rules';
+import { goodbyeAdvice } from '../../rollouts/rule/losses.rules';
 import { describeCounts, kindOf } from '../../rollouts/rule/signals.rules';
 import type { Failure } from './window.rules';
 
@@ -37,9 +38,7 @@ export function describeFailure(app: string, failure: Failure, suspect: number |
   return `${scope} is worse after the restart that first used this change: ${describeEvidence(failure, 'since then')}.`;
 }
 
-/** A process that is killed by its SIGTERM looks the same as one that crashes. */
-export const adviseOn = ({ signal }: Failure): string =>
-  signal === 'losses' ? ' A process that is stopped counts too, unless it handles SIGTERM and exits normally.' : '';
+export const adviseOn = ({ signal }: Failure): string => (signal === 'losses' ? ` ${goodbyeAdvice}` : '');
 
 export const describeLessLikely = (app: string): string =>
   `${app} worked well after this change, and began to fail right after a later one. This change is a less likely cause.`;

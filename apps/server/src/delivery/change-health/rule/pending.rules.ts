@@ -1,7 +1,7 @@
 // A config is pending in a process that read it only at startup, and has not read its current value. The work of such a
 // process says nothing about the config's changes.
+import { groupBy } from '../../../common/group-by';
 import { hasWork, pendingKeysOf } from '../../instances/pending-restarts.rules';
-import { groupBy } from '../../rollouts/rule/evidence.rules';
 import { earlyMs, replacementMs } from '../../rollouts/rule/losses.rules';
 import { clockToleranceMs, followsAny } from './evidence.rules';
 import type { WatchedProcess } from './evidence.rules';

@@ -113,6 +113,35 @@ describe('a restart', () => {
     expect(project.healthOf(first)).toMatchObject({ state: 'worse', suspects: [second, first] });
   });
 
+  it.each([
+    ['they have moved to a restarted node', null, 1],
+    ['they only run with the candidate of a halted rollout', 0, 0],
+  ])(
+    'is blamed on a change that is older than the pending processes only if none held a candidate: %s',
+    (_, heldCandidateAt, alarmCount) => {
+      publish('new', 700);
+      project.endAll({ hasLeft: true, unreadKeys: undefined });
+      const moved = project.start('a', { startupContent: 'other', heldCandidateAt });
+      project.run(700);
+      project.restart(moved, { shares: { errors: 1 } });
+      project.run(60);
+      expect(project.transitions).toHaveLength(alarmCount);
+    },
+  );
+
+  it('is not watched if only the supervisor of workers that read on every request was pending', () => {
+    project.end(b, { hasLeft: true });
+    a.isIdle = true;
+    project.run(700);
+    const worker = project.start('a', { pool: 'p' });
+    const index = publish('new', 700);
+    project.end(worker, { hasLeft: true });
+    project.restart(a, { isIdle: true });
+    project.start('a', { pool: 'q', shares: { errors: 1 } });
+    project.run(60);
+    expect([project.transitions, statesOf(index)]).toEqual([[], ['no-harm-seen']]);
+  });
+
   it('blames nothing if only the old processes fail', () => {
     publish('new', 700);
     project.restart(a);

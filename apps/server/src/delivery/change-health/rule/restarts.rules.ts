@@ -1,9 +1,10 @@
 // An app that reads its configs at startup first uses a change when it restarts, which can be days later. Such a start is
 // noted in the window, and watched as if the change had been published then.
+import { groupBy } from '../../../common/group-by';
 import { minSampleSize } from '../../rollouts/rule/baseline.rules';
 import { restartedGroup } from '../../rollouts/rule/comparison.rules';
-import { groupBy } from '../../rollouts/rule/evidence.rules';
 import { sumCountedWork } from './counted-work.rules';
+import { clockToleranceMs } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';
 import { isPendingIn, pendingByInstance } from './pending.rules';
 import { isInRollout } from './stage.rules';
@@ -17,6 +18,8 @@ export interface PendingApp {
   readonly starts: readonly WatchedProcess[];
   /** When the oldest process started in which each config is pending. */
   readonly readAt: ReadonlyMap<string, number>;
+  /** Whether a process may run with the candidate of a halted rollout, which makes it pending without a change. */
+  readonly hasHeldCandidate: boolean;
 }
 
 const maxRestartKeys = 500;
@@ -38,11 +41,18 @@ function findStarts(processes: readonly WatchedProcess[], now: number): readonly
   });
 }
 
-/** Takes the processes of one instance. Those that have replaced a pending one must not hide that it was pending. */
+/**
+ * Takes the processes of one instance. Those that have replaced a pending one must not hide that it was pending. The
+ * workers of a supervisor have not replaced it, because they end with it.
+ */
 function withoutSuccessors(processes: readonly WatchedProcess[]): readonly WatchedProcess[] {
-  const replaced = processes.filter(({ isConnected, unreadKeys }) => !isConnected && unreadKeys?.length);
-  const firstStartAt = Math.min(...replaced.map(({ startedAt }) => startedAt));
-  return processes.filter(({ startedAt, unreadKeys }) => unreadKeys?.length || startedAt <= firstStartAt);
+  const pending = processes.filter(({ unreadKeys }) => unreadKeys?.length);
+  const endedAt = Math.max(...pending.map(({ lastSeenAt }) => lastSeenAt));
+  if (pending.some(({ isConnected }) => isConnected)) return processes;
+  const firstStartAt = Math.min(...pending.map(({ startedAt }) => startedAt));
+  const isSuccessor = ({ startedAt, lastSeenAt }: WatchedProcess): boolean =>
+    startedAt > firstStartAt && (startedAt >= endedAt - clockToleranceMs || lastSeenAt > endedAt + reportMs);
+  return processes.filter((process) => pending.includes(process) || !isSuccessor(process));
 }
 
 function findReadTimes(processes: readonly WatchedProcess[]): PendingApp['readAt'] {
@@ -61,14 +71,26 @@ export function findPendingApps({ processes, now }: WindowEvidence): readonly Pe
     if (!own.some(({ unreadKeys }) => unreadKeys?.length)) return [];
     const starts = findStarts(own, now);
     const readAt = starts.length > 0 ? findReadTimes(own) : undefined;
-    return readAt?.size ? { app, starts, readAt } : [];
+    const hasHeldCandidate = own.some(
+      ({ unreadKeys, heldCandidateAt }) => unreadKeys?.length && heldCandidateAt !== null,
+    );
+    return readAt?.size ? { app, starts, readAt, hasHeldCandidate } : [];
   });
 }
 
-/** `history` has the changes of the pending configs, oldest first. A start first uses all that followed the old read. */
-export function toRestarts({ app, starts, readAt }: PendingApp, history: readonly NotedChange[]): readonly Restart[] {
+/**
+ * `history` has the changes of the pending configs, oldest first. A start first uses all that followed the old read.
+ * That always includes the newest one: a process looks younger than it is to a node that it has moved to.
+ */
+export function toRestarts(pendingApp: PendingApp, history: readonly NotedChange[]): readonly Restart[] {
+  const { app, starts, readAt, hasHeldCandidate } = pendingApp;
+  const newestByKey = new Map(history.flatMap((change) => change.keys.map((key) => [key, change] as const)));
+  const isUnread = (key: string, change: NotedChange): boolean => {
+    const time = readAt.get(key);
+    return time !== undefined && (time < change.at || (!hasHeldCandidate && newestByKey.get(key) === change));
+  };
   const restarts = history.flatMap((change) => {
-    const keys = change.keys.filter((key) => (readAt.get(key) ?? Infinity) < change.at);
+    const keys = change.keys.filter((key) => isUnread(key, change));
     const times = starts
       .filter((start) => start.startedAt > change.at && !isPendingIn(start, keys))
       .map(({ startedAt }) => startedAt);

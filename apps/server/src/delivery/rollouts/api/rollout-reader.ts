@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { groupBy } from '../../../common/group-by';
 import { hasRequiredRoles } from '../../../content/write-gate/change-request.rules';
 import { projectsVisibleTo, requireVisibleFamily } from '../../../changes/changesets/visible-projects';
 import { decodeCursor, rejectCursor, toPage } from '../../../common/http/pagination/page';
@@ -17,7 +18,7 @@ import { activeRolloutOf, isActive, keysOf, publicStateOf } from '../../../conte
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import { checksOf, ignoreOf, stagedRollouts, stagesOf } from '../../../content/write-gate/stages.rules';
 import { rolesOf } from '../rule/cuts.rules';
-import { groupBy, holds, isLive, keyOf, reportOf } from '../rule/evidence.rules';
+import { holds, isLive, keyOf, reportOf } from '../rule/evidence.rules';
 import type { Evidence, InstanceName, ObservedProcess } from '../rule/evidence.rules';
 import { isSuspicious } from '../rule/failures.rules';
 import { appsOf, progressOf, stageEndOf } from '../rule/progress.rules';

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
+import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { Readiness } from '../../../common/readiness';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
@@ -14,7 +15,7 @@ import type { RolloutWarning } from '../evidence/warnings.rules';
 import type { Scorecard } from '../rule/scorecard.rules';
 import { comparingRollouts } from '../rule/comparison.rules';
 import type { Audience } from '../rule/cuts.rules';
-import { groupBy, keyOf, mergeObserved, mergeProcess, processKeyOf } from '../rule/evidence.rules';
+import { keyOf, mergeObserved, mergeProcess, processKeyOf } from '../rule/evidence.rules';
 import type { Evidence, InstanceName, ObservedProcess, Process } from '../rule/evidence.rules';
 import { splitByEnd } from '../rule/pools.rules';
 import { HolderTracker } from './holder-tracker';

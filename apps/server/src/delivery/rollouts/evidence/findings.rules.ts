@@ -1,12 +1,12 @@
 // Turns a rollout's totals into one row for each app and signal, and labels the rows that stand out. These labels only
 // inform the user. The halting rule, in ../rule, decides whether a stage waits or halts.
 // Its state comes in as scorecards: one for each signal of an app, or of a part of it such as a zone.
+import { groupBy } from '../../../common/group-by';
 import type { Scorecard } from '../rule/scorecard.rules';
 import { baselineOf, hasBaseline, minSampleSize } from '../rule/baseline.rules';
 import { signalsIn, sumWork } from '../rule/work.rules';
 import type { Count } from '../../instances/counters.rules';
 import { findBlindSpots } from '../rule/coverage.rules';
-import { groupBy } from '../rule/evidence.rules';
 import { isSuspicious } from '../rule/failures.rules';
 import type { AppProgress, Progress } from '../rule/progress.rules';
 import { isFailureSignal, kindOf, signalRules } from '../rule/signals.rules';

@@ -1,8 +1,9 @@
 // Decides whether the former holders work again after a halt. Only good work counts, such as successful responses or
 // jobs. An instance that is merely connected, or gets no traffic, has not shown anything.
+import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { noCounters } from '../../instances/counters.rules';
-import { groupBy, isPending, isSilent, keyOf, nameOf, processKeyOf } from '../rule/evidence.rules';
+import { isPending, isSilent, keyOf, nameOf, processKeyOf } from '../rule/evidence.rules';
 import type { Evidence, ObservedProcess } from '../rule/evidence.rules';
 import type { AppProgress, PickedInstance, Progress } from '../rule/progress.rules';
 import { startupMs } from '../rule/restarts.rules';

@@ -1,6 +1,7 @@
 // Finds the reasons why a rollout that can start would protect less than its stages suggest.
+import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
-import { groupBy, instancesOf } from '../rule/evidence.rules';
+import { instancesOf } from '../rule/evidence.rules';
 import type { Process } from '../rule/evidence.rules';
 
 export const warningCodes = ['shared-name', 'expiry-due', 'schedule-due'] as const;

@@ -1,6 +1,6 @@
 // The parts of the comparison between holders and controls that all signals share.
+import { groupBy } from '../../../common/group-by';
 import type { VersionChain } from '../../../storage/consensus/command';
-import { groupBy } from './evidence.rules';
 import type { Progress } from './progress.rules';
 
 /** Older nodes know nothing of controls, groups and signals. */

@@ -1,7 +1,7 @@
 // Decides at the start of each stage which instances hold the candidates, and which are compared with them.
 import { hash } from 'node:crypto';
+import { groupBy } from '../../../common/group-by';
 import { groupsOf, youthMs } from './comparison.rules';
-import { groupBy } from './evidence.rules';
 import type { InstanceName, Process, Role } from './evidence.rules';
 import type { AppProgress, Progress } from './progress.rules';
 

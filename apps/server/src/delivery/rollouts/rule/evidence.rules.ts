@@ -101,18 +101,6 @@ export const instancesOf = (items: readonly { readonly instance: string }[]): re
   ...new Set(items.map(({ instance }) => instance)),
 ];
 
-/** Like `Map.groupBy`, which Node 20 lacks. */
-export function groupBy<Item>(items: readonly Item[], toKey: (item: Item) => string): Map<string, [Item, ...Item[]]> {
-  const groups = new Map<string, [Item, ...Item[]]>();
-  for (const item of items) {
-    const key = toKey(item);
-    const group = groups.get(key);
-    if (group) group.push(item);
-    else groups.set(key, [item]);
-  }
-  return groups;
-}
-
 /** Merges two nodes' views of a process. Its stream can move, and a load balancer spreads its reports. */
 export function mergeProcess<View extends Process>(a: View, b: View): View {
   const isFirstNewer = a.isConnected === b.isConnected ? a.lastSeenAt > b.lastSeenAt : a.isConnected;

@@ -1,7 +1,8 @@
 // Keeps an app's picked instances up to date during a stage, while processes come and go.
+import { groupBy } from '../../../common/group-by';
 import { groupsOf, scaleToStage } from './comparison.rules';
 import { rankOf, reporterLimitOf, holderCountAt } from './cuts.rules';
-import { groupBy, heardAtOf, holds, instancesOf, isLive, reportOf, silentAfterMs } from './evidence.rules';
+import { heardAtOf, holds, instancesOf, isLive, reportOf, silentAfterMs } from './evidence.rules';
 import type { ObservedProcess } from './evidence.rules';
 import { replacementMs } from './losses.rules';
 import type { AppView, Loss } from './losses.rules';

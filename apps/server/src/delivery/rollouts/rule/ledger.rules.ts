@@ -7,6 +7,7 @@
 //
 // A failure that begins right after a stage adds holders is probably caused by the change, so it halts after a shorter
 // wait. The scorecards therefore also need to know when a stage begins.
+import { groupBy } from '../../../common/group-by';
 import { inheritScorecard, openScorecard, stepScorecard } from './scorecard.rules';
 import type { Scorecard, ScorecardStep } from './scorecard.rules';
 import { countSuccesses, signalsIn } from './work.rules';
@@ -14,7 +15,7 @@ import { groupsOf, wholeApp } from './comparison.rules';
 import { countersOf, isLegacyReport, noCounters, subtract, workInStep } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
 import type { Sample } from './debt.rules';
-import { groupBy, hasDropped, hasReadChange, isLive, isPending, processKeyOf, reportOf } from './evidence.rules';
+import { hasDropped, hasReadChange, isLive, isPending, processKeyOf, reportOf } from './evidence.rules';
 import type { Evidence, HealthReport, ObservedProcess } from './evidence.rules';
 import type { AppProgress, Progress } from './progress.rules';
 import { reportIntervalOf } from './report-periods.rules';

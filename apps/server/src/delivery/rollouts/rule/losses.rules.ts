@@ -1,9 +1,10 @@
 // Compares the losses of an app's holders with those of its controls. A loss is a process that ended without a goodbye
 // or went silent.
+import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { describeScope, excessOf, groupsOf, scaleToStage, youthMs } from './comparison.rules';
 import type { Finding } from './comparison.rules';
-import { groupBy, hasDropped, heardAtOf, instancesOf, isLive, isSilent, reports } from './evidence.rules';
+import { hasDropped, heardAtOf, instancesOf, isLive, isSilent, reports } from './evidence.rules';
 import type { ObservedProcess } from './evidence.rules';
 import type { AppProgress, Progress } from './progress.rules';
 

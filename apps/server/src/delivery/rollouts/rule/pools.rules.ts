@@ -1,6 +1,7 @@
 // A pool is the worker processes of one supervisor, such as gunicorn, which may replace a worker every few seconds.
 // The rules judge a series of such workers as one long-running process. A crash ends a series, so crash loops still show.
-import { groupBy, isPending, processKeyOf, reportOf, reports } from './evidence.rules';
+import { groupBy } from '../../../common/group-by';
+import { isPending, processKeyOf, reportOf, reports } from './evidence.rules';
 import type { HealthReport, ObservedProcess, Process } from './evidence.rules';
 
 const poolKeyOf = ({ app, instance, pool }: Process): string => JSON.stringify([app, instance, pool]);

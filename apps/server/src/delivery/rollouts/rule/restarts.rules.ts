@@ -1,9 +1,9 @@
 // A process that reads a config only at startup keeps its old value when it becomes a holder. It is pending until it
 // restarts, and proves nothing about the change. A cron job of the same app does read the change, but runs other code.
+import { groupBy } from '../../../common/group-by';
 import { countersOf } from '../../instances/counters.rules';
 import { hasWork, pendingKeysOf } from '../../instances/pending-restarts.rules';
 import {
-  groupBy,
   hasReadChange,
   isCurrentHolder,
   isHealthy,

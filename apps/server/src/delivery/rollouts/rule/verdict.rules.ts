@@ -7,22 +7,14 @@
 //
 // `Progress` is the stored state of the rollout, and `AppProgress` that of one app. An `AppView` has an app's progress as
 // `app`, together with its processes, and a `JudgedApp` adds the findings.
+import { groupBy } from '../../../common/group-by';
 import type { Scorecard, SuspiciousScorecard } from './scorecard.rules';
 import { takeBaselineIfMissing } from './baseline.rules';
 import type { AppBaseline } from './baseline.rules';
 import { requiredResults } from './check-results.rules';
 import { findBlindSpots, findMeasured } from './coverage.rules';
 import { joinEarly, maxApps, newApp } from './cuts.rules';
-import {
-  groupBy,
-  hasDropped,
-  hasReadChange,
-  instancesOf,
-  isCurrentHolder,
-  isHealthy,
-  isLive,
-  nameOf,
-} from './evidence.rules';
+import { hasDropped, hasReadChange, instancesOf, isCurrentHolder, isHealthy, isLive, nameOf } from './evidence.rules';
 import type { Evidence, InstanceName, ObservedProcess } from './evidence.rules';
 import { judgeExits } from './exits.rules';
 import { isSuspicious, judgeFailedWork, summarizeFailures } from './failures.rules';
