@@ -51,6 +51,13 @@ const newestByKeySql = `SELECT min(project.id) AS "projectId", newest.mod_index 
   ) AS newest
   GROUP BY newest.mod_index ORDER BY newest.mod_index DESC LIMIT $4`;
 
+/** $1 projects, $2 their log indexes, $3 key or null, $4 user or null, $5 limit. */
+const knownChangesSql = `SELECT min(change.project_id) AS "projectId", change.index
+  FROM unnest($1::text[], $2::bigint[]) AS change(project_id, index)
+  WHERE (SELECT true FROM config_revisions WHERE project_id = change.project_id AND mod_index = change.index
+    AND ($3::text IS NULL OR key = $3) AND ($4::text IS NULL OR created_by = $4) LIMIT 1)
+  GROUP BY change.index ORDER BY change.index DESC LIMIT $5`;
+
 interface Row {
   readonly projectId: string | null;
   readonly index: string;
@@ -97,19 +104,14 @@ export async function findNewestChanges(
   return find(newestOverallSql, candidateIds, limit);
 }
 
-/** Like `findNewestChanges`, among a few log indexes. */
+/** Like `findNewestChanges`, among changes whose projects are known. It reads nothing from other projects. */
 export async function findChangesAt(
   transaction: EntityManager,
-  indexes: readonly number[],
-  filter: ChangeFilter,
+  changes: readonly { readonly projectId: string; readonly index: number }[],
+  { range: { after, below }, limit, actorId, key }: Omit<ChangeFilter, 'projectIds'>,
 ): Promise<readonly ChangeLocation[]> {
-  const inRange = [...new Set(indexes)].filter((index) => index > filter.range.after && index < filter.range.below);
-  const locations: ChangeLocation[] = [];
-  for (const index of inRange.sort((a, b) => b - a)) {
-    if (locations.length >= filter.limit) break;
-    locations.push(
-      ...(await findNewestChanges(transaction, { ...filter, range: { after: index - 1, below: index + 1 } })),
-    );
-  }
-  return locations;
+  const inRange = changes.filter(({ index }) => index > after && index < below);
+  const columns = [inRange.map(({ projectId }) => projectId), inRange.map(({ index }) => index)];
+  const rows = await transaction.query<Row[]>(knownChangesSql, [...columns, key ?? null, actorId ?? null, limit]);
+  return rows.map(({ projectId, index }) => ({ projectId, index: Number(index) }));
 }

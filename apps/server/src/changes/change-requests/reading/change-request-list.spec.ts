@@ -11,7 +11,7 @@ import type { OutdatedItems } from './outdated-items';
 
 /**
  * Opens 30 change requests and approves the oldest. Returns a function that fetches a page and counts the change
- * requests examined.
+ * requests examined and validated.
  */
 function createPageFetcher({ isDatabaseUp = true } = {}) {
   const world = new ChangeRequestMachine({ approvals: 1 });
@@ -34,18 +34,21 @@ function createPageFetcher({ isDatabaseUp = true } = {}) {
   };
   const overrides = { requireSupported: { value: () => undefined }, now: { value: Date.now() } };
   const consensus = Object.create(consensusOf(world.machine), overrides) as ConsensusService;
+  const hasInvalidItems = jest.fn(() => Promise.resolve(false));
   const list = new ChangeRequestList(
     consensus,
     history as unknown as History,
     {} as OutdatedItems,
-    { hasAny: () => Promise.resolve(false) } as unknown as InvalidItems,
+    { hasAny: hasInvalidItems } as unknown as InvalidItems,
     parseSettings({}),
   );
-  const fetchPage = async (input: Partial<ListRequestsQuery>) => {
+  const fetchPage = async (input: Partial<ListRequestsQuery>, actor = 'other') => {
+    hasInvalidItems.mockClear();
     queriedIndexes.splice(0);
     const query = Object.assign(new ListRequestsQuery(), input);
-    const { items, nextCursor } = await list.list(query, aContext('other'));
-    return { ids: items.map(({ id }) => id), nextCursor, examined: queriedIndexes.flat().length };
+    const { items, nextCursor } = await list.list(query, aContext(actor));
+    const [examined, validated] = [queriedIndexes.flat().length, hasInvalidItems.mock.calls.length];
+    return { ids: items.map(({ id }) => id), nextCursor, examined, validated };
   };
   return fetchPage;
 }
@@ -65,14 +68,29 @@ describe('ChangeRequestList', () => {
     expect(await fetchPage({ only: 'active', createdBy: 'nobody' })).toMatchObject({ ids: [], nextCursor: null });
   });
 
+  it('needs no database to find that nothing waits for a user who has nothing to review', async () => {
+    const fetchPage = createPageFetcher({ isDatabaseUp: false });
+    expect(await fetchPage({ waitingFor: 'me' }, 'viewer')).toMatchObject({ ids: [], nextCursor: null });
+  });
+
+  it('does not examine what a reviewer has approved, or validate what an author must wait for', async () => {
+    const fetchPage = createPageFetcher();
+    expect(await fetchPage({ limit: 30, waitingFor: 'me' })).toMatchObject({ ids: { length: 29 }, examined: 29 });
+    expect(await fetchPage({ limit: 30, waitingFor: 'me' }, 'editor')).toMatchObject({
+      ids: ['request-0'],
+      validated: 1,
+    });
+  });
+
   it('scans as far as a filter requires, and skips change requests whose stored state cannot match', async () => {
     const fetchPage = createPageFetcher();
     expect(await fetchPage({ limit: 2, state: 'approved' })).toEqual({
       ids: ['request-0'],
       nextCursor: null,
       examined: 30,
+      validated: 1,
     });
-    expect(await fetchPage({ limit: 2, state: 'failed' })).toEqual({ ids: [], nextCursor: null, examined: 0 });
+    expect(await fetchPage({ limit: 2, state: 'failed' })).toMatchObject({ ids: [], nextCursor: null, examined: 0 });
     expect(await fetchPage({ limit: 2, waitingFor: 'me' })).toMatchObject({
       ids: ['request-29', 'request-28'],
       examined: 3,

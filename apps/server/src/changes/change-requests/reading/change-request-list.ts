@@ -10,7 +10,8 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { requireMember } from '../../../access/roles/roles.permissions';
 import type { ListRequestsQuery } from '../input/change-request-input.dto';
-import { toClosedView, toActiveView, needsActionFrom } from './change-request-view';
+import { toClosedView, toActiveView, mayNeedActionFrom, needsActionFrom } from './change-request-view';
+import type { ViewContext } from './change-request-view';
 import type { RequestDto } from '../input/change-request.dto';
 import { openChangeRequest } from '../commands/open-change-request.command';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
@@ -89,10 +90,10 @@ export class ChangeRequestList {
       reject('validation-failed', { errors: [{ parameter: 'key', message: 'requires projectId' }] });
     if (query.key !== undefined && query.environments === 'true')
       reject('validation-failed', { errors: [{ parameter: 'key', message: 'cannot be combined with environments' }] });
-    const projectFilter = this.#requireProjectFilter(query, context);
     const visibleProjects = projectsVisibleTo(state, context);
+    const projectFilter = projectId === undefined ? visibleProjects : this.#requireProjects(projectId, query, context);
     const before = Math.min(cursor === undefined ? Infinity : parseCursorIndex(cursor), appliedIndex + 1);
-    const active = await this.#findActive(projectFilter, before, query);
+    const active = await this.#findActive(projectFilter, before, query, context);
     const includesClosed = canMatchClosed(query);
     // Skip PostgreSQL if possible: clients call this before a write, and writes must work while it is unavailable.
     if (active.length === 0 && !includesClosed) return { items: [], nextCursor: null };
@@ -119,10 +120,9 @@ export class ChangeRequestList {
     );
   }
 
-  /** Returns the projects to search, or null for all. Rejects if the caller cannot see the requested project. */
-  #requireProjectFilter({ projectId, environments }: ListRequestsQuery, context: RequestContext): VisibleProjects {
+  /** Returns the projects to search. Rejects if the caller cannot see the requested project. */
+  #requireProjects(projectId: string, { environments }: ListRequestsQuery, context: RequestContext): VisibleProjects {
     const { state } = this.consensus;
-    if (projectId === undefined) return projectsVisibleTo(state, context);
     if (environments === 'true') return new Set(requireVisibleFamily(state, context, projectId));
     requireMember(state, context, projectId);
     return new Set([projectId]);
@@ -132,7 +132,8 @@ export class ChangeRequestList {
   async #findActive(
     projectFilter: VisibleProjects,
     before: number,
-    { state: requestedState, createdBy }: ListRequestsQuery,
+    { state: requestedState, createdBy, waitingFor }: ListRequestsQuery,
+    context: RequestContext,
   ): Promise<readonly ChangeRequestEntity[]> {
     const { state } = this.consensus;
     // Only views have the state `approved`.
@@ -150,6 +151,11 @@ export class ChangeRequestList {
     else
       for (const projectId of projectFilter) {
         for (const changeRequest of changeRequestsOf(state, projectId)) add(changeRequest);
+        await slicer.next();
+      }
+    if (waitingFor)
+      for (const changeRequest of candidates.values()) {
+        if (!mayNeedActionFrom(state, context, changeRequest)) candidates.delete(changeRequest.id);
         await slicer.next();
       }
     return [...candidates.values()].sort(newestFirst);
@@ -181,14 +187,30 @@ export class ChangeRequestList {
       for (const changeRequest of batch) {
         const items = changedItems.get(changeRequest.contentIndex) ?? [];
         const outdatedReason = await this.#findOutdatedReason(transaction, changeRequest, items, visible);
-        const isInvalid = outdatedReason === undefined && (await this.invalid.hasAny(transaction, changeRequest));
-        const viewContext = { now, outdatedReason, isInvalid, visible };
-        const view = toActiveView(this.consensus.state, context, changeRequest, viewContext);
-        if (matchesQuery(view, query, context)) entries.push({ openedIndex: changeRequest.openedIndex, view });
+        const viewContext = { now, outdatedReason, isInvalid: false, visible };
+        const view = await this.#toMatchingView(transaction, changeRequest, viewContext, query, context);
+        if (view) entries.push({ openedIndex: changeRequest.openedIndex, view });
         await slicer.next();
       }
     }
     return entries;
+  }
+
+  /** Validation is costly, and can only remove actions, so it runs only if the view matches without it. */
+  async #toMatchingView(
+    transaction: EntityManager,
+    changeRequest: ChangeRequestEntity,
+    viewContext: ViewContext,
+    query: ListRequestsQuery,
+    context: RequestContext,
+  ): Promise<RequestDto | undefined> {
+    const view = toActiveView(this.consensus.state, context, changeRequest, viewContext);
+    if (!matchesQuery(view, query, context)) return undefined;
+    const isInvalid =
+      viewContext.outdatedReason === undefined && (await this.invalid.hasAny(transaction, changeRequest));
+    if (!isInvalid) return view;
+    const invalidView = toActiveView(this.consensus.state, context, changeRequest, { ...viewContext, isInvalid });
+    return matchesQuery(invalidView, query, context) ? invalidView : undefined;
   }
 
   async #findOutdatedReason(

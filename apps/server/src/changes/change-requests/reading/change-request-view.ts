@@ -248,3 +248,10 @@ export function needsActionFrom(caller: Caller, { actions, state, createdBy }: R
   const canProceed = actions.some((action) => ['publish', 'start', 'update'].includes(action));
   return createdBy === caller.actorId && (canProceed || state === 'rejected' || state === 'failed');
 }
+
+/** A quick check that needs no database. If it returns false, so does `needsActionFrom`. */
+export function mayNeedActionFrom(state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): boolean {
+  if (changeRequest.createdBy === caller.actorId) return true;
+  const actions = availableActions(state, caller, changeRequest, { isOutdated: false, isReady: false, isLive: false });
+  return actions.includes('approve') || actions.includes('seen');
+}

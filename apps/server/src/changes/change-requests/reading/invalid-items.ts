@@ -24,6 +24,7 @@ const itemsSql = `SELECT place FROM request_items
 export class InvalidItems {
   /** Lists are polled, so a valid change request is checked again only after a schema or secret has changed. */
   readonly #validFingerprints = new WeakMap<ChangeRequestEntity, string>();
+  #lastSchemaChange = { index: 0, foundAtIndex: -1 };
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -38,7 +39,7 @@ export class InvalidItems {
     const allSecrets = requiredRolesOf(state, changeRequest).flatMap(({ projectId }) => [
       ...state.of(secrets).list('byProject', [projectId]),
     ]);
-    const lastSchemaChangeIndex = maxModIndex(state.of(schemas).all());
+    const lastSchemaChangeIndex = this.#findLastSchemaChange();
     // Changes whenever a schema or secret is written. The count detects a deleted secret.
     const fingerprint = [lastSchemaChangeIndex, maxModIndex(allSecrets), allSecrets.length].join();
     if (this.#validFingerprints.get(changeRequest) === fingerprint) return false;
@@ -50,6 +51,14 @@ export class InvalidItems {
     }
     this.#validFingerprints.set(changeRequest, fingerprint);
     return false;
+  }
+
+  /** Scans the schemas once for a whole list, instead of once for each of its change requests. */
+  #findLastSchemaChange(): number {
+    const { state, appliedIndex } = this.consensus;
+    if (this.#lastSchemaChange.foundAtIndex !== appliedIndex)
+      this.#lastSchemaChange = { index: maxModIndex(state.of(schemas).all()), foundAtIndex: appliedIndex };
+    return this.#lastSchemaChange.index;
   }
 
   async #isInvalid(item: RequestItemEntity, changeRequest: ChangeRequestEntity): Promise<boolean> {

@@ -60,9 +60,12 @@ export class ChangeHealthReader implements OnModuleInit {
     this.instances.provideWorkingApps((projectIds) => this.conductor.fetchWorkingApps(projectIds));
   }
 
-  /** Returns the log indexes of the suspects of ongoing failures. */
-  suspectsIn(projectIds: readonly string[]): readonly number[] {
-    return projectIds.flatMap((projectId) => this.windows.openIn(projectId) ?? []).flatMap(openSuspectsOf);
+  /** Returns the suspects of ongoing failures, each with the project whose app fails. */
+  suspectsIn(projectIds: readonly string[]): readonly Pick<ChangeScope, 'projectId' | 'index'>[] {
+    return projectIds.flatMap((projectId) => {
+      const window = this.windows.openIn(projectId);
+      return window ? openSuspectsOf(window).map((index) => ({ projectId, index })) : [];
+    });
   }
 
   /** Returns the health by log index, for the changes that were watched. `key` limits it to that config. */
