@@ -220,6 +220,44 @@ it('keeps the verdict on a deletion when older versions are pruned', async () =>
   expect(await suite.healthOf(deletion)).toMatchObject({ state: 'no-harm-seen' });
 });
 
+it('prunes a health event with the last of its suspects, and then gives up its delivery', async () => {
+  const { world, fixture } = suite;
+  const eventsAfterPruning = async (versions: number): Promise<unknown> => {
+    await world.asAdmin('put', fixture.path('retention')).send({ versions, days: 0 }).expect(200);
+    await world.app.get(HistoryPruner).prune();
+    // This read waits for the database.
+    await world.asAdmin('get', '/v1/activity').expect(200);
+    return queryOnce(world.databaseUrl, `SELECT type FROM health_events WHERE project_id = '${fixture.project.id}'`);
+  };
+  const receiver = await WebhookReceiver.start();
+  try {
+    const webhook = { url: receiver.url, events: ['health.worsened'] };
+    const { id } = (await world.asAdmin('post', fixture.path('webhooks')).send(webhook).expect(201)).body;
+    const deliveries = fixture.path(`webhooks/${id}/deliveries`);
+    const listDeliveryIds = async (): Promise<readonly string[]> => {
+      const { items } = (await world.asAdmin('get', deliveries).expect(200)).body;
+      return items.map((item: { readonly id: string }) => item.id);
+    };
+    await suite.connect({ instance: 'a' });
+    const [first, second] = [await suite.publish(2), await suite.publish(3)];
+    await suite.run(60, 'bad');
+    expect(await suite.healthOf(second)).toMatchObject({ suspects: expect.arrayContaining([first, second]) });
+    await fixture.update('menu', 4);
+    const [deliveryId] = await eventually(async () => {
+      const ids = await listDeliveryIds();
+      return ids.length > 0 && ids;
+    });
+
+    expect(await eventsAfterPruning(2)).toEqual([{ type: 'worsened' }]);
+    expect(await eventsAfterPruning(1)).toEqual([]);
+    await world.asAdmin('post', `${deliveries}/${deliveryId}/redeliver`).expect(200);
+    await eventually(async () => !(await listDeliveryIds()).includes(deliveryId!));
+    expect(receiver.received.filter((message) => message.id === deliveryId)).toHaveLength(1);
+  } finally {
+    await receiver.stop();
+  }
+});
+
 it('keeps verdicts in a backup, but not after pruning, and does not resume a window after a restore', async () => {
   const { world, fixture } = suite;
   const reporter = await suite.connect({ instance: 'a' });

@@ -30,6 +30,8 @@ const indexOfVersion = (version: string): string =>
  * - `halts`: the reason for an automatic halt quotes an instance's error, which can quote the config.
  * - `evidence`: a rollout's evidence takes up to 64 KB, and a service may name an outcome after a value.
  * - `verdicts`: a health window is cleared with the last of its changes. The statement does not see its own updates.
+ * - `announcements`: a health event is deleted with the last of its suspects. An erasure leaves it, because it has no
+ *   values and may still await delivery. A pattern reads the suspects, because a cast to JSON fails for some strings.
  * - `takeovers`: `inverse` holds the value from before a temporary change, and later temporary changes can inherit that
  *   value. An erasure therefore clears all later takeovers. Pruning clears only the takeovers in the range.
  */
@@ -58,6 +60,12 @@ const redactionSql = `WITH revisions AS (
       WHERE project_id = $1 AND mod_index BETWEEN window_id AND index AND content_removed IS NULL
         AND NOT (key = $2 AND version BETWEEN $3 AND $4) LIMIT 1
     ) IS NULL
+  ), announcements AS (
+    DELETE FROM health_events WHERE $5 = 'pruned' AND project_id = $1 AND index > ${indexOfVersion('$3')} AND index < $7::bigint AND (
+      SELECT bool_and(content_removed IS NOT NULL OR (key = $2 AND version BETWEEN $3 AND $4)) FROM config_revisions
+      WHERE project_id = $1
+        AND mod_index = ANY (string_to_array(substring(summary FROM '"suspects":[[]([0-9,]*)'), ',')::bigint[])
+    )
   )
   UPDATE takeovers SET inverse = NULL, content_removed = $5
   WHERE ${clearableInConfig} AND index >= ${indexOfVersion('$3')} AND index < $7::bigint

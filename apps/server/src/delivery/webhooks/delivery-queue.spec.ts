@@ -21,6 +21,7 @@ class Receiver {
   pauseMs = minute;
   readonly attempts: { readonly index: number; readonly at: number }[] = [];
   readonly accepted = new Set<number>();
+  readonly pruned = new Set<number>();
   /** The progress recorded in the log, which the next leader starts from. */
   stored: Pick<WebhookProgress, 'position' | 'failingSince' | 'pausedUntil'> = { position: 0, failingSince: null };
   readonly rows = new Map<number, WebhookDeliveryEntity>();
@@ -74,7 +75,7 @@ class Receiver {
         if (result === '200') this.accepted.add(index);
         return { result, pauseMs: result === '429' ? this.pauseMs : undefined };
       },
-      findEvents: ({ index }) => Promise.resolve([eventAt(index)]),
+      findEvents: ({ index }) => Promise.resolve(this.pruned.has(index) ? undefined : [eventAt(index)]),
       onNeedsEvents: () => this.#feed(queue),
       now: () => this.now,
       random: () => 0,
@@ -110,6 +111,21 @@ describe('DeliveryQueue', () => {
     // Only the last hundred first-attempt successes are recorded.
     expect(receiver.recordProgress()).toMatchObject({ position: 175, deliveries: { length: 100 } });
     expect(receiver.recordProgress()).toBeUndefined();
+  });
+
+  it('gives up a retry whose event was pruned, and continues with the next', async () => {
+    const receiver = new Receiver();
+    receiver.lastIndex = 2;
+    receiver.result = () => '500';
+    await receiver.round();
+    receiver.pruned.add(1);
+    receiver.result = () => '200';
+    await receiver.roundAfter(minute);
+    expect(receiver.indexes).toEqual([1, 2, 2]);
+    expect(receiver.recordProgress()?.deliveries).toMatchObject([
+      { index: 1, lastResult: 'pruned', nextAttemptAt: null },
+      { index: 2, lastResult: '200', nextAttemptAt: null },
+    ]);
   });
 
   it('retries on the Standard Webhooks schedule without blocking other events', async () => {

@@ -1,5 +1,5 @@
 import type { WebhookProgress } from './commands/record-webhook-progress.command';
-import { retryDelayMs, disableAfterMs, isAccepted, isGone, isResponse } from './retries.rules';
+import { retryDelayMs, disableAfterMs, isAccepted, isGone, isResponse, prunedResult } from './retries.rules';
 import type { WebhookDeliveryEntity } from './webhook-delivery.entity';
 import type { EventBatch } from './project-events';
 import type { WebhookEvent } from './webhook-message';
@@ -18,7 +18,7 @@ export interface DeliveryContext {
   /** Returns the variant of the event that the webhook subscribes to, if any. */
   eventFor(event: WebhookEvent): WebhookEvent | undefined;
   post(event: WebhookEvent): Promise<AttemptResult>;
-  /** Reads the events of a delivery again, in the form in which they were sent. */
+  /** Reads the events of a delivery again, in the form in which they were sent. Returns undefined if they are gone. */
   findEvents(delivery: Pick<Delivery, 'index' | 'type'>): Promise<readonly WebhookEvent[] | undefined>;
   /** Called when the queue can take more events. */
   onNeedsEvents(): void;
@@ -204,12 +204,20 @@ export class DeliveryQueue {
   async #sendRetries(): Promise<void> {
     this.#isSending.retries = true;
     for (let due = this.#nextDue(); due && this.#canSend; due = this.#nextDue()) {
-      const events = await this.context.findEvents(due).catch(() => undefined);
-      // The database is unavailable. The next round retries.
-      if (!events) break;
-      this.#unrecordedRetries.set(due.index, this.#recordAttempt(due, await this.#postAll(due.index, events)));
+      const events = await this.context.findEvents(due).catch(() => 'unavailable' as const);
+      // The next round retries.
+      if (events === 'unavailable') break;
+      const delivery = events ? this.#recordAttempt(due, await this.#postAll(due.index, events)) : this.#giveUp(due);
+      this.#unrecordedRetries.set(due.index, delivery);
     }
     this.#isSending.retries = false;
+  }
+
+  /** Ends a delivery whose events are gone, which would otherwise block all later retries. */
+  #giveUp(delivery: Delivery): Delivery {
+    this.#pendingRetries.delete(delivery.index);
+    this.#acceptedMessages.delete(delivery.index);
+    return { ...delivery, lastResult: prunedResult, nextAttemptAt: null };
   }
 
   /** Sends the outstanding messages of a log entry. Returns the last failure, if there is one. */

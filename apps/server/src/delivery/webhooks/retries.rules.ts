@@ -13,6 +13,9 @@ export const disableAfterMs = 5 * 24 * hour;
 export const retryDelayMs = (attempts: number, random: number): number =>
   Math.round((delaysMs[Math.min(attempts, delaysMs.length) - 1] ?? 0) * (1 + jitter * random));
 
+/** The result of a delivery that can no longer be sent, because retention has deleted its event. */
+export const prunedResult = 'pruned';
+
 /** Any 2xx status means that the receiver accepted the message. */
 export const isAccepted = (result: string): boolean => /^2\d\d$/.test(result);
 export const isGone = (result: string): boolean => result === '410';

@@ -5,6 +5,7 @@ import type { RequestContext } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
 import { createRoleLookup } from '../../content/configs/schema-changes/impact-visibility.rules';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { prunedResult } from './retries.rules';
 import { redeliverWebhook } from './commands/redeliver-webhook.command';
 import { testWebhook } from './commands/test-webhook.command';
 import type { WebhookDeliveryEntity } from './webhook-delivery.entity';
@@ -24,8 +25,11 @@ interface Message extends MessageKey {
   readonly position: number;
 }
 
+/** A delivery whose event was pruned has no messages, because neither `waiting` nor `delivered` would be true. */
 const messagesOf = (delivery: WebhookDeliveryEntity): readonly Message[] =>
-  parseDeliveryType(delivery.type).map((key, position) => ({ ...key, delivery, position }));
+  delivery.lastResult === prunedResult
+    ? []
+    : parseDeliveryType(delivery.type).map((key, position) => ({ ...key, delivery, position }));
 
 /**
  * Lists and redelivers webhook deliveries. The data lags by up to ten seconds, because the leader records it in
