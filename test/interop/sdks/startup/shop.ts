@@ -63,6 +63,8 @@ function supervise(command: string, cronJob: string | undefined): string {
 /** A project with the config `env`, and the instances of an app that use it, under steady traffic. */
 export class Shop {
   readonly instances: RunningService[] = [];
+  /** While this is false, only the agent's probes reach the app. */
+  hasCustomers = true;
   readonly #name = `shop-${randomUUID()}`;
   readonly #shell: CommandLine;
   #projectId = '';
@@ -95,7 +97,8 @@ export class Shop {
     };
     const command =
       setup === 'SDK alone' ? app.command : documented(app.name).replace('--app', '--instance "$CG_INSTANCE" --app');
-    const service = { script: supervise(command, cronJob), work: visit };
+    const work: typeof visit = async (...args) => (this.hasCustomers ? visit(...args) : undefined);
+    const service = { script: supervise(command, cronJob), work };
     while (this.instances.length < instanceCount)
       this.instances.push(await RunningService.start(service, { parent: directory, env }));
     await Promise.all(this.instances.map((instance) => instance.untilServes('Hello', 1)));

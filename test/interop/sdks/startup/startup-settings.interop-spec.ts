@@ -237,6 +237,22 @@ describeUnless(withoutTools('bash', 'flock', 'python3'), 'apps that read their s
     });
   }
 
+  itWith(
+    { app: fastApi, setup: 'agent and middleware', instanceCount: 1 },
+    "the agent's probes are not the work that a stage requires",
+    async (shop) => {
+      shop.hasCustomers = false;
+      expect(await shop.set(...wrongPassword, ...shortStages, '--require-work', '--detach')).toMatchObject({ code: 0 });
+      const waitingFor = like(/and has 0\./);
+      expect(await untilOverdue(shop)).toMatchObject({
+        state: 'running',
+        stage: 1,
+        waitingCause: 'no-work',
+        waitingFor,
+      });
+    },
+  );
+
   itWith({ app: django, setup: 'agent' }, 'a wrong password halts', async (shop) => {
     await expectRejection(shop, wrongPassword, 'sh exited with code 1');
     await shop.untilServes('Hello');
