@@ -19,7 +19,10 @@ export function judgeExits({ rollout, app, processes, now }: AppView): readonly 
     ({ startedAt, roleSince }) => roleSince - startedAt >= scaleToStage(establishedMs, rollout),
   );
   if (established.length === 0) return [];
-  const haltsAt = Math.max(...established.map(({ lastSeenAt }) => lastSeenAt)) + replacementMs;
+  // An older instance replaces the first holders after two minutes. If it exits too, the wait does not start again.
+  const firstPickAt = Math.min(...established.map(({ roleSince }) => roleSince));
+  const firstHolders = established.filter(({ roleSince }) => roleSince - firstPickAt <= earlyMs);
+  const haltsAt = Math.max(...firstHolders.map(({ lastSeenAt }) => lastSeenAt)) + replacementMs;
   const text = `${app.app}: every instance that took the change exited within a minute: ${listNames(instancesOf(holders))}.`;
   return [{ isConclusive: now >= haltsAt, text, haltsAt }];
 }

@@ -208,6 +208,11 @@ describe('a clean shutdown', () => {
     expect(outcomeAt(700, aRollout('a', { percent: 100 }, { isShortLived: true }), at(700))).toBe('pass');
   });
 
+  it('right after the change halts no later if the next holder exits too', () => {
+    const processes = [left('a', -900, 10), { ...left('b', -900, 140), roleSince: 130_000 }];
+    expect(outcomeAt(190, aRollout('ab'), processes)).toMatch(/^halt shop: every instance/);
+  });
+
   it('of the last holder picks an older instance after two minutes, once in a stage', () => {
     const processes = (at: number) => [left('a', -5, 10), ...all('b', at, 'control')];
     expect(noted(129, aRollout('a'), processes(129)).apps[0]?.picked).toHaveLength(1);
